@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Bounded;
 import tern.checker.engine.Effect;
 import tern.checker.engine.Guard;
 import tern.checker.engine.Move;
@@ -133,7 +134,19 @@ public final class Walk<S, N, M, E> {
     return List.of(nodes, contents(), budget);
   }
 
-  /// Returns the steps that are enabled in the current state.
+  /// Whether the current state is within the protocol's [bounds][Bounded].
+  public boolean isWithinBound() {
+    var bounds = Bounded.of(system);
+    return bounds.isEmpty() || !Bounded.excludes(bounds, state());
+  }
+
+  /// Whether the current state is within the protocol's bounds, but no step is enabled in it.
+  public boolean isDeadEnd() {
+    return isWithinBound() && options(false).isEmpty();
+  }
+
+  /// Returns the steps that are enabled in the current state. A state outside the protocol's bounds
+  /// has none.
   public List<Step<S, E>> steps() {
     return successors(false).stream().map(Successor::step).toList();
   }
@@ -208,6 +221,9 @@ public final class Walk<S, N, M, E> {
   }
 
   private List<Option<N, M, E>> options(boolean lenient) {
+    if (!results(lenient, () -> List.of(isWithinBound())).contains(true)) {
+      return List.of();
+    }
     var options = new ArrayList<Option<N, M, E>>();
     for (int node = 0; node < nodes.size(); node++) {
       int mover = node;

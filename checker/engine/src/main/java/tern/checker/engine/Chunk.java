@@ -28,6 +28,9 @@ final class Chunk {
   private long[] events = new long[64];
   int found = NONE;
 
+  /// The number of states that are outside the [bound][Bounded].
+  int outside;
+
   Chunk(int sequence, int from, int count) {
     this.sequence = sequence;
     this.from = from;

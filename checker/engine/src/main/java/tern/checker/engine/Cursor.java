@@ -75,15 +75,26 @@ public final class Cursor<S, E> {
     return expander.failure();
   }
 
-  /// Whether the protocol has thrown in the current state, so that some of its steps are unknown.
+  /// Whether the current state is outside the [bound][Bounded]. Call [#forEachStep] first.
+  public boolean isOutside() {
+    return expander.isOutside();
+  }
+
+  /// Returns the node that takes the step that a [StepVisitor] is visiting.
+  public int node() {
+    return expander.node();
+  }
+
+  /// Whether some steps of the current state are unknown, because the protocol has thrown in it, or
+  /// because it is outside the bound.
   ///
   /// Internal: this method may change with any release.
   public boolean lacksSteps() {
-    if (!cache.isCatching()) {
+    if (!cache.isCatching() && !cache.isBounded()) {
       return false;
     }
     expander.forEachStep((event, owed, next, changed) -> {});
-    return !expander.thrown().isEmpty();
+    return expander.isOutside() || !expander.thrown().isEmpty();
   }
 
   /// Returns the current state.

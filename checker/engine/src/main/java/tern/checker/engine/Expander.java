@@ -30,6 +30,8 @@ final class Expander<S, N, M, E> implements StateView<S> {
   private @Nullable String failure;
   private final List<Thrown> thrown = new ArrayList<>();
   private long affordable;
+  private boolean outside;
+  private boolean hasStep;
 
   /// The node that takes the current step, and the message that it receives, if any. The next three
   /// fields also describe this step: `rest` is the id of the messages left in the channel, and the
@@ -152,6 +154,35 @@ final class Expander<S, N, M, E> implements StateView<S> {
     return cache.catches(e) && thrown.add(Thrown.of(property, e));
   }
 
+  /// Whether the current state is outside the [bound][Bounded]. Valid after [#forEachStep].
+  boolean isOutside() {
+    return outside;
+  }
+
+  private boolean testBound() {
+    try {
+      return cache.isOutside(cells);
+    } catch (Throwable e) {
+      if (!recover("", e)) {
+        throw e;
+      }
+      return true;
+    }
+  }
+
+  @Override
+  public boolean isDeadEnd() {
+    return !hasStep
+        && !outside
+        && failure == null
+        && thrown.stream().noneMatch(it -> it.property().isEmpty());
+  }
+
+  /// Returns the node that takes the step that is being visited.
+  int node() {
+    return trigger.node;
+  }
+
   private PackedMoves noting(PackedMoves moves) {
     if (moves.thrown() != null) {
       thrown.add(moves.thrown());
@@ -165,10 +196,17 @@ final class Expander<S, N, M, E> implements StateView<S> {
     return sleep.after(cells, trigger, packed, offset);
   }
 
-  /// Calls `visitor` with every step from the current state. Returns whether any is weakly fair.
+  /// Calls `visitor` with every step from the current state. Returns whether any is weakly fair. A
+  /// state outside the bound has no steps, and the answer is true, as it is not known to be stuck.
   boolean forEachStep(Visitor visitor) {
     failure = null;
     thrown.clear();
+    hasStep = false;
+    outside = cache.isBounded() && testBound();
+    if (outside) {
+      failure = cache.failure(cells);
+      return true;
+    }
     for (int node = 0; node < nodes; node++) {
       own[node] = cache.moves(node, cells[node]);
       failure = failure == null ? own[node].failure() : failure;
@@ -230,6 +268,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
         some = true;
       }
     }
+    hasStep |= some;
     return some;
   }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A user's protocol, with a test of each result against the rules of [NodeSystem]. The explorer,
@@ -12,22 +13,29 @@ import org.jspecify.annotations.Nullable;
 /// [InvalidProtocolException] for a mistake that could otherwise give a false pass.
 ///
 /// Internal: this class may change with any release.
-public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Trusted {
+public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<S>, Trusted {
   private final NodeSystem<S, N, M, E> system;
   private final String name;
   private final int nodes;
   private final List<Link> links;
   private final List<Integer> purse;
+  private final List<Predicate<S>> bounds;
 
   private final boolean foreignSends;
 
   private Guard(NodeSystem<S, N, M, E> system, boolean foreignSends) {
+    this(system, foreignSends, List.of());
+  }
+
+  private Guard(NodeSystem<S, N, M, E> system, boolean foreignSends, List<Predicate<S>> more) {
     this.foreignSends = foreignSends;
     this.system = system;
     this.name = name(system);
     this.nodes = starts().getFirst().size();
     this.links = List.copyOf(complete(system.links(), "links()"));
     this.purse = List.copyOf(complete(system.purse(), "purse()"));
+    this.bounds =
+        Stream.concat(complete(Bounded.of(system), "bounds()").stream(), more.stream()).toList();
     for (var link : links) {
       requireIndex("has a link from node", link.from(), nodes, "nodes()");
       requireIndex("has a link to node", link.to(), nodes, "nodes()");
@@ -40,6 +48,12 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Trusted 
   /// Returns `system` with a guard around it, unless it is [Trusted].
   public static <S, N, M, E> NodeSystem<S, N, M, E> of(NodeSystem<S, N, M, E> system) {
     return system instanceof Trusted ? system : new Guard<>(system, false);
+  }
+
+  /// Returns `system` with a guard around it, and with `bounds` in addition to its own.
+  public static <S, N, M, E> NodeSystem<S, N, M, E> within(
+      NodeSystem<S, N, M, E> system, List<Predicate<S>> bounds) {
+    return bounds.isEmpty() ? of(system) : new Guard<>(system, system instanceof Trusted, bounds);
   }
 
   /// Like [#of], but lets a node send on any link, as a direct user of the [Explorer] may.
@@ -122,6 +136,11 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Trusted 
   @Override
   public List<Integer> purse() {
     return purse;
+  }
+
+  @Override
+  public List<Predicate<S>> bounds() {
+    return bounds;
   }
 
   @Override

@@ -34,6 +34,7 @@ final class PropertyEvaluator<S, N> {
   private final BitSet atRest = new BitSet();
   private final BitSet ofEachAtRest = new BitSet();
   private final BitSet ofState = new BitSet();
+  private final BitSet atEnd = new BitSet();
 
   /// Whether any [NodeFacts] hold an exception.
   private volatile boolean someThrew;
@@ -70,6 +71,7 @@ final class PropertyEvaluator<S, N> {
       case Question.AtRest<S, N> unused -> atRest.set(place);
       case Question.OfNodeAtRest<S, N> unused -> ofEachAtRest.set(place);
       case Question.OfState<S, N> unused -> ofState.set(place);
+      case Question.AtEnd<S, N> unused -> atEnd.set(place);
     }
   }
 
@@ -140,7 +142,10 @@ final class PropertyEvaluator<S, N> {
       falses.andNot(ofEachAtRest);
     }
     if (!ofState.isEmpty()) {
-      checkWhole(at, falses);
+      checkWhole(ofState, at, falses);
+    }
+    if (!atEnd.isEmpty() && at.isDeadEnd()) {
+      checkWhole(atEnd, at, falses);
     }
   }
 
@@ -194,12 +199,15 @@ final class PropertyEvaluator<S, N> {
     return settled && down;
   }
 
-  private void checkWhole(StateView<S> at, BitSet falses) {
+  private void checkWhole(BitSet asked, StateView<S> at, BitSet falses) {
     var state = at.state();
     long fingerprint = cache.runsUserCode ? Fingerprint.of(state) : Fingerprint.CONSTANT;
-    for (int place = ofState.nextSetBit(0); place >= 0; place = ofState.nextSetBit(place + 1)) {
+    for (int place = asked.nextSetBit(0); place >= 0; place = asked.nextSetBit(place + 1)) {
       var question = questions.get(place);
-      var test = ((Question.OfState<S, N>) question.scope()).test();
+      var test =
+          question.scope() instanceof Question.AtEnd<S, N> end
+              ? end.test()
+              : ((Question.OfState<S, N>) question.scope()).test();
       try {
         falses.set(place, !Guard.test(question.name(), test, state, fingerprint));
       } catch (Throwable e) {

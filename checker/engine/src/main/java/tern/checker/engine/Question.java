@@ -68,6 +68,10 @@ public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
   /// Tests the global state. This is the slowest scope, because no result is reused between states.
   public record OfState<S, N>(Predicate<S> test) implements Scope<S, N> {}
 
+  /// A test on the global state that applies only where no step at all is enabled. It counts as
+  /// true in all other states, in a state with a fatal failure, and outside the [bound][Bounded].
+  public record AtEnd<S, N>(Predicate<S> test) implements Scope<S, N> {}
+
   /// A function of all node values that reads only a projection of each value. It is computed in
   /// two stages, `of` and `then`.
   ///
@@ -97,6 +101,7 @@ public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
           case OfSteps<S, N>(var start, var allows) -> new OfSteps<>(seen.apply(start), allows);
           case AtRest<S, N> unused -> new AtRest<>();
           case OfState<S, N>(var test) -> new OfState<>(test);
+          case AtEnd<S, N>(var test) -> new AtEnd<>(test);
         };
     return new Question<>(name, kind, wider);
   }

@@ -31,6 +31,7 @@ public final class StateGraph<S, E> {
   private final Map<String, Caught> caught = new LinkedHashMap<>();
   private int size;
   private int resumed;
+  private int outside;
   private @Nullable Stop stop;
 
   // Caches the last state evaluated by `isTrue`, because callers ask all questions about one state
@@ -93,6 +94,7 @@ public final class StateGraph<S, E> {
   /// Adds a chunk's step counts, property results and failures to the totals.
   void addCounts(Chunk chunk) {
     totals.add(chunk);
+    outside += chunk.outside;
     chunk.caught.forEach(caught::putIfAbsent);
   }
 
@@ -115,7 +117,11 @@ public final class StateGraph<S, E> {
     return roots.get(number + 1);
   }
 
-  int parent(int number) {
+  /// Returns the state from which the search first reached state `number`, or `number` itself for
+  /// an initial state.
+  ///
+  /// Internal: this method may change with any release.
+  public int parent(int number) {
     return parents.get(number);
   }
 
@@ -124,6 +130,12 @@ public final class StateGraph<S, E> {
   /// Returns the number of distinct states found.
   public int size() {
     return size;
+  }
+
+  /// Returns how many of the states that this run has checked are outside the system's
+  /// [bound][Bounded]. They count towards [#size] and [#expanded], but have no steps.
+  public int outside() {
+    return outside;
   }
 
   /// Returns the number of initial states. They have the lowest state numbers.

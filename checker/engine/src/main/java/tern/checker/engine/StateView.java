@@ -16,6 +16,10 @@ interface StateView<S> {
   /// Returns the name of a node's fatal failure, or null. A state with a failure has no steps.
   @Nullable String failure();
 
+  /// Whether the state has no step at all, although it is within the bound, no node has failed and
+  /// the protocol has not thrown.
+  boolean isDeadEnd();
+
   S state();
 
   /// Records an exception as a violation in this state. Returns false if the caller must rethrow it

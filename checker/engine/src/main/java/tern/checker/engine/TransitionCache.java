@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ final class TransitionCache<S, N, M, E> {
   final boolean runsUserCode;
 
   private final boolean catching;
+  private final List<Predicate<S>> bounds;
   private final List<List<N>> starts;
   private final int nodeCount;
   private final List<Link> links;
@@ -63,6 +65,7 @@ final class TransitionCache<S, N, M, E> {
     this.system = Guard.withForeignSends(protocol);
     this.runsUserCode = Guard.runsUserCode(system);
     this.catching = catching && runsUserCode;
+    this.bounds = Bounded.of(system);
     this.messages = interner("a message");
     this.notes = interner("a note");
     this.events = interner("an event");
@@ -97,6 +100,23 @@ final class TransitionCache<S, N, M, E> {
   /// Whether exceptions are recorded as violations at all.
   boolean isCatching() {
     return catching;
+  }
+
+  boolean isBounded() {
+    return !bounds.isEmpty();
+  }
+
+  /// Whether a state is outside the system's [bounds][Bounded].
+  boolean isOutside(int[] cells) {
+    return isBounded() && Bounded.excludes(bounds, state(cells));
+  }
+
+  /// Returns the name of a state's fatal failure, or null, without computing any move.
+  @Nullable String failure(int[] cells) {
+    return nodes(cells).stream()
+        .flatMap(value -> system.failure(value).stream())
+        .findFirst()
+        .orElse(null);
   }
 
   int nodeCount() {

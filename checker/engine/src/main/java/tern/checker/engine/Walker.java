@@ -24,6 +24,7 @@ public final class Walker<S, N, M, E> implements Subject {
   private Saved at;
   private boolean owed;
   private boolean failed;
+  private boolean outside;
   private @Nullable String failure;
 
   /// The data that a walker shares with its forks.
@@ -230,7 +231,11 @@ public final class Walker<S, N, M, E> implements Subject {
     owed = false;
     failure = null;
     try {
-      if (cells.length > 0) {
+      outside = cells.length > 0 && shared.tables.cache.isOutside(cells);
+      if (outside) {
+        owed = true; // the state is not known to be stuck
+        failure = shared.tables.cache.failure(cells);
+      } else if (cells.length > 0) {
         listMoves(cells);
       }
       if (failure != null) {
@@ -419,6 +424,11 @@ public final class Walker<S, N, M, E> implements Subject {
     @Override
     public @Nullable String failure() {
       return failure;
+    }
+
+    @Override
+    public boolean isDeadEnd() {
+      return enabled.isEmpty() && !failed && !outside;
     }
 
     @Override

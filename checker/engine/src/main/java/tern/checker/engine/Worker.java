@@ -50,8 +50,11 @@ final class Worker<S, N, M, E> {
         if (state % StateBatch.MAX == 0) {
           stateBatch.read(number + 1, Math.min(StateBatch.MAX, chunk.count() - state));
         }
-        expander.load(stateBatch, state % StateBatch.MAX, sleepSets.get(number));
+        // Of two orders of independent steps, only one may stay within a bound.
+        long asleep = cache.isBounded() ? 0 : sleepSets.get(number);
+        expander.load(stateBatch, state % StateBatch.MAX, asleep);
         check(number < cache.starts(), add);
+        chunk.outside += expander.isOutside() ? 1 : 0;
         chunk.endState(number, falses, expander.failure());
         for (int i = 0; i < expander.thrown().size(); i++) {
           chunk.add(new Caught(expander.thrown().get(i), number));
