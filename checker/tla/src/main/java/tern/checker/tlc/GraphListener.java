@@ -17,6 +17,13 @@ public interface GraphListener {
     return false;
   }
 
+  /// Whether each step comes with the actions that it calls, as [TraceStep#chains], and a
+  /// counterexample names each step as [TraceStep#innermost] does. TLC then evaluates such steps a
+  /// second time.
+  default boolean nestsActions() {
+    return false;
+  }
+
   /// Receives a summary of what the spec defines, before any state.
   default void outline(SpecOutline outline) {}
 

@@ -52,7 +52,8 @@ final class GraphReader {
     while (on && !in.atEnd()) {
       List<Boolean> truths = readTruths(in);
       Value state = states.read();
-      on = listener.next(new Expansion(state, truths, heading.readSteps(in, states)));
+      List<TraceStep> steps = heading.readSteps(in, states, listener.nestsActions());
+      on = listener.next(new Expansion(state, truths, steps));
     }
     return on;
   }

@@ -30,11 +30,15 @@ record SpecHeading(List<String> variables, List<ActionCall> actions) {
   }
 
   /// Reads the steps from one state: pairs of an action number (from 1) and a successor, ended by
-  /// 0.
-  List<TraceStep> readSteps(ByteReader in, ValueDecoder states) {
+  /// 0. If `nested`, the chains of calls of each step follow.
+  List<TraceStep> readSteps(ByteReader in, ValueDecoder states, boolean nested) {
     List<TraceStep> steps = new ArrayList<>();
     for (int action = in.readCount(); action > 0; action = in.readCount()) {
       steps.add(new TraceStep(actions.get(action - 1), states.read()));
+    }
+    if (nested) {
+      steps.replaceAll(
+          it -> new TraceStep(it.action(), it.state(), CallChain.read(it.action(), in, states)));
     }
     return steps;
   }

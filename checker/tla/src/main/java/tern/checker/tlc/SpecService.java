@@ -107,13 +107,25 @@ public final class SpecService implements AutoCloseable {
   /// waiting. One thread of the child evaluates the request. Pass a few dozen states at a time, so
   /// that the values they share are sent only once.
   public Answer<List<List<TraceStep>>> submit(List<Value> states) {
+    return submit(states, false);
+  }
+
+  /// Returns the steps that the spec allows from a state, with their [TraceStep#chains].
+  ///
+  /// Internal: this method may change with any release.
+  public List<TraceStep> expandNested(Value state) {
+    return submit(List.of(state), true).await().getFirst();
+  }
+
+  private Answer<List<List<TraceStep>>> submit(List<Value> states, boolean nested) {
     ByteWriter request = new ByteWriter();
+    request.writeByte(nested ? 1 : 0);
     request.writeCount(states.size());
     ValueEncoder encoder = new ValueEncoder(request);
     states.forEach(encoder::write);
     return new Answer<>(
         connection.ask(Request.EXPAND, states, request),
-        answer -> readSteps(states.size(), answer, encoder.answer(answer)));
+        answer -> readSteps(states.size(), answer, encoder.answer(answer), nested));
   }
 
   /// Returns the steps that the spec allows from each of these states, in TLC's order, using all
@@ -192,10 +204,11 @@ public final class SpecService implements AutoCloseable {
     return behaviour;
   }
 
-  private List<List<TraceStep>> readSteps(int count, ByteReader answer, ValueDecoder decoder) {
+  private List<List<TraceStep>> readSteps(
+      int count, ByteReader answer, ValueDecoder decoder, boolean nested) {
     List<List<TraceStep>> steps = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
-      steps.add(heading.readSteps(answer, decoder));
+      steps.add(heading.readSteps(answer, decoder, nested));
     }
     return steps;
   }

@@ -151,6 +151,7 @@ public final class TlcRun implements AutoCloseable {
       job.writeCount(graph.predicates().size());
       graph.predicates().forEach(job::writeString);
       job.writeByte(graph.skipsUndefined() ? 1 : 0);
+      job.writeByte(graph.nestsActions() ? 1 : 0);
     }
     return job;
   }

@@ -26,7 +26,7 @@ import util.Assert.TLCRuntimeException;
 /// sets, and inside parameterless operators whose body is such a disjunction. Each remaining
 /// operator call, with its arguments, is an action. A disjunct that quantifies over a
 /// state-dependent set is not split: it takes the name of the enclosing operator, and has no
-/// parameters.
+/// parameters. [InnerActions] finds the actions that such a disjunct calls, step by step.
 ///
 /// TLC's own splitting continues into the bodies of these actions, so TLC names a step after the
 /// innermost operator that is called. Both ways of splitting give the same successor states.

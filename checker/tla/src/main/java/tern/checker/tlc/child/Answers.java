@@ -19,11 +19,13 @@ import util.UniqueString;
 final class Answers {
   private final LoadedSpec spec;
   private final ITool tool;
+  private final InnerActions inner;
   private final TlcEncoder encoder = new TlcEncoder();
 
   Answers(LoadedSpec spec) {
     this.spec = spec;
     this.tool = spec.tool();
+    this.inner = new InnerActions(spec);
   }
 
   void answer(int kind, ByteReader request, ByteWriter out) {
@@ -55,6 +57,7 @@ final class Answers {
   }
 
   private void expand(ByteReader request, ByteWriter out) {
+    boolean nests = request.readByte() != 0;
     int count = request.readCount();
     TlcDecoder decoder = new TlcDecoder(request);
     List<TLCState> states = new ArrayList<>();
@@ -63,21 +66,26 @@ final class Answers {
     }
     encoder.begin(out, decoder);
     for (int i = 0; i < count; i++) {
-      expand(i, states.get(i), out);
+      expand(i, states.get(i), nests, out);
     }
   }
 
-  private void expand(int number, TLCState state, ByteWriter out) {
+  private void expand(int number, TLCState state, boolean nests, ByteWriter out) {
     List<NamedAction> actions = spec.actions();
+    inner.clear(); // a request may have failed
     for (int i = 0; i < actions.size(); i++) {
       NamedAction action = actions.get(i);
       StateVec successors = successors(number, action, state);
       for (int j = 0; j < successors.size(); j++) {
         out.writeCount(i + 1);
         spec.write(successors.elementAt(j), encoder);
+        if (nests) {
+          inner.add(state, action, successors.elementAt(j));
+        }
       }
     }
     out.writeCount(0);
+    inner.write(out, encoder);
   }
 
   private StateVec successors(int number, NamedAction action, TLCState state) {

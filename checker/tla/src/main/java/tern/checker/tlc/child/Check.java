@@ -161,7 +161,7 @@ final class Check {
     out.writeCount(Messages.initial());
     out.writeCount(Math.max(Math.max(depth, Messages.depth()), Messages.behaviour().size()));
     out.writeCount(millis());
-    new CheckReport(code, tool).write(out);
+    new CheckReport(code, tool, writer != null && writer.nests()).write(out);
     frames.send(out);
   }
 

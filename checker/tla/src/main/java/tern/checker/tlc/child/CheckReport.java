@@ -14,9 +14,14 @@ import tlc2.tool.TLCState;
 final class CheckReport {
   private final int code;
   private final ITool tool;
+  private final boolean nests;
   private final Outcome outcome;
 
-  CheckReport(int code, ITool tool) {
+  /// Creates a report.
+  ///
+  /// @param nests whether a counterexample names the inner actions, such as PlusCal labels
+  CheckReport(int code, ITool tool, boolean nests) {
+    this.nests = nests;
     this.code = code;
     this.tool = tool;
     this.outcome = outcome(code);
@@ -43,20 +48,20 @@ final class CheckReport {
       case OK -> Trace.writeNone(out);
       case INVARIANT, STEP_PROPERTY -> {
         out.writeString(Messages.violated(code));
-        Trace.ending(violation()).write(tool, out);
+        Trace.ending(violation()).write(tool, nests, out);
       }
       case TEMPORAL -> {
         String[] names = LoadedSpec.processor(tool).getImpliedTemporalNames();
         out.writeCount(names.length);
         List.of(names).forEach(out::writeString);
-        Trace.looping(Messages.behaviour()).write(tool, out);
+        Trace.looping(Messages.behaviour()).write(tool, nests, out);
       }
-      case DEADLOCK -> Trace.ending(Messages.behaviour()).write(tool, out);
+      case DEADLOCK -> Trace.ending(Messages.behaviour()).write(tool, nests, out);
       case FAULT -> {
         Optional<Diagnosis.Finding> found = finding();
         found.map(Diagnosis.Finding::fault).orElseGet(this::reportedFault).write(out);
         Trace.ending(found.map(Diagnosis.Finding::behaviour).orElseGet(Messages::behaviour))
-            .write(tool, out);
+            .write(tool, nests, out);
       }
     }
   }

@@ -100,7 +100,10 @@ public final class ChildMain {
     boolean deadlocks = job.readByte() != 0;
     boolean wantsGraph = job.readByte() != 0;
     GraphWriter writer =
-        wantsGraph ? new GraphWriter(frames, head, readStrings(job), job.readByte() != 0) : null;
+        wantsGraph
+            ? new GraphWriter(
+                frames, head, readStrings(job), job.readByte() != 0, job.readByte() != 0)
+            : null;
     return new Check(frames, head, workers, deadlocks, writer);
   }
 

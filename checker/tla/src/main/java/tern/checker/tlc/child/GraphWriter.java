@@ -37,6 +37,7 @@ final class GraphWriter implements InvocationHandler {
   private final SpecHead specHead;
   private final List<String> names;
   private final boolean skipsUndefined;
+  private final boolean nests;
   private final TlcEncoder encoder = new TlcEncoder();
   private final List<TLCState> initial = new ArrayList<>();
   private final Queue<TLCState> waiting = new ArrayDeque<>();
@@ -50,13 +51,15 @@ final class GraphWriter implements InvocationHandler {
   private @Nullable Fault broken;
 
   /// The data that is available only once TLC has read the spec: the spec itself, the numbering of
-  /// its actions, and the evaluator of the requested predicates.
-  private record SpecInfo(LoadedSpec spec, ActionNumbers numbers, Truths truths) {
+  /// its actions, the actions that they call, and the evaluator of the requested predicates.
+  private record SpecInfo(
+      LoadedSpec spec, ActionNumbers numbers, InnerActions inner, Truths truths) {
     static SpecInfo of(ITool tool, List<String> predicates, boolean skipsUndefined) {
       LoadedSpec spec = new LoadedSpec(tool);
       return new SpecInfo(
           spec,
           ActionNumbers.of(tool, spec.actions()),
+          new InnerActions(spec),
           Truths.of(spec, tool, predicates, skipsUndefined));
     }
   }
@@ -66,11 +69,22 @@ final class GraphWriter implements InvocationHandler {
   /// @param predicates the names of the state predicates to evaluate, each an operator of the root
   ///   module
   /// @param skipsUndefined whether a name that is no such operator is false instead of an error
-  GraphWriter(Frames frames, SpecHead head, List<String> predicates, boolean skipsUndefined) {
+  /// @param nests whether to send the actions that each step calls
+  GraphWriter(
+      Frames frames,
+      SpecHead head,
+      List<String> predicates,
+      boolean skipsUndefined,
+      boolean nests) {
     this.frames = frames;
     this.specHead = head;
     this.names = predicates;
     this.skipsUndefined = skipsUndefined;
+    this.nests = nests;
+  }
+
+  boolean nests() {
+    return nests;
   }
 
   /// Installs this object as TLC's state writer.
@@ -130,8 +144,12 @@ final class GraphWriter implements InvocationHandler {
       waiting.add(to);
     }
     if (!failed) {
-      out.writeCount(1 + specInfo().numbers().of(action));
+      int number = specInfo().numbers().of(action);
+      out.writeCount(1 + number);
       specInfo().spec().write(to, encoder);
+      if (nests) {
+        specInfo().inner().add(from, specInfo().spec().actions().get(number), to);
+      }
     }
   }
 
@@ -197,6 +215,7 @@ final class GraphWriter implements InvocationHandler {
       return;
     }
     out.writeCount(0);
+    specInfo().inner().write(out, encoder);
     complete = out.size();
     if (complete >= FRAME_SIZE) {
       sendFrame();

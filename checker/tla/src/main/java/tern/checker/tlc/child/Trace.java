@@ -1,6 +1,7 @@
 package tern.checker.tlc.child;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import tern.checker.value.ByteWriter;
 import tlc2.tool.ITool;
 import tlc2.tool.StateVec;
@@ -26,20 +27,21 @@ record Trace(List<TLCState> states, int loop) {
     return new Trace(states, Messages.stutters() ? states.size() : Messages.backTo());
   }
 
-  void write(ITool tool, ByteWriter out) {
+  void write(ITool tool, boolean nests, ByteWriter out) {
     LoadedSpec spec = new LoadedSpec(tool);
+    InnerActions inner = nests ? new InnerActions(spec) : null;
     TlcEncoder encoder = new TlcEncoder();
     out.writeCount(states.size());
     encoder.begin(out);
     for (int i = 0; i < states.size(); i++) {
       if (i > 0) {
-        writeStep(spec, states.get(i - 1), states.get(i), out, encoder);
+        action(spec, inner, states.get(i - 1), states.get(i)).write(out, encoder);
       }
       spec.write(states.get(i), encoder);
     }
     out.writeCount(loop);
     if (loop > 0 && loop < states.size()) {
-      writeStep(spec, states.getLast(), states.get(loop - 1), out, encoder);
+      action(spec, inner, states.getLast(), states.get(loop - 1)).write(out, encoder);
     }
   }
 
@@ -48,14 +50,13 @@ record Trace(List<TLCState> states, int loop) {
     out.writeCount(0);
   }
 
-  private static void writeStep(
-      LoadedSpec spec, TLCState from, TLCState to, ByteWriter out, TlcEncoder encoder) {
+  private static NamedAction action(
+      LoadedSpec spec, @Nullable InnerActions inner, TLCState from, TLCState to) {
     for (NamedAction action : spec.actions()) {
       StateVec successors = spec.tool().getNextStates(action.action(), from);
       for (int i = 0; i < successors.size(); i++) {
         if (successors.elementAt(i).equals(to)) {
-          action.write(out, encoder);
-          return;
+          return inner == null ? action : inner.main(action, from, to);
         }
       }
     }

@@ -28,7 +28,8 @@ public final class Reply {
 
   /// A part of the state graph: several states with their outgoing steps. Each entry holds the
   /// values of the predicates that the parent requested, then the state, then its steps. A step is
-  /// an action number (from 1) and a successor state; a 0 ends the steps.
+  /// an action number (from 1) and a successor state; a 0 ends the steps. If requested, the actions
+  /// that each step calls follow.
   public static final int GRAPH = 8;
 
   /// A report that one of the predicates that the parent requested cannot be evaluated. Contains

@@ -4,7 +4,8 @@ package tern.checker.tlc.wire;
 public final class Request {
   /// Starts a model check. Contains a [SpecHead], the number of workers, whether to check for
   /// deadlocks, and whether to send the state graph. If the graph is wanted, the names of the
-  /// predicates to evaluate in each state follow, and whether to skip those that are undefined.
+  /// predicates to evaluate in each state follow, whether to skip those that are undefined, and
+  /// whether to send the actions that each step calls.
   public static final int CHECK = 1;
 
   /// Starts a service that answers requests. Contains a [SpecHead] and the number of threads.
@@ -13,8 +14,8 @@ public final class Request {
   /// Requests all initial states. Contains the request's number.
   public static final int INITIAL = 3;
 
-  /// Requests the successors of states. Contains the request's number, the count of states, and the
-  /// states.
+  /// Requests the successors of states. Contains the request's number, whether to send the actions
+  /// that each step calls, the count of states, and the states.
   public static final int EXPAND = 4;
 
   /// Requests the value of a constant or an operator. Contains the request's number and the name.

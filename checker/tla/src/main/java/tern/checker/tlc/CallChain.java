@@ -1,0 +1,38 @@
+package tern.checker.tlc;
+
+import java.util.ArrayList;
+import java.util.List;
+import tern.checker.value.ByteReader;
+import tern.checker.value.ValueDecoder;
+
+/// The actions that are called in one way of taking a step, such as `worker(1)` and its PlusCal
+/// label `enter(1)`. The step satisfies each of them.
+///
+/// Internal: this record may change with any release.
+///
+/// @param calls the actions in the order of evaluation, beginning with [TraceStep#action]
+/// @param main the index of the action that describes the step best. The actions before it only
+///   choose among other actions, and those after it are its helpers
+public record CallChain(List<ActionCall> calls, int main) {
+  public CallChain {
+    calls = List.copyOf(calls);
+  }
+
+  /// Reads the chains of a step whose outermost action is `outer`.
+  static List<CallChain> read(ActionCall outer, ByteReader in, ValueDecoder values) {
+    List<CallChain> chains = new ArrayList<>();
+    for (int i = in.readCount(); i > 0; i--) {
+      List<ActionCall> calls = new ArrayList<>(List.of(outer));
+      for (int j = in.readCount(); j > 0; j--) {
+        calls.add(ActionCall.read(in, values));
+      }
+      chains.add(new CallChain(calls, in.readCount()));
+    }
+    return chains;
+  }
+
+  /// Returns the action that describes the step best.
+  public ActionCall mainCall() {
+    return calls.get(main);
+  }
+}

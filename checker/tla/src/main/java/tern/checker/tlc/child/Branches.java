@@ -1,0 +1,239 @@
+package tern.checker.tlc.child;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.LabelNode;
+import tla2sany.semantic.LetInNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.LevelNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.Subst;
+import tla2sany.semantic.SubstInNode;
+import tlc2.tool.EvalControl;
+import tlc2.tool.EvalException;
+import tlc2.tool.IContextEnumerator;
+import tlc2.tool.ITool;
+import tlc2.tool.TLCState;
+import tlc2.tool.ToolGlobals;
+import tlc2.util.Context;
+import tlc2.value.IValue;
+import tlc2.value.impl.BoolValue;
+import util.Assert.TLCRuntimeException;
+
+/// Finds the branches of an action's formula that lead from one state to successors that TLC has
+/// already computed. It follows `\/`, `/\`, `\E`, `IF`, `CASE`, `LET`, `INSTANCE` and calls of
+/// actions, and TLC evaluates every other expression. So it can neither add nor remove a step.
+final class Branches {
+  private final ITool tool;
+  private final NamedAction action;
+  private final TLCState from;
+  private final List<TLCState> successors;
+
+  /// A call of an action, whose arguments are yet to be evaluated in `bound`.
+  record Call(String name, List<ExprOrOpArgNode> arguments, Context bound) {}
+
+  /// A branch of the formula, as far as it has been followed.
+  ///
+  /// @param successor the index of the state that satisfies the branch
+  /// @param calls the actions that the branch has called
+  /// @param main the number of calls before the first conjunction or return outside a next-state
+  ///   relation; -1 until then
+  record Branch(int successor, List<Call> calls, int main) {
+    Branch calling(Call call) {
+      return new Branch(successor, Stream.concat(calls.stream(), Stream.of(call)).toList(), main);
+    }
+
+    /// Makes the last call the main one, unless there is one already.
+    Branch settled(String outer) {
+      String last = calls.isEmpty() ? outer : calls.getLast().name();
+      return main >= 0 || last.endsWith("Next") ? this : new Branch(successor, calls, calls.size());
+    }
+  }
+
+  Branches(ITool tool, NamedAction action, TLCState from, List<TLCState> successors) {
+    this.tool = tool;
+    this.action = action;
+    this.from = from;
+    this.successors = successors;
+  }
+
+  /// Returns the branches of the action that lead to one of the successors.
+  List<Branch> all() {
+    List<Branch> live = new ArrayList<>();
+    for (int i = 0; i < successors.size(); i++) {
+      live.add(new Branch(i, List.of(), -1));
+    }
+    return follow(action.action().pred, action.action().con, live);
+  }
+
+  /// Returns the values of a call's arguments in a branch; none if one of them is an operator or an
+  /// infinite set.
+  List<IValue> parameters(Call call, Branch branch) {
+    return orNone(() -> {
+      List<IValue> values = new ArrayList<>();
+      for (ExprOrOpArgNode argument : call.arguments()) {
+        IValue value = eval(argument, call.bound(), List.of(branch));
+        value.fingerPrint(0); // fails unless a state could hold the value
+        values.add(value);
+      }
+      return values;
+    });
+  }
+
+  /// Returns the continuations of the `live` branches that also satisfy `node`.
+  private List<Branch> follow(SemanticNode node, Context bound, List<Branch> live) {
+    if (live.isEmpty()) {
+      return live;
+    }
+    return switch (node) {
+      case LetInNode let -> follow(let.getBody(), bound, live);
+      case LabelNode label -> follow(label.getBody(), bound, live);
+      case SubstInNode instance -> follow(instance.getBody(), substituted(instance, bound), live);
+      case OpApplNode call when isAction(call) ->
+          live.size() > 1 && bindsPrimed(call)
+              ? live.stream().flatMap(it -> follow(call, bound, List.of(it)).stream()).toList()
+              : orNone(() -> followCall(call, bound, live));
+      default -> satisfying(node, bound, live);
+    };
+  }
+
+  private List<Branch> followCall(OpApplNode call, Context bound, List<Branch> live) {
+    ExprOrOpArgNode[] arguments = call.getArgs();
+    Set<Branch> found = new LinkedHashSet<>();
+    switch (SpecTree.opcode(call)) {
+      case 0 -> found.addAll(followOperator(call, bound, live));
+      case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land -> {
+        List<Branch> left = settled(live);
+        for (ExprOrOpArgNode conjunct : arguments) {
+          left = follow(conjunct, bound, left);
+        }
+        found.addAll(left);
+      }
+      case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor -> {
+        for (ExprOrOpArgNode disjunct : arguments) {
+          found.addAll(follow(disjunct, bound, live));
+        }
+      }
+      case ToolGlobals.OPCODE_be -> {
+        IContextEnumerator all = tool.contexts(call, bound, from, primed(live), EvalControl.Clear);
+        for (Context next = all.nextElement(); next != null; next = all.nextElement()) {
+          found.addAll(follow(arguments[0], next, live));
+        }
+      }
+      case ToolGlobals.OPCODE_ite -> {
+        List<Branch> then = satisfying(arguments[0], bound, live);
+        found.addAll(follow(arguments[1], bound, then));
+        found.addAll(follow(arguments[2], bound, without(live, then)));
+      }
+      case ToolGlobals.OPCODE_case -> {
+        List<Branch> left = live;
+        for (ExprOrOpArgNode arm : arguments) {
+          ExprOrOpArgNode[] pair = ((OpApplNode) arm).getArgs();
+          List<Branch> then = pair[0] == null ? left : satisfying(pair[0], bound, left);
+          found.addAll(follow(pair[1], bound, then));
+          left = without(left, then);
+        }
+      }
+      case ToolGlobals.OPCODE_eq -> {
+        // The right side of x' = e is the same for all successors.
+        IValue value = eval(arguments[1], bound, live);
+        found.addAll(filter(live, it -> eval(arguments[0], bound, it).equals(value)));
+      }
+      default -> found.addAll(satisfying(call, bound, live));
+    }
+    return List.copyOf(found);
+  }
+
+  private List<Branch> followOperator(OpApplNode call, Context bound, List<Branch> live) {
+    if (!(tool.lookup(call.getOperator(), bound, false) instanceof OpDefNode operator)
+        || !isAction(operator)
+        || operator.getBody() == null) {
+      return satisfying(call, bound, live);
+    }
+    Call called = new Call(operator.getName().toString(), List.of(call.getArgs()), bound);
+    Context inside = tool.getOpContext(operator, call.getArgs(), bound, true);
+    return settled(
+        follow(operator.getBody(), inside, live.stream().map(it -> it.calling(called)).toList()));
+  }
+
+  private Context substituted(SubstInNode instance, Context bound) {
+    Context inside = bound;
+    for (Subst subst : instance.getSubsts()) {
+      inside = inside.cons(subst.getOp(), tool.getVal(subst.getExpr(), bound, false));
+    }
+    return inside;
+  }
+
+  /// Whether `call` binds a name to, or compares with, a value that differs between successors.
+  private static boolean bindsPrimed(OpApplNode call) {
+    return switch (SpecTree.opcode(call)) {
+      case 0 -> Stream.of(call.getArgs()).anyMatch(Branches::isAction);
+      case ToolGlobals.OPCODE_be ->
+          Stream.of(call.getBdedQuantBounds()).anyMatch(Branches::isAction);
+      case ToolGlobals.OPCODE_eq -> isAction(call.getArgs()[1]);
+      default -> false;
+    };
+  }
+
+  static boolean isAction(SemanticNode node) {
+    return node instanceof LevelNode leveled && leveled.getLevel() == LevelConstants.ActionLevel;
+  }
+
+  private List<Branch> settled(List<Branch> live) {
+    return live.stream().map(it -> it.settled(action.name())).toList();
+  }
+
+  private static List<Branch> without(List<Branch> live, List<Branch> taken) {
+    Set<Branch> left = new LinkedHashSet<>(live);
+    taken.forEach(left::remove);
+    return List.copyOf(left);
+  }
+
+  /// Returns the `live` branches in which a formula is true. Evaluates a state predicate only once.
+  private List<Branch> satisfying(SemanticNode formula, Context bound, List<Branch> live) {
+    return isAction(formula) || live.isEmpty()
+        ? filter(live, it -> isTrue(eval(formula, bound, it)))
+        : orNone(() -> isTrue(eval(formula, bound, live)) ? live : List.of());
+  }
+
+  private static boolean isTrue(IValue value) {
+    return value instanceof BoolValue truth && truth.getVal();
+  }
+
+  private static List<Branch> filter(
+      List<Branch> live, java.util.function.Predicate<List<Branch>> test) {
+    return live.stream()
+        .map(List::of)
+        .flatMap(one -> orNone(() -> test.test(one) ? one : List.<Branch>of()).stream())
+        .toList();
+  }
+
+  private IValue eval(SemanticNode node, Context bound, List<Branch> live) {
+    return tool.eval(node, bound, from, primed(live), EvalControl.Clear);
+  }
+
+  /// Returns the successor of the `live` branches, or a state without values if they have several.
+  private TLCState primed(List<Branch> live) {
+    int first = live.getFirst().successor();
+    return live.stream().allMatch(it -> it.successor() == first)
+        ? successors.get(first)
+        : TLCState.Empty;
+  }
+
+  /// Returns the result of an evaluation, or nothing if it fails. TLC has evaluated the branches
+  /// that lead to a successor, but on another branch it may refuse to compare `1` with `"none"`.
+  private static <T> List<T> orNone(Supplier<List<T>> evaluation) {
+    try {
+      return evaluation.get();
+    } catch (TLCRuntimeException | EvalException | StackOverflowError ignored) {
+      return List.of();
+    }
+  }
+}
