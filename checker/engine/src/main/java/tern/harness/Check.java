@@ -1,9 +1,14 @@
 package tern.harness;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Guard;
@@ -12,20 +17,27 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
-import tern.harness.Property.Kind;
 
 /// Model-checks a protocol: explores every reachable state and checks safety and liveness
 /// properties.
 ///
 /// ```java
-/// Check.of(new TwoPhaseCommit(3), always("Consistent", State::isConsistent)).run().requireHolds();
+/// Check.of(new LockServer(3))
+///     .always("Exclusive", state -> state.holders().size() <= 1)
+///     .leadsTo("Served", state -> state.waits(1), state -> state.holds(1))
+///     .fair(Fairness.weak(Release.class), Fairness.strong(Grant.class).each())
+///     .noDeadlock()
+///     .requireHolds();
 /// ```
 ///
 /// @param <S> a state
 /// @param <E> an event
 public final class Check<S, E> {
   private final Explored<S, ?, ?, E> protocol;
-  private final List<Property<S>> properties;
+  private final List<Predicate<S>> bounds = new ArrayList<>();
+  private List<Property<S>> properties = List.of();
+  private @Nullable List<Fairness<?>> fairness;
+  private int threads = Runtime.getRuntime().availableProcessors();
   private Limits limits =
       new Limits(10_000_000, Duration.ofMinutes(10), Runtime.getRuntime().maxMemory());
   private Paper paper = Paper.PLAIN;
@@ -34,11 +46,12 @@ public final class Check<S, E> {
   /// messages, so that `Check` needs no type parameters for them.
   private record Explored<S, N, M, E>(
       NodeSystem<S, N, M, E> system, List<Question<S, N>> questions) {
-    StateGraph<S, E> explore(Limits limits) {
-      int threads = Runtime.getRuntime().availableProcessors();
-      return new Explorer(threads)
+    StateGraph<S, E> explore(Check<S, E> check) {
+      var all = new ArrayList<>(Check.<S, N>questions(check.properties));
+      all.addAll(questions);
+      return new Explorer(check.threads)
           .catching()
-          .explore(Guard.of(system), questions, limits, ExploreProgress.NONE);
+          .explore(Guard.within(system, check.bounds), all, check.limits, ExploreProgress.NONE);
     }
 
     Explored<S, N, M, E> withoutQuestions() {
@@ -46,9 +59,8 @@ public final class Check<S, E> {
     }
   }
 
-  private Check(Explored<S, ?, ?, E> protocol, List<Property<S>> properties) {
+  private Check(Explored<S, ?, ?, E> protocol) {
     this.protocol = protocol;
-    this.properties = List.copyOf(properties);
   }
 
   /// Creates a check of a [StateMachine] or a [NodeSystem]. It covers the properties that the
@@ -75,20 +87,28 @@ public final class Check<S, E> {
   public static <S, N, M, E> Check<S, E> of(
       NodeSystem<S, N, M, E> protocol, List<Question<S, N>> questions, Property<S>... properties) {
     Purity.require(protocol);
-    var all = all(protocol, List.of(properties));
-    Guard.requireDistinct(
-        Stream.concat(all.stream().map(Property::name), questions.stream().map(Question::name))
-            .toList());
-    var ofStates =
-        all.stream().filter(it -> it.kind() != Kind.EVENTUALLY).map(Check::<S, N>question);
-    return new Check<>(
-        new Explored<>(protocol, Stream.concat(ofStates, questions.stream()).toList()), all);
+    return new Check<S, E>(new Explored<>(protocol, List.copyOf(questions)))
+        .check(all(protocol, List.of(properties)));
   }
 
-  /// Converts an `always` or `sometimes` property to a question about whole states.
-  static <S, N> Question<S, N> question(Property<S> property) {
-    var kind = property.kind() == Kind.ALWAYS ? Question.Kind.INVARIANT : Question.Kind.REACH;
-    return Question.ofState(property.name(), kind, property.test());
+  /// Returns the questions through which a search evaluates those of `properties` that are not
+  /// about liveness, in their order.
+  ///
+  /// Internal: this method may change with any release.
+  public static <S, N> List<Question<S, N>> questions(List<Property<S>> properties) {
+    return properties.stream()
+        .filter(it -> !it.kind().isLiveness())
+        .map(Check::<S, N>question)
+        .toList();
+  }
+
+  static <S, N> Question<S, N> question(Property<S> it) {
+    return switch (it.kind()) {
+      case ALWAYS -> Question.ofState(it.name(), Question.Kind.INVARIANT, it.test());
+      case NO_DEADLOCK ->
+          new Question<>(it.name(), Question.Kind.INVARIANT, new Question.AtEnd<>(it.test()));
+      default -> Question.ofState(it.name(), Question.Kind.REACH, it.test());
+    };
   }
 
   @SuppressWarnings("unchecked") // a protocol declares properties of its own state type
@@ -113,6 +133,102 @@ public final class Check<S, E> {
     return all;
   }
 
+  /// Adds properties to check.
+  ///
+  /// @throws InvalidProtocolException if two properties have one name
+  public Check<S, E> check(List<Property<S>> more) {
+    var all = all(properties, more);
+    var others = protocol.questions().stream().map(Question::name);
+    Guard.requireDistinct(Stream.concat(all.stream().map(Property::name), others).toList());
+    properties = all;
+    return this;
+  }
+
+  /// Adds properties to check.
+  @SafeVarargs
+  @SuppressWarnings("varargs") // the array is only read
+  public final Check<S, E> check(Property<S>... more) {
+    return check(List.of(more));
+  }
+
+  /// Adds an [invariant][Property#always].
+  public Check<S, E> always(String name, Predicate<S> test) {
+    return check(Property.always(name, test));
+  }
+
+  /// Adds a [reachability property][Property#sometimes].
+  public Check<S, E> sometimes(String name, Predicate<S> test) {
+    return check(Property.sometimes(name, test));
+  }
+
+  /// Adds the property that `test` is true [again and again][Property#eventually].
+  public Check<S, E> eventually(String name, Predicate<S> test) {
+    return check(Property.eventually(name, test));
+  }
+
+  /// Adds the property that `test` is true [at least once][Property#inevitably] in every behaviour.
+  public Check<S, E> inevitably(String name, Predicate<S> test) {
+    return check(Property.inevitably(name, test));
+  }
+
+  /// Adds the property that whenever `premise` is true, `goal` is true then or later.
+  public Check<S, E> leadsTo(String name, Predicate<S> premise, Predicate<S> goal) {
+    return check(Property.leadsTo(name, premise, goal));
+  }
+
+  /// Adds a leads-to property for each of `values`, named like `Served(1)`.
+  public <T> Check<S, E> leadsTo(
+      String name, Collection<T> values, BiPredicate<S, T> premise, BiPredicate<S, T> goal) {
+    return check(Property.leadsTo(name, values, premise, goal));
+  }
+
+  /// Adds the property that every reachable state has a step; see [Property#noDeadlock()].
+  public Check<S, E> noDeadlock() {
+    return check(Property.<S>noDeadlock());
+  }
+
+  /// Adds the property that every reachable state has a step, or satisfies `isFinal`.
+  public Check<S, E> noDeadlock(Predicate<S> isFinal) {
+    return check(Property.noDeadlock(isFinal));
+  }
+
+  /// Declares fairness for the liveness properties. Several calls add up. No other step is then
+  /// fair, whatever the protocol [declares][Assumes#fairness] (default: the protocol's declaration,
+  /// or else [Fairness#byDefault]).
+  public Check<S, E> fair(Fairness<?>... more) {
+    var all = new ArrayList<Fairness<?>>(fairness == null ? List.of() : fairness);
+    all.addAll(List.of(more));
+    fairness = all;
+    return this;
+  }
+
+  /// Confines the search to the states that satisfy `within`, in addition to the protocol's own
+  /// bounds. As with TLC's `CONSTRAINT`, a state outside the bound is checked, but not explored
+  /// further. It is neither a deadlock nor the end of a behaviour.
+  public Check<S, E> bound(Predicate<S> within) {
+    bounds.add(Objects.requireNonNull(within, "within"));
+    return this;
+  }
+
+  /// Sets the number of states at which the search gives up (default: ten million).
+  public Check<S, E> maxStates(int states) {
+    return within(new Limits(states, limits.time(), limits.heap()));
+  }
+
+  /// Sets the time after which the search gives up (default: ten minutes).
+  public Check<S, E> maxTime(Duration time) {
+    return within(new Limits(limits.states(), time, limits.heap()));
+  }
+
+  /// Sets the number of threads of the search (default: the number of processors).
+  public Check<S, E> threads(int threads) {
+    if (threads < 1) {
+      throw new IllegalArgumentException("threads must be at least 1: " + threads);
+    }
+    this.threads = threads;
+    return this;
+  }
+
   /// Sets the limits of the search (default: ten million states, ten minutes and the JVM's heap).
   public Check<S, E> within(Limits limits) {
     this.limits = limits;
@@ -135,7 +251,14 @@ public final class Check<S, E> {
   ///   property changes a state
   /// @throws tern.checker.engine.ExplorationException if [NodeSystem#state] throws
   public Result<S, E> run() {
-    return requireEnded(evaluate(protocol.explore(limits)));
+    return requireEnded(evaluate(protocol.explore(this)));
+  }
+
+  /// Explores the protocol, and returns the result if every property holds. Intended for tests.
+  ///
+  /// @throws AssertionError with a diagram of each violation, or if there is no property to check
+  public Result<S, E> requireHolds() {
+    return run().requireHolds();
   }
 
   /// Returns `result`, or throws an [UnboundedException] if its search has reached a limit without
@@ -149,20 +272,22 @@ public final class Check<S, E> {
     return result;
   }
 
-  /// Returns a check of only the `eventually` properties.
+  /// Returns a check of only the liveness properties, with the protocol's own assumptions.
   ///
   /// Internal: this method may change with any release.
   public Check<S, E> onlyLiveness() {
-    var wanted = properties.stream().filter(it -> it.kind() == Kind.EVENTUALLY).toList();
-    return new Check<>(protocol.withoutQuestions(), wanted);
+    var wanted = properties.stream().filter(it -> it.kind().isLiveness()).toList();
+    return new Check<>(protocol.withoutQuestions()).check(wanted);
   }
 
   /// Builds the result from a graph that the caller has already explored. The graph's list of
-  /// questions must begin with this check's `always` and `sometimes` properties, in the same order.
+  /// questions must begin with the [#questions] of this check's properties.
   ///
   /// Internal: this method may change with any release.
   public Result<S, E> evaluate(StateGraph<S, E> graph) {
-    return Verdicts.of(protocol.system(), properties, graph, paper);
+    var system = protocol.system();
+    var fair = new FairSteps<>(system, fairness == null ? FairSteps.declaredBy(system) : fairness);
+    return Verdicts.of(system, properties, fair, graph, paper);
   }
 
   static String steps(int count) {

@@ -5,66 +5,106 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.NodeSystem;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.StateGraph.Caught;
 import tern.checker.engine.Thrown;
 import tern.checker.engine.liveness.Demands;
+import tern.checker.engine.liveness.Demands.Response;
 import tern.checker.engine.liveness.Ends;
 import tern.checker.engine.liveness.Lasso;
 import tern.checker.engine.liveness.Liveness;
 import tern.checker.engine.liveness.Task;
+import tern.harness.Property.Kind;
 
-/// The results of a protocol's `eventually` properties on its state graph. There are none if the
-/// graph is incomplete.
+/// The results of a protocol's liveness properties on its state graph. There are none if the graph
+/// is incomplete.
 final class Eventually<S, E> {
-  private final NodeSystem<S, ?, ?, E> system;
+  private final FairSteps<E> fair;
   private final StateGraph<S, E> graph;
   private final List<Property<S>> wanted;
   private final Set<Property<S>> throwing = new LinkedHashSet<>();
+  private final List<String> warnings = new ArrayList<>();
   private final List<Ends<S, E>> ends;
 
-  /// Checks those of `properties` that are of the kind `EVENTUALLY`.
-  Eventually(NodeSystem<S, ?, ?, E> system, List<Property<S>> properties, StateGraph<S, E> graph) {
-    this.system = system;
+  /// Checks those of `properties` that are about liveness.
+  Eventually(List<Property<S>> properties, FairSteps<E> fair, StateGraph<S, E> graph) {
+    this.fair = fair;
     this.graph = graph;
-    this.wanted = properties.stream().filter(it -> it.kind() == Property.Kind.EVENTUALLY).toList();
+    this.wanted = properties.stream().filter(it -> it.kind().isLiveness()).toList();
     this.ends = wanted.isEmpty() || !graph.complete() ? List.of() : check();
   }
 
   private List<Ends<S, E>> check() {
     var names = wanted.stream().map(Property::name).toList();
-    var demands = new Demands<S, E>(names, this::tasks, Guard.of(system)::action);
-    return Liveness.check(graph, demands, unused -> true).orElseThrow().ends();
+    var responses = new ArrayList<Response<S>>();
+    for (var it : wanted) {
+      if (it.kind() != Kind.EVENTUALLY) {
+        responses.add(
+            new Response<>(task(it), premise(it), it.kind() == Kind.INEVITABLY, goal(it)));
+      }
+    }
+    var demands = new Demands<S, E>(names, this::tasks, responses, fair);
+    var results = Liveness.check(graph, demands, visited -> true).orElseThrow().ends();
+    warnings.addAll(fair.warnings());
+    for (var it : wanted) {
+      if (it.kind() == Kind.LEADS_TO && isNeverTrue(premise(it)) && !throwing.contains(it)) {
+        warnings.add("the premise of " + it.name() + " is true in no reachable state");
+      }
+    }
+    return results;
+  }
+
+  private boolean isNeverTrue(Predicate<S> test) {
+    return IntStream.range(0, graph.size()).mapToObj(graph::state).noneMatch(test);
+  }
+
+  private static Task task(Property<?> property) {
+    return new Task(property.name(), property.name());
   }
 
   private List<Task> tasks(S state) {
     var tasks = new ArrayList<Task>();
     for (var property : wanted) {
-      try {
-        if (!Guard.test(property.name(), property.test(), state)) {
-          tasks.add(new Task(property.name(), property.name()));
-        }
-      } catch (Throwable e) {
-        if (!Thrown.isViolation(e)) {
-          throw e;
-        }
-        throwing.add(property);
+      if (!goal(property).test(state)) {
+        tasks.add(task(property));
       }
     }
     return tasks;
   }
 
+  private Predicate<S> premise(Property<S> property) {
+    return state -> test(property, property.premise(), state, false);
+  }
+
+  private Predicate<S> goal(Property<S> property) {
+    return state -> test(property, property.test(), state, true);
+  }
+
+  /// Evaluates a part of a property. If that throws, records the property and returns `otherwise`.
+  private boolean test(Property<S> property, Predicate<S> part, S state, boolean otherwise) {
+    try {
+      return Guard.test(property.name(), part, state);
+    } catch (Throwable e) {
+      if (!Thrown.isViolation(e)) {
+        throw e;
+      }
+      throwing.add(property);
+      return otherwise;
+    }
+  }
+
   /// Returns the fairness that was assumed, or an empty string if nothing was checked.
   String fairness() {
-    if (ends.isEmpty()) {
-      return "";
-    }
-    return system instanceof StateMachine
-        ? "weak fairness of each action as a whole, not of each of its parameter values"
-        : "weak fairness of each action as a whole, and none for moves that are not owed";
+    return ends.isEmpty() ? "" : fair.toString();
+  }
+
+  /// Returns a sentence for each fairness declaration and each premise that has had no effect.
+  List<String> warnings() {
+    return warnings;
   }
 
   /// Whether a property is false in a state with a fatal failure, where every behaviour ends.
@@ -88,7 +128,8 @@ final class Eventually<S, E> {
     for (int number = 0; number < graph.size(); number++) {
       var state = graph.state(number);
       try {
-        var unused = Guard.test(property.name(), property.test(), state);
+        Guard.test(property.name(), property.premise(), state);
+        Guard.test(property.name(), property.test(), state);
       } catch (Throwable e) {
         if (!Thrown.isViolation(e)) {
           throw e;

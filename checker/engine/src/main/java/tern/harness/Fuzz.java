@@ -203,7 +203,7 @@ public final class Fuzz<S, E> {
         campaign.events(),
         violations,
         unreached,
-        ofKind(Kind.EVENTUALLY).map(Property::name).toList(),
+        properties.stream().filter(it -> it.kind().isLiveness()).map(Property::name).toList(),
         notes);
   }
 
@@ -245,11 +245,12 @@ public final class Fuzz<S, E> {
     return replayer(goal -> goal.or(unused -> true)); // a goal is violated only if it throws
   }
 
-  /// Returns a replayer that checks the `always` properties, and for each `sometimes` property the
-  /// invariant that `ofGoal` derives from its test.
+  /// Returns a replayer that checks the `always` properties and deadlock, and for each `sometimes`
+  /// property the invariant that `ofGoal` derives from its test.
   private Replayer<S, E> replayer(UnaryOperator<Predicate<S>> ofGoal) {
     var goals =
         ofKind(Kind.SOMETIMES).map(it -> Property.always(it.name(), ofGoal.apply(it.test())));
-    return protocol.apply(Stream.concat(ofKind(Kind.ALWAYS), goals).toList());
+    var safety = Stream.concat(ofKind(Kind.ALWAYS), ofKind(Kind.NO_DEADLOCK));
+    return protocol.apply(Stream.concat(safety, goals).toList());
   }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /// @param events the number of steps taken
 /// @param violations a shrunk schedule for each violated invariant and each failure, by name
 /// @param unreached the `sometimes` properties that no walk satisfied; they may still be reachable
-/// @param unchecked the `eventually` properties, which only [Check] can decide
+/// @param unchecked the liveness properties, which only [Check] can decide
 /// @param notes a sentence for each thing that limited the run, such as stale corpus entries or a
 ///   simulation that is not deterministic
 public record FuzzResult<S, E>(

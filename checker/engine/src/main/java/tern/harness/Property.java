@@ -1,6 +1,9 @@
 package tern.harness;
 
+import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /// A named property of a protocol, for [Check] and [Fuzz].
@@ -8,11 +11,23 @@ import java.util.function.Predicate;
 /// @param name the name in reports, which no other property may have; if the TLA+ spec has the same
 ///   property, use its name
 /// @param test a pure predicate on the global state
-public record Property<S>(String name, Kind kind, Predicate<S> test) {
+/// @param premise for a leads-to property, the states from which `test` must come true; for the
+///   other kinds, a predicate that is always true
+public record Property<S>(String name, Kind kind, Predicate<S> test, Predicate<S> premise) {
+  @SuppressWarnings("UnnecessaryLambda") // one instance, so that equal properties stay equal
+  private static final Predicate<Object> TRUE = state -> true;
+
   public Property {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(kind, "kind");
     Objects.requireNonNull(test, "test");
+    Objects.requireNonNull(premise, "premise");
+  }
+
+  /// Creates a property without a premise.
+  @SuppressWarnings("unchecked") // the predicate accepts any object
+  public Property(String name, Kind kind, Predicate<S> test) {
+    this(name, kind, test, (Predicate<S>) TRUE);
   }
 
   /// The kind of a property, which determines when its test must be true.
@@ -22,9 +37,20 @@ public record Property<S>(String name, Kind kind, Predicate<S> test) {
     /// The test must be true in at least one reachable state. Use this to detect invariants that
     /// hold only because nothing happens.
     SOMETIMES,
-    /// The test must be true infinitely often in every behaviour, assuming that every action is
-    /// weakly fair. This is `[]<>P`.
-    EVENTUALLY
+    /// The test must be true infinitely often in every fair behaviour. This is `[]<>P`.
+    EVENTUALLY,
+    /// In every fair behaviour, the test must be true in or after each state that satisfies the
+    /// premise. This is `P ~> Q`.
+    LEADS_TO,
+    /// The test must be true at least once in every fair behaviour. This is `<>P`.
+    INEVITABLY,
+    /// The test must be true in every reachable state that has no step.
+    NO_DEADLOCK;
+
+    /// Whether the verdict depends on [Fairness], so that only a complete search can give it.
+    public boolean isLiveness() {
+      return this == EVENTUALLY || this == LEADS_TO || this == INEVITABLY;
+    }
   }
 
   /// Returns an invariant: `test` must be true in every reachable state.
@@ -37,9 +63,44 @@ public record Property<S>(String name, Kind kind, Predicate<S> test) {
     return new Property<>(name, Kind.SOMETIMES, test);
   }
 
-  /// Returns a liveness property: `test` must never stay false forever, assuming that every action
-  /// is weakly fair. Only [Check] evaluates such a property.
+  /// Returns a liveness property: `test` must never stay false forever (`[]<>` in TLA+).
   public static <S> Property<S> eventually(String name, Predicate<S> test) {
     return new Property<>(name, Kind.EVENTUALLY, test);
+  }
+
+  /// Returns a liveness property: every behaviour must reach a state in which `test` is true (`<>`
+  /// in TLA+). Unlike with [#eventually], once is enough.
+  public static <S> Property<S> inevitably(String name, Predicate<S> test) {
+    return new Property<>(name, Kind.INEVITABLY, test);
+  }
+
+  /// Returns a liveness property: whenever `premise` is true, `goal` must be true then or later
+  /// (`~>` in TLA+).
+  public static <S> Property<S> leadsTo(String name, Predicate<S> premise, Predicate<S> goal) {
+    return new Property<>(name, Kind.LEADS_TO, goal, premise);
+  }
+
+  /// Returns a leads-to property for each of `values`, named like `Served(1)`.
+  public static <S, T> List<Property<S>> leadsTo(
+      String name, Collection<T> values, BiPredicate<S, T> premise, BiPredicate<S, T> goal) {
+    return values.stream()
+        .map(it ->
+            Property.<S>leadsTo(
+                name + "(" + Names.text(it) + ")",
+                state -> premise.test(state, it),
+                state -> goal.test(state, it)))
+        .toList();
+  }
+
+  /// Returns the property `NoDeadlock`: every reachable state must have a step. As in TLC, a step
+  /// that changes nothing counts, and so does a step that leaves the bound.
+  public static <S> Property<S> noDeadlock() {
+    return noDeadlock(state -> false);
+  }
+
+  /// Returns the property `NoDeadlock`, which accepts a state without steps if it satisfies
+  /// `isFinal`.
+  public static <S> Property<S> noDeadlock(Predicate<S> isFinal) {
+    return new Property<>("NoDeadlock", Kind.NO_DEADLOCK, isFinal);
   }
 }

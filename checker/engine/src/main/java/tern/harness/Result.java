@@ -14,14 +14,27 @@ import tern.checker.engine.StateGraph;
 ///   order
 /// @param undecided the names of the properties that are neither violated nor known to hold,
 ///   because a limit was reached, a node failed, or a step or the property itself threw
-/// @param fairness the assumption under which the `eventually` properties were checked; empty if
-///   none was checked
+/// @param fairness the assumption under which the liveness properties were checked; empty if none
+///   was checked
+/// @param warnings a sentence for each likely mistake that leaves the verdicts valid, such as a
+///   [Fairness] that matches no step
 public record Result<S, E>(
     StateGraph<S, E> graph,
     int properties,
     List<Violation<S, E>> violations,
     List<String> undecided,
-    String fairness) {
+    String fairness,
+    List<String> warnings) {
+
+  /// Creates a result without warnings.
+  public Result(
+      StateGraph<S, E> graph,
+      int properties,
+      List<Violation<S, E>> violations,
+      List<String> undecided,
+      String fairness) {
+    this(graph, properties, violations, undecided, fairness, List.of());
+  }
 
   /// Creates a result in which every property is decided, and none is about liveness.
   public Result(StateGraph<S, E> graph, int properties, List<Violation<S, E>> violations) {
@@ -31,6 +44,19 @@ public record Result<S, E>(
   public Result {
     undecided = List.copyOf(undecided);
     violations = List.copyOf(violations);
+    warnings = List.copyOf(warnings);
+  }
+
+  /// Returns the number of states within the bound, which TLC calls distinct states. The graph also
+  /// has the [#cuts].
+  public int states() {
+    return graph.size() - cuts();
+  }
+
+  /// Returns the number of states outside the bound that the search has reached. Each was checked,
+  /// but not explored further.
+  public int cuts() {
+    return graph.outside();
   }
 
   /// Whether the search is complete, every property holds and no node has failed.
@@ -38,7 +64,8 @@ public record Result<S, E>(
     return violations.isEmpty() && graph.complete();
   }
 
-  /// Returns this result if every property holds. Intended for tests.
+  /// Returns this result if every property holds. Intended for tests. Prints any warnings on
+  /// standard error, as a test that passes shows nothing else.
   ///
   /// @throws AssertionError with a diagram of each violation, or if there was no property to check
   public Result<S, E> requireHolds() {
@@ -47,19 +74,25 @@ public record Result<S, E>(
       graph.caught().forEach(it -> error.addSuppressed(it.thrown().exception()));
       throw error;
     }
+    warnings.forEach(it -> System.err.println("tern: warning: " + Plain.of(it)));
     return this;
   }
 
-  /// Returns a diagram of each violation, followed by the fairness assumption, if any, and a
-  /// summary line with the size of the graph.
+  /// Returns a diagram of each violation, followed by any warnings, assumed fairness and cuts, and
+  /// a summary line with the size of the graph.
   @Override
   public String toString() {
     return violations.stream().map(it -> it + "\n").collect(joining())
-        + (fairness.isEmpty() ? "" : "Liveness assumes " + fairness + ".\n")
+        + warnings.stream().map(it -> "Warning: " + Plain.of(it) + ".\n").collect(joining())
+        + (fairness.isEmpty() ? "" : "Liveness assumes " + Plain.of(fairness) + ".\n")
+        + (cuts() == 0
+            ? ""
+            : "The bound cut the search at %,d further state%s, checked but not explored.\n"
+                .formatted(cuts(), cuts() == 1 ? "" : "s"))
         + "%,d state%s, %,d step%s, depth %d%s: %s"
             .formatted(
-                graph.size(),
-                graph.size() == 1 ? "" : "s",
+                states(),
+                states() == 1 ? "" : "s",
                 graph.transitions(),
                 graph.transitions() == 1 ? "" : "s",
                 graph.depth(),
@@ -72,10 +105,11 @@ public record Result<S, E>(
       return (violations.isEmpty() ? "no violation so far" : violations.size() + " violated")
           + (undecided.isEmpty() ? "" : "; not decided: " + Plain.of(String.join(", ", undecided)));
     }
+    var scope = cuts() == 0 ? "" : " within the bound";
     return switch (properties) {
       case 0 -> "no property was checked: implement Promises, or pass properties to Check.of";
-      case 1 -> "the property holds";
-      default -> "all " + properties + " properties hold";
+      case 1 -> "the property holds" + scope;
+      default -> "all " + properties + " properties hold" + scope;
     };
   }
 }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Violated;
+import tern.harness.Property.Kind;
 
 /// Adapts a [Simulation] to the fuzzer's [Subject] interface. It has no steps until it is reset.
 final class Simulated<S extends Simulation> implements Subject {
@@ -48,16 +49,27 @@ final class Simulated<S extends Simulation> implements Subject {
     try {
       change.run();
       var now = Objects.requireNonNull(simulation);
-      invariants.forEach(it -> violated.test(it.name(), it.test(), now));
+      test(Kind.ALWAYS, now);
       var names = new ArrayList<>(now.enabled());
       names.sort(null); // the simulation's own order may come from a hash table
       enabled = names;
+      if (names.isEmpty()) {
+        test(Kind.NO_DEADLOCK, now);
+      }
       outline = now.outline().hashCode();
     } catch (Throwable e) {
       violated.add("", e);
       failed = true;
       enabled = List.of();
       outline = 0;
+    }
+  }
+
+  private void test(Kind kind, S now) {
+    for (var it : invariants) {
+      if (it.kind() == kind) {
+        violated.test(it.name(), it.test(), now);
+      }
     }
   }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
@@ -36,20 +37,26 @@ final class Verdicts<S, E> {
   static <S, E> Result<S, E> of(
       NodeSystem<S, ?, ?, E> system,
       List<Property<S>> properties,
+      FairSteps<E> fair,
       StateGraph<S, E> graph,
       Paper paper) {
-    return new Verdicts<>(system, graph, paper).result(properties);
+    if (graph.outside() == graph.size() && graph.caught().isEmpty()) {
+      throw new InvalidProtocolException(
+          "every initial state is outside the bound",
+          "a bound must be true in the states to explore");
+    }
+    return new Verdicts<>(system, graph, paper).result(properties, fair);
   }
 
-  private Result<S, E> result(List<Property<S>> properties) {
-    var eventually = new Eventually<>(system, properties, graph);
+  private Result<S, E> result(List<Property<S>> properties, FairSteps<E> fair) {
+    var eventually = new Eventually<>(properties, fair, graph);
     graph.failures().forEach((name, state) -> violated(name, name, graph.path(state)));
     graph.caught().forEach(this::addException);
     eventually.caught().forEach(this::addException);
     int question = 0;
     for (var property : properties) {
-      if (property.kind() == Property.Kind.EVENTUALLY) {
-        addLiveness(property.name(), eventually);
+      if (property.kind().isLiveness()) {
+        addLiveness(property, eventually);
       } else {
         addQuestion(question++);
       }
@@ -58,7 +65,8 @@ final class Verdicts<S, E> {
     while (question < graph.questions().size()) {
       addQuestion(question++);
     }
-    return new Result<>(graph, checked, violations, undecided, eventually.fairness());
+    return new Result<>(
+        graph, checked, violations, undecided, eventually.fairness(), eventually.warnings());
   }
 
   /// Adds the violation for an exception. Its name includes the place in the code only if an
@@ -81,19 +89,24 @@ final class Verdicts<S, E> {
     if (verdict.witness().isEmpty() && !isExhaustive(name)) {
       undecided.add(name);
     } else if (!verdict.holds() && verdict.kind() == Question.Kind.REACH) {
-      var what = line("%s is not reachable: %,d states, complete".formatted(name, graph.size()));
+      var scope = graph.outside() == 0 ? "complete" : "within the bound";
+      int states = graph.size() - graph.outside();
+      var what = line("%s is not reachable: %,d states, %s".formatted(name, states, scope));
       var nowhere = new Path<S, E>(graph.state(StateGraph.INITIAL), List.of());
       violations.add(new Violation<>(name, what, nowhere, List.of(), what + "\n"));
     } else if (!verdict.holds()) {
       var path = graph.witness(question).orElseThrow();
-      violated(name, name + " does not hold after " + Check.steps(path.length()), path);
+      var what = name + " does not hold after " + Check.steps(path.length());
+      boolean deadlock = graph.questions().get(question).scope() instanceof Question.AtEnd;
+      violated(name, what + (deadlock ? ": no step is enabled" : ""), path);
     }
   }
 
-  private void addLiveness(String name, Eventually<S, E> eventually) {
+  private void addLiveness(Property<S> property, Eventually<S, E> eventually) {
+    var name = property.name();
     var lasso = eventually.lasso(name);
     if (lasso.isPresent()) {
-      violated(name, lasso.get());
+      violated(property, lasso.get());
     } else if (!isExhaustive(name) || eventually.isFalseAtFailure(name)) {
       undecided.add(name);
     }
@@ -105,11 +118,20 @@ final class Verdicts<S, E> {
     return graph.complete() && !threw.contains("") && !threw.contains(property);
   }
 
-  private void violated(String name, Lasso<S, E> lasso) {
+  private void violated(Property<S> property, Lasso<S, E> lasso) {
     var cycle = lasso.cycle();
     var where = cycle.isEmpty() ? "at the end" : "in a loop of " + Check.steps(cycle.size());
-    var what = "%s does not hold: %s it stays false forever".formatted(name, where);
-    violated(name, what, lasso.stem(), cycle, cycle.size());
+    var when = lasso.since() == 0 ? "in the initial state" : "after step " + lasso.since();
+    var why =
+        switch (property.kind()) {
+          case LEADS_TO ->
+              "its premise is true %s, but %s its goal stays false forever".formatted(when, where);
+          case INEVITABLY ->
+              "it is false from the start, and %s it stays false forever".formatted(where);
+          default -> where + " it stays false forever";
+        };
+    var name = property.name();
+    violated(name, name + " does not hold: " + why, lasso.stem(), cycle, cycle.size());
   }
 
   private void violated(String name, String what, Path<S, E> path) {

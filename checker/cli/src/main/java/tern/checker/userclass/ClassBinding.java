@@ -123,14 +123,7 @@ public record ClassBinding(
 
   @Override
   public List<Question<Object, Object>> questions() {
-    return properties().stream()
-        .filter(it -> it.kind() != Kind.EVENTUALLY)
-        .map(it ->
-            Question.ofState(
-                it.name(),
-                it.kind() == Kind.ALWAYS ? Question.Kind.INVARIANT : Question.Kind.REACH,
-                it.test()))
-        .toList();
+    return Check.questions(properties());
   }
 
   /// Returns the default limits for exploring a user's class. They bound the states, time and
@@ -143,7 +136,9 @@ public record ClassBinding(
   @Override
   public Predicate<Object> situation(String text) {
     var tests = new HashMap<String, Predicate<Object>>();
-    properties().forEach(property -> tests.put(property.name(), property.test()));
+    properties().stream()
+        .filter(it -> it.kind() != Kind.LEADS_TO && it.kind() != Kind.NO_DEADLOCK)
+        .forEach(it -> tests.put(it.name(), it.test()));
     var predicate = PredicateParser.parse(text, Forms.of(initial().getClass()).keySet(), tests);
     return state -> predicate.test(new StateView(state));
   }
@@ -156,10 +151,10 @@ public record ClassBinding(
 
   @Override
   public CommandResult liveness(Limits limits) {
-    var wanted = properties(Kind.EVENTUALLY).toList();
+    var wanted = liveness().toList();
     if (wanted.isEmpty()) {
       throw new UserError(
-          name + " has no liveness property: add an eventually(...) to properties()");
+          name + " has no liveness property: add eventually(...) or leadsTo(...) to properties()");
     }
     var graph = Search.requireComplete(name, Search.explore(name, system, List.of(), limits));
     return new ClassResult(this, wanted, Check.of(system).onlyLiveness(), graph).forCommand();
@@ -250,7 +245,7 @@ public record ClassBinding(
     int repeated =
         behaviour.repeated().isEmpty() ? -1 : machine.path(violating, behaviour.stem()).length();
     var conclusion =
-        Stream.concat(violated(path.last()), thrown(path)).map(it -> "✗ " + Plain.of(it)).toList();
+        Stream.concat(violated(path.last()), halted(path)).map(it -> "✗ " + Plain.of(it)).toList();
     if (outcome instanceof Replay.Divergence divergence) {
       var ending = Ending.of(trace, divergence);
       conclusion = Stream.concat(Stream.of(ending.headline()), ending.lines().stream()).toList();
@@ -287,6 +282,7 @@ public record ClassBinding(
   /// in it.
   private Stream<String> violated(Object state) {
     return properties().stream()
+        .filter(it -> it.kind() != Kind.NO_DEADLOCK)
         .flatMap(it -> {
           try {
             return it.test().test(state) || it.kind() != Kind.ALWAYS
@@ -298,12 +294,16 @@ public record ClassBinding(
         });
   }
 
-  /// Returns a sentence about the exception that the protocol throws at the end of a path, if any.
-  private Stream<String> thrown(Path<Object, Object> path) {
+  /// Returns a sentence about the deadlock, or the protocol's exception, at the end of a path.
+  private Stream<String> halted(Path<Object, Object> path) {
     var walk = Walk.along(system, path);
     try {
       var _ = walk.steps();
-      return Stream.of();
+      return properties(Kind.NO_DEADLOCK)
+          .filter(it -> walk.isDeadEnd() && !it.test().test(path.last()))
+          .map(it -> it.name() + " does not hold at the end: no step is enabled")
+          .toList()
+          .stream();
     } catch (RuntimeException | Error e) {
       return Stream.of(sentence("The protocol", e));
     }
@@ -317,6 +317,10 @@ public record ClassBinding(
       throw (RuntimeException) e;
     }
     return "%s throws at the end: %s".formatted(subject, Thrown.of("", e).description());
+  }
+
+  Stream<Property<Object>> liveness() {
+    return properties().stream().filter(it -> it.kind().isLiveness());
   }
 
   Stream<Property<Object>> properties(Kind kind) {

@@ -107,7 +107,7 @@ final class ClassFuzzTarget implements FuzzTarget {
   @Override
   public List<String> coverage(Campaign campaign, boolean early, ObjectNode json) {
     unreached.forEach(json.putArray("unreached")::add);
-    var liveness = plain.properties(Kind.EVENTUALLY).map(Property::name).toList();
+    var liveness = plain.liveness().map(Property::name).toList();
     return Stream.of(
             "Not reached: " + String.join(", ", unreached),
             "Liveness is not checked: " + String.join(", ", liveness))

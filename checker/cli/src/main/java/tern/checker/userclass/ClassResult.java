@@ -57,7 +57,12 @@ record ClassResult(
             .toList();
     var shown =
         new Result<>(
-            result.graph(), result.properties(), violations, result.undecided(), result.fairness());
+            result.graph(),
+            result.properties(),
+            violations,
+            result.undecided(),
+            result.fairness(),
+            result.warnings());
     var others = Plain.of(String.join(", ", unchecked()));
     return shown + (others.isEmpty() ? "" : "; not checked: " + others) + "\n";
   }
@@ -78,7 +83,8 @@ record ClassResult(
   private TraceView view(Violation<Object, Object> violation) {
     var steps = Stream.concat(violation.path().steps().stream(), violation.cycle().stream());
     var path = new Path<>(violation.path().initial(), steps.toList());
-    int repeated = is(violation, Kind.EVENTUALLY) ? violation.cycle().size() : -1;
+    boolean endless = binding.liveness().anyMatch(it -> it.name().equals(violation.property()));
+    int repeated = endless ? violation.cycle().size() : -1;
     return new ClassTrace(binding, path, repeated, true, List.of(violation.what()));
   }
 
@@ -94,6 +100,12 @@ record ClassResult(
     json.put("livenessChecked", !result.fairness().isEmpty());
     if (!result.fairness().isEmpty()) {
       json.put("fairness", result.fairness());
+    }
+    if (result.cuts() > 0) {
+      json.put("cuts", result.cuts()).withObjectProperty("kernel").put("distinct", result.states());
+    }
+    if (!result.warnings().isEmpty()) {
+      result.warnings().forEach(json.putArray("warnings")::add);
     }
     if (!unchecked().isEmpty()) {
       unchecked().forEach(json.putArray("notChecked")::add);

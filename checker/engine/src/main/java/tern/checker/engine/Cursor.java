@@ -86,14 +86,10 @@ public final class Cursor<S, E> {
   }
 
   /// Whether some steps of the current state are unknown, because the protocol has thrown in it, or
-  /// because it is outside the bound.
+  /// because it is outside the bound. Call [#forEachStep] first.
   ///
   /// Internal: this method may change with any release.
   public boolean lacksSteps() {
-    if (!cache.isCatching() && !cache.isBounded()) {
-      return false;
-    }
-    expander.forEachStep((event, owed, next, changed) -> {});
     return expander.isOutside() || !expander.thrown().isEmpty();
   }
 

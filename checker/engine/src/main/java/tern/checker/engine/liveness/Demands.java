@@ -2,28 +2,64 @@ package tern.checker.engine.liveness;
 
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The liveness properties to check, and the fairness assumption under which they must hold.
 ///
 /// @param properties the property names; each property states that all of its tasks eventually end
 /// @param tasks returns the tasks that are in progress in a state
-/// @param fairness assigns steps to weak fairness conditions
+/// @param responses the properties whose task must end only after a premise has been true
+/// @param fairness assigns steps to fairness conditions
 /// @param <S> a state
 /// @param <E> an event: an action with its parameters
 public record Demands<S, E>(
-    List<String> properties, Function<S, List<Task>> tasks, Fairness<E> fairness) {
+    List<String> properties,
+    Function<S, List<Task>> tasks,
+    List<Response<S>> responses,
+    Conditions<E> fairness) {
   public Demands {
     properties = List.copyOf(properties);
+    responses = List.copyOf(responses);
   }
 
-  /// A weak fairness assumption. It assigns steps to groups, called sources. If a group has an
-  /// enabled step in every state from some point on, one of the group's steps must eventually be
-  /// taken.
+  /// Creates demands without responses, under weak fairness of disjoint groups of steps.
+  ///
+  /// @param source returns the key of an event's group, or null if its steps need never be taken
+  public Demands(
+      List<String> properties,
+      Function<S, List<Task>> tasks,
+      Function<E, @Nullable Object> source) {
+    this(
+        properties,
+        tasks,
+        List.of(),
+        (event, node, owed) -> {
+          var key = source.apply(event);
+          return key == null ? List.of() : List.of(new Condition(key, false, owed));
+        });
+  }
+
+  /// A leads-to property: every state that satisfies `premise` satisfies `goal`, or is followed by
+  /// one that does.
+  ///
+  /// @param task the property's only task, which is in progress wherever `goal` is false
+  /// @param atStart whether `premise` counts only in the initial states
+  public record Response<S>(Task task, Predicate<S> premise, boolean atStart, Predicate<S> goal) {}
+
+  /// A step's membership of a fairness condition. A weak condition that is enabled in every state
+  /// from some point on must eventually take a step. A strong condition must do so if it is enabled
+  /// again and again. A step that changes nothing neither enables a condition nor satisfies it.
+  ///
+  /// @param key identifies the condition; keys are compared with `equals`
+  /// @param enables false if the step satisfies the condition, but does not count as enabling it
+  public record Condition(Object key, boolean strong, boolean enables) {}
+
+  /// A fairness assumption: any number of conditions, which may overlap.
   @FunctionalInterface
-  public interface Fairness<E> {
-    /// Returns a key for the fairness group that a step belongs to, or null if the step need never
-    /// be taken. Keys are compared with `equals`.
-    @Nullable Object source(E event);
+  public interface Conditions<E> {
+    /// Returns the conditions that a step belongs to. Called once for each distinct combination of
+    /// arguments among the steps that change the state.
+    List<Condition> of(E event, int node, boolean owed);
   }
 }

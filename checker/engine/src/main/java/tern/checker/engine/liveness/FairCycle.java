@@ -1,99 +1,132 @@
 package tern.checker.engine.liveness;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
+import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntPredicate;
+import tern.checker.engine.Cursor;
+import tern.checker.engine.StateGraph;
+import tern.checker.engine.Step;
 
-/// Builds a weakly fair cycle for a liveness counterexample. The cycle starts at the first node of
-/// a strongly connected component. It must satisfy every fairness condition. Each condition covers
-/// a group of steps, called a source. The cycle satisfies the condition if it takes one of these
-/// steps, or visits a state in which none of them is enabled.
+/// Builds a fair cycle for a liveness counterexample. The cycle satisfies a condition if it takes
+/// one of the condition's steps. It also satisfies a weak condition that is disabled in one of its
+/// states, and a strong condition that is disabled in all of them.
 ///
 /// The construction is greedy: it goes to the nearest edge that satisfies one more condition, and
 /// returns to the start once all are satisfied.
 final class FairCycle {
   private static final int NONE = -1;
 
-  private final Subgraph subgraph;
-  private final Subgraph.Part part;
+  private final Subgraph part;
   private final List<Integer> edges = new ArrayList<>();
+  private final BitSet taken = new BitSet();
   private int at;
 
-  /// A bit set of the fairness conditions that the cycle does not satisfy yet. Each has been
-  /// enabled in every state so far, and none of its steps has been taken.
-  private long waiting;
+  /// The weak conditions that have been enabled in every state so far, and have taken no step.
+  private Set<Integer> weak = new HashSet<>();
 
-  private FairCycle(Subgraph subgraph, Subgraph.Part part) {
-    this.subgraph = subgraph;
+  /// The strong conditions that have been enabled in some state so far, and have taken no step.
+  private final Set<Integer> strong = new HashSet<>();
+
+  // The edge by which, and the node from which, the current search has reached each node.
+  private final int[] by;
+  private final int[] from;
+
+  private FairCycle(Subgraph part, int start) {
     this.part = part;
-    this.at = part.first();
-    this.waiting = subgraph.offered(at);
-  }
-
-  /// Returns the edges of a weakly fair cycle within the strongly connected component `part`. The
-  /// cycle starts at the component's first node, and is empty if no fair step is enabled there.
-  static List<Integer> of(Subgraph subgraph, Subgraph.Part part) {
-    var cycle = new FairCycle(subgraph, part);
-    while (cycle.waiting != 0) {
-      cycle.walk(cycle::satisfiesASource);
+    this.at = start;
+    this.by = new int[part.size()];
+    this.from = new int[part.size()];
+    Arrays.fill(by, NONE);
+    for (int condition : part.enabled(start)) {
+      (part.sources.isStrong(condition) ? strong : weak).add(condition);
     }
-    if (cycle.at != part.first()) {
-      cycle.walk(edge -> subgraph.target(edge) == part.first());
+  }
+
+  /// Returns a fair cycle from `state` within `part`, which [FairParts] has found. The cycle is
+  /// empty if no fair step is enabled in `state`.
+  static <S, E> List<Step<S, E>> of(
+      Subgraph part, int state, StateGraph<S, E> graph, Cursor<S, E> cursor) {
+    int start = part.node(state);
+    var cycle = new FairCycle(part, start);
+    while (cycle.isUnfair() || cycle.at != start) {
+      cycle.walk(cycle.isUnfair() ? cycle::satisfiesMore : edge -> part.target(edge) == start);
     }
-    return cycle.edges;
+    return cycle.edges.stream()
+        .map(edge ->
+            new Step<>(
+                cursor.event(part.label(edge).event()), graph.state(part.state(part.target(edge)))))
+        .toList();
   }
 
-  private boolean satisfiesASource(int edge) {
-    return (after(edge) & waiting) != waiting;
+  private boolean isUnfair() {
+    return !weak.isEmpty() || !strong.isEmpty();
   }
 
-  /// Returns a bit set of the fairness conditions that `edge` leaves unsatisfied. These are the
-  /// conditions that have an enabled step in the edge's target state, except the condition that
-  /// covers the edge itself.
-  private long after(int edge) {
-    return subgraph.offered(subgraph.target(edge)) & ~subgraph.source(edge);
+  private boolean satisfiesMore(int edge) {
+    for (int condition : part.label(edge).satisfies()) {
+      if (weak.contains(condition) || strong.contains(condition)) {
+        return true;
+      }
+    }
+    int stillEnabled = 0;
+    for (int condition : part.enabled(part.target(edge))) {
+      stillEnabled += weak.contains(condition) ? 1 : 0;
+    }
+    return stillEnabled < weak.size();
   }
 
   /// Extends the cycle by a shortest path whose final edge satisfies the predicate `last`.
   private void walk(IntPredicate last) {
-    var by = new int[subgraph.size()];
-    var from = new int[subgraph.size()];
-    Arrays.fill(by, NONE);
-    var queue = new ArrayDeque<Integer>();
-    queue.add(at);
-    while (true) {
-      int node = queue.remove();
-      for (int edge = subgraph.begin(node); edge < subgraph.begin(node + 1); edge++) {
-        int target = subgraph.target(edge);
-        if (!part.contains(target)) {
-          continue;
-        }
+    var queue = new IntStack();
+    queue.push(at);
+    for (int head = 0; head < queue.size(); head++) {
+      int node = queue.get(head);
+      for (int edge = part.begin(node); edge < part.begin(node + 1); edge++) {
         if (last.test(edge)) {
-          go(node, edge, by, from);
+          go(node, edge);
+          while (queue.size() > 0) {
+            by[queue.pop()] = NONE;
+          }
           return;
         }
+        int target = part.target(edge);
         if (by[target] == NONE && target != at) {
           by[target] = edge;
           from[target] = node;
-          queue.add(target);
+          queue.push(target);
         }
       }
     }
+    throw new IllegalStateException("a fair component has no fair cycle");
   }
 
-  private void go(int node, int edge, int[] by, int[] from) {
+  private void go(int node, int edge) {
     var way = new ArrayList<>(List.of(edge));
     for (int back = node; back != at; back = from[back]) {
       way.add(by[back]);
     }
-    Collections.reverse(way);
-    for (int step : way) {
-      waiting &= after(step);
-      edges.add(step);
+    way.reversed().forEach(this::take);
+  }
+
+  private void take(int edge) {
+    edges.add(edge);
+    at = part.target(edge);
+    for (int condition : part.label(edge).satisfies()) {
+      taken.set(condition);
+      strong.remove(condition);
     }
-    at = subgraph.target(edge);
+    var waiting = weak;
+    weak = new HashSet<>();
+    for (int condition : part.enabled(at)) {
+      if (!taken.get(condition) && part.sources.isStrong(condition)) {
+        strong.add(condition);
+      } else if (!taken.get(condition) && waiting.contains(condition)) {
+        weak.add(condition);
+      }
+    }
   }
 }

@@ -1,54 +1,69 @@
 package tern.checker.engine.liveness;
 
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Cursor;
+import tern.checker.engine.liveness.Demands.Condition;
 
-/// A mapping from events to bits, so that a set of weak fairness conditions fits in a `long`. Each
-/// condition covers a group of steps, called a source, and has its own bit. The bit of each event
-/// is cached.
-final class FairSources {
-  private static final int MAX = 63;
-  private static final long UNKNOWN = -1;
+/// Numbers the fairness conditions, and caches the conditions of each step.
+final class FairSources<E> {
+  private final Cursor<?, E> cursor;
+  private final Demands.Conditions<E> fairness;
+  private final Map<Object, Integer> numbers = new HashMap<>();
+  private final BitSet strong = new BitSet();
 
-  private final IntFunction<@Nullable Object> source;
-  private final Map<Object, Long> bits = new HashMap<>();
-  private long[] known = new long[0];
+  /// The latest label of each event, by the event's number.
+  private final List<@Nullable Label> labels = new ArrayList<>();
 
-  /// Creates an empty mapping from weak fairness conditions to bits.
+  /// An event at a node, with the numbers of the conditions that its steps enable and satisfy.
   ///
-  /// @param source maps an event's number to the key of the fairness condition that covers the
-  ///   event, or to null if none does
-  FairSources(IntFunction<@Nullable Object> source) {
-    this.source = source;
+  /// @param other a label of the same event at another node or with another `owed`, or null
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record Label(
+      int event, int node, boolean owed, int[] enables, int[] satisfies, @Nullable Label other) {}
+
+  FairSources(Cursor<?, E> cursor, Demands.Conditions<E> fairness) {
+    this.cursor = cursor;
+    this.fairness = fairness;
   }
 
-  /// Returns the bit of the weak fairness condition that covers an event, or 0 if none does.
-  long bit(int event) {
-    if (event >= known.length) {
-      int before = known.length;
-      known = Arrays.copyOf(known, Math.max(2 * before, event + 1));
-      Arrays.fill(known, before, known.length, UNKNOWN);
+  /// Returns the label of the step that the cursor is visiting.
+  Label label(int event, boolean owed) {
+    while (labels.size() <= event) {
+      labels.add(null);
     }
-    if (known[event] == UNKNOWN) {
-      known[event] = firstBit(event);
+    int node = cursor.node();
+    for (var known = labels.get(event); known != null; known = known.other) {
+      if (known.node == node && known.owed == owed) {
+        return known;
+      }
     }
-    return known[event];
+    var conditions = fairness.of(cursor.event(event), node, owed);
+    int[] enables = numbers(conditions.stream().filter(Condition::enables));
+    var label =
+        new Label(event, node, owed, enables, numbers(conditions.stream()), labels.get(event));
+    labels.set(event, label);
+    return label;
   }
 
-  private long firstBit(int event) {
-    var of = source.apply(event);
-    if (of == null) {
-      return 0;
+  private int[] numbers(Stream<Condition> conditions) {
+    return conditions.mapToInt(this::number).toArray();
+  }
+
+  private int number(Condition condition) {
+    int number = numbers.computeIfAbsent(condition.key(), key -> numbers.size());
+    if (condition.strong()) {
+      strong.set(number);
     }
-    if (bits.size() == MAX && !bits.containsKey(of)) {
-      throw new IllegalArgumentException(
-          "cannot check liveness with more than "
-              + MAX
-              + " weak fairness conditions: use fewer actions or ranks");
-    }
-    return bits.computeIfAbsent(of, unused -> 1L << bits.size());
+    return number;
+  }
+
+  boolean isStrong(int condition) {
+    return strong.get(condition);
   }
 }

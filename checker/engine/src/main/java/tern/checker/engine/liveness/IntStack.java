@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /// A growable stack of ints.
 final class IntStack {
-  private int[] numbers = new int[64];
+  private int[] numbers = new int[8];
   private int size;
 
   void push(int number) {
@@ -35,6 +35,19 @@ final class IntStack {
     var popped = Arrays.copyOfRange(numbers, place, size);
     size = place;
     return popped;
+  }
+
+  /// Removes all elements, and returns the distinct ones in ascending order.
+  int[] popDistinct() {
+    Arrays.sort(numbers, 0, size);
+    int distinct = 0;
+    for (int i = 0; i < size; i++) {
+      if (i == 0 || numbers[i] != numbers[distinct - 1]) {
+        numbers[distinct++] = numbers[i];
+      }
+    }
+    size = 0;
+    return Arrays.copyOf(numbers, distinct);
   }
 
   int[] toArray() {

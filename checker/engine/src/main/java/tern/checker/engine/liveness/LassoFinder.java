@@ -1,28 +1,28 @@
 package tern.checker.engine.liveness;
 
+import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Cursor;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 
-/// Finds liveness counterexamples: weakly fair behaviours in which a [Task] never ends. Such a
-/// behaviour either stops in a state in which no fair step is enabled, or cycles forever.
-///
-/// To find cycles, this class takes the states in which the task is in progress, and examines their
-/// strongly connected components. A component is fair if every fairness condition is either
-/// disabled in one of its states, or has a step within it. Under weak fairness an unfair component
-/// has no fair subset, so subsets are not searched.
+/// Finds liveness counterexamples: fair behaviours in which a [Task] never ends. Such a behaviour
+/// either stops in a state in which no fair step is enabled, or cycles forever among states in
+/// which the task is in progress; see [FairParts].
 final class LassoFinder<S, E> {
   private final StateGraph<S, E> graph;
   private final Cursor<S, E> cursor;
-  private final FairSources sources;
+  private final FairSources<E> sources;
   private final Function<S, List<Task>> tasks;
+  private final Map<String, ResponseSearch<S, E>> responses = new HashMap<>();
   private final Map<String, Trap<S, E>> lowest = new HashMap<>();
   private final Map<String, Integer> failed = new HashMap<>();
 
@@ -34,15 +34,14 @@ final class LassoFinder<S, E> {
   private record Trap<S, E>(Task task, int state, Supplier<List<Step<S, E>>> cycle) {}
 
   LassoFinder(
-      StateGraph<S, E> graph,
-      Cursor<S, E> cursor,
-      FairSources sources,
-      Function<S, List<Task>> tasks) {
+      StateGraph<S, E> graph, Cursor<S, E> cursor, FairSources<E> sources, Demands<S, E> demands) {
     this.graph = graph;
     this.cursor = cursor;
     this.sources = sources;
-    // A behaviour cannot be called fair if it stays in a state whose steps are not all known.
-    this.tasks = state -> cursor.lacksSteps() ? List.of() : tasks.apply(state);
+    this.tasks = demands.tasks();
+    for (var it : demands.responses()) {
+      responses.put(it.task().property(), new ResponseSearch<>(it, graph, cursor, sources));
+    }
   }
 
   /// Records that a behaviour may stop in `state`, so that the tasks in progress there never end.
@@ -50,38 +49,42 @@ final class LassoFinder<S, E> {
   /// is only counted. Call this only if no fair step is enabled in `state`, and while this object's
   /// graph cursor is at `state`.
   void stopsAtCursor(int state, boolean hasFailed) {
-    var goingOn = tasks.apply(cursor.state());
-    if (!hasFailed) {
-      goingOn.forEach(task -> add(new Trap<>(task, state, List::of)));
-      return;
+    var counted = new HashSet<String>();
+    for (var task : tasks()) {
+      var response = responses.get(task.property());
+      if (response != null) {
+        response.addStop(state, hasFailed);
+      } else if (!hasFailed) {
+        add(new Trap<>(task, state, List::of));
+      } else if (counted.add(task.property())) {
+        failed.merge(task.property(), 1, Integer::sum);
+      }
     }
-    goingOn.stream()
-        .map(Task::property)
-        .distinct()
-        .forEach(property -> failed.merge(property, 1, Integer::sum));
   }
 
   /// Searches a strongly connected component for fair cycles on which a task stays in progress.
   void component(int[] members) {
-    var subgraph = Subgraph.of(members, cursor, sources);
-    subgraph
-        .tasks(cursor, tasks)
-        .forEach((task, nodes) -> subgraph.partsOf(nodes, part -> addIfFair(task, subgraph, part)));
+    var inProgress = new LinkedHashMap<Task, BitSet>();
+    IntConsumer note =
+        node ->
+            tasks().forEach(it -> inProgress.computeIfAbsent(it, key -> new BitSet()).set(node));
+    var subgraph = Subgraph.of(members, cursor, sources, note);
+    inProgress.forEach((task, nodes) -> FairParts.find(subgraph, nodes, part -> add(task, part)));
   }
 
-  private void addIfFair(Task task, Subgraph subgraph, Subgraph.Part part) {
-    if (part.isFair()) {
-      add(new Trap<>(task, subgraph.state(part.first()), () -> steps(subgraph, part)));
+  /// Returns the tasks in the cursor's state. A state whose steps are not all known has none, as a
+  /// behaviour that stays there cannot be called fair.
+  private List<Task> tasks() {
+    return cursor.lacksSteps() ? List.of() : tasks.apply(cursor.state());
+  }
+
+  private void add(Task task, Subgraph part) {
+    var response = responses.get(task.property());
+    if (response != null) {
+      response.addCycle(part);
+    } else {
+      add(new Trap<>(task, part.state(0), () -> FairCycle.of(part, part.state(0), graph, cursor)));
     }
-  }
-
-  private List<Step<S, E>> steps(Subgraph subgraph, Subgraph.Part part) {
-    return FairCycle.of(subgraph, part).stream()
-        .map(edge ->
-            new Step<>(
-                cursor.event(subgraph.event(edge)),
-                graph.state(subgraph.state(subgraph.target(edge)))))
-        .toList();
   }
 
   private void add(Trap<S, E> trap) {
@@ -91,11 +94,17 @@ final class LassoFinder<S, E> {
 
   /// Returns the result for one liveness property.
   Ends<S, E> ends(String property) {
-    @Nullable Trap<S, E> trap = lowest.get(property);
-    return new Ends<>(
-        property,
-        failed.getOrDefault(property, 0),
-        Optional.ofNullable(trap)
-            .map(t -> new Lasso<>(t.task(), graph.path(t.state()), t.cycle().get())));
+    var response = responses.get(property);
+    return response != null
+        ? response.ends()
+        : new Ends<>(
+            property,
+            failed.getOrDefault(property, 0),
+            Optional.ofNullable(lowest.get(property)).map(this::lasso));
+  }
+
+  private Lasso<S, E> lasso(Trap<S, E> trap) {
+    var stem = graph.path(trap.state());
+    return new Lasso<>(trap.task(), stem, trap.cycle().get(), stem.length());
   }
 }

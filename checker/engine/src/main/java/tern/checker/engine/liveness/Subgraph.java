@@ -1,90 +1,104 @@
 package tern.checker.engine.liveness;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.IntConsumer;
 import tern.checker.engine.Cursor;
+import tern.checker.engine.liveness.FairSources.Label;
 
 /// The subgraph induced by a set of states. Its nodes are numbered from 0 in the order of their
-/// state numbers, and its edges are the steps between them.
+/// state numbers, and its edges are the steps between different nodes.
 final class Subgraph {
+  final FairSources<?> sources;
   private final int[] states;
-  private final long[] offered;
+  private final int[][] enabled;
   private final int[] begins;
-  private final int[] targets;
-  private final int[] events;
-  private final FairSources sources;
+  private final IntStack targets = new IntStack();
+  private final List<Label> labels = new ArrayList<>();
 
-  private Subgraph(
-      int[] states,
-      long[] offered,
-      int[] begins,
-      int[] targets,
-      int[] events,
-      FairSources sources) {
-    this.states = states;
-    this.offered = offered;
-    this.begins = begins;
-    this.targets = targets;
-    this.events = events;
+  private Subgraph(int[] members, FairSources<?> sources) {
     this.sources = sources;
+    this.states = members.clone();
+    this.enabled = new int[members.length][];
+    this.begins = new int[members.length + 1];
+    Arrays.sort(states);
   }
 
-  static Subgraph of(int[] members, Cursor<?, ?> cursor, FairSources sources) {
-    int[] states = members.clone();
-    Arrays.sort(states);
-    var offered = new long[states.length];
-    var begins = new int[states.length + 1];
-    var targets = new IntStack();
-    var events = new IntStack();
-    for (int node = 0; node < states.length; node++) {
-      int from = node;
-      cursor.go(states[node]);
+  /// Reads the steps of the states `members`.
+  ///
+  /// @param visitor called with each node, while the cursor is at its state
+  static Subgraph of(
+      int[] members, Cursor<?, ?> cursor, FairSources<?> sources, IntConsumer visitor) {
+    var subgraph = new Subgraph(members, sources);
+    var conditions = new IntStack();
+    for (int node = 0; node < members.length; node++) {
+      int from = subgraph.states[node];
+      cursor.go(from);
       cursor.forEachStep((event, owed, to) -> {
-        if (to != states[from]) {
-          offered[from] |= owed ? sources.bit(event) : 0;
-          int target = Arrays.binarySearch(states, to);
-          if (target >= 0) {
-            targets.push(target);
-            events.push(event);
+        if (to != from) {
+          var label = sources.label(event, owed);
+          for (int condition : label.enables()) {
+            conditions.push(condition);
           }
+          subgraph.addEdge(to, label);
         }
       });
-      begins[node + 1] = targets.size();
+      subgraph.endNode(node, conditions.popDistinct());
+      visitor.accept(node);
     }
-    return new Subgraph(states, offered, begins, targets.toArray(), events.toArray(), sources);
+    return subgraph;
   }
 
-  /// Returns a map from each task to the nodes (states) of this subgraph in which the task is in
-  /// progress.
-  <S> Map<Task, BitSet> tasks(Cursor<S, ?> cursor, Function<S, List<Task>> tasks) {
-    var nodes = new LinkedHashMap<Task, BitSet>();
-    for (int node = 0; node < states.length; node++) {
-      cursor.go(states[node]);
-      for (var task : tasks.apply(cursor.state())) {
-        nodes.computeIfAbsent(task, unused -> new BitSet()).set(node);
+  private Subgraph induced(int[] nodes) {
+    Arrays.sort(nodes);
+    var part = new Subgraph(Arrays.stream(nodes).map(this::state).toArray(), sources);
+    for (int i = 0; i < nodes.length; i++) {
+      for (int edge = begin(nodes[i]); edge < begin(nodes[i] + 1); edge++) {
+        part.addEdge(states[target(edge)], label(edge));
       }
+      part.endNode(i, enabled[nodes[i]]);
     }
-    return nodes;
+    return part;
+  }
+
+  private void addEdge(int state, Label label) {
+    int target = node(state);
+    if (target >= 0) {
+      targets.push(target);
+      labels.add(label);
+    }
+  }
+
+  private void endNode(int node, int[] conditions) {
+    enabled[node] = conditions;
+    begins[node + 1] = targets.size();
   }
 
   int size() {
     return states.length;
   }
 
+  /// Returns the states in ascending order. The caller must not change the array.
+  int[] states() {
+    return states;
+  }
+
   int state(int node) {
     return states[node];
   }
 
-  /// Returns a bit set of the fairness conditions that have an enabled step at a node. Steps that
-  /// leave the subgraph count too.
-  long offered(int node) {
-    return offered[node];
+  /// Returns the node of a state, or a negative number if the subgraph lacks the state.
+  int node(int state) {
+    return Arrays.binarySearch(states, state);
+  }
+
+  /// Returns the fairness conditions that are enabled at a node. Steps that leave the subgraph
+  /// count too.
+  int[] enabled(int node) {
+    return enabled[node];
   }
 
   /// Returns the index of a node's first edge. Its edges end where those of the next node begin.
@@ -93,22 +107,16 @@ final class Subgraph {
   }
 
   int target(int edge) {
-    return targets[edge];
+    return targets.get(edge);
   }
 
-  int event(int edge) {
-    return events[edge];
-  }
-
-  /// Returns the bit of the fairness condition that an edge belongs to, or 0 if the edge is not a
-  /// fair step.
-  long source(int edge) {
-    return sources.bit(events[edge]);
+  Label label(int edge) {
+    return labels.get(edge);
   }
 
   /// Finds the strongly connected components among the given nodes, and passes each to `visitor`.
   /// Components of a single node are omitted.
-  void partsOf(BitSet among, Consumer<Part> visitor) {
+  void partsOf(BitSet among, Consumer<Subgraph> visitor) {
     Components.find(
         new Components.Graph() {
           @Override
@@ -119,51 +127,16 @@ final class Subgraph {
           @Override
           public void forEachSuccessor(int node, IntConsumer successors) {
             for (int edge = begins[node]; among.get(node) && edge < begins[node + 1]; edge++) {
-              if (among.get(targets[edge])) {
-                successors.accept(targets[edge]);
+              if (among.get(target(edge))) {
+                successors.accept(target(edge));
               }
             }
           }
         },
         members -> {
           if (members.length > 1) {
-            visitor.accept(new Part(members));
+            visitor.accept(members.length == states.length ? this : induced(members));
           }
         });
-  }
-
-  /// A strongly connected set of the subgraph's nodes.
-  final class Part {
-    private final BitSet nodes = new BitSet();
-
-    private Part(int[] members) {
-      for (int member : members) {
-        nodes.set(member);
-      }
-    }
-
-    /// Returns the node with the lowest state number.
-    int first() {
-      return nodes.nextSetBit(0);
-    }
-
-    boolean contains(int node) {
-      return nodes.get(node);
-    }
-
-    /// Whether a weakly fair behaviour can stay in this set of nodes forever. This requires that
-    /// every fairness condition is either disabled at one of the nodes, or has an edge within the
-    /// set.
-    boolean isFair() {
-      long always = -1;
-      long taken = 0;
-      for (int node = first(); node >= 0; node = nodes.nextSetBit(node + 1)) {
-        always &= offered[node];
-        for (int edge = begins[node]; edge < begins[node + 1]; edge++) {
-          taken |= contains(targets[edge]) ? source(edge) : 0;
-        }
-      }
-      return (always & ~taken) == 0;
-    }
   }
 }

@@ -13,7 +13,7 @@ final class Sweep<S, E> implements Components.Graph, Components.Listener {
   private final StateGraph<S, E> graph;
   private final Cursor<S, E> cursor;
   private final IntPredicate goOn;
-  private final FairSources sources;
+  private final FairSources<E> sources;
   private final Reachability reach = new Reachability();
   private final LassoFinder<S, E> lassos;
   private int visited;
@@ -31,8 +31,8 @@ final class Sweep<S, E> implements Components.Graph, Components.Listener {
     this.graph = graph;
     this.cursor = graph.cursor();
     this.goOn = goOn;
-    this.sources = new FairSources(event -> demands.fairness().source(cursor.event(event)));
-    this.lassos = new LassoFinder<>(graph, cursor, sources, demands.tasks());
+    this.sources = new FairSources<>(cursor, demands.fairness());
+    this.lassos = new LassoFinder<>(graph, cursor, sources, demands);
   }
 
   /// Visits all states. Returns false if the caller cancelled the liveness check.
@@ -68,7 +68,7 @@ final class Sweep<S, E> implements Components.Graph, Components.Listener {
     cursor.forEachStep(follow);
     boolean failed = cursor.failure() != null;
     reach.enter(state, failed, cursor.isQuiet(), !follow.owes && cursor.isSettled());
-    if (follow.offered == 0) {
+    if (!follow.isFair) {
       lassos.stopsAtCursor(state, failed);
     }
   }
@@ -78,7 +78,7 @@ final class Sweep<S, E> implements Components.Graph, Components.Listener {
   private final class Follow implements Cursor.StepVisitor {
     private final int state;
     private final IntConsumer visitor;
-    private long offered;
+    private boolean isFair;
     private boolean owes;
 
     Follow(int state, IntConsumer visitor) {
@@ -90,7 +90,7 @@ final class Sweep<S, E> implements Components.Graph, Components.Listener {
     public void step(int event, boolean owed, int successor) {
       owes |= owed;
       if (successor != state) {
-        offered |= owed ? sources.bit(event) : 0;
+        isFair |= sources.label(event, owed).enables().length > 0;
         visitor.accept(successor);
       }
     }

@@ -1,0 +1,93 @@
+package tern.harness;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import tern.checker.engine.Guard;
+import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Thrown;
+import tern.checker.engine.liveness.Demands;
+import tern.checker.engine.liveness.Demands.Condition;
+
+/// Applies [Fairness] declarations to the steps of one liveness check, and notices the declarations
+/// that match none.
+final class FairSteps<E> implements Demands.Conditions<E> {
+  private final boolean isStateMachine;
+  private final NodeSystem<?, ?, ?, E> system;
+  private final List<Fairness<?>> declared;
+  private final Set<Fairness<?>> unmatched;
+  private final Set<String> actions = new TreeSet<>();
+
+  FairSteps(NodeSystem<?, ?, ?, E> protocol, List<Fairness<?>> fairness) {
+    this.isStateMachine = protocol instanceof StateMachine;
+    this.system = Guard.of(protocol);
+    this.declared = fairness.stream().filter(it -> !it.equals(Fairness.none())).distinct().toList();
+    this.unmatched = new LinkedHashSet<>(declared);
+    unmatched.remove(Fairness.byDefault());
+  }
+
+  /// Returns the fairness that a protocol declares through [Assumes], or else the default.
+  static List<Fairness<?>> declaredBy(NodeSystem<?, ?, ?, ?> protocol) {
+    List<Fairness<?>> declared =
+        protocol instanceof Assumes<?> it ? it.fairness() : List.of(Fairness.byDefault());
+    if (declared == null || declared.stream().anyMatch(Objects::isNull)) {
+      throw new InvalidProtocolException(
+          Guard.name(protocol) + " returns null from fairness()", "");
+    }
+    return declared;
+  }
+
+  @Override
+  public List<Condition> of(E event, int node, boolean owed) {
+    Object own = event instanceof Unreliable.OfProtocol<?> wrapped ? wrapped.event() : event;
+    var step = new Fairness.Labelled(own, system.action(event), node, owed);
+    actions.add(step.action());
+    var conditions = new ArrayList<Condition>();
+    for (var fairness : declared) {
+      try {
+        var condition = fairness.condition(step);
+        if (condition != null) {
+          conditions.add(condition);
+          unmatched.remove(fairness);
+        }
+      } catch (RuntimeException | AssertionError e) {
+        throw new InvalidProtocolException(
+            "the %s throws for the event %s: %s"
+                .formatted(fairness, Names.text(own), Thrown.of("", e).description()),
+            "");
+      }
+    }
+    return conditions;
+  }
+
+  /// Returns a sentence for each declaration that has matched no step.
+  List<String> warnings() {
+    var known = actions.isEmpty() ? "" : "; the actions that do are " + String.join(", ", actions);
+    return unmatched.stream()
+        .map(it -> "the " + it + " matches no step that changes the state" + known)
+        .toList();
+  }
+
+  /// Returns the whole assumption in words.
+  @Override
+  public String toString() {
+    if (declared.isEmpty()) {
+      return Fairness.none().toString();
+    }
+    if (declared.equals(List.of(Fairness.byDefault()))) {
+      return Fairness.byDefault()
+          + (isStateMachine
+              ? ", not of each of its parameter values"
+              : ", and none for moves that are not owed");
+    }
+    return declared.stream()
+        .map(Fairness::toString)
+        .collect(joining(", ", "", ", and no other fairness"));
+  }
+}
