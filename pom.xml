@@ -44,6 +44,9 @@
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     <!-- Whether the test classes of a module run concurrently. -->
     <tests.classes>same_thread</tests.classes>
+    <!-- `-Djava21=JDK/bin/java` runs the tests of the modules for Java 21 on that JVM, as .ci/run does. -->
+    <java21/>
+    <tests.jvm/>
   </properties>
 
   <dependencyManagement>
@@ -228,6 +231,7 @@
             <include>**/*Properties.java</include>
           </includes>
           <failIfNoTests>true</failIfNoTests>
+          <jvm>${tests.jvm}</jvm>
           <!-- One fork: with more, Surefire loads the tests into Maven's own JVM, which may be too old. -->
           <argLine>-Xmx4g -XX:+UseParallelGC ${tests.compiler}</argLine>
           <systemPropertyVariables>

@@ -16,6 +16,7 @@
   <properties>
     <!-- A user's project may still be on Java 21. -->
     <maven.compiler.release>21</maven.compiler.release>
+    <tests.jvm>${java21}</tests.jvm>
   </properties>
 
   <build>
