@@ -52,8 +52,12 @@ final class TlcInputs {
         add(sha, run.config());
         add(sha, String.valueOf(run.module().getFileName()));
         addModules(sha, run.module().resolveSibling(""));
-        for (var directory : run.library()) {
-          addModules(sha, directory);
+        for (var entry : run.library()) {
+          if (Files.isRegularFile(entry)) {
+            add(sha, Files.readAllBytes(entry));
+          } else {
+            addModules(sha, entry);
+          }
         }
       }
     } catch (IOException | UncheckedIOException _) {

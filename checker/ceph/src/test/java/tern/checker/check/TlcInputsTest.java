@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,6 +70,23 @@ final class TlcInputsTest {
   void everyFileThatTlcMayReadChangesTheKey(String name) throws IOException {
     write("b/" + name, "changed");
     assertNotEquals(key("a"), key("b"));
+  }
+
+  @Test
+  void aJarOfTheLibraryChangesTheKey() throws IOException {
+    assertEquals(keyWithJar("a", "D.tla"), keyWithJar("b", "D.tla"));
+    assertNotEquals(keyWithJar("a", "D.tla"), keyWithJar("a", "E.tla"));
+  }
+
+  private String keyWithJar(String copy, String module) throws IOException {
+    var jar = directory.resolve(copy + "/more.jar");
+    try (var out = new ZipOutputStream(Files.newOutputStream(jar))) {
+      var entry = new ZipEntry(module);
+      entry.setTime(0);
+      out.putNextEntry(entry);
+    }
+    var spec = new TlcSpec(directory.resolve(copy + "/spec/A.tla"), "", List.of(jar));
+    return inputs(copy).key(List.of(spec)).orElseThrow();
   }
 
   @Test

@@ -75,12 +75,11 @@ final class ConformClassTest {
   }
 
   @Test
-  void aModelValueIsRefusedWithAdvice() throws IOException {
-    var outcome = conform("CONSTANT first = one");
+  void aSpecThatTlcCannotEvaluateGivesOneLine() throws IOException {
+    var outcome = conform("CONSTANT first = \"one\"");
     assertEquals(2, outcome.status(), outcome.toString());
     assertEquals(1, outcome.err().lines().count(), outcome.err());
-    assertTrue(outcome.err().contains("model value one"), outcome.err());
-    assertTrue(outcome.err().contains("use a string"), outcome.err());
+    assertTrue(outcome.err().contains("\"one\""), outcome.err());
   }
 
   /// Counts to `most`, but its states all have one text.

@@ -81,7 +81,7 @@ final class Unsupported {
       return failure;
     }
     var message =
-        "cannot find the module %s: Tern does not support module libraries, so put %1$s.tla beside the spec"
+        "cannot find the module %s: put %1$s.tla beside the spec, or name its directory or jar with --library or SameGraph's library(...)"
             .formatted(missing.group(1));
     return new TlcException(new Fault(Fault.Kind.PARSE, message, failure.fault().spots()), null);
   }

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tern.checker.tlc.child.ChildMain;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Frames;
@@ -36,14 +38,15 @@ final class ChildProcess implements AutoCloseable {
     this.stderrReader = Thread.ofVirtual().unstarted(() -> errors.read(process.errorReader()));
   }
 
-  /// Starts a child JVM, after writing the TLC configuration `config` to its working directory.
-  static ChildProcess start(TlcJar jar, String config, JvmOptions options) {
+  /// Starts a child JVM for a spec, after writing its configuration to its working directory.
+  static ChildProcess start(TlcJar jar, TlcSpec spec, JvmOptions options) {
     Path directory = Cleanup.temporaryDirectory();
     try {
-      configure(directory, config);
+      configure(directory, spec.config());
       Process process =
           Cleanup.start(
-              new ProcessBuilder(command(jar, directory, options)).directory(directory.toFile()));
+              new ProcessBuilder(command(jar, spec, directory, options))
+                  .directory(directory.toFile()));
       ChildProcess child = new ChildProcess(jar, process, directory);
       child.stderrReader.start();
       return child;
@@ -79,14 +82,18 @@ final class ChildProcess implements AutoCloseable {
     }
   }
 
-  private static List<String> command(TlcJar jar, Path directory, JvmOptions options) {
+  private static List<String> command(
+      TlcJar jar, TlcSpec spec, Path directory, JvmOptions options) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(options.arguments());
     command.add("-Djava.io.tmpdir=" + directory);
     command.add(TlcJar.withoutStatistics(directory));
     command.add("-cp");
-    command.add(jar.path() + File.pathSeparator + ownClasses());
+    command.add(
+        Stream.concat(Stream.of(jar.path(), ownClasses()), spec.jars().stream())
+            .map(Path::toString)
+            .collect(Collectors.joining(File.pathSeparator)));
     command.add(ChildMain.class.getName());
     return command;
   }

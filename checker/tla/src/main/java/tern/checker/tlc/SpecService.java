@@ -44,7 +44,7 @@ public final class SpecService implements AutoCloseable {
   /// @param threads the number of threads that evaluate the spec
   /// @throws TlcException if TLC cannot read the spec
   public static SpecService open(TlcJar jar, TlcSpec spec, int threads) {
-    ChildProcess child = ChildProcess.start(jar, spec.config(), new JvmOptions(threads, 0, false));
+    ChildProcess child = ChildProcess.start(jar, spec, new JvmOptions(threads, 0, false));
     try {
       ByteWriter job = new ByteWriter();
       job.writeByte(Request.SERVE);

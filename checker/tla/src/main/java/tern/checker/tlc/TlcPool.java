@@ -18,8 +18,8 @@ public final class TlcPool implements AutoCloseable {
   private final List<Idle> idle = new ArrayList<>();
   private boolean closed;
 
-  /// An idle child, with the root module that it has read and the options of its JVM.
-  private record Idle(Path module, JvmOptions jvm, ChildProcess child) {}
+  /// An idle child, with the root module that it has read, its library, and the options of its JVM.
+  private record Idle(Path module, List<Path> library, JvmOptions jvm, ChildProcess child) {}
 
   /// Creates a pool whose JVMs are tuned for long runs.
   public TlcPool(TlcJar jar) {
@@ -64,14 +64,16 @@ public final class TlcPool implements AutoCloseable {
   private ChildProcess take(TlcSpec spec, JvmOptions jvm) {
     synchronized (this) {
       for (Idle known : idle) {
-        if (known.module().equals(spec.module()) && known.jvm().equals(jvm)) {
+        if (known.module().equals(spec.module())
+            && known.library().equals(spec.library())
+            && known.jvm().equals(jvm)) {
           idle.remove(known);
           known.child().configure(spec.config());
           return known.child();
         }
       }
     }
-    return ChildProcess.start(jar, spec.config(), jvm);
+    return ChildProcess.start(jar, spec, jvm);
   }
 
   /// Returns a callback that puts a child JVM back into the pool after a successful run. If the
@@ -79,7 +81,7 @@ public final class TlcPool implements AutoCloseable {
   /// only the bundled version is known to be safe to reuse.
   private Consumer<ChildProcess> release(TlcSpec spec, JvmOptions jvm) {
     return jar.equals(TlcJar.bundled())
-        ? child -> giveBack(new Idle(spec.module(), jvm, child))
+        ? child -> giveBack(new Idle(spec.module(), spec.library(), jvm, child))
         : ChildProcess::close;
   }
 

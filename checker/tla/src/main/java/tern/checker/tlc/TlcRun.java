@@ -45,7 +45,7 @@ public final class TlcRun implements AutoCloseable {
       TlcJar jar, TlcSpec spec, TlcOptions options, Consumer<Progress> listener) {
     ChildProcess child =
         ChildProcess.start(
-            jar, spec.config(), new JvmOptions(options.workers(), options.megabytes(), false));
+            jar, spec, new JvmOptions(options.workers(), options.megabytes(), false));
     return start(child, ChildProcess::close, spec, options, listener, null);
   }
 
@@ -58,7 +58,7 @@ public final class TlcRun implements AutoCloseable {
   ///
   /// @param deadlocks whether a state without successors is an error
   public static TlcRun start(TlcJar jar, TlcSpec spec, GraphListener graph, boolean deadlocks) {
-    ChildProcess child = ChildProcess.start(jar, spec.config(), new JvmOptions(1, 0, false));
+    ChildProcess child = ChildProcess.start(jar, spec, new JvmOptions(1, 0, false));
     return start(
         child, ChildProcess::close, spec, new TlcOptions(1, deadlocks, 0), unused -> {}, graph);
   }

@@ -1,17 +1,24 @@
 package tern.checker.tlc;
 
+import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
 import tern.checker.tlc.wire.SpecHead;
+import tern.tla.TextFiles;
 import tern.tla.UserError;
 
 /// A TLA+ spec with the configuration that says what to check.
 ///
 /// @param module the root module, a file `NAME.tla`
 /// @param config the text of a TLC configuration
-/// @param library further directories in which to look for modules, after that of the root module
+/// @param library further directories and jars with modules. TLC looks in the directory of the root
+///   module, in these directories, among its standard modules, and then in these jars. The jars are
+///   on its class path, so they may override operators in Java.
 public record TlcSpec(Path module, String config, List<Path> library) {
   static final String CONFIG_NAME = "Model";
 
@@ -21,6 +28,7 @@ public record TlcSpec(Path module, String config, List<Path> library) {
   }
 
   public TlcSpec {
+    library.forEach(TlcSpec::requireLibrary);
     library = library.stream().map(path -> path.toAbsolutePath().normalize()).toList();
     module = module.toAbsolutePath().normalize();
     if (!module.toString().endsWith(".tla") || !Files.isRegularFile(module)) {
@@ -28,10 +36,37 @@ public record TlcSpec(Path module, String config, List<Path> library) {
     }
   }
 
+  private static void requireLibrary(Path entry) {
+    if (Files.isDirectory(entry)) {
+      return;
+    }
+    if (!Files.exists(entry)) {
+      throw new UserError("no such library: " + entry);
+    }
+    if (entry.toAbsolutePath().toString().contains(File.pathSeparator)) {
+      throw new UserError(
+          "Java cannot load the library %s, because its path contains '%s'"
+              .formatted(entry.toAbsolutePath(), File.pathSeparator));
+    }
+    try {
+      new ZipFile(entry.toFile()).close();
+    } catch (ZipException failure) {
+      throw new UserError("the library " + entry + " is neither a directory nor a jar", failure);
+    } catch (IOException failure) {
+      throw TextFiles.unreadable(entry.toString(), failure);
+    }
+  }
+
+  List<Path> jars() {
+    return library.stream().filter(Files::isRegularFile).toList();
+  }
+
   SpecHead head() {
     String file = module.getFileName().toString();
     return new SpecHead(
-        Stream.concat(Stream.of(directory()), library.stream()).map(Path::toString).toList(),
+        Stream.concat(Stream.of(directory()), library.stream().filter(Files::isDirectory))
+            .map(Path::toString)
+            .toList(),
         file.substring(0, file.length() - ".tla".length()),
         CONFIG_NAME);
   }

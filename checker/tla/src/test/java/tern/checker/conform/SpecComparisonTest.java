@@ -319,10 +319,10 @@ final class SpecComparisonTest {
   }
 
   @Test
-  void aLibraryModuleIsRefusedWithAdvice() throws IOException {
-    var module = spec("INSTANCE TLAPS\n" + UP_TO_THREE, "");
+  void aMissingModuleIsReportedWithAdvice() throws IOException {
+    var module = spec("INSTANCE Folds\n" + UP_TO_THREE, "");
     assertEquals(
-        "cannot find the module TLAPS: Tern does not support module libraries, so put TLAPS.tla beside the spec",
+        "cannot find the module Folds: put Folds.tla beside the spec, or name its directory or jar with --library or SameGraph's library(...)",
         assertThrows(TlcException.class, () -> SameGraph.require(count(3), module))
             .fault()
             .message());

@@ -126,12 +126,13 @@ final class GraphListenerTest {
   }
 
   @Test
-  void aModelValueInAStateIsNamed(@TempDir Path directory) throws IOException {
-    TlcSpec spec =
-        Specs.own(
-            directory, "CONSTANT None\nSpec == x = None /\\ [][x' = x]_x", "CONSTANT None = None");
+  void aModelValueIsNotMergedWithTheStringOfItsName(@TempDir Path directory) throws IOException {
+    String definitions = "CONSTANT None\nSpec == x = None /\\ [][x' = \"None\"]_x";
+    TlcSpec spec = Specs.own(directory, definitions, "CONSTANT None = None");
     var failed = assertInstanceOf(Verdict.Failed.class, run(spec, all()).verdict());
-    assertTrue(failed.fault().message().contains("the model value None"), failed::toString);
+    assertEquals(
+        "the spec has both the model value None and the string or field \"None\", which are the same in Java: give the model value another name in the .cfg file",
+        failed.fault().message());
   }
 
   @Test

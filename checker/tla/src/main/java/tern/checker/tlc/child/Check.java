@@ -17,7 +17,6 @@ import tlc2.TLCGlobals;
 import tlc2.output.EC;
 import tlc2.tool.ITool;
 import tlc2.tool.ModelChecker;
-import util.SimpleFilenameToStream;
 
 /// Model-checks one spec with TLC's breadth-first search, as if TLC had been started from the
 /// command line.
@@ -60,7 +59,7 @@ final class Check {
               "TLC rejected its arguments: " + Messages.violated(EC.WRONG_COMMANDLINE_PARAMS_TLC),
               List.of()));
     }
-    tlc.setResolver(new SimpleFilenameToStream(head.directories().toArray(String[]::new)));
+    tlc.setResolver(new ModuleFinder(head));
     if (writer != null) {
       writer.install(tlc);
     }

@@ -79,6 +79,7 @@ public final class ChildMain {
     try {
       int request = job.readByte();
       SpecHead head = SpecHead.read(job);
+      ModelValues.forget();
       if (request == Request.CHECK) {
         check(frames, head, job).run();
       } else {

@@ -11,17 +11,17 @@ import tla2sany.st.Location;
 import tlc2.output.EC;
 import tlc2.tool.ConfigFileException;
 import tlc2.tool.EvalException;
+import tlc2.tool.FingerprintException;
 import tlc2.tool.ITool;
 import tlc2.tool.impl.CallStackTool;
 import util.Assert.TLCRuntimeException;
-import util.FilenameToStream;
 
 /// Converts TLC's exceptions to [Fault]s.
 final class Faults {
   private Faults() {}
 
   /// Returns the fault for an exception that was thrown while reading a spec.
-  static Fault reading(Throwable failure, String module, FilenameToStream resolver) {
+  static Fault reading(Throwable failure, String module, ModuleFinder resolver) {
     int code = code(failure);
     if (code == EC.TLC_PARSING_FAILED || code == EC.TLC_PARSING_FAILED2) {
       return Sany.faultOf(module, resolver);
@@ -112,6 +112,7 @@ final class Faults {
   static String message(Throwable failure) {
     String message = failure.getMessage();
     return switch (failure) {
+      case FingerprintException wrapper -> message(wrapper.getRootCause());
       case StackOverflowError unused ->
           "stack overflow while evaluating the spec: a recursion is too deep or does not end";
       case OutOfMemoryError unused -> "out of memory";

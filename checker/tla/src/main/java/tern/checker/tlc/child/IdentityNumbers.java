@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /// parent JVM already has. Comparing by identity finds most of them, because TLC reuses the objects
 /// for values that a step leaves unchanged.
 final class IdentityNumbers {
-  private @Nullable Object[] keys = new @Nullable Object[1024];
-  private int[] numbers = new int[1024];
+  private @Nullable Object[] keys = new @Nullable Object[16];
+  private int[] numbers = new int[16];
   private int size;
 
   /// Returns the number that `key` is mapped to, or -1 if `key` is not in this map.

@@ -22,7 +22,6 @@ import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.util.FP64;
 import tlc2.value.IValue;
-import util.SimpleFilenameToStream;
 import util.UniqueString;
 
 /// A spec and its configuration, as loaded by TLC.
@@ -47,8 +46,7 @@ final class LoadedSpec {
   ///
   /// @throws FaultException if the spec or its configuration is invalid
   static LoadedSpec read(SpecHead head, int threads) {
-    SimpleFilenameToStream resolver =
-        new SimpleFilenameToStream(head.directories().toArray(String[]::new));
+    ModuleFinder resolver = new ModuleFinder(head);
     // Without this call, every state would have the same fingerprint.
     FP64.Init(0);
     TLCGlobals.setNumWorkers(threads);

@@ -22,22 +22,21 @@ import tla2sany.modanalyzer.SpecObj;
 import tla2sany.parser.TLAplusParser;
 import tla2sany.parser.Token;
 import tla2sany.semantic.Errors;
-import util.FilenameToStream;
 import util.ToolIO;
 
 /// Runs SANY, the TLA+ parser, to find the error in a spec's modules. TLC reports only that parsing
 /// failed.
 final class Sany {
-  private final FilenameToStream resolver;
+  private final ModuleFinder resolver;
   private final SpecObj spec;
   private final ByteArrayOutputStream log = new ByteArrayOutputStream();
 
-  private Sany(String module, FilenameToStream resolver) {
+  private Sany(String module, ModuleFinder resolver) {
     this.resolver = resolver;
     this.spec = new SpecObj(module, resolver);
   }
 
-  static Fault faultOf(String module, FilenameToStream resolver) {
+  static Fault faultOf(String module, ModuleFinder resolver) {
     Sany sany = new Sany(module, resolver);
     try {
       SANY.frontEndMain(sany.spec, module, new PrintStream(sany.log, true, StandardCharsets.UTF_8));
@@ -129,6 +128,11 @@ final class Sany {
     List<String> lines = new ArrayList<>();
     lines.add(first.message());
     messages.stream().skip(1).map(message -> fault(message).toString()).forEach(lines::add);
+    if (first.message().startsWith("Unknown operator") && !resolver.standIns().isEmpty()) {
+      lines.add(
+          "If the name comes from %s, add the real module to the library: Tern used a stand-in."
+              .formatted(String.join(" or ", resolver.standIns())));
+    }
     return new Fault(Kind.PARSE, String.join("\n", lines), first.spots());
   }
 

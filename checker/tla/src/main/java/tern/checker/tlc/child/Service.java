@@ -28,6 +28,7 @@ final class Service {
     this.head = head;
     this.threads = job.readCount();
     this.spec = LoadedSpec.read(head, threads);
+    ModelValues.declare(spec.tool(), head);
   }
 
   void run() throws IOException {

@@ -7,20 +7,18 @@ import tern.checker.value.Tag;
 import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.IntValue;
 import tlc2.value.impl.SetEnumValue;
-import tlc2.value.impl.StringValue;
 import tlc2.value.impl.TupleValue;
 import tlc2.value.impl.Value;
 import tlc2.value.impl.ValueVec;
-import util.UniqueString;
 
 /// Decodes values from the parent directly into normalised TLC values. [Tag] describes the format.
 ///
 /// A function whose domain consists of strings becomes a record, a function on 1..n a tuple, and
 /// any other an explicit function. TLC treats equal functions as equal in all three
-/// representations.
+/// representations. A string that names a model value becomes that value.
 final class TlcDecoder {
   private final ByteReader in;
-  final List<StringValue> strings = new ArrayList<>();
+  final List<Value> strings = new ArrayList<>();
   final List<Domain> domains = new ArrayList<>();
   final List<Value> composites = new ArrayList<>();
 
@@ -35,7 +33,7 @@ final class TlcDecoder {
       case Tag.TRUE -> BoolValue.ValTrue;
       case Tag.INT -> IntValue.gen(Math.toIntExact(in.readNumber()));
       case Tag.NEW_STRING -> {
-        StringValue string = new StringValue(UniqueString.uniqueStringOf(in.readString()));
+        Value string = ModelValues.receive(in.readString());
         strings.add(string);
         yield string;
       }

@@ -23,7 +23,7 @@ import tlc2.value.impl.ValueVec;
 import util.UniqueString;
 
 /// Encodes TLC's values for the parent JVM. [Tag] describes the format. Set elements are written in
-/// TLC's order, and the parent sorts them.
+/// TLC's order, and the parent sorts them. A model value is written as a string; see [ModelValues].
 ///
 /// A value that the parent already has is written as a back-reference. This applies to objects that
 /// were decoded from the request being answered, or written earlier in the same message; they are
@@ -76,8 +76,9 @@ final class TlcEncoder {
   /// @param request the decoder that has read that request
   void begin(ByteWriter to, TlcDecoder request) {
     begin(to);
-    for (StringValue string : request.strings) {
-      strings.put(string.val, stringCount++);
+    for (Value name : request.strings) {
+      strings.put(
+          name instanceof ModelValue model ? model.val : ((StringValue) name).val, stringCount++);
     }
     domainCount = request.domains.size();
     for (Value composite : request.composites) {
@@ -89,16 +90,16 @@ final class TlcEncoder {
   }
 
   void write(IValue value) {
+    write(value, false);
+  }
+
+  private void write(IValue value, boolean key) {
     switch (value) {
       case BoolValue bool -> out.writeByte(bool.getVal() ? Tag.TRUE : Tag.FALSE);
       case IntValue number -> writeInt(number.val);
-      case StringValue string -> writeString(string.val);
+      case StringValue string -> writeName(string.val, false, key);
+      case ModelValue model -> writeName(model.val, true, key);
       case IntervalValue interval -> writeInterval(interval);
-      case ModelValue model ->
-          throw new IllegalArgumentException(
-              "a state or an action's parameter contains the model value "
-                  + model.val
-                  + ", which Tern does not support: use a string instead");
       case Value composite -> writeComposite(composite);
       default -> throw unknown(value);
     }
@@ -155,6 +156,11 @@ final class TlcEncoder {
   private void writeInt(int number) {
     out.writeByte(Tag.INT);
     out.writeNumber(number);
+  }
+
+  private void writeName(UniqueString name, boolean model, boolean key) {
+    ModelValues.send(name, model, key);
+    writeString(name);
   }
 
   private void writeString(UniqueString string) {
@@ -217,9 +223,9 @@ final class TlcEncoder {
       out.writeCount(values.length);
       for (int index : keys.order) {
         if (domain != null) {
-          write(domain[index]);
+          write(domain[index], true);
         } else if (value instanceof RecordValue record) {
-          writeString(record.names[index]);
+          writeName(record.names[index], false, true);
         }
       }
     }
@@ -245,6 +251,7 @@ final class TlcEncoder {
       keys[i] =
           switch (domain[i]) {
             case StringValue string -> string.val;
+            case ModelValue model -> model.val.toString(); // unequal to the key of a string
             case IntValue number -> number.val;
             default -> TlcValues.toValue(domain[i]);
           };

@@ -19,10 +19,11 @@ final class TlcValues {
   }
 
   /// Converts a key from the domain of a TLA+ function to a `Value`. The key must have one of the
-  /// types in which [TlcEncoder] caches keys: `UniqueString`, `Integer` or `Value`.
+  /// types in which [TlcEncoder] caches keys: `UniqueString`, `String`, `Integer` or `Value`.
   static Value keyOf(Object key) {
     return switch (key) {
       case UniqueString string -> Value.of(string.toString());
+      case String model -> Value.of(model);
       case Integer number -> Value.of(number);
       case Value value -> value;
       default -> throw new IllegalArgumentException("unsupported key of a function: " + key);

@@ -1,0 +1,105 @@
+package tern.checker.tlc.child;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import tern.checker.tlc.wire.Fault;
+import tern.checker.tlc.wire.SpecHead;
+import tla2sany.semantic.StringNode;
+import tlc2.tool.ITool;
+import tlc2.tool.TLCState;
+import tlc2.value.impl.ModelValue;
+import tlc2.value.impl.StringValue;
+import tlc2.value.impl.Value;
+import util.UniqueString;
+
+/// Keeps model values and strings apart, although the parent JVM has a string for both.
+///
+/// Different values stay different as long as each name is of one kind wherever it is a key, and of
+/// one kind everywhere else. So a record field may have the name of a model value. The tables are
+/// static, as TLC's table of model values is.
+final class ModelValues {
+  // These two map each name that has been sent to whether it is a model value.
+  private static final Map<String, Boolean> KEYS = new ConcurrentHashMap<>();
+  private static final Map<String, Boolean> OTHERS = new ConcurrentHashMap<>();
+
+  private static final Map<String, ModelValue> DECLARED = new ConcurrentHashMap<>();
+  private static final Set<String> SPEC_STRINGS = ConcurrentHashMap.newKeySet();
+
+  private ModelValues() {}
+
+  /// Forgets the names of the previous job.
+  static void forget() {
+    Stream.of(KEYS, OTHERS, DECLARED).forEach(Map::clear);
+    SPEC_STRINGS.clear();
+  }
+
+  /// Notes that a name is sent to the parent.
+  ///
+  /// @param key whether the name is a field of a record, or in the domain of a function
+  /// @throws FaultException if the name has been sent for a value of the other kind
+  static void send(UniqueString name, boolean model, boolean key) {
+    Map<String, Boolean> sent = key ? KEYS : OTHERS;
+    Boolean known = sent.get(name.toString());
+    if (known == null) {
+      known = sent.putIfAbsent(name.toString(), model);
+    }
+    if (known != null && known != model) {
+      throw ambiguous(name.toString());
+    }
+  }
+
+  /// Prepares [#receive] for the spec that TLC has loaded.
+  static void declare(ITool tool, SpecHead head) {
+    if (ModelValue.mvs == null || ModelValue.mvs.length == 0) {
+      return;
+    }
+    Stream.of(ModelValue.mvs).forEach(model -> DECLARED.put(model.val.toString(), model));
+    var tree = new SpecTree(tool, List.of());
+    var bodies =
+        Stream.of(LoadedSpec.processor(tool).getRootModule().getOpDefs())
+            .flatMap(operator -> tree.meanings(operator).stream())
+            .toList();
+    tree.below(bodies).stream()
+        .filter(StringNode.class::isInstance)
+        .forEach(string -> SPEC_STRINGS.add(((StringNode) string).getRep().toString()));
+    Stream.of(TLCState.Empty.getVars()).forEach(it -> SPEC_STRINGS.add(it.getName().toString()));
+    try {
+      String config = Files.readString(Path.of(head.config() + ".cfg"));
+      DECLARED.keySet().stream()
+          .filter(name -> config.contains('"' + name + '"'))
+          .forEach(SPEC_STRINGS::add);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  /// Returns the model value that a string from the parent names, or else the string.
+  ///
+  /// @throws FaultException if the spec has both
+  static Value receive(String name) {
+    ModelValue model = DECLARED.get(name);
+    if (model == null) {
+      return new StringValue(UniqueString.uniqueStringOf(name));
+    }
+    if (SPEC_STRINGS.contains(name)
+        || !KEYS.getOrDefault(name, true)
+        || !OTHERS.getOrDefault(name, true)) {
+      throw ambiguous(name);
+    }
+    return model;
+  }
+
+  private static FaultException ambiguous(String name) {
+    String message =
+        "the spec has both the model value %s and the string or field \"%1$s\", which are the same in Java: give the model value another name in the .cfg file"
+            .formatted(name);
+    return new FaultException(new Fault(Fault.Kind.CONFIG, message, List.of()));
+  }
+}

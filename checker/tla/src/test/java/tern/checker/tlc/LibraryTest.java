@@ -1,0 +1,111 @@
+package tern.checker.tlc;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tern.checker.value.Value;
+import tern.tla.UserError;
+
+/// Loads specs whose modules are in other directories, in jars, or proof libraries.
+final class LibraryTest {
+  private static final String STILL = "VARIABLE x\nSpec == x = 0 /\\ [][x' = x]_x\n";
+
+  @TempDir private Path directory;
+
+  private static String text(String name, String body) {
+    return "---- MODULE %s ----\n%s\n====\n".formatted(name, body);
+  }
+
+  private Path module(String folder, String name, String body) throws IOException {
+    Path parent = Files.createDirectories(directory.resolve(folder));
+    return Files.writeString(parent.resolve(name + ".tla"), text(name, body));
+  }
+
+  private SpecService open(String body, Path... library) throws IOException {
+    var spec = new TlcSpec(module("spec", "Own", body), "SPECIFICATION Spec\n", List.of(library));
+    return SpecService.open(Specs.TLC, spec, 1);
+  }
+
+  private Path jar() throws IOException {
+    Path jar = directory.resolve("more modules.jar");
+    String overrides = "tlc2/overrides/TLCOverrides.class";
+    try (var out = new ZipOutputStream(Files.newOutputStream(jar));
+        var in = Objects.requireNonNull(LibraryTest.class.getResourceAsStream("/" + overrides))) {
+      out.putNextEntry(new ZipEntry("Packed.tla"));
+      out.write(text("Packed", "Twice(n) == 0\nTHEOREM TRUE BY Zenon").getBytes(UTF_8));
+      out.putNextEntry(new ZipEntry(overrides));
+      in.transferTo(out);
+    }
+    return jar;
+  }
+
+  @Test
+  void modulesComeFromTheFirstPlaceThatHasThem() throws IOException {
+    module("spec", "Near", "N == \"spec\"");
+    module("first", "Near", "N == \"first\"");
+    module("first", "Far", "F == \"first\"");
+    module("second one", "Far", "F == \"second\"");
+    module("second one", "TLAPS", "T == \"second\"");
+    String body = "EXTENDS Near, Far, TLAPS, Packed\n" + STILL + "All == <<N, F, T, Twice(4)>>";
+    try (var spec =
+        open(body, jar(), directory.resolve("first"), directory.resolve("second one"))) {
+      assertEquals("<<\"spec\", \"first\", \"second\", 8>>", spec.constant("All").toString());
+    }
+  }
+
+  @Test
+  void proofLibrariesNeedNoInstallationAndSupplyNoValue() throws IOException {
+    String body =
+        """
+        EXTENDS TLAPS, FiniteSetTheorems, SequenceTheorems, BagsTheorems, FunctionTheorems,
+          FoldsTheorems, FiniteSetsExtTheorems, GraphTheorems, QuorumTheorems, SequencesExtTheorems
+        %sUSE SomeAxiom DEF Spec
+        LEMMA Small == IsWellFoundedOn(OpToRel(<, Nat), Nat)\tBY\tSMTT(9) (* é *) DEF x Two == 2
+        THEOREM Spec => [](x = 0)\r
+        PROOF <1>1. x = 0 OBVIOUS\r
+          <1> HIDE Small\r
+        \t<1> QED BY <1>1, PTL\tThree == Cardinality({1, 2}) + Len(<<"BY">>)
+        Founded == IsWellFoundedOn({}, {})
+        """
+            .formatted(STILL);
+    try (var spec = open(body)) {
+      assertEquals(Value.of(2), spec.constant("Two"));
+      assertEquals(Value.of(3), spec.constant("Three"));
+      String error = assertThrows(TlcException.class, () -> spec.constant("Founded")).toString();
+      assertTrue(
+          error.contains("IsWellFoundedOn needs the real module WellFoundedInduction"), error);
+    }
+  }
+
+  @Test
+  void anErrorAfterAProofKeepsItsPositionAndNamesTheStandIn() {
+    String body = "EXTENDS TLAPS\nTHEOREM TRUE\n  BY Isa,\n  Z3 Odd == Missing\n" + STILL;
+    assertEquals(
+        "Own.tla:5:13: Unknown operator: `Missing'. If the name comes from TLAPS, add the real module to the library: Tern used a stand-in.",
+        assertThrows(TlcException.class, () -> open(body).close()).getMessage());
+  }
+
+  @Test
+  void anEntryThatIsNoLibraryIsRefused() throws IOException {
+    Path missing = directory.resolve("missing");
+    assertEquals("no such library: " + missing, refusal(missing));
+    Path file = module("first", "Far", "");
+    assertEquals("the library " + file + " is neither a directory nor a jar", refusal(file));
+  }
+
+  private String refusal(Path library) {
+    return String.valueOf(
+        assertThrows(UserError.class, () -> open(STILL, library).close()).getMessage());
+  }
+}
