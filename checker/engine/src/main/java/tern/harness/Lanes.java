@@ -3,8 +3,12 @@ package tern.harness;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import tern.harness.Happening.Fate;
 
 /// Draws the left part of a text sequence diagram: a vertical lifeline for each node, and arrows
 /// for messages. Announce all messages with [#sent], then request the rows from top to bottom.
@@ -60,12 +64,39 @@ public final class Lanes {
   /// @param width the width of the whole diagram, including the text on the right
   public Lanes(List<String> names, int label, int width) {
     this.names = List.copyOf(names);
-    int wide = label + FRAME;
-    boolean fits = width - MARGIN - (names.size() - 1) * wide - 3 >= MIN_TEXT;
-    this.spacing = fits ? Math.max(wide, CLOSE) : CLOSE;
+    int named = 1 + names.stream().mapToInt(String::length).max().orElse(0);
+    this.spacing =
+        IntStream.of(Math.max(label + FRAME, named), label + FRAME, named)
+            .filter(wide -> wide >= CLOSE && fit(names.size(), wide, width - MIN_TEXT))
+            .findFirst()
+            .orElse(CLOSE);
     this.strokes = new char[names.size()];
     this.flying = new int[width()];
     Arrays.fill(strokes, Line.SOLID.stroke);
+  }
+
+  /// Whether so many lifelines fit into a width if they are drawn close together.
+  static boolean fit(int lanes, int width) {
+    return fit(lanes, CLOSE, width);
+  }
+
+  private static boolean fit(int lanes, int spacing, int width) {
+    return MARGIN + (lanes - 1) * spacing + 3 <= width;
+  }
+
+  /// Returns the nodes that get a lifeline: those that are not `hidden`, and those that take a step
+  /// or whose message arrives. The result is never empty.
+  ///
+  /// Internal: this method may change with any release.
+  public static List<Integer> shown(int nodes, IntPredicate hidden, List<Happening> happenings) {
+    var active = new HashSet<Integer>();
+    for (var it : happenings) {
+      active.add(it.node());
+      active.add(it.received() == null ? it.node() : it.received().from());
+    }
+    var shown = IntStream.range(0, nodes).filter(hidden.negate().or(active::contains));
+    var list = shown.boxed().toList();
+    return list.isEmpty() ? List.of(0) : list;
   }
 
   /// Returns the width of the left part of the diagram, which holds the lifelines. The text of each
@@ -78,13 +109,18 @@ public final class Lanes {
     return MARGIN + spacing * node;
   }
 
-  /// Returns the header row with the node names.
+  /// Returns the header with the node names. It has several lines if the names would overlap.
   public String names() {
-    char[] row = blank(width() + names.getLast().length());
+    var rows = new ArrayList<StringBuilder>();
     for (int node = 0; node < names.size(); node++) {
-      write(row, at(node), names.get(node));
+      int column = at(node);
+      if (rows.stream().noneMatch(it -> it.length() < column)) {
+        rows.add(new StringBuilder());
+      }
+      var row = rows.stream().filter(it -> it.length() < column).findFirst().orElseThrow();
+      row.append(" ".repeat(column - row.length())).append(Plain.of(names.get(node)));
     }
-    return new String(row).stripTrailing();
+    return String.join("\n", rows).stripTrailing();
   }
 
   /// Returns a row that only continues the lifelines and the messages in flight.
@@ -135,6 +171,17 @@ public final class Lanes {
     // Only the crash itself is marked with a cross: a crashed node may still have later steps.
     row[at(node)] = line == Line.NONE && strokes[node] != GONE ? '✗' : '●';
     strokes[node] = line.stroke;
+    return new String(row);
+  }
+
+  /// Returns the row for a step that takes a message from its channel. The arrow of a message that
+  /// is lost or duplicated ends in a sign, and does not reach the receiver.
+  String row(int number, int node, int from, String message, Fate fate) {
+    char[] row = row(number, node, from, message, Line.SOLID).toCharArray();
+    if (fate != Fate.DELIVERED) {
+      row[at(node)] = strokes[node];
+      row[at(node) + Integer.signum(from - node)] = fate == Fate.LOST ? '×' : '+';
+    }
     return new String(row);
   }
 

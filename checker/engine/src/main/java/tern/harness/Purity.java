@@ -3,6 +3,7 @@ package tern.harness;
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
+import tern.checker.engine.Channels;
 import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
@@ -18,7 +19,8 @@ final class Purity {
 
   static <S, N, M, E> void require(NodeSystem<S, N, M, E> protocol) {
     var guarded = Guard.of(protocol);
-    require(protocol, "different initial states", guarded.starts(), guarded.starts());
+    require(
+        protocol, "different initial states", Channels.starts(guarded), Channels.starts(guarded));
     Walk.all(guarded).forEach(walk -> require(protocol, walk));
   }
 

@@ -2,8 +2,7 @@ package tern.harness;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
-import tern.checker.engine.NodeSystem;
+import java.util.function.IntPredicate;
 import tern.harness.Paper.Ink;
 
 /// Renders a trace as text: a sequence diagram if the protocol has several nodes, otherwise a list
@@ -12,57 +11,72 @@ final class TraceText {
   /// The left margin when there is only one node, and hence no lifelines.
   private static final String ALONE = " ".repeat(5);
 
-  private final NodeSystem<?, ?, ?, ?> system;
+  /// The least width of the text beside the lifelines, even if that makes the diagram too wide.
+  private static final int LEAST_TEXT = 30;
+
+  private final List<String> names;
+  private final List<Happening> happenings;
   private final Paper paper;
+
+  /// The nodes that have a lifeline, from left to right.
+  private final List<Integer> shown;
+
   private final StringBuilder out = new StringBuilder();
 
   /// A line of text with its style.
   private record Line(String text, Ink ink) {}
 
-  private TraceText(NodeSystem<?, ?, ?, ?> system, Paper paper) {
-    this.system = system;
+  /// Lays out a trace. A node that takes no part in it is omitted if it is `hidden`, or if the
+  /// paper is too narrow for all nodes.
+  TraceText(List<String> names, IntPredicate hidden, List<Happening> happenings, Paper paper) {
+    this.names = names;
+    this.happenings = happenings;
     this.paper = paper;
+    var visible = Lanes.shown(names.size(), hidden, happenings);
+    this.shown =
+        Lanes.fit(visible.size(), paper.width() - LEAST_TEXT)
+            ? visible
+            : Lanes.shown(names.size(), node -> true, happenings);
   }
 
-  /// Renders a trace.
+  /// Renders a trace with a lifeline for each name; see [#write].
+  static String of(
+      List<String> names, String beginning, List<Happening> happenings, int repeated, Paper paper) {
+    return new TraceText(names, node -> false, happenings, paper).write(beginning, repeated);
+  }
+
+  /// Renders the trace.
   ///
   /// @param beginning a description of the initial state, or an empty string
   /// @param repeated the number of steps at the end of the trace that repeat forever; 0 if the
   ///   trace stays in its last state forever, or negative if it simply ends
-  static String of(
-      NodeSystem<?, ?, ?, ?> system,
-      String beginning,
-      List<Happening> happenings,
-      int repeated,
-      Paper paper) {
-    var text = new TraceText(system, paper);
-    text.write(beginning, happenings, repeated);
-    return text.out.toString();
-  }
-
-  private void write(String beginning, List<Happening> happenings, int repeated) {
-    var names =
-        IntStream.range(0, system.nodes().size()).mapToObj(system::name).map(Plain::of).toList();
+  String write(String beginning, int repeated) {
     int label =
         happenings.stream()
             .mapToInt(it -> it.received() == null ? 0 : Plain.of(it.received().message()).length())
             .max()
             .orElse(0);
-    var lanes = new Lanes(names, label, paper.width());
+    var lanes =
+        new Lanes(shown.stream().map(names::get).map(Plain::of).toList(), label, paper.width());
+    boolean sentBefore = false;
     for (var happening : happenings) {
       var received = happening.received();
       if (received != null) {
-        lanes.sent(received.sentIn(), received.from(), happening.node());
+        lanes.sent(received.sentIn(), lane(received.from()), lane(happening.node()));
+        sentBefore |= received.sentIn() == 0 && received.from() != happening.node();
       }
     }
     boolean alone = names.size() == 1;
+    int width = Math.max(LEAST_TEXT, paper.width() - (alone ? ALONE.length() : lanes.width()));
     if (!alone) {
       print(lanes.names(), new Line("", Ink.NORMAL));
     }
     if (!beginning.isEmpty()) {
       var idle = alone ? ALONE : lanes.idle();
-      Paper.wrap(beginning, paper.width() - idle.length(), 2)
-          .forEach(line -> print(idle, new Line(line, Ink.NORMAL)));
+      Paper.wrap(beginning, width, 2).forEach(line -> print(idle, new Line(line, Ink.NORMAL)));
+    }
+    if (sentBefore) {
+      print(lanes.departures(0), new Line("▶ in flight at the start", Ink.MESSAGE));
     }
     for (int i = 0; i < happenings.size(); i++) {
       var happening = happenings.get(i);
@@ -71,7 +85,7 @@ final class TraceText {
       }
       var row = alone ? "%3d  ".formatted(i + 1) : row(lanes, i + 1, happening);
       var idle = alone ? ALONE : lanes.idle();
-      var lines = lines(happening, paper.width() - idle.length());
+      var lines = lines(happening, width);
       print(row, lines.getFirst());
       for (int k = 1; k < lines.size(); k++) {
         print(alone || k < lines.size() - 1 ? idle : lanes.departures(i + 1), lines.get(k));
@@ -82,18 +96,20 @@ final class TraceText {
           alone ? ALONE : lanes.idle(),
           new Line("∞ no fair step is enabled, so the trace can end here.", Ink.BOLD));
     }
+    return out.toString();
   }
 
-  private static String row(Lanes lanes, int number, Happening happening) {
+  private int lane(int node) {
+    return shown.indexOf(node);
+  }
+
+  private String row(Lanes lanes, int number, Happening happening) {
     var received = happening.received();
+    int lane = lane(happening.node());
     return received == null
-        ? lanes.row(number, happening.node(), happening.node(), "", Lanes.Line.SOLID)
+        ? lanes.row(number, lane, lane, "", Lanes.Line.SOLID)
         : lanes.row(
-            number,
-            happening.node(),
-            received.from(),
-            Plain.of(received.message()),
-            Lanes.Line.SOLID);
+            number, lane, lane(received.from()), Plain.of(received.message()), happening.fate());
   }
 
   private List<Line> lines(Happening happening, int width) {
@@ -101,12 +117,15 @@ final class TraceText {
     add(lines, happening.event(), Ink.BOLD, width);
     var received = happening.received();
     if (received != null) {
-      add(
-          lines,
-          "◀ %s from %s, sent in step %d"
-              .formatted(received.message(), system.name(received.from()), received.sentIn()),
-          Ink.MESSAGE,
-          width);
+      var form =
+          switch (happening.fate()) {
+            case DELIVERED -> "◀ %s from %s, %s";
+            case LOST -> "× %s from %s, %s, is lost";
+            case DUPLICATED -> "+ %s from %s, %s, is duplicated";
+          };
+      var when = received.sentIn() == 0 ? "sent at the start" : "sent in step " + received.sentIn();
+      var text = form.formatted(received.message(), names.get(received.from()), when);
+      add(lines, text, Ink.MESSAGE, width);
     }
     happening.changes().forEach(change -> add(lines, "• " + change, Ink.NORMAL, width));
     happening.sent().forEach(sent -> add(lines, "▶ " + sent, Ink.MESSAGE, width));

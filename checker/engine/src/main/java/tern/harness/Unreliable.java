@@ -1,12 +1,12 @@
 package tern.harness;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tern.checker.engine.Channels;
 import tern.checker.engine.Effect;
 import tern.checker.engine.Guard;
 import tern.checker.engine.Link;
@@ -22,7 +22,9 @@ import tern.checker.engine.Trusted;
 /// Check.of(Unreliable.of(new TwoPhaseCommit(3), 1, Fault.LOSS)).run();
 /// ```
 ///
-/// Each channel has at most one delayed or duplicated message at a time.
+/// Each channel has at most one delayed message at a time, and a FIFO channel from one sender at
+/// most one that is delayed or duplicated. A fault is omitted where the kind of channel allows it
+/// anyway: a delay in a bag or set, and duplication in a set.
 public final class Unreliable<S, N, M, E>
     implements NodeSystem<S, Unreliable.Host<N, M>, M, Unreliable.Act<E>>, Promises<S>, Trusted {
   private final NodeSystem<S, N, M, E> unguarded;
@@ -80,7 +82,9 @@ public final class Unreliable<S, N, M, E>
 
   /// A notification to a channel's receiver that the channel was emptied. The receiver then also
   /// drops any delayed or duplicated message from that channel.
-  private record Emptied(int link) {}
+  ///
+  /// @param sender the node whose messages were discarded, or [Link#ANY]
+  private record Emptied(int link, int sender) {}
 
   private Unreliable(
       NodeSystem<S, N, M, E> protocol, int times, List<Fault> faults, Predicate<Link> affected) {
@@ -109,7 +113,8 @@ public final class Unreliable<S, N, M, E>
         protocol, times, Stream.of(faults).distinct().sorted().toList(), link -> !link.skips());
   }
 
-  /// Returns a copy that injects faults only on the channels that satisfy `channels`.
+  /// Returns a copy that injects faults only on the channels that satisfy `channels`. An inbox
+  /// counts as one channel from each sender.
   public Unreliable<S, N, M, E> on(Predicate<Link> channels) {
     return new Unreliable<>(unguarded, times, faults, affected.and(channels));
   }
@@ -137,6 +142,11 @@ public final class Unreliable<S, N, M, E>
   }
 
   @Override
+  public List<Effect.Send<M>> inFlightAtStart(int start) {
+    return protocol.inFlightAtStart(start);
+  }
+
+  @Override
   public List<Link> links() {
     return links;
   }
@@ -151,7 +161,11 @@ public final class Unreliable<S, N, M, E>
     var moves = lifted(protocol.moves(node, host.node), host, false);
     for (var held : host.held) {
       var rest = host.with(new Held<>(held.link, held.message, held.copies - 1, held.fault));
-      moves.addAll(lifted(protocol.receive(held.link, host.node, held.message, 1), rest, false));
+      var deliveries =
+          protocol.receive(held.link, host.node, held.message, 1).stream()
+              .filter(it -> !it.effects().contains(new Effect.Lose<M>()))
+              .filter(it -> !it.effects().contains(new Effect.Duplicate<M>()));
+      moves.addAll(lifted(deliveries.toList(), rest, false));
     }
     return moves;
   }
@@ -163,30 +177,50 @@ public final class Unreliable<S, N, M, E>
     if (held.isPresent() && held.get().fault != Fault.REORDER) {
       return List.of();
     }
-    var moves = lifted(protocol.receive(link, host.node, message, place), host, held.isPresent());
-    if (held.isEmpty() && affected.test(links.get(link))) {
-      faults.forEach(fault -> moves.add(fault(fault, link, host, message)));
+    var inbox = links.get(link);
+    var channel = new Link(inbox.sender(message), inbox.to(), inbox.skips(), inbox.kind());
+    boolean overtakes = held.filter(it -> inbox.sender(it.message) == channel.from()).isPresent();
+    var moves = lifted(protocol.receive(link, host.node, message, place), host, overtakes);
+    if (!overtakes && affected.test(channel)) {
+      faults.stream()
+          .filter(fault -> applies(fault, channel.kind(), held.isPresent()))
+          .forEach(fault -> moves.add(fault(fault, link, channel, host, message)));
     }
     return moves;
   }
 
-  private Move<Host<N, M>, M, Act<E>> fault(Fault fault, int link, Host<N, M> host, M message) {
-    var channel = links.get(link);
-    int copies =
-        switch (fault) {
-          case LOSS, RESET -> 0;
-          case REORDER -> 1;
-          case DUPLICATION -> 2;
-        };
+  private static boolean applies(Fault fault, Link.Kind kind, boolean holding) {
+    return switch (fault) {
+      case LOSS, RESET -> true;
+      case REORDER -> kind == Link.Kind.FIFO && !holding;
+      case DUPLICATION -> kind != Link.Kind.SET;
+    };
+  }
+
+  private Move<Host<N, M>, M, Act<E>> fault(
+      Fault fault, int link, Link channel, Host<N, M> host, M message) {
+    var next = host;
     var effects = new ArrayList<Effect<M>>();
+    if (fault == Fault.LOSS || fault == Fault.RESET) {
+      effects.add(new Effect.Lose<>());
+    } else if (fault == Fault.DUPLICATION && !links.get(link).isQueue()) {
+      effects.add(new Effect.Duplicate<>());
+    } else {
+      next = host.with(new Held<>(link, message, fault == Fault.REORDER ? 1 : 2, fault));
+    }
     for (int other = 0; other < links.size() && fault == Fault.RESET; other++) {
-      if (other == link || links.get(other).equals(new Link(channel.to(), channel.from()))) {
+      var it = links.get(other);
+      int sender = other == link ? channel.from() : channel.to();
+      boolean ends = other == link || (it.to() == channel.from() && !it.skips());
+      if (ends && it.isInbox()) {
+        effects.add(new Effect.Disconnect<>(other, sender));
+      } else if (ends && it.from() == sender) {
         effects.add(new Effect.Empty<>(other));
       }
     }
     return new Move<>(
         new OfNetwork<>(fault, channel.from(), channel.to()),
-        host.with(new Held<>(link, message, copies, fault)),
+        next,
         reachingHeld(effects),
         protocol.purse().size(),
         false);
@@ -214,7 +248,9 @@ public final class Unreliable<S, N, M, E>
     var all = new ArrayList<>(effects);
     for (var effect : effects) {
       if (effect instanceof Effect.Empty<M>(int link)) {
-        all.add(new Effect.Tell<>(links.get(link).to(), new Emptied(link)));
+        all.add(new Effect.Tell<>(links.get(link).to(), new Emptied(link, Link.ANY)));
+      } else if (effect instanceof Effect.Disconnect<M>(int link, int sender)) {
+        all.add(new Effect.Tell<>(links.get(link).to(), new Emptied(link, sender)));
       }
     }
     return all;
@@ -222,9 +258,12 @@ public final class Unreliable<S, N, M, E>
 
   @Override
   public Host<N, M> told(int node, Host<N, M> host, Object note) {
-    return note instanceof Emptied(int link)
-        ? host.without(link)
-        : new Host<>(protocol.told(node, host.node, note), host.held);
+    if (note instanceof Emptied(int link, int sender)) {
+      Predicate<Held<M>> stays =
+          it -> sender != Link.ANY && links.get(link).sender(it.message) != sender;
+      return host.heldOn(link).filter(stays).isPresent() ? host : host.without(link);
+    }
+    return new Host<>(protocol.told(node, host.node, note), host.held);
   }
 
   @Override
@@ -263,6 +302,11 @@ public final class Unreliable<S, N, M, E>
   }
 
   @Override
+  public boolean isHiddenInDiagrams(int node) {
+    return protocol.isHiddenInDiagrams(node);
+  }
+
+  @Override
   public String action(Act<E> act) {
     return switch (act) {
       case OfProtocol<E> step -> protocol.action(step.event());
@@ -273,11 +317,13 @@ public final class Unreliable<S, N, M, E>
   @Override
   public S state(List<Host<N, M>> hosts, List<List<M>> contents, List<Integer> purse) {
     var inFlight = new ArrayList<>(contents);
+    var channels = new Channels<M>(message -> message);
     for (var host : hosts) {
       for (var held : host.held) {
-        var channel = new ArrayList<>(Collections.nCopies(held.copies, held.message));
-        channel.addAll(contents.get(held.link));
-        inFlight.set(held.link, channel);
+        for (int copy = 0; copy < held.copies; copy++) {
+          var channel = inFlight.get(held.link);
+          inFlight.set(held.link, channels.putBack(links.get(held.link), channel, held.message));
+        }
       }
     }
     return protocol.state(

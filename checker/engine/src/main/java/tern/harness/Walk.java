@@ -1,20 +1,28 @@
 package tern.harness;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
+import tern.checker.engine.Channels;
 import tern.checker.engine.Effect;
 import tern.checker.engine.Guard;
+import tern.checker.engine.Link;
+import tern.checker.engine.Mail;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.checker.engine.Thrown;
+import tern.harness.Happening.Fate;
 
 /// Executes a protocol step by step from an initial state. Unlike a state graph, it records for
 /// each step the node that took it and the messages that it received and sent, so it can draw a
@@ -27,6 +35,8 @@ public final class Walk<S, N, M, E> {
 
   private final NodeSystem<S, N, M, E> system;
   private final S initial;
+  private final boolean severalStarts;
+  private final Channels<Sent<M>> channels = new Channels<>(Sent::message);
   private List<N> nodes;
   private List<List<Sent<M>>> links;
   private List<Integer> budget;
@@ -47,18 +57,22 @@ public final class Walk<S, N, M, E> {
   ///
   /// @param link the channel from which the transition receives a message, or a negative number if
   ///   it receives none
-  /// @param place the position of the received message in the channel, from 1
-  private record Option<N, M, E>(int node, int link, int place, Move<N, M, E> move) {}
+  /// @param index the index of the received message in the channel
+  private record Option<N, M, E>(int node, int link, int index, Move<N, M, E> move) {}
 
   /// Creates a walk in the initial state, or in the first one if there are several.
   public Walk(NodeSystem<S, N, M, E> system) {
-    this(system, Guard.of(system).starts().getFirst());
+    this(system, Channels.starts(Guard.of(system)), 0);
   }
 
-  private Walk(NodeSystem<S, N, M, E> system, List<N> nodes) {
+  private Walk(NodeSystem<S, N, M, E> system, List<Channels.Start<N, M>> starts, int start) {
     this.system = Guard.of(system);
-    this.nodes = List.copyOf(nodes);
-    this.links = this.system.links().stream().map(unused -> List.<Sent<M>>of()).toList();
+    this.severalStarts = starts.size() > 1;
+    this.nodes = List.copyOf(starts.get(start).nodes());
+    this.links =
+        starts.get(start).links().stream()
+            .map(link -> link.stream().map(message -> new Sent<>(message, 0)).toList())
+            .toList();
     this.budget = List.copyOf(this.system.purse());
     this.initial = state();
   }
@@ -66,6 +80,7 @@ public final class Walk<S, N, M, E> {
   private Walk(Walk<S, N, M, E> other) {
     this.system = other.system;
     this.initial = other.initial;
+    this.severalStarts = other.severalStarts;
     this.nodes = other.nodes;
     this.links = other.links;
     this.budget = other.budget;
@@ -75,7 +90,8 @@ public final class Walk<S, N, M, E> {
   /// Returns a new walk for each distinct initial state.
   public static <S, N, M, E> List<Walk<S, N, M, E>> all(NodeSystem<S, N, M, E> system) {
     var guarded = Guard.of(system);
-    return guarded.starts().stream().distinct().map(nodes -> new Walk<>(guarded, nodes)).toList();
+    var starts = Channels.starts(guarded);
+    return IntStream.range(0, starts.size()).mapToObj(i -> new Walk<>(guarded, starts, i)).toList();
   }
 
   /// Returns a walk that has taken all steps of `path` from the path's initial state.
@@ -113,9 +129,10 @@ public final class Walk<S, N, M, E> {
   /// @param repeated the number of steps at the end of the trace that repeat forever; 0 if the
   ///   trace stays in its last state forever, or negative if it simply ends
   public String diagram(int repeated, Paper paper) {
-    var beginning =
-        system.starts().size() == 1 ? "" : "Initial state: " + Names.components(initial);
-    return TraceText.of(system, beginning, happenings(), repeated, paper);
+    var beginning = severalStarts ? "Initial state: " + Names.components(initial) : "";
+    var names = IntStream.range(0, nodes.size()).mapToObj(system::name).toList();
+    return new TraceText(names, system::isHiddenInDiagrams, happenings(), paper)
+        .write(beginning, repeated);
   }
 
   /// Returns the current state.
@@ -232,14 +249,12 @@ public final class Walk<S, N, M, E> {
       }
     }
     for (int link = 0; link < links.size(); link++) {
-      int node = system.links().get(link).to();
-      var inFlight = links.get(link);
-      int places =
-          system.links().get(link).skips() ? inFlight.size() : Math.min(1, inFlight.size());
-      for (int place = 1; place <= places; place++) {
-        var message = inFlight.get(place - 1).message();
-        for (var move : receipts(lenient, link, nodes.get(node), message, place)) {
-          options.add(new Option<>(node, link, place, move));
+      var channel = system.links().get(link);
+      for (int index : channels.offered(channel, links.get(link))) {
+        var message = links.get(link).get(index).message();
+        int place = Channels.place(channel, index);
+        for (var move : receipts(lenient, link, nodes.get(channel.to()), message, place)) {
+          options.add(new Option<>(channel.to(), link, index, move));
         }
       }
     }
@@ -258,13 +273,14 @@ public final class Walk<S, N, M, E> {
     var move = option.move();
     var before = nodes.get(option.node());
     Happening.@Nullable Received received = null;
+    Sent<M> taken = null;
     if (option.link() >= 0) {
-      var inFlight = links.get(option.link());
-      var taken = inFlight.get(option.place() - 1);
+      var channel = system.links().get(option.link());
+      taken = links.get(option.link()).get(option.index());
       received =
           new Happening.Received(
-              system.links().get(option.link()).from(), Names.text(taken.message()), taken.step());
-      links = with(links, option.link(), inFlight.subList(option.place(), inFlight.size()));
+              channel.sender(taken.message()), text(taken.message()), taken.step());
+      change(option.link(), (link, all) -> channels.deliver(link, all, option.index()));
     }
     nodes = with(nodes, option.node(), move.next());
     if (move.cost() != Move.FREE) {
@@ -272,40 +288,68 @@ public final class Walk<S, N, M, E> {
     }
     var sent = new ArrayList<String>();
     for (var effect : move.effects()) {
-      sent.add(take(effect, number));
+      take(effect, option.link(), taken, number).ifPresent(sent::add);
     }
+    var fate = move.effects().contains(new Effect.Lose<M>()) ? Fate.LOST : Fate.DELIVERED;
     return new Happening(
         StableText.name(move.event()),
         option.node(),
         received,
         Differences.between(before, move.next()),
-        sent);
+        sent,
+        move.effects().contains(new Effect.Duplicate<M>()) ? Fate.DUPLICATED : fate);
   }
 
-  private String take(Effect<M> effect, int number) {
-    return switch (effect) {
-      case Effect.Send<M>(int link, M message) -> {
-        var longer = new ArrayList<>(links.get(link));
-        longer.add(new Sent<>(message, number));
-        links = with(links, link, longer);
-        yield "sends " + Names.text(message) + " to " + system.name(system.links().get(link).to());
+  /// Applies an effect of a step that has `taken` a message from the channel `source`, if any.
+  /// Returns a description, unless the step's [Fate] is one.
+  private Optional<String> take(Effect<M> effect, int source, @Nullable Sent<M> taken, int number) {
+    switch (effect) {
+      case Effect.Send<M>(int on, M message) -> {
+        change(on, (link, all) -> channels.send(link, all, new Sent<>(message, number)));
+        return Optional.of("sends " + text(message) + " to " + receiver(on));
       }
-      case Effect.Empty<M>(int link) -> {
-        int lost = links.get(link).size();
-        links = with(links, link, List.of());
-        yield "loses %d message%s to %s"
-            .formatted(lost, lost == 1 ? "" : "s", system.name(system.links().get(link).to()));
+      case Effect.Empty<M>(int on) -> {
+        return discard(on, (link, all) -> List.of());
+      }
+      case Effect.Disconnect<M>(int on, int sender) -> {
+        return discard(on, (link, all) -> channels.disconnect(link, all, sender));
       }
       case Effect.Tell<M>(int node, Object note) -> {
         nodes = with(nodes, node, system.told(node, nodes.get(node), note));
-        yield "tells " + system.name(node) + " " + Names.text(note);
+        return Optional.of("tells " + system.name(node) + " " + Names.text(note));
       }
-    };
+      case Effect.Lose<M>() ->
+          change(source, (link, all) -> channels.lose(link, all, requireNonNull(taken)));
+      case Effect.Duplicate<M>() ->
+          change(source, (link, all) -> channels.duplicate(link, all, requireNonNull(taken)));
+    }
+    return Optional.empty();
+  }
+
+  private void change(int link, BiFunction<Link, List<Sent<M>>, List<Sent<M>>> change) {
+    links = with(links, link, change.apply(system.links().get(link), links.get(link)));
+  }
+
+  private Optional<String> discard(
+      int link, BiFunction<Link, List<Sent<M>>, List<Sent<M>>> change) {
+    int before = links.get(link).size();
+    change(link, change);
+    int lost = before - links.get(link).size();
+    return Optional.of(
+        "loses %d message%s to %s".formatted(lost, lost == 1 ? "" : "s", receiver(link)));
+  }
+
+  private String receiver(int link) {
+    return system.name(system.links().get(link).to());
+  }
+
+  private static String text(Object message) {
+    return Names.text(message instanceof Mail mail ? mail.content() : message);
   }
 
   private static <T> List<T> with(List<T> list, int place, T value) {
     var copy = new ArrayList<>(list);
-    copy.set(place, Objects.requireNonNull(value));
+    copy.set(place, requireNonNull(value));
     return List.copyOf(copy);
   }
 }

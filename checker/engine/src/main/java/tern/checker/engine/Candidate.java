@@ -8,16 +8,17 @@ import tern.checker.engine.Subject.Choice;
 /// @param listed its position among the enabled steps, in the order in which the system lists them
 /// @param packed the [PackedMoves] array that holds its move, at `offset`
 /// @param link the channel from which it receives a message, or [Trigger#NO_LINK]
+/// @param sender the sender of that message, or -1
 /// @param rest the id of the messages that remain in that channel
 @SuppressWarnings("ArrayRecordComponent") // instances are never compared
 record Candidate(
-    Choice choice, int name, int listed, int[] packed, int offset, int link, int rest) {
+    Choice choice, int name, int listed, int[] packed, int offset, int link, int sender, int rest) {
   int event() {
     return packed[offset + PackedMoves.EVENT];
   }
 
   Candidate with(Choice other) {
-    return new Candidate(other, name, listed, packed, offset, link, rest);
+    return new Candidate(other, name, listed, packed, offset, link, sender, rest);
   }
 
   /// Whether this step has an effect on a node, as opposed to a channel.

@@ -1,5 +1,6 @@
 package tern.checker.engine;
 
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.PackedMoves.PackedMove;
 
 /// Decides whether two moves of the same node commute. They commute if both orders give the same
@@ -14,8 +15,8 @@ final class Commuting {
   /// Returns the subset of `classes` whose moves are known to commute with a given move. The given
   /// move must be local: it only changes its own node, sends messages and uses budget.
   ///
-  /// @param classes a bit set of [TransitionClasses]. Each must stand for a move that the same node
-  ///   takes without receiving a message.
+  /// @param classes a bit set of [TransitionClasses]. Each must belong to the same node, and stand
+  ///   for one event or one message rather than a whole channel.
   /// @param at the index in `packed` at which the given move begins
   static long among(long classes, Trigger trigger, int[] packed, int at) {
     for (long rest = classes & ~PackedMoves.decided(packed, at); rest != 0; rest &= rest - 1) {
@@ -26,16 +27,21 @@ final class Commuting {
 
   private static void decide(int transitionClass, Trigger trigger, PackedMove move) {
     var now = trigger.known(trigger.value);
-    var ownNow = trigger.knownOwn(trigger.value);
-    var own = ownNow == null ? null : ownNow.ofClass(transitionClass);
-    if (now == null || own == null) {
+    var ownNow = trigger.known(transitionClass, trigger.value);
+    if (now == null || ownNow == null) {
+      return;
+    }
+    var own = ownNow.ofClass(transitionClass);
+    if (own == null) {
+      move.decide(transitionClass, false);
       return;
     }
     var later = trigger.known(own.next());
-    var ownLater = trigger.knownOwn(move.next());
+    var ownLater = trigger.known(transitionClass, move.next());
     if (later != null && ownLater != null) {
       boolean same = !move.meets(own) && isOfferedTheSame(trigger, now, later, move.event());
-      move.decide(transitionClass, same && commute(move, own, later, ownLater));
+      move.decide(
+          transitionClass, same && commute(move, own, later, ownLater.ofClass(transitionClass)));
     }
   }
 
@@ -54,9 +60,8 @@ final class Commuting {
   }
 
   private static boolean commute(
-      PackedMove move, PackedMove own, PackedMoves later, PackedMoves ownLater) {
+      PackedMove move, PackedMove own, PackedMoves later, @Nullable PackedMove ownSecond) {
     var second = later.ofEvent(move.event());
-    var ownSecond = ownLater.ofEvent(own.event());
     return second != null
         && ownSecond != null
         && second.doesTheSame(move)

@@ -5,8 +5,8 @@ package tern.checker.engine;
 ///
 /// @param <M> a message
 public sealed interface Effect<M> {
-  /// Appends a message to a channel. The harness and the commands require that the channel begins
-  /// at the node that moves, unless the move puts back the message that it has received.
+  /// Adds a message to a channel. The harness and the commands require that the node that moves is
+  /// the [sender][Link#sender], unless the move puts back the message that it has received.
   record Send<M>(int link, M message) implements Effect<M> {
     public Send {
       Creations.report(null, message);
@@ -23,4 +23,15 @@ public sealed interface Effect<M> {
       Creations.report(null, note);
     }
   }
+
+  /// Loses the message that [NodeSystem#receive] was given, instead of delivering it. The message
+  /// leaves its channel, even a [Link.Kind#SET].
+  record Lose<M>() implements Effect<M> {}
+
+  /// Duplicates the message that [NodeSystem#receive] was given, instead of delivering it. The
+  /// message keeps its position and gains a copy, except in a [Link.Kind#SET].
+  record Duplicate<M>() implements Effect<M> {}
+
+  /// Discards the messages of one sender in an [inbox][Link#inbox].
+  record Disconnect<M>(int link, int sender) implements Effect<M> {}
 }

@@ -35,7 +35,6 @@ public final class Explorer {
   /// @throws ExplorationException if the system or a question throws
   /// @throws InvalidProtocolException if the system breaks the rules of [NodeSystem], or two
   ///   questions have one name
-  /// @throws IllegalArgumentException if there are more than 63 nodes and links in all
   public <S, N, M, E> StateGraph<S, E> explore(
       NodeSystem<S, N, M, E> system,
       List<Question<S, N>> questions,
@@ -71,7 +70,6 @@ public final class Explorer {
   public <S, N, M, E> Function<Limits, StateGraph<S, E>> inStages(
       NodeSystem<S, N, M, E> system, List<Question<S, N>> questions) {
     var cache = new TransitionCache<>(Guard.of(system), catching);
-    cache.tree.requireSmall();
     var evaluator = new PropertyEvaluator<>(questions, cache);
     var graph = new StateGraph<>(cache, evaluator, questions);
     return limits -> {
@@ -90,7 +88,6 @@ public final class Explorer {
       boolean untilTrue,
       @Nullable Checkpoints<N, M, E> checkpoints) {
     var cache = new TransitionCache<>(system, catching && checkpoints == null);
-    cache.tree.requireSmall();
     var evaluator = new PropertyEvaluator<>(questions, cache);
     var graph = new StateGraph<>(cache, evaluator, questions);
     boolean done = false;

@@ -37,7 +37,9 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
     this.bounds =
         Stream.concat(complete(Bounded.of(system), "bounds()").stream(), more.stream()).toList();
     for (var link : links) {
-      requireIndex("has a link from node", link.from(), nodes, "nodes()");
+      if (!link.isInbox()) {
+        requireIndex("has a link from node", link.from(), nodes, "nodes()");
+      }
       requireIndex("has a link to node", link.to(), nodes, "nodes()");
     }
     if (purse.stream().anyMatch(budget -> budget < 0)) {
@@ -129,6 +131,13 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   }
 
   @Override
+  public List<Effect.Send<M>> inFlightAtStart(int start) {
+    var sent = complete(system.inFlightAtStart(start), "inFlightAtStart()");
+    sent.forEach(it -> check(it, (what, remedy) -> mistake("initially " + what, remedy)));
+    return sent;
+  }
+
+  @Override
   public List<Link> links() {
     return links;
   }
@@ -146,7 +155,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   @Override
   public List<Move<N, M, E>> moves(int node, N value) {
     var moves = watched("moves()", () -> system.moves(node, value), value, null);
-    moves.forEach(move -> check(node, move, unused -> false));
+    moves.forEach(move -> check(node, move, null));
     return moves;
   }
 
@@ -154,10 +163,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   public List<Move<N, M, E>> receive(int link, N value, M message, int place) {
     var moves =
         watched("receive()", () -> system.receive(link, value, message, place), value, message);
-    Predicate<Effect<M>> putsBack =
-        effect ->
-            effect instanceof Effect.Send<M>(int on, M sent) && on == link && message.equals(sent);
-    moves.forEach(move -> check(links.get(link).to(), move, putsBack));
+    moves.forEach(move -> check(links.get(link).to(), move, new Received(link, message)));
     return moves;
   }
 
@@ -181,10 +187,15 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
     }
   }
 
-  /// Tests a move of `node`.
-  ///
-  /// @param putsBack whether an effect returns the received message to its link, which is allowed
-  private void check(int node, Move<N, M, E> move, Predicate<Effect<M>> putsBack) {
+  /// A message that a move receives, with its channel.
+  private record Received(int link, Object message) {}
+
+  /// Creates the exception for a mistake in a given step or initial state.
+  private interface Mistakes {
+    InvalidProtocolException of(String what, String remedy);
+  }
+
+  private void check(int node, Move<N, M, E> move, @Nullable Received received) {
     if (move.event() == null) {
       throw mistake("has a step whose event is null", "");
     }
@@ -197,43 +208,74 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
           "costs budget " + move.cost() + outside(purse.size(), "purse()"),
           "a move that uses no budget costs Move.FREE");
     }
+    Mistakes mistakes = (what, remedy) -> mistake(move, what, remedy);
+    int fates = 0;
     for (var effect : move.effects()) {
-      switch (effect) {
-        case Effect.Send<M>(int link, M message) -> {
-          check(move, "sends on link", link, links.size(), "links()");
-          if (links.get(link).from() != node && !foreignSends && !putsBack.test(effect)) {
-            throw mistake(
-                move,
-                "of node %d sends on link %d, which begins at node %d"
-                    .formatted(node, link, links.get(link).from()),
-                "send on a link that begins at the node");
-          }
-          if (message == null) {
-            throw mistake(move, "sends null", "");
-          }
-        }
-        case Effect.Empty<M>(int link) ->
-            check(move, "empties link", link, links.size(), "links()");
-        case Effect.Tell<M>(int other, Object note) -> {
-          check(move, "tells node", other, nodes, "nodes()");
-          if (note == null) {
-            throw mistake(move, "tells null", "");
-          }
-        }
+      check(effect, mistakes);
+      if (effect instanceof Effect.Send<M>(int link, M message)
+          && !foreignSends
+          && !new Received(link, message).equals(received)) {
+        requireSender(node, link, links.get(link).sender(message), mistakes);
       }
+      fates += effect instanceof Effect.Lose || effect instanceof Effect.Duplicate ? 1 : 0;
+    }
+    if (fates > (received == null ? 0 : 1)) {
+      throw mistakes.of(
+          "loses or duplicates a message that it does not receive",
+          "use one Effect.Lose or Effect.Duplicate in a move from receive()");
     }
   }
 
-  private void check(Move<N, M, E> move, String what, int index, int size, String list) {
+  private void requireSender(int node, int link, int sender, Mistakes mistakes) {
+    if (sender != node) {
+      throw links.get(link).isInbox()
+          ? mistakes.of(
+              "of node %d sends a message whose sender() is %d".formatted(node, sender), "")
+          : mistakes.of(
+              "of node %d sends on link %d, which begins at node %d".formatted(node, link, sender),
+              "send on a link that begins at the node");
+    }
+  }
+
+  private void check(Effect<M> effect, Mistakes mistakes) {
+    switch (effect) {
+      case Effect.Send<M>(int link, M message) -> {
+        check(mistakes, "sends on link", link, links.size(), "links()");
+        if (message == null) {
+          throw mistakes.of("sends null", "");
+        }
+        if (links.get(link).isInbox() && !(message instanceof Mail)) {
+          throw mistakes.of(
+              "sends %s to the inbox %d".formatted(message, link),
+              "a message in an inbox must implement Mail");
+        }
+        check(mistakes, "sends from node", links.get(link).sender(message), nodes, "nodes()");
+      }
+      case Effect.Empty<M>(int link) ->
+          check(mistakes, "empties link", link, links.size(), "links()");
+      case Effect.Tell<M>(int other, Object note) -> {
+        check(mistakes, "tells node", other, nodes, "nodes()");
+        if (note == null) {
+          throw mistakes.of("tells null", "");
+        }
+      }
+      case Effect.Disconnect<M>(int link, int sender) -> {
+        check(mistakes, "disconnects link", link, links.size(), "links()");
+        check(mistakes, "disconnects node", sender, nodes, "nodes()");
+      }
+      case Effect.Lose<M>() -> {}
+      case Effect.Duplicate<M>() -> {}
+    }
+  }
+
+  private static void check(Mistakes mistakes, String what, int index, int size, String list) {
     if (!isIndex(index, size)) {
-      throw mistake(move, what + " " + index + outside(size, list), "");
+      throw mistakes.of(what + " " + index + outside(size, list), "");
     }
   }
 
   private void requireIndex(String what, int index, int size, String list) {
-    if (!isIndex(index, size)) {
-      throw mistake(what + " " + index + outside(size, list), "");
-    }
+    check(this::mistake, what, index, size, list);
   }
 
   private static boolean isIndex(int index, int size) {
@@ -290,6 +332,11 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   @Override
   public String name(int node) {
     return present(system.name(node), "name()");
+  }
+
+  @Override
+  public boolean isHiddenInDiagrams(int node) {
+    return system.isHiddenInDiagrams(node);
   }
 
   @Override

@@ -1,18 +1,29 @@
 package tern.checker.engine;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 
 /// Assigns an id to each distinct sequence of messages that has occurred in a channel. Messages are
 /// represented by their ids, too.
 final class LinkContents {
+  private static final Change[] CHANGES = Change.values();
+
+  private final List<Link> links;
+  private final Channels<Integer> channels;
+
+  /// For each channel, the index of the first channel of the same kind. These share cache entries.
+  private final int[] kinds;
+
   private final Interner<List<Integer>> contents = new Interner<>();
-  private final PairTable appended = new PairTable();
-  private final Ints extended = new Ints();
+  private final PairTable effects = new PairTable();
+  private final PairTable applied = new PairTable();
+  private final Ints results = new Ints();
   private final PairTable offers = new PairTable();
-  private final PagedArray<Inbox> heads = new PagedArray<>();
-  private final PagedArray<Inbox> all = new PagedArray<>();
+  private final List<PagedArray<Inbox>> inboxes = new ArrayList<>();
 
   /// The id of the empty sequence.
   final int empty = contents.number(List.of());
@@ -27,6 +38,33 @@ final class LinkContents {
   @SuppressWarnings("ArrayRecordComponent") // instances are never compared
   record Inbox(int[] offers, int[] rests) {}
 
+  /// The ways in which an [Effect] changes a channel.
+  enum Change {
+    SEND,
+    LOSE,
+    DUPLICATE,
+    DISCONNECT,
+    EMPTY
+  }
+
+  /// Creates an empty table. `messages` returns the message that has a given id.
+  LinkContents(List<Link> links, Function<Integer, ?> messages) {
+    this.links = links;
+    this.channels = new Channels<>(messages);
+    this.kinds = new int[links.size()];
+    var first = new HashMap<Object, Integer>();
+    for (var link : links) {
+      int index = inboxes.size();
+      kinds[index] =
+          first.computeIfAbsent(List.of(link.isInbox(), link.skips(), link.kind()), it -> index);
+      inboxes.add(kinds[index] == index ? new PagedArray<>() : inboxes.get(kinds[index]));
+    }
+  }
+
+  int number(List<Integer> messages) {
+    return contents.number(messages);
+  }
+
   List<Integer> value(int number) {
     return contents.value(number);
   }
@@ -35,44 +73,50 @@ final class LinkContents {
     return contents.find(messages);
   }
 
-  /// Appends a message to a sequence, and returns the new sequence's id. Both arguments are ids:
-  /// `number` identifies the original sequence.
-  int append(int number, int message) {
-    int pair = appended.number(number, message);
-    int known = extended.get(pair);
-    return known != 0 ? known : firstAppend(pair, number, message);
+  /// Returns an id for a change of a channel.
+  ///
+  /// @param argument the id of a message, or for `DISCONNECT` the index of a node
+  int effect(int link, Change change, int argument) {
+    return effects.number(kinds[link] * CHANGES.length + change.ordinal(), argument);
   }
 
-  private int firstAppend(int pair, int number, int message) {
-    var messages = new ArrayList<>(value(number));
-    messages.add(message);
-    int content = contents.number(List.copyOf(messages));
-    extended.set(pair, content);
-    return content;
+  /// Applies a change from [#effect] to the sequence with the id `number`, and returns the new
+  /// sequence's id.
+  int after(int number, int effect) {
+    int pair = applied.number(number, effect);
+    if (results.get(pair) == 0) {
+      results.set(pair, 1 + number(changed(value(number), effects.get(effect))));
+    }
+    return results.get(pair) - 1;
+  }
+
+  private List<Integer> changed(List<Integer> messages, long effect) {
+    var link = links.get(PairTable.first(effect) / CHANGES.length);
+    int argument = PairTable.second(effect);
+    return switch (CHANGES[PairTable.first(effect) % CHANGES.length]) {
+      case SEND -> channels.send(link, messages, argument);
+      case LOSE -> channels.lose(link, messages, argument);
+      case DUPLICATE -> channels.duplicate(link, messages, argument);
+      case DISCONNECT -> channels.disconnect(link, messages, argument);
+      case EMPTY -> List.of();
+    };
   }
 
   /// Returns the messages that can be taken from a channel whose contents have the id `number`.
-  ///
-  /// @param skips whether any message can be taken, rather than only the first
-  Inbox inbox(int number, boolean skips) {
-    var inboxes = skips ? all : heads;
-    var known = inboxes.get(number);
-    return known != null ? known : inboxes.get(number, () -> firstInbox(number, skips));
+  Inbox inbox(int link, int number) {
+    var column = inboxes.get(link);
+    var known = column.get(number);
+    return known != null ? known : column.get(number, () -> inbox(links.get(link), value(number)));
   }
 
-  private Inbox firstInbox(int number, boolean skips) {
-    var messages = value(number);
-    return inbox(messages, skips ? messages.size() : Math.min(1, messages.size()));
-  }
-
-  private Inbox inbox(List<Integer> messages, int places) {
-    var taken = new int[places];
-    var rests = new int[places];
-    for (int i = 0; i < places; i++) {
-      taken[i] = offers.number(messages.get(i), i + 1);
-      rests[i] = contents.number(List.copyOf(messages.subList(i + 1, messages.size())));
+  private Inbox inbox(Link link, List<Integer> messages) {
+    int[] offered = channels.offered(link, messages);
+    var inbox = new Inbox(new int[offered.length], new int[offered.length]);
+    for (int i = 0; i < offered.length; i++) {
+      inbox.offers[i] = offers.number(messages.get(offered[i]), Channels.place(link, offered[i]));
+      inbox.rests[i] = number(channels.deliver(link, messages, offered[i]));
     }
-    return new Inbox(taken, rests);
+    return inbox;
   }
 
   /// Decodes an id from [Inbox#offers]. Returns the message's id and its position in the channel,
@@ -97,15 +141,16 @@ final class LinkContents {
       bytes.add(Layout.object(Layout.REFERENCE) + Layout.array(length, Layout.REFERENCE));
       bytes.add(length * Layout.INTEGER);
     }
-    heads.forEach(inbox -> bytes.add(bytes(inbox)));
-    all.forEach(inbox -> bytes.add(bytes(inbox)));
+    for (var column : new HashSet<>(inboxes)) {
+      column.forEach(inbox -> bytes.add(bytes(inbox)));
+      bytes.add(column.bytes());
+    }
     return bytes.sum()
         + contents.bytes()
-        + appended.bytes()
-        + extended.bytes()
-        + offers.bytes()
-        + heads.bytes()
-        + all.bytes();
+        + effects.bytes()
+        + applied.bytes()
+        + results.bytes()
+        + offers.bytes();
   }
 
   private static long bytes(Inbox inbox) {

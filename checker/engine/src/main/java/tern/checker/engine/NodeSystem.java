@@ -3,8 +3,8 @@ package tern.checker.engine;
 import java.util.List;
 import java.util.Optional;
 
-/// A protocol as nodes that communicate only over FIFO channels. Optional moves, such as faults,
-/// draw on a shared budget. All channels are empty initially.
+/// A protocol as nodes that communicate only over channels ([Link]s). Optional moves, such as
+/// faults, draw on a shared budget.
 ///
 /// Every method must be pure, and may be called by several threads concurrently. Node values,
 /// messages, notes and events must be immutable and implement `equals` and `hashCode` by value. A
@@ -25,6 +25,13 @@ public interface NodeSystem<S, N, M, E> {
     return List.of(nodes());
   }
 
+  /// Returns the messages that the channels hold in an initial state, in the order of sending.
+  ///
+  /// @param start the state's index in [#starts]. Initial states may differ only in these messages.
+  default List<Effect.Send<M>> inFlightAtStart(int start) {
+    return List.of();
+  }
+
   /// Returns the channels. A channel is identified by its index in this list, and a node's incoming
   /// channels are explored in this order.
   List<Link> links();
@@ -39,7 +46,8 @@ public interface NodeSystem<S, N, M, E> {
   List<Move<N, M, E>> moves(int node, N value);
 
   /// Returns the moves by which a channel's receiver can handle a message. Each move removes the
-  /// message from the channel. If the list is empty, the message stays in the channel.
+  /// message from the channel, unless that is a [Link.Kind#SET]. If the list is empty, the message
+  /// stays in the channel.
   ///
   /// @param place the message's position in the channel, counted from 1 at the head. It exceeds 1
   ///   only if the channel lets its receiver [skip][Link#skips] messages; the messages ahead of
@@ -94,10 +102,16 @@ public interface NodeSystem<S, N, M, E> {
     return "n" + node;
   }
 
+  /// Whether diagrams omit a node that neither moves nor sends, such as a recorder of a history.
+  default boolean isHiddenInDiagrams(int node) {
+    return false;
+  }
+
   /// Returns the name of an event's action, without its parameters.
   String action(E event);
 
   /// Builds the global state from the node values, the messages in each channel and the remaining
-  /// budget.
+  /// budget. An inbox lists its messages by sender. The messages of a bag or set are sorted by
+  /// their content, in the same way in every JVM.
   S state(List<N> nodes, List<List<M>> links, List<Integer> purse);
 }

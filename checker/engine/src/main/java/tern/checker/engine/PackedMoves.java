@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// - whether it is local, meaning that it only changes its node, sends messages and uses budget;
 /// - its class in [TransitionClasses], and two bit sets that cache which classes it commutes with;
 /// - the length of its effects, then the effects. Each effect is an index into the state vector,
-///   and the id of a message or notification.
+///   and the id of a notification or of a channel's change.
 ///
 /// @param failure the name of the node's fatal failure, or null
 /// @param thrown what the protocol threw instead of returning its moves, or null

@@ -3,10 +3,15 @@ package tern.checker.engine;
 /// A direct-mapped cache of recent [PairTable] lookups, small enough for the CPU cache. Not
 /// thread-safe.
 final class PairCache {
-  private static final int BITS = 12;
+  private final int bits;
 
   /// The cache entries. Each takes two array elements: a pair, then its id.
-  private final long[] entries = new long[2 << BITS];
+  private final long[] entries;
+
+  PairCache(VectorTree tree) {
+    this.bits = Slots.bits(tree);
+    this.entries = new long[2 << bits];
+  }
 
   /// Returns the id of a pair, or [PairTable#ABSENT] on a cache miss.
   int get(long pair) {
@@ -20,7 +25,7 @@ final class PairCache {
     entries[place + 1] = number;
   }
 
-  private static int place(long pair) {
-    return Slots.of(pair, BITS) << 1;
+  private int place(long pair) {
+    return Slots.of(pair, bits) << 1;
   }
 }

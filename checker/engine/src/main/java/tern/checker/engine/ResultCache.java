@@ -5,20 +5,25 @@ import org.jspecify.annotations.Nullable;
 /// A direct-mapped cache from pairs of ids to results, small enough for the CPU cache. Not
 /// thread-safe.
 final class ResultCache<T> {
-  private static final int BITS = 12;
+  private final int bits;
+  private final long[] pairs;
+  private final @Nullable Object[] results;
 
-  private final long[] pairs = new long[1 << BITS];
-  private final @Nullable Object[] results = new Object[1 << BITS];
+  ResultCache(VectorTree tree) {
+    this.bits = Slots.bits(tree);
+    this.pairs = new long[1 << bits];
+    this.results = new Object[1 << bits];
+  }
 
   /// Returns the result for a pair, or null on a cache miss.
   @SuppressWarnings("unchecked")
   @Nullable T get(long pair) {
-    int place = Slots.of(pair, BITS);
+    int place = Slots.of(pair, bits);
     return pairs[place] == pair ? (T) results[place] : null;
   }
 
   void put(long pair, T result) {
-    int place = Slots.of(pair, BITS);
+    int place = Slots.of(pair, bits);
     pairs[place] = pair;
     results[place] = result;
   }

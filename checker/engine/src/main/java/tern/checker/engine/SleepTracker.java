@@ -8,8 +8,8 @@ package tern.checker.engine;
 /// steps are independent in these cases:
 ///
 /// - they are local steps of different nodes, and either could be taken first;
-/// - they are local steps of the same node that commute, at least one receives no message, and
-///   neither receives from a channel whose messages may be skipped;
+/// - they are local steps of the same node that commute, and they do not both receive from FIFO
+///   channels with one sender;
 /// - one is not local, the other is a local step of another node, and they touch no common node or
 ///   channel.
 final class SleepTracker {
@@ -65,6 +65,7 @@ final class SleepTracker {
   }
 
   /// Returns the nodes and channels that a move reads or changes, as a bit set of vector indices.
+  /// Indices that differ by 64 share a bit, which only makes fewer steps independent.
   private static long places(Trigger trigger, int[] packed, int offset) {
     long places = 1L << trigger.node;
     if (trigger.hasMessage()) {

@@ -35,7 +35,7 @@ final class Successors {
   Successors(VectorTree tree) {
     this.tree = tree;
     this.pairCaches = new PairCache[tree.places - 1];
-    Arrays.setAll(pairCaches, unused -> new PairCache());
+    Arrays.setAll(pairCaches, unused -> new PairCache(tree));
     this.vectors = new int[PairBatch.MAX][tree.cells()];
   }
 
@@ -79,9 +79,10 @@ final class Successors {
   private void number(int cell) {
     var latest = pairCaches[cell];
     int place = tree.places + cell;
+    long bit = tree.bit(cell);
     batch.size = 0;
     for (int i = 0; i < waiting; i++) {
-      if ((changed[i] >>> cell & 1) != 0) {
+      if ((changed[i] & bit) != 0) {
         long pair = tree.below(cell, vectors[i]);
         int known = latest.get(pair);
         if (known == PairTable.ABSENT) {

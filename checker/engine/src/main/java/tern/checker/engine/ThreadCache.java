@@ -9,12 +9,13 @@ final class ThreadCache {
   private final TransitionCache<?, ?, ?, ?> cache;
   private final int nodes;
   private final List<ResultCache<PackedMoves>> receipts = new ArrayList<>();
-  private final PairCache extended = new PairCache();
+  private final PairCache extended;
 
   ThreadCache(TransitionCache<?, ?, ?, ?> cache) {
     this.cache = cache;
     this.nodes = cache.nodeCount();
-    cache.links().forEach(unused -> receipts.add(new ResultCache<>()));
+    this.extended = new PairCache(cache.tree);
+    cache.links().forEach(unused -> receipts.add(new ResultCache<>(cache.tree)));
   }
 
   /// Returns the transitions that a channel's receiver can take when it receives a given message.

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.LinkContents.Change;
 
 /// A memoised form of a [NodeSystem]. Each node value, message and event gets an integer id, and
 /// the moves of each node value are computed once. Thread-safe.
@@ -16,9 +17,6 @@ import org.jspecify.annotations.Nullable;
 /// A state is a vector of ids. Its elements are called places: one for each node, one for each
 /// channel, and a last one for the remaining budget.
 final class TransitionCache<S, N, M, E> {
-  /// The message id that marks an effect as emptying a channel, rather than sending a message.
-  private static final int NO_MESSAGE = -1;
-
   final NodeSystem<S, N, M, E> system;
 
   /// Whether the system is a user's, whose values must be watched for changes in place.
@@ -26,14 +24,14 @@ final class TransitionCache<S, N, M, E> {
 
   private final boolean catching;
   private final List<Predicate<S>> bounds;
-  private final List<List<N>> starts;
+  private final List<Channels.Start<N, M>> starts;
   private final int nodeCount;
   private final List<Link> links;
   private final List<Interner<N>> values = new ArrayList<>();
   private final Interner<M> messages;
   private final Interner<Object> notes;
   private final Interner<E> events;
-  private final LinkContents contents = new LinkContents();
+  private final LinkContents contents;
   private final BudgetTable budgets = new BudgetTable();
   private final List<PagedArray<PackedMoves>> moves = new ArrayList<>();
   private final List<Table<PackedMoves>> receipts = new ArrayList<>();
@@ -69,9 +67,10 @@ final class TransitionCache<S, N, M, E> {
     this.messages = interner("a message");
     this.notes = interner("a note");
     this.events = interner("an event");
-    this.starts = system.starts().stream().distinct().toList();
-    this.nodeCount = starts.getFirst().size();
+    this.starts = Channels.starts(system);
+    this.nodeCount = starts.getFirst().nodes().size();
     this.links = List.copyOf(system.links());
+    this.contents = new LinkContents(links, messages::value);
     for (int node = 0; node < nodeCount; node++) {
       values.add(interner("a state"));
       moves.add(new PagedArray<>());
@@ -139,10 +138,14 @@ final class TransitionCache<S, N, M, E> {
   /// Writes the vector of the initial state with index `start` to the beginning of `cells`.
   void initial(int start, int[] cells) {
     for (int node = 0; node < nodeCount; node++) {
-      cells[node] = values.get(node).number(starts.get(start).get(node));
+      cells[node] = values.get(node).number(starts.get(start).nodes().get(node));
     }
     for (int link = 0; link < links.size(); link++) {
-      cells[nodeCount + link] = contents.empty;
+      var sent = starts.get(start).links().get(link);
+      cells[nodeCount + link] =
+          sent.isEmpty()
+              ? contents.empty
+              : contents.number(sent.stream().map(messages::number).toList());
     }
     cells[budgetPlace()] = budgets.number(system.purse());
   }
@@ -172,7 +175,8 @@ final class TransitionCache<S, N, M, E> {
     return values.get(node).value(number);
   }
 
-  /// Whether no channel holds a message, apart from channels that their receiver ignores.
+  /// Whether no message is in flight. A message does not count if its receiver ignores the channel,
+  /// or if it stays in a set and enables no weakly fair move.
   boolean linksAreEmpty(int[] cells) {
     for (int link = 0; link < links.size(); link++) {
       if (!isEmpty(cells[nodeCount + link]) && !ignores(link, cells)) {
@@ -184,7 +188,10 @@ final class TransitionCache<S, N, M, E> {
 
   private boolean ignores(int link, int[] cells) {
     int node = links.get(link).to();
-    return system.ignores(link, value(node, cells[node]));
+    return system.ignores(link, value(node, cells[node]))
+        || (links.get(link).kind() == Link.Kind.SET
+            && IntStream.of(inbox(link, cells[nodeCount + link]).offers())
+                .allMatch(offer -> receive(link, cells[node], offer).owed().length == 0));
   }
 
   E event(int number) {
@@ -200,7 +207,17 @@ final class TransitionCache<S, N, M, E> {
   }
 
   LinkContents.Inbox inbox(int link, int content) {
-    return contents.inbox(content, skips(link));
+    return contents.inbox(link, content);
+  }
+
+  /// Returns the sender of a message in a channel. `offer` is an id from [#inbox].
+  int sender(int link, int offer) {
+    var channel = links.get(link);
+    return channel.isInbox() ? channel.sender(messages.value(message(offer))) : channel.from();
+  }
+
+  private int message(int offer) {
+    return PairTable.first(contents.offer(offer));
   }
 
   boolean skips(int link) {
@@ -222,7 +239,7 @@ final class TransitionCache<S, N, M, E> {
   private PackedMoves firstMoves(int node, int number) {
     var value = value(node, number);
     var failure = system.failure(value).orElse(null);
-    return packAll(node, Trigger.NO_LINK, failure, () -> system.moves(node, value));
+    return packAll(new Cause(node, Trigger.NO_LINK, 0), failure, () -> system.moves(node, value));
   }
 
   /// Returns the transitions that a channel's receiver can take when it receives a given message.
@@ -246,19 +263,23 @@ final class TransitionCache<S, N, M, E> {
 
   private PackedMoves firstReceipt(int link, int number, int offer) {
     int node = links.get(link).to();
-    long taken = contents.offer(offer);
-    var message = messages.value(PairTable.first(taken));
-    int place = PairTable.second(taken);
+    var message = messages.value(message(offer));
+    int place = PairTable.second(contents.offer(offer));
     return packAll(
-        node, link, null, () -> system.receive(link, value(node, number), message, place));
+        new Cause(node, link, offer),
+        null,
+        () -> system.receive(link, value(node, number), message, place));
   }
 
+  /// The node that moves and the message that it receives, as in a [Trigger].
+  private record Cause(int node, int link, int offer) {}
+
   private PackedMoves packAll(
-      int node, int link, @Nullable String failure, Supplier<List<Move<N, M, E>>> call) {
+      Cause cause, @Nullable String failure, Supplier<List<Move<N, M, E>>> call) {
     try {
       var moves = call.get();
       return new PackedMoves(
-          failure, null, packAll(node, link, moves, true), packAll(node, link, moves, false));
+          failure, null, packAll(cause, moves, true), packAll(cause, moves, false));
     } catch (Throwable e) {
       if (!catches(e)) {
         throw e;
@@ -267,47 +288,53 @@ final class TransitionCache<S, N, M, E> {
     }
   }
 
-  private int[] packAll(int node, int link, List<Move<N, M, E>> moves, boolean owed) {
+  private int[] packAll(Cause cause, List<Move<N, M, E>> moves, boolean owed) {
     return moves.stream()
         .filter(move -> move.owed() == owed)
-        .flatMapToInt(move -> pack(node, link, move))
+        .flatMapToInt(move -> pack(cause, move))
         .toArray();
   }
 
-  private IntStream pack(int node, int link, Move<N, M, E> move) {
+  private IntStream pack(Cause cause, Move<N, M, E> move) {
     int event = events.number(move.event());
-    int next = values.get(node).number(move.next());
-    int[] effects = move.effects().stream().flatMapToInt(this::effect).toArray();
-    boolean local = isLocal(node, move);
-    int transitionClass = local ? transitionClass(node, link, event) : TransitionClasses.NONE;
+    int next = values.get(cause.node).number(move.next());
+    int[] effects = move.effects().stream().flatMapToInt(it -> effect(cause, it)).toArray();
+    boolean local =
+        system.failure(move.next()).isEmpty()
+            && move.effects().stream().allMatch(effect -> isLocal(cause, effect));
+    int transitionClass = local ? transitionClass(cause, event) : TransitionClasses.NONE;
     return PackedMoves.pack(move.cost(), event, next, local, transitionClass, effects);
   }
 
-  private int transitionClass(int node, int link, int event) {
-    return link == Trigger.NO_LINK ? classes.ofOwn(node, event) : link;
+  private int transitionClass(Cause cause, int event) {
+    return cause.link == Trigger.NO_LINK
+        ? classes.ofOwn(cause.node, event)
+        : classes.ofReceipt(cause.link, cause.offer);
   }
 
-  private boolean isLocal(int node, Move<N, M, E> move) {
-    return system.failure(move.next()).isEmpty()
-        && move.effects().stream().allMatch(effect -> isSentFrom(node, effect));
+  /// Whether an effect commutes with the local moves of all other nodes. Sending on a channel that
+  /// lets its receiver [skip][Link#skips] does not, because it can enable a move of the receiver
+  /// while earlier messages are waiting. Nor does a loss from a set, which sending would undo.
+  private boolean isLocal(Cause cause, Effect<M> effect) {
+    if (effect instanceof Effect.Send<M>(int link, M message)) {
+      return links.get(link).sender(message) == cause.node && !skips(link);
+    }
+    return effect instanceof Effect.Lose && links.get(cause.link).kind() != Link.Kind.SET;
   }
 
-  /// Whether `effect` sends a message on an outgoing channel of `node` whose receiver cannot skip
-  /// messages ([Link#skips]). Channels that allow skipping are excluded, because a message sent on
-  /// one can enable a transition of the receiver even while earlier messages are waiting.
-  private boolean isSentFrom(int node, Effect<M> effect) {
-    return effect instanceof Effect.Send<M>(int link, M unused)
-        && links.get(link).from() == node
-        && !skips(link);
-  }
-
-  private IntStream effect(Effect<M> effect) {
+  private IntStream effect(Cause cause, Effect<M> effect) {
     return switch (effect) {
-      case Effect.Send<M>(int link, M message) ->
-          IntStream.of(nodeCount + link, messages.number(message));
-      case Effect.Empty<M>(int link) -> IntStream.of(nodeCount + link, NO_MESSAGE);
+      case Effect.Send<M>(int link, M it) -> change(link, Change.SEND, messages.number(it));
+      case Effect.Empty<M>(int link) -> change(link, Change.EMPTY, 0);
       case Effect.Tell<M>(int other, Object note) -> IntStream.of(other, notes.number(note));
+      case Effect.Lose<M>() -> change(cause.link, Change.LOSE, message(cause.offer));
+      case Effect.Duplicate<M>() -> change(cause.link, Change.DUPLICATE, message(cause.offer));
+      case Effect.Disconnect<M>(int link, int sender) -> change(link, Change.DISCONNECT, sender);
     };
+  }
+
+  private IntStream change(int link, Change change, int argument) {
+    return IntStream.of(nodeCount + link, contents.effect(link, change, argument));
   }
 
   /// Applies one effect of a transition, such as sending a message, to a node or channel. Returns
@@ -315,13 +342,10 @@ final class TransitionCache<S, N, M, E> {
   ///
   /// @param place the index of the node or channel in the state vector
   /// @param number the id of the old local state or channel contents
-  /// @param given for a node, the id of the notification that it gets; for a channel, the id of the
-  ///   message to append, or `NO_MESSAGE` to empty the channel
+  /// @param given for a node, the id of the notification that it gets; for a channel, an id from
+  ///   [LinkContents#effect]
   int after(int place, int number, int given) {
-    if (place < nodeCount) {
-      return told(place, number, given);
-    }
-    return given == NO_MESSAGE ? contents.empty : contents.append(number, given);
+    return place < nodeCount ? told(place, number, given) : contents.after(number, given);
   }
 
   private int told(int node, int number, int note) {

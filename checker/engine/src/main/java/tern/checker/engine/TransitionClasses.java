@@ -4,25 +4,36 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /// Groups moves into numbered classes, so that a set of moves fits in one `long`; see [SleepSets].
-/// Each channel has one class, for all moves that receive from it. Each event that a node takes
-/// without receiving a message gets its own class when it is first seen, until all 63 classes are
-/// used. Thread-safe.
+/// Each FIFO channel from one sender has one class, for all moves that receive from it. Each
+/// message in any other channel, and each event that a node takes without receiving a message, gets
+/// its own class when it is first seen, until all 63 classes are used. Thread-safe.
 final class TransitionClasses {
   /// The class number of a move that belongs to no transition class. Sleep sets never skip such
-  /// moves. This number cannot clash with a channel's class number, which is the channel's index,
-  /// because [VectorTree] limits the number of channels.
+  /// moves.
   static final int NONE = 63;
 
   private final List<Link> links;
-  private final PairTable events = new PairTable();
+
+  /// The classes of whole channels, as a bit set. A channel's class number is its index.
+  private long queues;
+
+  /// The classes that are assigned on first use: pairs of a node and an event, or of a channel's
+  /// complemented index and a message.
+  private final PairTable assigned = new PairTable();
+
+  private final int firstAssigned;
   private final AtomicLongArray ofNodes;
 
   TransitionClasses(int nodes, List<Link> links) {
     this.links = links;
     this.ofNodes = new AtomicLongArray(nodes);
-    for (int link = 0; link < links.size(); link++) {
-      add(links.get(link).to(), link);
+    for (int link = 0; link < Math.min(links.size(), NONE); link++) {
+      if (links.get(link).isQueue()) {
+        add(links.get(link).to(), link);
+        queues |= 1L << link;
+      }
     }
+    this.firstAssigned = Long.SIZE - Long.numberOfLeadingZeros(queues);
   }
 
   private void add(int node, int transitionClass) {
@@ -32,7 +43,30 @@ final class TransitionClasses {
   /// Returns the transition class of an event that a node takes without receiving a message, and
   /// assigns a class on first use. Returns [#NONE] if no class number is left.
   int ofOwn(int node, int event) {
-    int transitionClass = links.size() + events.number(node, event) - 1;
+    return assign(node, PairTable.pair(node, event));
+  }
+
+  /// Returns the transition class of the moves that receive a message, or [#NONE].
+  int ofReceipt(int link, int offer) {
+    return links.get(link).isQueue()
+        ? Math.min(link, NONE)
+        : assign(links.get(link).to(), PairTable.pair(~link, offer));
+  }
+
+  /// Returns the channel from which the moves of a class receive, or [Trigger#NO_LINK]. The class
+  /// must not be among [#links].
+  int link(int transitionClass) {
+    int first = PairTable.first(assigned.get(transitionClass - firstAssigned + 1));
+    return first < 0 ? ~first : Trigger.NO_LINK;
+  }
+
+  /// Returns the message that the moves of a class receive, if they have a [#link].
+  int offer(int transitionClass) {
+    return PairTable.second(assigned.get(transitionClass - firstAssigned + 1));
+  }
+
+  private int assign(int node, long pair) {
+    int transitionClass = firstAssigned + assigned.number(pair) - 1;
     if (transitionClass >= NONE) {
       return NONE;
     }
@@ -45,9 +79,8 @@ final class TransitionClasses {
     return ofNodes.get(node);
   }
 
-  /// Returns a bit set of the transition classes whose moves receive a message. There is one such
-  /// class for each channel.
+  /// Returns a bit set of the transition classes that stand for a whole channel.
   long links() {
-    return (1L << links.size()) - 1;
+    return queues;
   }
 }

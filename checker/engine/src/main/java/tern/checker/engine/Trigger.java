@@ -39,12 +39,18 @@ final class Trigger {
   /// Returns the moves that this trigger enables, or null if they are not cached yet. `number` is
   /// the id of the node value to start from.
   @Nullable PackedMoves known(int number) {
-    return hasMessage() ? cache.knownReceipt(link, number, offer) : knownOwn(number);
+    return known(link, offer, number);
   }
 
-  /// Returns the moves that the node can take without receiving a message, or null if they are not
-  /// cached yet. `number` is the id of the node value to start from.
-  @Nullable PackedMoves knownOwn(int number) {
-    return cache.knownMoves(node, number);
+  /// Like [#known], but for the trigger of one of the node's [TransitionClasses].
+  @Nullable PackedMoves known(int transitionClass, int number) {
+    var classes = cache.classes;
+    return known(classes.link(transitionClass), classes.offer(transitionClass), number);
+  }
+
+  private @Nullable PackedMoves known(int link, int offer, int number) {
+    return link == NO_LINK
+        ? cache.knownMoves(node, number)
+        : cache.knownReceipt(link, number, offer);
   }
 }

@@ -17,9 +17,12 @@ final class VectorTree {
   /// The index of the root among the inner cells.
   static final int ROOT = 0;
 
-  private static final int MAX_PLACES = 64;
-
   final int places;
+
+  /// A set of inner cells is one `long`. If there are more than 64, each `1 << shift` consecutive
+  /// cells share a bit.
+  final int shift;
+
   private final int[] left;
   private final int[] right;
   private final PairTable[] tables;
@@ -32,21 +35,12 @@ final class VectorTree {
   /// @param places the length of the vector, at least `nodes + 1`
   VectorTree(int nodes, int places) {
     this.places = places;
+    this.shift = Integer.SIZE - Integer.numberOfLeadingZeros((places - 2) / Long.SIZE);
     this.tables = new PairTable[places - 1];
     this.left = new int[places - 1];
     this.right = new int[places - 1];
     this.above = new long[2 * places - 1];
     build(0, nodes, places);
-  }
-
-  /// Throws an `IllegalArgumentException` if state vectors have more than 64 elements. Compression
-  /// needs this limit, because it stores a set of the tree's inner cells as the bits of one `long`.
-  void requireSmall() {
-    if (places > MAX_PLACES) {
-      throw new IllegalArgumentException(
-          "cannot explore %d nodes and channels, the limit is %d: use fewer nodes (ranks), or fuzz"
-              .formatted(places - 1, MAX_PLACES - 1));
-    }
   }
 
   private int build(int from, int middle, int to) {
@@ -55,13 +49,18 @@ final class VectorTree {
     left[cell] = half(from, middle);
     right[cell] = half(middle, to);
     for (int place = from; place < to; place++) {
-      above[place] |= 1L << cell;
+      above[place] |= bit(cell);
     }
     return places + cell;
   }
 
   private int half(int from, int to) {
     return to - from == 1 ? from : build(from, (from + to + 1) / 2, to);
+  }
+
+  /// Returns the bit of an inner cell in a set of cells.
+  long bit(int cell) {
+    return 1L << (cell >> shift);
   }
 
   /// Returns the number of cells: leaves plus inner cells.

@@ -11,7 +11,7 @@ final class VectorWriter {
   VectorWriter(VectorTree tree) {
     this.tree = tree;
     this.pairCaches = new PairCache[tree.places - 1];
-    Arrays.setAll(pairCaches, unused -> new PairCache());
+    Arrays.setAll(pairCaches, unused -> new PairCache(tree));
   }
 
   /// Compresses a state vector in which some elements have changed, and returns its root pair; see
@@ -19,10 +19,10 @@ final class VectorWriter {
   ///
   /// @param changed a bit set of the tree cells to recompute: the ancestors of the changed elements
   long write(int[] cells, long changed) {
-    for (long rest = changed & ~1L; rest != 0; ) {
-      int cell = 63 - Long.numberOfLeadingZeros(rest);
-      rest ^= 1L << cell;
-      cells[tree.places + cell] = number(cell, tree.below(cell, cells));
+    for (int cell = tree.places - 2; cell > VectorTree.ROOT; cell--) {
+      if ((changed & tree.bit(cell)) != 0) {
+        cells[tree.places + cell] = number(cell, tree.below(cell, cells));
+      }
     }
     return tree.below(VectorTree.ROOT, cells);
   }
@@ -30,11 +30,7 @@ final class VectorWriter {
   /// Compresses the state vector in the first elements of `cells`, and returns its root pair.
   /// Recomputes every inner cell of the [VectorTree].
   long write(int[] cells) {
-    long all = 0;
-    for (int place = 0; place < tree.places; place++) {
-      all |= tree.above(place);
-    }
-    return write(cells, all);
+    return write(cells, -1L);
   }
 
   private int number(int cell, long pair) {

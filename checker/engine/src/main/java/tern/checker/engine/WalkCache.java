@@ -44,8 +44,11 @@ final class WalkCache<S, N, M, E> {
     this.outline = outline;
     for (int place = 0; place <= cache.nodeCount(); place++) {
       details.add(new PagedArray<>());
-      outlines.add(new PagedArray<>()); // the last array serves all channels
+      outlines.add(new PagedArray<>()); // the last array serves all FIFO channels
     }
+    var ordered = outlines.removeLast();
+    var unordered = new PagedArray<Integer>();
+    cache.links().forEach(it -> outlines.add(it.kind() == Link.Kind.FIFO ? ordered : unordered));
     this.order = texts == null ? null : new StepOrder<>(texts, this);
     this.starts = order == null ? IntStream.range(0, cache.starts()).toArray() : order.starts();
   }
@@ -65,7 +68,7 @@ final class WalkCache<S, N, M, E> {
   /// @param place the index of the node or channel in the state vector
   /// @param number the id that the state vector holds at that index
   int outline(int place, int number) {
-    var column = outlines.get(Math.min(place, cache.nodeCount()));
+    var column = outlines.get(place);
     var known = column.get(number);
     return known != null ? known : column.get(number, () -> firstOutline(place, number));
   }
@@ -89,9 +92,12 @@ final class WalkCache<S, N, M, E> {
   }
 
   private int firstOutline(int place, int number) {
-    return place < cache.nodeCount()
-        ? outline.node().apply(cache.value(place, number)).hashCode()
-        : cache.messages(number).stream().map(outline.message()).toList().hashCode();
+    if (place < cache.nodeCount()) {
+      return outline.node().apply(cache.value(place, number)).hashCode();
+    }
+    var summaries = cache.messages(number).stream().map(outline.message());
+    boolean ordered = cache.links().get(place - cache.nodeCount()).kind() == Link.Kind.FIFO;
+    return (ordered ? summaries : summaries.sorted()).toList().hashCode();
   }
 
   /// Returns the id of an event's name. Different events may have the same name.
@@ -115,7 +121,8 @@ final class WalkCache<S, N, M, E> {
   /// Returns the `Choice` for a step as the outcome with the given index; see [StepOrder].
   Choice outcome(Candidate step, int index) {
     var it = step.choice();
-    return choice(it.node(), step.link(), step.event(), OUTCOME + index, it.cost(), it.owed());
+    return choice(
+        it.node(), step.link(), step.sender(), step.event(), OUTCOME + index, it.cost(), it.owed());
   }
 
   /// Returns the `Choice` that describes an enabled step to the fuzzer's scheduler.
@@ -123,8 +130,8 @@ final class WalkCache<S, N, M, E> {
   /// @param twins the number of earlier steps, in the list of enabled steps, that have the same
   ///   name as this one. If there are any, this step's name gets a numeric suffix to make it
   ///   unique.
-  Choice choice(int node, int link, int event, int twins, int cost, boolean owed) {
-    int source = link == Trigger.NO_LINK ? node : cache.nodeCount() + link;
+  Choice choice(int node, int link, int sender, int event, int twins, int cost, boolean owed) {
+    int source = link == Trigger.NO_LINK ? node : cache.nodeCount() * (link + 1) + sender;
     int named = twins == 0 ? event : -keys.number(event, -twins);
     // The lowest keys belong to the choices of an initial state.
     int key =
@@ -134,10 +141,21 @@ final class WalkCache<S, N, M, E> {
       var text = text(name(event));
       var name = twins < OUTCOME ? numbered(text, twins) : StepOrder.outcome(text, twins - OUTCOME);
       var action = order == null ? cache.action(event) : order.texts.action(cache.event(event));
-      int strand = link == Trigger.NO_LINK || cache.skips(link) ? cache.links().size() + key : link;
+      int strand = strand(link, sender, key);
       known = new Choice(name, action, key, strand, node, cost, owed);
       choices.set(key, known);
     }
     return known;
+  }
+
+  /// Returns a step's strand. Deliveries share one if they must happen in the order of sending.
+  private int strand(int link, int sender, int key) {
+    var links = cache.links();
+    if (link == Trigger.NO_LINK || cache.skips(link) || links.get(link).kind() != Link.Kind.FIFO) {
+      return links.size() + key;
+    }
+    return links.get(link).isQueue()
+        ? link
+        : links.size() + starts.length + keys.number(Integer.MIN_VALUE + link, sender);
   }
 }

@@ -10,8 +10,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Adapts a [NodeSystem] to the fuzzer's [Subject] interface. Like the explorer, it memoises each
-/// node's moves, and it evaluates every question after every step. Unlike the explorer, it supports
-/// any number of nodes. If there are several initial states, the first step chooses one.
+/// node's moves, and it evaluates every question after every step. If there are several initial
+/// states, the first step chooses one.
 ///
 /// Internal: this class may change with any release.
 public final class Walker<S, N, M, E> implements Subject {
@@ -177,7 +177,8 @@ public final class Walker<S, N, M, E> implements Subject {
     }
     var it = enabled.get(step);
     return it.packed()[it.offset() + PackedMoves.NEXT] == at.cells[it.choice().node()]
-        && it.link() == Trigger.NO_LINK
+        && (it.link() == Trigger.NO_LINK
+            || it.rest() == at.cells[shared.tables.cache.nodeCount() + it.link()])
         && it.choice().cost() == Move.FREE
         && PackedMoves.effects(it.offset()) == PackedMoves.end(it.packed(), it.offset());
   }
@@ -257,32 +258,31 @@ public final class Walker<S, N, M, E> implements Subject {
     for (int node = 0; node < nodes && failure == null; node++) {
       var own = cache.moves(node, cells[node]);
       failure = own.failure();
-      add(own, node, Trigger.NO_LINK, 0, affordable, cells);
+      add(own, new Source(node, Trigger.NO_LINK, -1, 0), affordable, cells);
     }
     for (int link = 0; link < cache.links().size() && failure == null; link++) {
       if (!cache.isEmpty(cells[nodes + link])) {
         int node = cache.links().get(link).to();
         var inbox = cache.inbox(link, cells[nodes + link]);
         for (int i = 0; i < inbox.offers().length; i++) {
-          add(
-              cache.receive(link, cells[node], inbox.offers()[i]),
-              node,
-              link,
-              inbox.rests()[i],
-              affordable,
-              cells);
+          int offer = inbox.offers()[i];
+          var source = new Source(node, link, cache.sender(link, offer), inbox.rests()[i]);
+          add(cache.receive(link, cells[node], offer), source, affordable, cells);
         }
       }
     }
   }
 
-  private void add(PackedMoves packed, int node, int link, int rest, long affordable, int[] cells) {
+  /// The node that moves and the message that it receives, as in a [Candidate].
+  private record Source(int node, int link, int sender, int rest) {}
+
+  private void add(PackedMoves packed, Source source, long affordable, int[] cells) {
     if (packed.thrown() != null) {
       violated.add(packed.thrown());
     }
     int first = enabled.size();
-    add(packed.owed(), true, node, link, rest, affordable);
-    add(packed.others(), false, node, link, rest, affordable);
+    add(packed.owed(), true, source, affordable);
+    add(packed.others(), false, source, affordable);
     var order = shared.tables.order;
     if (order != null && enabled.size() > first) {
       enabled.subList(first, enabled.size()).removeIf(step -> throwsInTold(step, cells));
@@ -304,7 +304,7 @@ public final class Walker<S, N, M, E> implements Subject {
     }
   }
 
-  private void add(int[] packed, boolean fair, int node, int link, int rest, long affordable) {
+  private void add(int[] packed, boolean fair, Source source, long affordable) {
     for (int offset = 0; offset < packed.length; offset = PackedMoves.end(packed, offset)) {
       int cost = packed[offset + PackedMoves.COST];
       if ((BudgetTable.need(cost) & affordable) != 0) {
@@ -316,13 +316,15 @@ public final class Walker<S, N, M, E> implements Subject {
         }
         enabled.add(
             new Candidate(
-                shared.tables.choice(node, link, event, twins, cost, fair),
+                shared.tables.choice(
+                    source.node, source.link, source.sender, event, twins, cost, fair),
                 name,
                 enabled.size(),
                 packed,
                 offset,
-                link,
-                rest));
+                source.link,
+                source.sender,
+                source.rest));
         owed |= fair;
       }
     }

@@ -3,12 +3,15 @@ package tern.checker.engine;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A naive breadth-first search, which serves as the reference for the [Explorer].
@@ -16,7 +19,7 @@ final class PlainSearch<S, N, M, E> {
   private final NodeSystem<S, N, M, E> system;
   private final int most;
 
-  /// Maps each state, in order of discovery, to its parent. The initial state maps to itself.
+  /// Maps each state, in order of discovery, to its parent. An initial state maps to itself.
   final Map<S, S> parents = new LinkedHashMap<>();
 
   final Map<String, Long> actions = new TreeMap<>();
@@ -31,12 +34,14 @@ final class PlainSearch<S, N, M, E> {
   PlainSearch(NodeSystem<S, N, M, E> system, int most) {
     this.system = system;
     this.most = most;
-    var initial =
-        new Vector<>(
-            system.nodes(),
-            Collections.nCopies(system.links().size(), List.<M>of()),
-            system.purse());
-    found(initial, whole(initial));
+    for (int start = 0; start < system.starts().size(); start++) {
+      var links = Collections.nCopies(system.links().size(), List.<M>of());
+      for (var sent : system.inFlightAtStart(start)) {
+        links = added(links, sent.link(), sent.message(), false);
+      }
+      var initial = new Vector<>(system.starts().get(start), links, system.purse());
+      found(initial, whole(initial));
+    }
     while (!queue.isEmpty() && isWithin()) {
       expand(queue.remove());
     }
@@ -76,15 +81,42 @@ final class PlainSearch<S, N, M, E> {
 
   private void receive(Vector<N, M> state, int node, int link) {
     var content = state.links.get(link);
-    int places = system.links().get(link).skips() ? content.size() : Math.min(1, content.size());
-    for (int place = 1; place <= places; place++) {
-      var moves = system.receive(link, state.nodes.get(node), content.get(place - 1), place);
-      int taken = place;
-      Supplier<List<List<M>>> rest =
-          () -> with(state.links, link, content.subList(taken, content.size()));
-      takeAll(state, node, moves, true, rest);
-      takeAll(state, node, moves, false, rest);
+    var channel = system.links().get(link);
+    var seen = new HashSet<Object>();
+    for (int index = 0; index < content.size(); index++) {
+      var message = content.get(index);
+      if (channel.skips()
+          || seen.add(channel.kind() == Link.Kind.FIFO ? channel.sender(message) : message)) {
+        var rest = new ArrayList<>(content);
+        if (channel.kind() != Link.Kind.SET) {
+          rest.subList(channel.skips() ? 0 : index, index + 1).clear();
+        }
+        int place = channel.skips() ? index + 1 : 1;
+        var moves = system.receive(link, state.nodes.get(node), message, place);
+        var taken = new Taken<>(link, message, with(state.links, link, List.copyOf(rest)));
+        takeAll(state, node, moves, true, taken);
+        takeAll(state, node, moves, false, taken);
+      }
     }
+  }
+
+  /// A message that a step receives, and the contents of all channels after its delivery.
+  private record Taken<M>(int link, M message, List<List<M>> rest) {}
+
+  /// Adds a message to a channel. Bags and sets are sorted by the text of their messages.
+  private List<List<M>> added(List<List<M>> links, int link, M message, boolean first) {
+    var channel = system.links().get(link);
+    var longer = new ArrayList<>(links.get(link));
+    longer.add(first ? 0 : longer.size(), message);
+    longer.sort(
+        Comparator.<M>comparingInt(channel::sender)
+            .thenComparing(it -> channel.kind() == Link.Kind.FIFO ? "" : String.valueOf(it)));
+    var all = longer.stream();
+    return with(links, link, (channel.kind() == Link.Kind.SET ? all.distinct() : all).toList());
+  }
+
+  private List<List<M>> without(List<List<M>> links, int link, Predicate<M> gone) {
+    return with(links, link, links.get(link).stream().filter(gone.negate()).toList());
   }
 
   private void takeAll(
@@ -92,27 +124,34 @@ final class PlainSearch<S, N, M, E> {
       int node,
       List<Move<N, M, E>> moves,
       boolean owed,
-      @Nullable Supplier<List<List<M>>> rest) {
+      @Nullable Taken<M> taken) {
     for (var move : moves) {
       if (move.owed() == owed && (move.cost() == Move.FREE || state.purse.get(move.cost()) > 0)) {
         transitions++;
         actions.merge(system.action(move.event()), 1L, Long::sum);
-        found(take(state, node, move, rest == null ? state.links : rest.get()), whole(state));
+        found(take(state, node, move, taken), whole(state));
       }
     }
   }
 
   private Vector<N, M> take(
-      Vector<N, M> state, int node, Move<N, M, E> move, List<List<M>> contents) {
+      Vector<N, M> state, int node, Move<N, M, E> move, @Nullable Taken<M> taken) {
     var nodes = with(state.nodes, node, move.next());
-    var links = contents;
+    var links = taken == null ? state.links : taken.rest;
     for (var effect : move.effects()) {
       switch (effect) {
-        case Effect.Send<M>(int link, M message) -> {
-          var longer = new ArrayList<>(links.get(link));
-          longer.add(message);
-          links = with(links, link, List.copyOf(longer));
+        case Effect.Send<M>(int link, M message) -> links = added(links, link, message, false);
+        case Effect.Lose<M>() -> {
+          var lost = Objects.requireNonNull(taken);
+          boolean stays = system.links().get(lost.link).kind() == Link.Kind.SET;
+          links = without(links, lost.link, it -> stays && lost.message.equals(it));
         }
+        case Effect.Duplicate<M>() -> {
+          var it = Objects.requireNonNull(taken);
+          links = added(added(links, it.link, it.message, true), it.link, it.message, true);
+        }
+        case Effect.Disconnect<M>(int link, int sender) ->
+            links = without(links, link, it -> system.links().get(link).sender(it) == sender);
         case Effect.Empty<M>(int link) -> links = with(links, link, List.of());
         case Effect.Tell<M>(int other, Object note) ->
             nodes = with(nodes, other, system.told(other, nodes.get(other), note));

@@ -2,6 +2,7 @@ package tern.checker.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -70,6 +71,28 @@ class SleepSetsProperties {
         .coverage(covered -> covered.check(true).percentage(part -> part > 10));
     assertFindsTheSame(plain, graph);
     assertFindsTheSame(plain, explore(system, 2));
+  }
+
+  @Property(tries = 150, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
+  void aSystemWithAllKindsOfChannelHasTheSameGraphAsWithoutThem(@ForAll long seed) {
+    var system = RandomSystem.varied(seed);
+    var plain = new PlainSearch<>(system, MAX);
+    Assume.that(plain.isWithin());
+    var graph = explore(system, 1);
+    Statistics.label("some step is left out")
+        .collect(sleepers(graph) > 0)
+        .coverage(covered -> covered.check(true).percentage(part -> part > 80));
+    assertFindsTheSame(plain, graph);
+    assertFindsTheSame(plain, explore(system, 2));
+  }
+
+  @Example
+  void manyNodesThatAllTalkToEachOtherHaveTheSameGraphAsWithoutThem() {
+    for (var system : List.of(Gossip.pairs(16), Gossip.inboxes(16), Gossip.inboxes(40))) {
+      var plain = new PlainSearch<>(system, MAX);
+      assertTrue(plain.isWithin() && plain.parents.size() > 200, plain.parents.size() + " states");
+      assertFindsTheSame(plain, explore(system, 2));
+    }
   }
 
   /// These seeds expose bugs that few random systems do. In them, a step of the receiver changes a

@@ -1,0 +1,131 @@
+package tern.checker.engine;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/// The operations on the contents of each kind of channel. Contents are unmodifiable lists in a
+/// canonical order, so that channels that behave alike have equal lists: an inbox is sorted by
+/// sender, and a bag or set by [ValueOrder].
+///
+/// Internal: this class may change with any release.
+///
+/// @param <T> an entry of a channel
+/// @param message returns an entry's message
+public record Channels<T>(Function<T, ?> message) {
+
+  /// An initial state: the value of each node, and the messages in each channel.
+  public record Start<N, M>(List<N> nodes, List<List<M>> links) {}
+
+  /// Returns the distinct initial states of a system.
+  public static <N, M> List<Start<N, M>> starts(NodeSystem<?, N, M, ?> system) {
+    var links = system.links();
+    var channels = new Channels<M>(it -> it);
+    var starts = new LinkedHashSet<Start<N, M>>();
+    int index = 0;
+    for (var nodes : system.starts()) {
+      var contents = new ArrayList<>(links.stream().map(link -> List.<M>of()).toList());
+      for (var sent : system.inFlightAtStart(index++)) {
+        int link = sent.link();
+        contents.set(link, channels.send(links.get(link), contents.get(link), sent.message()));
+      }
+      starts.add(new Start<>(nodes, List.copyOf(contents)));
+    }
+    return List.copyOf(starts);
+  }
+
+  /// Returns the contents of a channel on which the given messages have been sent.
+  public static <M> List<M> of(Link link, List<M> messages) {
+    var channels = new Channels<M>(it -> it);
+    List<M> contents = List.of();
+    for (var message : messages) {
+      contents = channels.send(link, contents, message);
+    }
+    return contents;
+  }
+
+  /// Adds an entry behind all others of its sender.
+  public List<T> send(Link link, List<T> contents, T entry) {
+    return insert(link, contents, entry, 0);
+  }
+
+  /// Adds an entry ahead of all others of its sender.
+  public List<T> putBack(Link link, List<T> contents, T entry) {
+    return insert(link, contents, entry, -1);
+  }
+
+  private List<T> insert(Link link, List<T> contents, T entry, int behind) {
+    int at = contents.size();
+    while (at > 0 && compare(link, contents.get(at - 1), entry) > behind) {
+      at--;
+    }
+    if (link.kind() == Link.Kind.SET && contents.stream().anyMatch(it -> isSame(it, entry))) {
+      return contents;
+    }
+    var longer = new ArrayList<>(contents);
+    longer.add(at, entry);
+    return List.copyOf(longer);
+  }
+
+  private int compare(Link link, T a, T b) {
+    int order = Integer.compare(sender(link, a), sender(link, b));
+    return order != 0 || link.kind() == Link.Kind.FIFO
+        ? order
+        : ValueOrder.compare(message.apply(a), message.apply(b));
+  }
+
+  private int sender(Link link, T entry) {
+    return link.isInbox() ? link.sender(message.apply(entry)) : link.from();
+  }
+
+  private boolean isSame(T a, T b) {
+    return message.apply(a).equals(message.apply(b));
+  }
+
+  /// Returns the indices of the entries that the receiver can take next.
+  public int[] offered(Link link, List<T> contents) {
+    return IntStream.range(0, contents.size())
+        .filter(i -> i == 0 || link.skips() || isFirst(link, contents.get(i), contents.get(i - 1)))
+        .toArray();
+  }
+
+  private boolean isFirst(Link link, T entry, T previous) {
+    return link.kind() == Link.Kind.FIFO
+        ? sender(link, entry) != sender(link, previous)
+        : !isSame(entry, previous);
+  }
+
+  /// Returns the `place` that [NodeSystem#receive] is given for the entry at `index`.
+  public static int place(Link link, int index) {
+    return link.skips() ? index + 1 : 1;
+  }
+
+  /// Returns the contents that remain after the delivery of the entry at `index`.
+  public List<T> deliver(Link link, List<T> contents, int index) {
+    if (link.kind() == Link.Kind.SET) {
+      return contents;
+    }
+    var rest = new ArrayList<>(contents);
+    rest.subList(link.skips() ? 0 : index, index + 1).clear();
+    return List.copyOf(rest);
+  }
+
+  /// Applies [Effect.Lose] to the contents that remain after the delivery of `entry`.
+  public List<T> lose(Link link, List<T> rest, T entry) {
+    return link.kind() == Link.Kind.SET
+        ? rest.stream().filter(it -> !isSame(it, entry)).toList()
+        : rest;
+  }
+
+  /// Applies [Effect.Duplicate] to the contents that remain after the delivery of `entry`.
+  public List<T> duplicate(Link link, List<T> rest, T entry) {
+    return putBack(link, putBack(link, rest, entry), entry);
+  }
+
+  /// Removes the entries of one sender.
+  public List<T> disconnect(Link link, List<T> contents, int sender) {
+    return contents.stream().filter(it -> sender(link, it) != sender).toList();
+  }
+}
