@@ -10,8 +10,6 @@ import java.util.function.Function;
 /// Assigns an id to each distinct sequence of messages that has occurred in a channel. Messages are
 /// represented by their ids, too.
 final class LinkContents {
-  private static final Change[] CHANGES = Change.values();
-
   private final List<Link> links;
   private final Channels<Integer> channels;
 
@@ -19,7 +17,7 @@ final class LinkContents {
   private final int[] kinds;
 
   private final Interner<List<Integer>> contents = new Interner<>();
-  private final PairTable effects = new PairTable();
+  private final Interner<Edit> effects = new Interner<>();
   private final PairTable applied = new PairTable();
   private final Ints results = new Ints();
   private final PairTable offers = new PairTable();
@@ -46,6 +44,8 @@ final class LinkContents {
     DISCONNECT,
     EMPTY
   }
+
+  private record Edit(int link, Change change, int argument) {}
 
   /// Creates an empty table. `messages` returns the message that has a given id.
   LinkContents(List<Link> links, Function<Integer, ?> messages) {
@@ -77,7 +77,7 @@ final class LinkContents {
   ///
   /// @param argument the id of a message, or for `DISCONNECT` the index of a node
   int effect(int link, Change change, int argument) {
-    return effects.number(kinds[link] * CHANGES.length + change.ordinal(), argument);
+    return effects.number(new Edit(kinds[link], change, argument));
   }
 
   /// Applies a change from [#effect] to the sequence with the id `number`, and returns the new
@@ -85,15 +85,15 @@ final class LinkContents {
   int after(int number, int effect) {
     int pair = applied.number(number, effect);
     if (results.get(pair) == 0) {
-      results.set(pair, 1 + number(changed(value(number), effects.get(effect))));
+      results.set(pair, 1 + number(changed(value(number), effects.value(effect))));
     }
     return results.get(pair) - 1;
   }
 
-  private List<Integer> changed(List<Integer> messages, long effect) {
-    var link = links.get(PairTable.first(effect) / CHANGES.length);
-    int argument = PairTable.second(effect);
-    return switch (CHANGES[PairTable.first(effect) % CHANGES.length]) {
+  private List<Integer> changed(List<Integer> messages, Edit edit) {
+    var link = links.get(edit.link);
+    int argument = edit.argument;
+    return switch (edit.change) {
       case SEND -> channels.send(link, messages, argument);
       case LOSE -> channels.lose(link, messages, argument);
       case DUPLICATE -> channels.duplicate(link, messages, argument);

@@ -44,7 +44,7 @@ record RandomSystem(long seed, int count, List<Link> links, boolean varied)
     int count = 2 + random.nextInt(2);
     var links = new ArrayList<Link>();
     for (int to = 0; to < count; to++) {
-      var kind = Link.Kind.values()[random.nextInt(3)];
+      var kind = List.of(Link.Kind.values()).get(random.nextInt(3));
       switch (random.nextInt(5)) {
         case 0 -> links.add(new Link(random.nextInt(count), to, kind));
         case 1 -> links.addAll(List.of(Link.inbox(to, kind), new Link((to + 1) % count, to)));

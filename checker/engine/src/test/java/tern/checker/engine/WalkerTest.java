@@ -12,14 +12,14 @@ import tern.checker.engine.fuzz.Plan;
 
 /// Compares the fuzzer with the explorer on random systems.
 class WalkerTest {
-  private static final Outline<Integer, Integer, Integer> OUTLINE =
+  private static final Outline<Integer, RandomSystem.Bit, Integer> OUTLINE =
       new Outline<>(String::valueOf, unused -> "", String::valueOf, String::valueOf);
 
   @Test
   void aWalkerHasTheStatesAndStepsOfTheExplorer() {
     int compared = 0;
-    for (int seed = 0; seed < 40; seed++) {
-      var system = RandomSystem.of(seed);
+    for (int seed = 0; seed < 60; seed++) {
+      var system = seed < 40 ? RandomSystem.of(seed) : RandomSystem.varied(seed);
       var graph =
           new Explorer(1)
               .explore(
@@ -32,7 +32,7 @@ class WalkerTest {
         compared++;
       }
     }
-    assertTrue(compared >= 10);
+    assertTrue(compared >= 25);
   }
 
   private static void takeEveryStep(Walker<?, ?, ?, ?> walker) {
@@ -51,13 +51,14 @@ class WalkerTest {
 
   @Test
   void neitherAFullHeapNorTheSpeedOfThreadsChangesAWalk() {
-    for (int seed = 0; seed < 5; seed++) {
+    for (int seed = 0; seed < 8; seed++) {
       assertEquals(history(seed, false), history(seed, true));
     }
   }
 
   private static List<Object> history(int seed, boolean forgets) {
-    var walker = new Walker<>(RandomSystem.of(seed), List.of(), OUTLINE, null);
+    var system = seed < 5 ? RandomSystem.of(seed) : RandomSystem.varied(seed);
+    var walker = new Walker<>(system, List.of(), OUTLINE, null);
     var campaign =
         new Campaign(
             walker, new Plan(seed, 10_000, Limits.NONE.time(), 3, 30, Strategy.GUIDED), null);
