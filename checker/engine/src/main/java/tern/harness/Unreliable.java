@@ -307,6 +307,11 @@ public final class Unreliable<S, N, M, E>
   }
 
   @Override
+  public String budgetName(int budget) {
+    return budget < protocol.purse().size() ? protocol.budgetName(budget) : "";
+  }
+
+  @Override
   public String action(Act<E> act) {
     return switch (act) {
       case OfProtocol<E> step -> protocol.action(step.event());

@@ -283,8 +283,13 @@ public final class Walk<S, N, M, E> {
       change(option.link(), (link, all) -> channels.deliver(link, all, option.index()));
     }
     nodes = with(nodes, option.node(), move.next());
+    var changes = new ArrayList<>(Differences.between(before, move.next()));
     if (move.cost() != Move.FREE) {
       budget = with(budget, move.cost(), budget.get(move.cost()) - 1);
+      var name = system.budgetName(move.cost());
+      if (!name.isEmpty()) {
+        changes.add("uses one of the %s (%d left)".formatted(name, budget.get(move.cost())));
+      }
     }
     var sent = new ArrayList<String>();
     for (var effect : move.effects()) {
@@ -295,7 +300,7 @@ public final class Walk<S, N, M, E> {
         StableText.name(move.event()),
         option.node(),
         received,
-        Differences.between(before, move.next()),
+        changes,
         sent,
         move.effects().contains(new Effect.Duplicate<M>()) ? Fate.DUPLICATED : fate);
   }
@@ -316,7 +321,8 @@ public final class Walk<S, N, M, E> {
       }
       case Effect.Tell<M>(int node, Object note) -> {
         nodes = with(nodes, node, system.told(node, nodes.get(node), note));
-        return Optional.of("tells " + system.name(node) + " " + Names.text(note));
+        var whom = system.isHiddenInDiagrams(node) ? "" : "tells " + system.name(node) + " ";
+        return Optional.of(whom + Names.text(note));
       }
       case Effect.Lose<M>() ->
           change(source, (link, all) -> channels.lose(link, all, requireNonNull(taken)));

@@ -340,6 +340,11 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   }
 
   @Override
+  public String budgetName(int budget) {
+    return present(system.budgetName(budget), "budgetName()");
+  }
+
+  @Override
   public String action(E event) {
     return present(system.action(event), "action()");
   }

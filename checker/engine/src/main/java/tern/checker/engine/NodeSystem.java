@@ -102,9 +102,15 @@ public interface NodeSystem<S, N, M, E> {
     return "n" + node;
   }
 
-  /// Whether diagrams omit a node that neither moves nor sends, such as a recorder of a history.
+  /// Whether diagrams omit a node that neither moves nor sends, such as a recorder of a history. An
+  /// [Effect.Tell] to such a node is shown as the text of its note.
   default boolean isHiddenInDiagrams(int node) {
     return false;
+  }
+
+  /// Returns the name in diagrams of a counter of the [#purse], or an empty string to omit it.
+  default String budgetName(int budget) {
+    return "";
   }
 
   /// Returns the name of an event's action, without its parameters.
