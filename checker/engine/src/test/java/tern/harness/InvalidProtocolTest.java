@@ -97,6 +97,31 @@ class InvalidProtocolTest {
         unused -> List.of(Move.owed("Answer", 1, List.of(new Effect.Send<>(0, answer)))));
   }
 
+  private static TwoNodes mailing(Effect<Object> effect) {
+    var inbox = List.of(Link.inbox(0, Link.Kind.BAG));
+    return new TwoNodes(inbox, List.of(), causing(effect).own(), unused -> List.of());
+  }
+
+  @Test
+  void aMessageInAnInboxNamesItsSender() {
+    assertRefused(
+        "in TwoNodes, the step Warn sends warning to the inbox 0",
+        mailing(new Effect.Send<>(0, "warning")));
+    assertRefused(
+        "in TwoNodes, the step Warn of node 1 sends a message whose sender() is 0",
+        mailing(new Effect.Send<>(0, new Mailboxes.Letter(0, "warning"))));
+    assertRefused(
+        "Mailboxes initially sends from node 2, but the indices of nodes() are 0 to 1",
+        new Mailboxes(2, Link.Kind.SET, 1, List.of(new Mailboxes.Letter(2, "a"))));
+  }
+
+  @Test
+  void onlyAReceivedMessageCanBeLost() {
+    assertRefused(
+        "in TwoNodes, the step Warn loses or duplicates a message that it does not receive",
+        causing(new Effect.Lose<>()));
+  }
+
   @Test
   void linksAndNodesMustExist() {
     assertRefused(

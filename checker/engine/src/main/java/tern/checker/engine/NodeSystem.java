@@ -119,5 +119,8 @@ public interface NodeSystem<S, N, M, E> {
   /// Builds the global state from the node values, the messages in each channel and the remaining
   /// budget. An inbox lists its messages by sender. The messages of a bag or set are sorted by
   /// their content, in the same way in every JVM.
+  ///
+  /// If this method keeps the three lists without reading or copying them, a property is evaluated
+  /// only once for each combination of the nodes and channels that it reads.
   S state(List<N> nodes, List<List<M>> links, List<Integer> purse);
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 import tern.checker.engine.Question.Kind;
 
 /// Evaluates properties ([Question]s) on states and steps. Each method adds the indices of the
@@ -36,6 +37,9 @@ final class PropertyEvaluator<S, N> {
   private final BitSet ofState = new BitSet();
   private final BitSet atEnd = new BitSet();
 
+  /// For each question, its test on the global state, if it has one.
+  private final List<CachedPredicate<S>> whole;
+
   /// Whether any [NodeFacts] hold an exception.
   private volatile boolean someThrew;
 
@@ -50,6 +54,7 @@ final class PropertyEvaluator<S, N> {
     this.questions = List.copyOf(questions);
     this.cache = cache;
     this.nodes = cache.nodeCount();
+    this.whole = questions.stream().map(it -> new CachedPredicate<>(cache, whole(it))).toList();
     for (int node = 0; node < nodes; node++) {
       facts.add(new PagedArray<>());
       stepViews.add(new Ints());
@@ -73,6 +78,14 @@ final class PropertyEvaluator<S, N> {
       case Question.OfState<S, N> unused -> ofState.set(place);
       case Question.AtEnd<S, N> unused -> atEnd.set(place);
     }
+  }
+
+  private Predicate<S> whole(Question<S, N> question) {
+    return switch (question.scope()) {
+      case Question.OfState<S, N>(var test) -> test;
+      case Question.AtEnd<S, N>(var test) -> test;
+      default -> state -> true;
+    };
   }
 
   private Asked asked(int place, ViewAnswers<N> views) {
@@ -200,16 +213,17 @@ final class PropertyEvaluator<S, N> {
   }
 
   private void checkWhole(BitSet asked, StateView<S> at, BitSet falses) {
-    var state = at.state();
+    var state = cache.lazy ? null : at.state();
     long fingerprint = cache.runsUserCode ? Fingerprint.of(state) : Fingerprint.CONSTANT;
     for (int place = asked.nextSetBit(0); place >= 0; place = asked.nextSetBit(place + 1)) {
       var question = questions.get(place);
-      var test =
-          question.scope() instanceof Question.AtEnd<S, N> end
-              ? end.test()
-              : ((Question.OfState<S, N>) question.scope()).test();
+      var test = whole.get(place);
       try {
-        falses.set(place, !Guard.test(question.name(), test, state, fingerprint));
+        falses.set(
+            place,
+            state == null
+                ? !test.test(at.cells())
+                : !Guard.test(question.name(), test.predicate, state, fingerprint));
       } catch (Throwable e) {
         if (!at.recover(question.name(), e)) {
           throw e;
@@ -313,6 +327,7 @@ final class PropertyEvaluator<S, N> {
               Layout.object(Integer.BYTES + 3 * Layout.REFERENCE)
                   + Layout.array(each.views().length, Integer.BYTES)));
     }
+    whole.forEach(each -> bytes.add(each.bytes()));
     stepViews.forEach(each -> bytes.add(each.bytes()));
     viewed.forEach(each -> bytes.add(each.bytes()));
     bytes.add(answers.bytes() + answersOfNodes.bytes());

@@ -24,6 +24,11 @@ final class TransitionCache<S, N, M, E> {
 
   private final boolean catching;
   private final List<Predicate<S>> bounds;
+
+  /// Whether predicates on the global state are evaluated as [CachedPredicate]s.
+  final boolean lazy;
+
+  private final List<CachedPredicate<S>> cachedBounds;
   private final List<Channels.Start<N, M>> starts;
   private final int nodeCount;
   private final List<Link> links;
@@ -79,6 +84,8 @@ final class TransitionCache<S, N, M, E> {
     links.forEach(unused -> receipts.add(new Table<>()));
     classes = new TransitionClasses(nodeCount, links);
     tree = new VectorTree(nodeCount, nodeCount + links.size() + 1);
+    lazy = runsUserCode && nodeCount > 1 && LazyState.suits(this);
+    cachedBounds = bounds.stream().map(bound -> new CachedPredicate<>(this, bound)).toList();
   }
 
   private <T> Interner<T> interner(String what) {
@@ -107,7 +114,10 @@ final class TransitionCache<S, N, M, E> {
 
   /// Whether a state is outside the system's [bounds][Bounded].
   boolean isOutside(int[] cells) {
-    return isBounded() && Bounded.excludes(bounds, state(cells));
+    return isBounded()
+        && (lazy
+            ? !cachedBounds.stream().allMatch(bound -> bound.test(cells))
+            : Bounded.excludes(bounds, state(cells)));
   }
 
   /// Returns the name of a state's fatal failure, or null, without computing any move.
@@ -157,6 +167,10 @@ final class TransitionCache<S, N, M, E> {
       contentOfLinks.add(messages(cells[nodeCount + link]));
     }
     return system.state(nodes(cells), contentOfLinks, budgets.value(cells[budgetPlace()]));
+  }
+
+  List<Integer> budget(int number) {
+    return budgets.value(number);
   }
 
   List<M> messages(int content) {

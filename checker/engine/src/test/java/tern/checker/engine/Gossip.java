@@ -60,6 +60,6 @@ record Gossip(int count, List<Link> links) implements NodeSystem<Whole, Integer,
 
   @Override
   public Whole state(List<Integer> nodes, List<List<Bit>> links, List<Integer> purse) {
-    return new Whole(List.copyOf(nodes), List.copyOf(links), purse);
+    return new Whole(nodes, links, purse);
   }
 }

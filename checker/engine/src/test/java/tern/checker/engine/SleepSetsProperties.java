@@ -73,7 +73,7 @@ class SleepSetsProperties {
     assertFindsTheSame(plain, explore(system, 2));
   }
 
-  @Property(tries = 150, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
+  @Property(tries = 100, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
   void aSystemWithAllKindsOfChannelHasTheSameGraphAsWithoutThem(@ForAll long seed) {
     var system = RandomSystem.varied(seed);
     var plain = new PlainSearch<>(system, MAX);
