@@ -1,0 +1,189 @@
+package tern.harness;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// A record of the operations that clients invoke on a concurrent object, and of their results, in
+/// real-time order. Thread-safe.
+///
+/// A history is linearizable if each operation can take effect at one moment between its invocation
+/// and its completion, so that a [Sequential] model gives the same results. An operation that has
+/// not completed may take effect at any later moment, or never.
+///
+/// ```java
+/// var history = new History<Register.Operation<Integer>, Integer>();
+/// history.invoke("a", new Register.Write<>(1));
+/// history.invoke("b", new Register.Read<>());
+/// history.complete("b", 1);
+/// history.requireLinearizable(new Register<>(0));
+/// ```
+///
+/// @param <O> an operation with its arguments
+/// @param <R> the result of an operation
+public final class History<O, R extends @Nullable Object> {
+  /// The number of operations that a failure shows before the one that it ends with.
+  private static final int SHOWN = 15;
+
+  private final List<Call<O, R>> calls = new ArrayList<>();
+
+  /// The index in `calls` of each client's pending operation.
+  private final Map<Object, Integer> pending = new HashMap<>();
+
+  private int time;
+
+  /// The model of the last check, or null if an operation has completed since.
+  private @Nullable Sequential<?, O, R> checked;
+
+  private Optional<Linearizer.Failure> failure = Optional.empty();
+
+  /// One operation of a history. Times count the invocations and completions before them.
+  ///
+  /// @param completed the time of the completion, or `Integer.MAX_VALUE` if there is none
+  /// @param result null if the operation has not completed
+  public record Call<O, R extends @Nullable Object>(
+      Object client, O operation, int invoked, int completed, @Nullable R result) {
+    /// Whether the operation has a result.
+    public boolean isComplete() {
+      return completed != Integer.MAX_VALUE;
+    }
+  }
+
+  /// Creates an empty history.
+  public History() {}
+
+  /// Records that a client begins an operation. A client has one operation at a time.
+  ///
+  /// @param client any value that identifies the client, such as a name
+  /// @throws IllegalStateException if the client has a pending operation
+  public synchronized void invoke(Object client, O operation) {
+    if (pending.putIfAbsent(client, calls.size()) != null) {
+      throw new IllegalStateException(
+          "%s invokes %s while its last operation is pending: complete or abandon that first"
+              .formatted(Names.text(client), Names.text(operation)));
+    }
+    calls.add(new Call<>(client, operation, time++, Integer.MAX_VALUE, null));
+  }
+
+  /// Records that a client's pending operation has returned.
+  ///
+  /// @throws IllegalStateException if the client has no pending operation
+  public synchronized void complete(Object client, R result) {
+    var index = pending.remove(client);
+    if (index == null) {
+      throw new IllegalStateException(
+          Names.text(client) + " completes an operation, but has none pending");
+    }
+    var call = calls.get(index);
+    calls.set(index, new Call<>(client, call.operation(), call.invoked(), time++, result));
+    checked = null;
+  }
+
+  /// Records that a client gives up on its pending operation, if any, as after a timeout or a
+  /// crash. The operation may still take effect.
+  public synchronized void abandon(Object client) {
+    pending.remove(client);
+  }
+
+  /// Returns the operations in the order of their invocations.
+  public synchronized List<Call<O, R>> calls() {
+    return List.copyOf(calls);
+  }
+
+  /// Whether this history is linearizable. The time taken is linear in the length of the history,
+  /// and at worst exponential in the number of concurrent operations.
+  public boolean isLinearizable(Sequential<?, O, R> model) {
+    return failure(model).isEmpty();
+  }
+
+  /// Checks that this history is linearizable. Intended for tests.
+  ///
+  /// @throws AssertionError with the text of [#describe]
+  public void requireLinearizable(Sequential<?, O, R> model) {
+    if (!isLinearizable(model)) {
+      throw new AssertionError("\n" + describe(model));
+    }
+  }
+
+  private synchronized Optional<Linearizer.Failure> failure(Sequential<?, O, R> model) {
+    if (!model.equals(checked)) {
+      failure = Linearizer.check(calls, model);
+      checked = model;
+    }
+    return failure;
+  }
+
+  /// Draws the operations on a time line. If the history is not linearizable, the drawing ends with
+  /// the first result that no order of the operations explains.
+  public synchronized String describe(Sequential<?, O, R> model) {
+    var found = failure(model);
+    if (found.isEmpty()) {
+      return toString();
+    }
+    int index = found.get().call();
+    var wrong = calls.get(index);
+    var shown =
+        IntStream.range(0, calls.size())
+            .filter(i -> calls.get(i).invoked() < wrong.completed())
+            .filter(i -> i >= index - SHOWN || calls.get(i).completed() > wrong.invoked())
+            .filter(i -> i <= index + SHOWN)
+            .mapToObj(calls::get)
+            .toList();
+    int omitted = calls.size() - shown.size();
+    var results = found.get().results().stream().map(Names::text).sorted().collect(joining(" or "));
+    return "The history is not linearizable%s:\n"
+            .formatted(omitted == 0 ? "" : " (%,d operations are not shown)".formatted(omitted))
+        + draw(shown, wrong.completed())
+        + Plain.of(
+            "%s of %s returns %s, but the results before it allow only %s."
+                .formatted(
+                    Names.text(wrong.operation()),
+                    Names.text(wrong.client()),
+                    Names.text(wrong.result()),
+                    results))
+        + "\n";
+  }
+
+  /// Draws the operations on a time line, one in each row.
+  @Override
+  public synchronized String toString() {
+    return draw(calls, -1);
+  }
+
+  /// Draws operations, and marks the one that completes at the time `marked`. A run of invocations
+  /// shares a column, as does a run of completions.
+  private String draw(List<Call<O, R>> shown, int marked) {
+    var invocations = new HashMap<Integer, Boolean>();
+    shown.forEach(it -> invocations.putAll(Map.of(it.invoked(), true, it.completed(), false)));
+    var columns = new HashMap<Integer, Integer>();
+    int width = 0;
+    for (int at : invocations.keySet().stream().sorted().toList()) {
+      boolean turns = Objects.equals(invocations.get(at), width % 4 == 2);
+      width += turns || at == Integer.MAX_VALUE ? 2 : 0;
+      columns.put(at, width);
+    }
+    int margin = shown.stream().mapToInt(it -> client(it).length()).max().orElse(0) + 2;
+    var text = new StringBuilder();
+    for (var call : shown) {
+      int from = columns.getOrDefault(call.invoked(), 0);
+      int to = columns.getOrDefault(call.completed(), 0);
+      var result = call.isComplete() ? " returns " + Names.text(call.result()) : " is pending";
+      text.append("  " + client(call) + " ".repeat(margin - client(call).length() + from))
+          .append("├" + "─".repeat(to - from - 1) + (call.isComplete() ? "┤" : "─"))
+          .append(" ".repeat(width - to + 2) + Plain.of(Names.text(call.operation()) + result))
+          .append(call.completed() == marked ? "  ✗\n" : "\n");
+    }
+    return text.toString();
+  }
+
+  private static String client(Call<?, ?> call) {
+    return Plain.of(Names.text(call.client()));
+  }
+}

@@ -1,0 +1,151 @@
+package tern.harness;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import tern.harness.History.Call;
+
+/// A depth-first search for a linearization of a [History]. It passes the completions in real-time
+/// order, and lets an operation take effect only when the next completion needs that. No position
+/// is visited twice, and a position records only the operations in progress, so the search is
+/// linear in the length of the history. Operations are identified by their index.
+final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object> {
+  private final List<Call<O, R>> calls;
+  private final Sequential<S, O, R> model;
+
+  /// The operations that complete, in that order.
+  private final List<Integer> completions;
+
+  /// For each completion, the operations that are in progress just before it and complete later.
+  private final List<List<Integer>> open = new ArrayList<>();
+
+  private final List<Integer> incomplete;
+  private final Map<Position<S>, List<Set<Integer>>> seen = new HashMap<>();
+  private final ArrayDeque<Attempt<S>> stack = new ArrayDeque<>();
+
+  /// The first operation whose result no linearization explains, with the results that it can have.
+  record Failure(int call, Set<@Nullable Object> results) {}
+
+  /// A point of the search.
+  ///
+  /// @param passed the number of completions that are explained
+  /// @param early the operations that have taken effect, and complete later
+  private record Position<S extends @Nullable Object>(int passed, Set<Integer> early, S state) {}
+
+  /// A position, with the incomplete operations that have taken effect on the way to it.
+  private record Attempt<S extends @Nullable Object>(Position<S> at, Set<Integer> used) {}
+
+  private Linearizer(List<Call<O, R>> calls, Sequential<S, O, R> model) {
+    this.calls = calls;
+    this.model = model;
+    var all = IntStream.range(0, calls.size()).boxed().toList();
+    this.incomplete = all.stream().filter(it -> !calls.get(it).isComplete()).toList();
+    this.completions =
+        all.stream()
+            .filter(it -> calls.get(it).isComplete())
+            .sorted(Comparator.comparingInt(it -> calls.get(it).completed()))
+            .toList();
+    var running = new ArrayList<Integer>();
+    int next = 0;
+    for (Integer call : completions) {
+      for (; next < calls.size() && isInvokedBefore(next, call); next++) {
+        if (calls.get(next).isComplete()) {
+          running.add(next);
+        }
+      }
+      running.remove(/* element */ call);
+      open.add(List.copyOf(running));
+    }
+  }
+
+  /// Searches for a linearization of `calls`, which are in the order of their invocations.
+  static <S extends @Nullable Object, O, R extends @Nullable Object> Optional<Failure> check(
+      List<Call<O, R>> calls, Sequential<S, O, R> model) {
+    return new Linearizer<S, O, R>(calls, model).search();
+  }
+
+  private boolean isInvokedBefore(int call, int completed) {
+    return calls.get(call).invoked() < calls.get(completed).completed();
+  }
+
+  private Optional<Failure> search() {
+    int furthest = 0;
+    var results = new HashSet<@Nullable Object>();
+    push(new Position<>(0, Set.of(), model.initial()), Set.of());
+    while (!stack.isEmpty()) {
+      var attempt = stack.pop();
+      var at = attempt.at();
+      if (at.passed() == completions.size()) {
+        return Optional.empty();
+      }
+      if (at.passed() > furthest) {
+        furthest = at.passed();
+        results.clear();
+      }
+      int due = completions.get(at.passed());
+      if (at.early().contains(due)) {
+        push(new Position<>(at.passed() + 1, toggled(at.early(), due), at.state()), attempt.used());
+        continue;
+      }
+      tryOthersBefore(due, at, attempt.used());
+      var next = model.apply(at.state(), calls.get(due).operation());
+      if (Objects.equals(next.result(), calls.get(due).result())) {
+        push(new Position<>(at.passed() + 1, at.early(), next.state()), attempt.used());
+      } else if (at.passed() == furthest) {
+        results.add(next.result());
+      }
+    }
+    return Optional.of(new Failure(completions.get(furthest), results));
+  }
+
+  /// Lets each operation that is concurrent with `due` take effect first. Incomplete operations
+  /// that are equal are interchangeable, so only the first of them is tried.
+  private void tryOthersBefore(int due, Position<S> at, Set<Integer> used) {
+    var tried = new HashSet<O>();
+    for (int call : incomplete) {
+      if (!isInvokedBefore(call, due)) {
+        break;
+      }
+      var operation = calls.get(call).operation();
+      if (!used.contains(call) && tried.add(operation)) {
+        var state = model.apply(at.state(), operation).state();
+        push(new Position<>(at.passed(), at.early(), state), toggled(used, call));
+      }
+    }
+    for (int call : open.get(at.passed())) {
+      if (!at.early().contains(call)) {
+        var next = model.apply(at.state(), calls.get(call).operation());
+        if (Objects.equals(next.result(), calls.get(call).result())) {
+          push(new Position<>(at.passed(), toggled(at.early(), call), next.state()), used);
+        }
+      }
+    }
+  }
+
+  /// Schedules a position, unless it was reached before with only some of the operations `used`.
+  /// That earlier visit has every choice that this one has.
+  private void push(Position<S> at, Set<Integer> used) {
+    var earlier = seen.computeIfAbsent(at, key -> new ArrayList<>(1));
+    if (earlier.stream().noneMatch(used::containsAll)) {
+      earlier.add(used);
+      stack.push(new Attempt<>(at, used));
+    }
+  }
+
+  private static Set<Integer> toggled(Set<Integer> set, int element) {
+    var copy = new HashSet<>(set);
+    if (!copy.remove(element)) {
+      copy.add(element);
+    }
+    return Set.copyOf(copy);
+  }
+}

@@ -1,0 +1,20 @@
+package tern.harness;
+
+import org.jspecify.annotations.Nullable;
+
+/// The sequential model of a concurrent object: its behaviour when operations run one at a time. A
+/// [History] is checked against such a model. [Register] is an example.
+///
+/// @param <S> the object's state, an immutable value with `equals` and `hashCode`
+/// @param <O> an operation with its arguments, also a value
+/// @param <R> the result of an operation
+public interface Sequential<S extends @Nullable Object, O, R extends @Nullable Object> {
+  /// The state after an operation, and the operation's result.
+  record Next<S extends @Nullable Object, R extends @Nullable Object>(S state, R result) {}
+
+  /// Returns the state before the first operation.
+  S initial();
+
+  /// Applies an operation to a state. This method must be pure.
+  Next<S, R> apply(S state, O operation);
+}
