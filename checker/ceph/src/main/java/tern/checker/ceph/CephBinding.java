@@ -21,6 +21,7 @@ import tern.checker.check.ConformReport;
 import tern.checker.check.Deadline;
 import tern.checker.check.ExploreReport;
 import tern.checker.check.Violation;
+import tern.checker.conform.ComparisonOptions;
 import tern.checker.diff.DiffStory;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Path;
@@ -182,7 +183,8 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
   }
 
   @Override
-  public CommandResult conform(TlcJar tlc, Duration time, java.nio.file.@Nullable Path module) {
+  public CommandResult conform(
+      TlcJar tlc, Duration time, java.nio.file.@Nullable Path module, ComparisonOptions options) {
     return ConformReport.run(
         new Case(
             name(),

@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +37,6 @@ abstract class BindingCommand extends Subcommand {
       "these commands accept a class: check, conform, diff, explain, explore, find, fuzz, liveness, replay";
 
   private static final String VARIABLE = "TERN_CLASS_PATH";
-  private static final Set<String> ONLY_FOR_CLASSES = Set.of("--class-path", "--spec");
   private static final Pattern ONLY_FOR_CEPH =
       Pattern.compile(
           "--(protocol|repair|all|shard|scale|without|waiting|at|reduce|fewest-faults|as-test|checkpoint.*|resume)");
@@ -160,7 +158,7 @@ abstract class BindingCommand extends Subcommand {
 
   void refuseClassOptions() {
     refuse(
-        ONLY_FOR_CLASSES::contains,
+        option -> option.equals("--class-path") || SpecOption.NAMES.contains(option),
         "%s applies only to a protocol written in Java; name a class, such as org.example.Commit, or remove the option");
   }
 

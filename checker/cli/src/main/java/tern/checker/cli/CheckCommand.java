@@ -180,11 +180,15 @@ final class CheckCommand extends BindingCommand {
   private boolean check(ClassBinding binding) {
     ignore("--fresh", "TLC's results for a class are never cached");
     if (kernelOnly) {
-      ignore("--spec", "--kernel-only skips TLC");
+      SpecOption.NAMES.forEach(option -> ignore(option, "--kernel-only skips TLC"));
     }
     var check =
         new ClassCheck(
-            binding, time.limits(binding.limits()), kernelOnly ? null : tlc.jar(), module.file);
+            binding,
+            time.limits(binding.limits()),
+            kernelOnly ? null : tlc.jar(),
+            module.file,
+            module.options());
     if (junitXml != null) {
       OutputFile.write(junitXml, check.junitXml());
     }

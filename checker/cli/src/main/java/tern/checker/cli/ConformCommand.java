@@ -19,6 +19,7 @@ import tern.checker.engine.Limits;
     footer = {
       "  tern conform attempts",
       "  tern conform handover --protocol sound --set MaxPins=2",
+      "  tern conform org.example.Commit --spec Commit.tla --config Small.cfg",
     })
 final class ConformCommand extends BindingCommand {
   @Parameters(
@@ -38,7 +39,7 @@ final class ConformCommand extends BindingCommand {
   boolean run() {
     var result =
         bind(models.withTlc(), name)
-            .conform(tlc.jar(), time.limits(Limits.NONE).time(), module.file);
+            .conform(tlc.jar(), time.limits(Limits.NONE).time(), module.file, module.options());
     return print(result, new FormatOptions());
   }
 }

@@ -32,7 +32,7 @@ final class HelpLayout {
   private static final List<String> TOPICS =
       List.of(
           "Options:",
-          "Model: --model --protocol --repair --set --scale --class-path --spec",
+          "Model: --model --protocol --repair --set --scale --class-path --spec --config --library --without-names",
           "Cluster: --ranks --directories --dirfrags --files --clients --check-every",
           "Faults: --network --kill --pause --stop --kill-monitor --slow-disk --fault",
           "Limits: --time --events --max-states --max-memory --max-steps --until --threads",

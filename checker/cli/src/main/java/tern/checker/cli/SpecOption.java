@@ -1,11 +1,15 @@
 package tern.checker.cli;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import tern.checker.conform.ComparisonOptions;
 
-/// The option that names the TLA+ module of a user's class.
+/// The options that name the TLA+ spec of a user's class, and say how to compare the two.
 final class SpecOption {
+  static final List<String> NAMES = List.of("--spec", "--config", "--library", "--without-names");
+
   @Option(
       names = "--spec",
       paramLabel = "FILE.tla",
@@ -13,4 +17,31 @@ final class SpecOption {
           "If you name a Java class instead of a model: compare the class with the TLA+ "
               + "module FILE.tla (default: the module named after the class).")
   @Nullable Path file;
+
+  @Option(
+      names = "--config",
+      paramLabel = "FILE.cfg",
+      description =
+          "For a Java class: run TLC with the configuration FILE.cfg (default: the .cfg file "
+              + "beside the module, or else the class's constants).")
+  private @Nullable Path config;
+
+  @Option(
+      names = "--library",
+      paramLabel = "PATH",
+      description =
+          "For a Java class: also look for TLA+ modules in PATH, a directory or a jar; may be "
+              + "repeated (default: only beside the module).")
+  private List<Path> library = List.of();
+
+  @Option(
+      names = "--without-names",
+      description =
+          "For a Java class: compare only the states and their successors, and leave out steps "
+              + "that change nothing (default: also compare actions and their parameters).")
+  private boolean withoutNames;
+
+  ComparisonOptions options() {
+    return new ComparisonOptions(config, library, !withoutNames);
+  }
 }

@@ -16,7 +16,7 @@ import tern.checker.bind.CommandResult;
 import tern.checker.bind.FuzzTarget;
 import tern.checker.bind.Search;
 import tern.checker.bind.TraceView;
-import tern.checker.conform.ByName;
+import tern.checker.conform.ComparisonOptions;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
@@ -34,7 +34,6 @@ import tern.harness.Promises;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
 import tern.harness.Walk;
-import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Replay;
@@ -166,19 +165,9 @@ public record ClassBinding(
   }
 
   @Override
-  public CommandResult conform(TlcJar tlc, Duration time, java.nio.file.@Nullable Path module) {
-    return ClassConformance.run(this, spec(module), tlc, time);
-  }
-
-  /// Returns the TLA+ module to compare with. Throws if there is none, or if the initial state has
-  /// no TLA+ value, so call this before exploring.
-  ///
-  /// @param module the TLA+ file, or null to search the default locations
-  SpecFile spec(java.nio.file.@Nullable Path module) {
-    var spec = SpecFile.of(this, module);
-    var _ = TextFiles.read(spec.path());
-    var _ = new ByName<>().state(initial());
-    return spec;
+  public CommandResult conform(
+      TlcJar tlc, Duration time, java.nio.file.@Nullable Path module, ComparisonOptions options) {
+    return new ClassConformance(this, module, options).run(tlc, time);
   }
 
   /// Returns the state graph with states and events translated to TLA+ values, so that the graphs

@@ -12,6 +12,7 @@ import tern.checker.check.JUnitXml;
 import tern.checker.check.PropertyCase;
 import tern.checker.check.PropertyCase.Outcome;
 import tern.checker.check.Verdict;
+import tern.checker.conform.ComparisonOptions;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.tlc.TlcJar;
@@ -33,20 +34,25 @@ public final class ClassCheck {
   /// @param tlc the jar of the TLC model checker, or null to skip the comparison with the spec
   /// @param module the TLA+ file, or null to search the default locations
   public ClassCheck(
-      ClassBinding binding, Limits limits, @Nullable TlcJar tlc, @Nullable Path module) {
+      ClassBinding binding,
+      Limits limits,
+      @Nullable TlcJar tlc,
+      @Nullable Path module,
+      ComparisonOptions options) {
     long begin = System.nanoTime();
     var deadline = Deadline.in(limits.time());
     boolean hasSpec =
-        module != null || !binding.module().isEmpty() || SpecFile.find(binding).isPresent();
-    if (tlc != null && hasSpec) {
-      var _ = binding.spec(module);
-    }
+        module != null
+            || !options.equals(ComparisonOptions.DEFAULT)
+            || !binding.module().isEmpty()
+            || SpecFile.find(binding).isPresent();
+    var comparison = tlc != null && hasSpec ? new ClassConformance(binding, module, options) : null;
     var graph = Search.explore(binding.name(), binding.system(), binding.questions(), limits);
     this.binding = binding;
     this.explored = binding.evaluate(graph, limits, 0);
     this.compared =
-        tlc != null && hasSpec && graph.complete() && graph.caught().isEmpty()
-            ? binding.conform(tlc, deadline.left(), module)
+        tlc != null && comparison != null && graph.complete() && graph.caught().isEmpty()
+            ? comparison.run(tlc, deadline.left())
             : null;
     this.skipped =
         tlc == null

@@ -1,11 +1,12 @@
 package tern.checker.userclass;
 
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import tern.checker.bind.CommandResult;
 import tern.checker.check.ScopeJson;
-import tern.checker.conform.ByName;
+import tern.checker.conform.ComparisonOptions;
 import tern.checker.conform.ComparisonResult;
 import tern.checker.conform.Mismatch;
 import tern.checker.conform.Outcome;
@@ -13,57 +14,72 @@ import tern.checker.conform.SpecComparison;
 import tern.checker.engine.Limits;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
+import tern.checker.tlc.TlcSpec;
 import tern.checker.value.ValueJson;
+import tern.harness.SpecMapping;
 import tern.tla.Progress;
+import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Compares the state graph of a user's class with that of its TLA+ module.
 final class ClassConformance {
-  private ClassConformance() {}
+  private final ClassBinding binding;
+  private final SpecFile module;
+  private final SpecComparison<Object, Object> comparison;
 
-  /// Compares the state graph of a user's class with that of a TLA+ module, using TLC. Throws a
-  /// [UserError] if a limit is reached first, or if the module's variables or actions do not match
-  /// the class.
-  static CommandResult run(ClassBinding binding, SpecFile module, TlcJar tlc, Duration time) {
-    var limits = new Limits(binding.limits().states(), time, binding.limits().heap());
-    var result = compare(binding, module, tlc, limits);
+  /// Prepares a comparison. Throws if a file is missing, or if the initial state has no TLA+ value.
+  ///
+  /// @param file the TLA+ module, or null to search the default locations
+  ClassConformance(ClassBinding binding, @Nullable Path file, ComparisonOptions options) {
+    this.binding = binding;
+    this.module = SpecFile.of(binding, file);
+    var _ = TextFiles.read(module.path());
+    var _ = new TlcSpec(module.path(), "", options.library());
+    this.comparison = new SpecComparison<>(binding.system(), module.path(), options);
+    comparison.requireTranslatable(binding.initial());
+  }
+
+  /// Runs the comparison. Throws a [UserError] if a limit is reached first, or if the module's
+  /// variables or actions do not match the class.
+  CommandResult run(TlcJar tlc, Duration time) {
+    var result = compare(tlc, new Limits(binding.limits().states(), time, binding.limits().heap()));
     if (result.outcome() instanceof Outcome.Unfinished(int states)) {
       throw new UserError(
-          "%s: the comparison reached a limit after %,d equal states; bound every counter and list on both sides, or raise the limit with --time"
+          "%s: the comparison reached a limit after %,d equal states; bound every counter and list, for example with a CONSTRAINT, or raise the limit with --time"
               .formatted(binding.name(), states));
     }
-    if (result.graphs() instanceof Outcome.Different(var mismatch, _)) {
+    boolean ownNames = comparison.comparesNames() && !(binding.system() instanceof SpecMapping);
+    if (result.graphs() instanceof Outcome.Different(var mismatch, _)
+        && (ownNames || mismatch instanceof Mismatch.Beginning)) {
       WrongSpec.rejectIfNamesDiffer(mismatch, binding, module);
     }
     return new CommandResult(
         () -> result.outcome() instanceof Outcome.Equal,
         _ -> result.text(binding.name() + " and " + module.name()) + "\n",
-        () -> json(binding, result),
+        () -> json(result),
         Optional::empty,
         "");
   }
 
-  private static ComparisonResult compare(
-      ClassBinding binding, SpecFile module, TlcJar tlc, Limits limits) {
+  private ComparisonResult compare(TlcJar tlc, Limits limits) {
     try (var progress = new Progress()) {
-      return new SpecComparison<>(binding.system(), module.path(), new ByName<>(), List.of())
-          .run(
-              tlc,
-              limits,
-              (done, _) -> {
-                progress.show(() -> "%s: compared %,d states".formatted(binding.name(), done));
-                return true;
-              });
+      return comparison.run(
+          tlc,
+          limits,
+          (done, _) -> {
+            progress.show(() -> "%s: compared %,d states".formatted(binding.name(), done));
+            return true;
+          });
     } catch (TlcException e) {
       throw new UserError(module.path() + ": " + e.getMessage(), e);
     }
   }
 
-  private static ObjectNode json(ClassBinding binding, ComparisonResult result) {
+  private ObjectNode json(ComparisonResult result) {
     var json = binding.identify(JsonNodeFactory.instance.objectNode());
-    json.put("states", result.states());
+    json.put("states", result.states()).put("namesCompared", comparison.comparesNames());
     boolean equal = result.graphs() instanceof Outcome.Equal;
     if (result.graphs() instanceof Outcome.Equal(var it)) {
       json.put("transitions", it.transitions()).put("graphHash", it.graphHash());

@@ -1,7 +1,6 @@
 package tern.checker.engine;
 
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Explores the reachable states of a [NodeSystem] breadth first. It stores every state exactly,
@@ -61,23 +60,6 @@ public final class Explorer {
   public <S, N, M, E> StateGraph<S, E> search(
       NodeSystem<S, N, M, E> system, Question<S, N> goal, Limits limits, ExploreProgress progress) {
     return explore(system, List.of(goal), limits, progress, true, null);
-  }
-
-  /// Returns a function that continues one exploration up to the limits that it is given, and
-  /// returns the same graph each time.
-  ///
-  /// Internal: this method may change with any release.
-  public <S, N, M, E> Function<Limits, StateGraph<S, E>> inStages(
-      NodeSystem<S, N, M, E> system, List<Question<S, N>> questions) {
-    var cache = new TransitionCache<>(Guard.of(system), catching);
-    var evaluator = new PropertyEvaluator<>(questions, cache);
-    var graph = new StateGraph<>(cache, evaluator, questions);
-    return limits -> {
-      graph.stop(null);
-      new Exploration<>(cache, evaluator, graph, limits, ExploreProgress.NONE, threads, false, null)
-          .run();
-      return graph;
-    };
   }
 
   private <S, N, M, E> StateGraph<S, E> explore(

@@ -86,8 +86,8 @@ public final class StateGraph<S, E> {
     return number;
   }
 
-  /// Records the limit that stopped the exploration, or null if it goes on.
-  void stop(@Nullable Stop why) {
+  /// Records the limit that stopped the exploration.
+  void stop(Stop why) {
     stop = why;
   }
 

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tern.checker.conform.ComparisonOptions;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
@@ -66,7 +67,9 @@ public interface Binding<S, N, E> {
   /// Compares the state graph with that of the TLA+ spec.
   ///
   /// @param module the TLA+ file for a user's class, or null to search the default locations
-  CommandResult conform(TlcJar tlc, Duration time, java.nio.file.@Nullable Path module);
+  /// @param options the further options for a user's class
+  CommandResult conform(
+      TlcJar tlc, Duration time, java.nio.file.@Nullable Path module, ComparisonOptions options);
 
   /// Prepares a run of the fuzzer.
   ///

@@ -10,7 +10,6 @@ import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,27 +19,37 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
+import tern.harness.SpecTag;
+import tern.tla.trace.Fields;
 
 /// A [Translation] for a protocol whose Java names equal the names in its spec.
 ///
 /// | Java | TLA+ |
 /// |---|---|
 /// | record | record with the same fields |
-/// | record that a sealed interface permits | record with an extra field `type`, its class name |
+/// | record that a sealed interface permits | record with an extra field `type`, its [#tag] |
 /// | enum constant, string | string |
 /// | int, boolean | integer, boolean |
 /// | long, short, byte, `BigInteger` | integer, if the value fits in TLC's 32 bits |
 /// | map, set, list (of the JDK or of vavr) | function, set, sequence |
 ///
-/// A state must be a record with one component for each variable of the spec. An event must be a
-/// record with the name and the parameters of an action, or an enum constant for an action without
-/// parameters.
+/// A state must be a record with one component for each variable of the spec, or a map from their
+/// names. An event must be a record with the name and the parameters of an action, or an enum
+/// constant for an action without parameters.
+///
+/// [SameGraph] also infers from the spec's values that a record is a tuple there, or that its tag
+/// has another field or text.
 public final class ByName<S, E> implements Translation<S, E> {
   private final Map<Class<?>, List<Method>> accessors = new ConcurrentHashMap<>();
+  private final Map<Class<?>, Layout> layouts = new ConcurrentHashMap<>();
   private final boolean total;
 
   /// Creates a translation that rejects the values that TLA+ does not have.
@@ -61,27 +70,82 @@ public final class ByName<S, E> implements Translation<S, E> {
     return new ByName<>(true);
   }
 
+  /// Returns a translation of states that accepts every value, as [#total] does, and writes records
+  /// as the spec does in `states`.
+  ///
+  /// Internal: this method may change with any release.
+  public static Function<Object, Value> like(List<Value> states) {
+    var names = total();
+    return state -> names.state(state, states::stream);
+  }
+
+  /// Returns the tag of a record class: its [SpecTag], or else its simple name.
+  ///
+  /// Internal: this method may change with any release.
+  public static String tag(Class<?> type) {
+    var tag = type.getAnnotation(SpecTag.class);
+    return tag == null ? type.getSimpleName() : tag.value();
+  }
+
   @Override
   public Value state(S state) {
-    if (!(state instanceof Record variables)) {
-      throw new IllegalArgumentException(
-          "a state must be a record with one component for each variable of the spec, not "
-              + named(state));
-    }
-    return Value.record(fields(variables));
+    return state(state, Samples.NONE);
+  }
+
+  /// Translates a state. A record class that occurs for the first time gets its [Layout] from the
+  /// spec's `states`, and keeps it.
+  Value state(@Nullable Object state, Samples states) {
+    return switch (state) {
+      case Record variables -> Value.record(fields(variables, byName(states)));
+      case Map<?, ?> variables
+          when variables.keySet().stream().allMatch(String.class::isInstance) ->
+          function(variables, states);
+      case null, default ->
+          throw new IllegalArgumentException(
+              "a state must be a record with one component for each variable of the spec, not "
+                  + named(state));
+    };
+  }
+
+  private static BiFunction<String, Integer, Samples> byName(Samples records) {
+    return (name, index) ->
+        records.parts(it -> Fields.isFunction(it) ? Fields.get(it, name).stream() : Stream.empty());
   }
 
   @Override
   public ActionCall action(E event) {
+    return action(event, Stream::empty);
+  }
+
+  /// Translates an event, with the spec's `calls` as samples for its parameters.
+  ActionCall action(@Nullable Object event, Supplier<Stream<ActionCall>> calls) {
     return switch (event) {
-      case Record call ->
-          new ActionCall(call.getClass().getSimpleName(), List.copyOf(fields(call).values()));
+      case Record call -> {
+        var name = call.getClass().getSimpleName();
+        BiFunction<String, Integer, Samples> parameters =
+            (component, index) ->
+                () ->
+                    calls
+                        .get()
+                        .filter(it -> it.name().equals(name) && it.parameters().size() > index)
+                        .map(it -> it.parameters().get(index));
+        yield new ActionCall(name, List.copyOf(fields(call, parameters).values()));
+      }
       case Enum<?> constant -> new ActionCall(constant.toString(), List.of());
-      default ->
+      case null, default ->
           throw new IllegalArgumentException(
               "an event must be a record or an enum constant named after an action, not "
                   + named(event));
     };
+  }
+
+  /// Returns an example of each layout that has been inferred, sorted.
+  List<String> inferred() {
+    return layouts.entrySet().stream()
+        .filter(it -> !it.getValue().equals(Layout.standard(it.getKey())))
+        .map(it -> it.getValue().describe(it.getKey()))
+        .sorted()
+        .toList();
   }
 
   private static String named(@Nullable Object object) {
@@ -90,6 +154,10 @@ public final class ByName<S, E> implements Translation<S, E> {
 
   /// Translates a value as the table above describes.
   public Value value(@Nullable Object object) {
+    return value(object, Samples.NONE);
+  }
+
+  private Value value(@Nullable Object object, Samples samples) {
     return switch (object) {
       case Boolean truth -> Value.of(truth.booleanValue());
       case Integer number -> Value.of(number.intValue());
@@ -98,13 +166,13 @@ public final class ByName<S, E> implements Translation<S, E> {
           Value.of(number.intValue());
       case String text -> total ? encodable(text) : Value.of(text);
       case Enum<?> constant -> Value.of(constant.toString());
-      case Record record -> record(record);
-      case Map<?, ?> map -> function(map);
-      case Set<?> set -> Value.set(values(set));
-      case Collection<?> list -> Value.tuple(values(list));
-      case io.vavr.collection.Map<?, ?> map -> function(map.toJavaMap());
-      case io.vavr.collection.Set<?> set -> Value.set(values(set));
-      case Traversable<?> list -> Value.tuple(values(list));
+      case Record record -> record(record, samples);
+      case Map<?, ?> map -> function(map, samples);
+      case Set<?> set -> Value.set(values(set, samples));
+      case Collection<?> list -> Value.tuple(values(list, samples));
+      case io.vavr.collection.Map<?, ?> map -> function(map.toJavaMap(), samples);
+      case io.vavr.collection.Set<?> set -> Value.set(values(set, samples));
+      case Traversable<?> list -> Value.tuple(values(list, samples));
       case null, default -> foreign(object);
     };
   }
@@ -126,9 +194,9 @@ public final class ByName<S, E> implements Translation<S, E> {
     }
     return switch (object) {
       case null -> Value.record(Map.of("null", Value.of(true)));
-      case Optional<?> optional -> Value.set(values(optional.stream().toList()));
-      case Option<?> option -> Value.set(values(option));
-      case Tuple tuple -> Value.tuple(values(tuple.toSeq()));
+      case Optional<?> optional -> Value.set(values(optional.stream().toList(), Samples.NONE));
+      case Option<?> option -> Value.set(values(option, Samples.NONE));
+      case Tuple tuple -> Value.tuple(values(tuple.toSeq(), Samples.NONE));
       default -> encodable(object.toString());
     };
   }
@@ -138,35 +206,66 @@ public final class ByName<S, E> implements Translation<S, E> {
     return Value.of(new String(text.getBytes(UTF_8), UTF_8));
   }
 
-  private List<Value> values(Iterable<?> elements) {
-    return StreamSupport.stream(elements.spliterator(), false).map(this::value).toList();
+  private List<Value> values(Iterable<?> elements, Samples collections) {
+    var samples = collections.elements();
+    return StreamSupport.stream(elements.spliterator(), false)
+        .map(it -> value(it, samples))
+        .toList();
   }
 
-  private Value function(Map<?, ?> map) {
+  private Value function(Map<?, ?> map, Samples functions) {
     var mappings = new HashMap<Value, Value>();
-    map.forEach((key, value) -> mappings.put(value(key), value(value)));
+    map.forEach((key, value) -> {
+      var argument = value(key, functions.keys());
+      mappings.put(argument, value(value, functions.at(argument)));
+    });
     return Value.function(mappings);
   }
 
-  private Value record(Record record) {
-    var fields = fields(record);
-    if (Arrays.stream(record.getClass().getInterfaces()).anyMatch(Class::isSealed)) {
-      fields.put("type", Value.of(record.getClass().getSimpleName()));
-    }
-    return Value.record(fields);
+  private Value record(Record record, Samples samples) {
+    var type = record.getClass();
+    var layout = layouts.computeIfAbsent(type, it -> Layout.infer(it, samples, layouts));
+    return layout.value(
+        fields(
+            record,
+            (name, index) -> samples.parts(it -> layout.component(it, name, index).stream())));
   }
 
   /// Returns the components of a record as TLA+ values, by name, in declaration order.
   public Map<String, Value> fields(Record record) {
+    return fields(record, (name, index) -> Samples.NONE);
+  }
+
+  private Map<String, Value> fields(Record record, BiFunction<String, Integer, Samples> samples) {
     var fields = new LinkedHashMap<String, Value>();
     for (var accessor : accessors.computeIfAbsent(record.getClass(), ByName::accessors)) {
-      try {
-        fields.put(accessor.getName(), value(accessor.invoke(record)));
-      } catch (IllegalAccessException | InvocationTargetException e) {
-        throw new IllegalStateException(accessor + " cannot be called", e);
-      }
+      var name = accessor.getName();
+      fields.put(name, value(get(accessor, record), samples.apply(name, fields.size())));
     }
     return fields;
+  }
+
+  static boolean hasComponent(Object object, String name) {
+    return accessor(object, name).isPresent();
+  }
+
+  /// Returns the value of a record's component; empty if `object` has no such component.
+  static Optional<Value> component(Object object, String name) {
+    return accessor(object, name).map(accessor -> new ByName<>().value(get(accessor, object)));
+  }
+
+  private static Optional<Method> accessor(Object object, String name) {
+    return object instanceof Record
+        ? accessors(object.getClass()).stream().filter(it -> it.getName().equals(name)).findFirst()
+        : Optional.empty();
+  }
+
+  private static @Nullable Object get(Method accessor, Object record) {
+    try {
+      return accessor.invoke(record);
+    } catch (IllegalAccessException | InvocationTargetException e) {
+      throw new IllegalStateException(accessor + " cannot be called", e);
+    }
   }
 
   private static List<Method> accessors(Class<?> type) {

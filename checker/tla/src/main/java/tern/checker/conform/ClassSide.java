@@ -4,20 +4,25 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Explorer;
+import tern.checker.engine.Bounded;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.OnDemand;
 import tern.checker.engine.Question;
-import tern.checker.engine.StateGraph;
-import tern.checker.engine.Stop;
+import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Expansion;
 import tern.checker.tlc.GraphListener;
 import tern.checker.tlc.SpecOutline;
 import tern.checker.tlc.TlcException;
+import tern.checker.tlc.TraceStep;
 import tern.checker.tlc.Verdict;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Value;
@@ -26,14 +31,15 @@ import tern.harness.Property;
 /// Explores a user's protocol during one run of TLC, and passes TLC's states to a [Conformance].
 ///
 /// The exploration begins once TLC has read the spec, so that only the properties that the spec
-/// defines are evaluated. It then stays just ahead of TLC, so that a protocol with infinitely many
-/// states still shows its first difference from the spec.
-final class ClassSide<S, E> implements GraphListener {
-  /// The number of states to find first. Each later stage doubles the number found.
-  private static final int FIRST_STAGE = 256;
-
+/// defines are evaluated. It expands just the states that TLC has expanded. So the spec's
+/// constraints bound the protocol too, and a protocol with infinitely many states shows its first
+/// difference.
+final class ClassSide<S, E> implements GraphListener, Leeway {
   private final NodeSystem<S, ?, ?, E> protocol;
-  private final Translation<S, E> translation;
+  private final ClassTranslation<S, E> translation;
+  private final boolean names;
+  private final List<Predicate<S>> bounds;
+  private final @Nullable UnconstrainedSpec unconstrained;
   private final List<Property<S>> properties;
   private final List<Property<S>> required;
   private final Supplier<Limits> limits;
@@ -43,21 +49,30 @@ final class ClassSide<S, E> implements GraphListener {
   private final List<Integer> shared = new ArrayList<>();
 
   private SpecOutline outline = new SpecOutline(Map.of(), Set.of(), false);
+  private @Nullable OnDemand<S, ?, E> search;
   private @Nullable Conformance<S, E> conformance;
+
+  /// The number of the protocol's state that was expanded last; negative before the first.
+  private int current = -1;
 
   /// Creates a listener.
   ///
+  /// @param unconstrained the spec without its constraints; null if it has none
   /// @param required those of the `properties` that the spec must define
   /// @param limits returns the limits of the exploration, with the time that is left
   ClassSide(
       NodeSystem<S, ?, ?, E> protocol,
-      Translation<S, E> translation,
+      ClassTranslation.Mapping<S, E> mapping,
+      @Nullable UnconstrainedSpec unconstrained,
       List<Property<S>> properties,
       List<Property<S>> required,
       Supplier<Limits> limits,
       ConformProgress progress) {
     this.protocol = protocol;
-    this.translation = translation;
+    this.translation = new ClassTranslation<>(mapping);
+    this.names = mapping.actions() != null;
+    this.bounds = Bounded.of(protocol);
+    this.unconstrained = unconstrained;
     this.properties = properties;
     this.required = required;
     this.limits = limits;
@@ -75,23 +90,33 @@ final class ClassSide<S, E> implements GraphListener {
   }
 
   @Override
+  public boolean nestsActions() {
+    return true;
+  }
+
+  @Override
   public void outline(SpecOutline outline) {
     this.outline = outline;
     for (int i = 0; i < properties.size(); i++) {
       var property = properties.get(i);
-      if (ScopeFinder.isPredicate(outline, property.name())) {
+      if (ScopeFinder.isPredicate(outline, property)) {
         shared.add(i);
       } else if (required.contains(property)) {
         var message = "the spec defines no state predicate " + property.name();
         throw new TlcException(new Fault(Fault.Kind.CONFIG, message, List.of()), null);
       }
     }
-    var stages = stages(protocol);
-    var graph = stages.apply(upTo(FIRST_STAGE));
-    conformance = new Conformance<>(graph, translation, progress, () -> advance(graph, stages));
+    var started = start(protocol);
+    search = started;
+    IntPredicate expand =
+        state -> {
+          current = state;
+          return started.expand(state);
+        };
+    conformance = new Conformance<>(started.graph(), translation, progress, expand, this);
   }
 
-  private <N> Function<Limits, StateGraph<S, E>> stages(NodeSystem<S, N, ?, E> system) {
+  private <N> OnDemand<S, N, E> start(NodeSystem<S, N, ?, E> system) {
     var questions = new ArrayList<Question<S, N>>();
     var seen = new HashMap<String, Integer>();
     for (int index : shared) {
@@ -102,22 +127,28 @@ final class ClassSide<S, E> implements GraphListener {
       var name = count == 1 ? it.name() : "%s (definition %s)".formatted(it.name(), count);
       questions.add(Question.ofState(name, Question.Kind.INVARIANT, it.test()));
     }
-    int threads = Runtime.getRuntime().availableProcessors();
-    return new Explorer(threads).inStages(system, questions);
+    return new OnDemand<>(system, questions, limits.get());
   }
 
-  /// Explores one more stage, unless a limit has been reached. Returns whether it did.
-  private boolean advance(StateGraph<S, E> graph, Function<Limits, StateGraph<S, E>> stages) {
-    if (graph.stopped().orElseThrow() != Stop.STATES || graph.size() > limits.get().states()) {
-      return false;
-    }
-    var unused = stages.apply(upTo(2L * graph.size()));
-    return true;
+  @Override
+  public boolean comparesNames() {
+    return names;
   }
 
-  private Limits upTo(long states) {
-    var all = limits.get();
-    return new Limits((int) Math.min(states, all.states()), all.time(), all.heap());
+  @Override
+  public boolean isOutside(int state) {
+    return !bounds.isEmpty()
+        && Bounded.excludes(bounds, Objects.requireNonNull(search).graph().state(state));
+  }
+
+  @Override
+  public List<Value> unconstrainedStarts() {
+    return unconstrained == null ? List.of() : unconstrained.starts();
+  }
+
+  @Override
+  public List<TraceStep> unconstrainedSteps(Value state) {
+    return unconstrained == null ? List.of() : unconstrained.steps(state);
   }
 
   private Conformance<S, E> conformance() {
@@ -129,11 +160,16 @@ final class ClassSide<S, E> implements GraphListener {
 
   @Override
   public boolean begin(List<Value> initial) {
+    translation.expect(() ->
+        (unconstrained == null ? initial : unconstrained.starts())
+            .stream().map(state -> new TraceStep(ActionCall.INIT, state)).toList());
     return conformance().begin(initial);
   }
 
   @Override
   public boolean next(Expansion theirs) {
+    translation.expect(
+        () -> unconstrained == null ? theirs.successors() : unconstrained.steps(theirs.state()));
     var truths = shared.stream().map(theirs.truths()::get).toList();
     return conformance().next(new Expansion(theirs.state(), truths, theirs.successors()));
   }
@@ -148,9 +184,42 @@ final class ClassSide<S, E> implements GraphListener {
     if (conformance == null && verdict instanceof Verdict.Failed(var fault, var unused)) {
       throw new TlcException(fault, null);
     }
+    if (search != null) {
+      search.requireUnchanged();
+    }
     return conformance == null && verdict instanceof Verdict.Cancelled
         ? new Outcome.Unfinished(0)
-        : conformance().outcome(verdict);
+        : conformance().outcome(verdict, this::actionCounts);
+  }
+
+  private SortedMap<String, Long> actionCounts() {
+    var counts = new TreeMap<String, Long>();
+    conformance()
+        .events()
+        .forEach((event, count) -> counts.merge(protocol.action(event), count, Long::sum));
+    return counts;
+  }
+
+  /// Returns the notes on the protocol's side of the comparison.
+  List<String> notes() {
+    var notes = new ArrayList<String>();
+    if (!names) {
+      notes.add("the names of steps were not compared, nor were steps that change nothing");
+    }
+    if (!bounds.isEmpty()) {
+      notes.add("the class's steps beyond its own bound were not compared");
+    }
+    translation.inferred().forEach(it -> notes.add("in the spec, the record " + it));
+    return notes;
+  }
+
+  /// Returns the likely causes of a mismatch, one line each.
+  List<String> hints(Mismatch mismatch) {
+    if (mismatch instanceof Mismatch.Steps && isOutside(current)) {
+      return List.of(
+          "This state is outside the class's bound: give the spec the same bound, as a CONSTRAINT in its .cfg file.");
+    }
+    return Hints.of(mismatch, conformance().unmatched());
   }
 
   /// Returns what the spec defines; nothing if TLC was stopped before it had read the spec.
@@ -164,9 +233,9 @@ final class ClassSide<S, E> implements GraphListener {
   }
 
   /// Throws a [tern.tla.UserError] if the steps differ only for lack of a feature.
-  void rejectUnsupported(ConfigFile config) {
-    if (conformance != null) {
-      Unsupported.reject(conformance.unmatched(), outline, config);
+  void rejectUnsupported() {
+    if (conformance != null && names) {
+      Unsupported.reject(conformance.unmatched(), outline);
     }
   }
 }

@@ -2,9 +2,11 @@ package tern.checker.conform;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
+import tern.harness.Plain;
 
 /// The result of a [SpecComparison].
 ///
@@ -13,10 +15,12 @@ import tern.checker.value.Value;
 /// @param graphs the outcome of comparing the state graphs
 /// @param start the initial state from which the steps to a mismatch begin; null if there is only
 ///   one initial state, or no such steps
+/// @param hints the likely causes of the difference
 /// @param violation the spec's violation of a property in its configuration; null if TLC found none
 public record ComparisonResult(
     Outcome graphs,
     @Nullable Value start,
+    List<String> hints,
     Mismatch.@Nullable Violation violation,
     ComparisonScope scope) {
 
@@ -41,7 +45,7 @@ public record ComparisonResult(
   /// Returns the lines that describe the first difference; empty if none was found.
   public List<String> difference() {
     return graphs instanceof Outcome.Different(var mismatch, var unused)
-        ? story(mismatch)
+        ? Stream.concat(story(mismatch).stream(), hints.stream().map(Plain::of)).toList()
         : List.of();
   }
 

@@ -110,6 +110,10 @@ final class ConfigFile {
     return new ConfigFile(path, rest.toString());
   }
 
+  Path path() {
+    return path;
+  }
+
   String text() {
     return text;
   }

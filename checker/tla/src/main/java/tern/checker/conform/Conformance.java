@@ -3,15 +3,15 @@ package tern.checker.conform;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.StateGraph;
@@ -36,12 +36,13 @@ public final class Conformance<S, E> implements GraphListener {
   private final KernelSide<S, E> kernel;
   private final StateGraph<S, E> graph;
   private final ConformProgress progress;
-  private final BooleanSupplier exploreMore;
+  private final IntPredicate expand;
+  private final Leeway leeway;
+  private final StepMatcher<E> matcher;
   private final BitSet found = new BitSet();
   private final Queue<Integer> waiting = new ArrayDeque<>();
-  private final SortedMap<String, Long> specActions = new TreeMap<>();
+  private final Map<E, Long> events = new HashMap<>();
   private int done;
-  private long repeated;
   private @Nullable Mismatch mismatch;
   private @Nullable Value start;
   private Unmatched unmatched = new Unmatched(List.of(), List.of());
@@ -55,18 +56,21 @@ public final class Conformance<S, E> implements GraphListener {
   /// @param progress a callback that is called after each state, and can cancel the comparison
   public Conformance(
       StateGraph<S, E> graph, Translation<S, E> translation, ConformProgress progress) {
-    this(KernelSide.complete(graph), translation, progress, () -> false);
+    this(KernelSide.complete(graph), translation, progress, state -> true, Leeway.NONE);
   }
 
   /// Creates a comparison with a graph that is still being explored.
   ///
-  /// @param exploreMore expands more states of `graph`, or returns false if a limit forbids that
+  /// @param expand adds a state's successors to `graph`, or returns false if a limit forbids that
   Conformance(
       StateGraph<S, E> graph,
       Translation<S, E> translation,
       ConformProgress progress,
-      BooleanSupplier exploreMore) {
-    this.exploreMore = exploreMore;
+      IntPredicate expand,
+      Leeway leeway) {
+    this.expand = expand;
+    this.leeway = leeway;
+    this.matcher = new StepMatcher<>(leeway);
     this.graph = graph;
     this.kernel = new KernelSide<>(graph, translation);
     this.progress = progress;
@@ -82,9 +86,17 @@ public final class Conformance<S, E> implements GraphListener {
   public boolean begin(List<Value> theirs) {
     var ours = new LinkedHashMap<Value, Integer>();
     for (int number = 0; number < graph.starts(); number++) {
-      ours.put(kernel.value(number), number);
+      kernel.requireSame(ours.putIfAbsent(kernel.value(number), number), number);
     }
-    if (!Set.copyOf(theirs).equals(ours.keySet())) {
+    var spec = Set.copyOf(theirs);
+    if (!spec.isEmpty() && ours.keySet().containsAll(spec)) {
+      ours.entrySet()
+          .removeIf(it -> !spec.contains(it.getKey()) && leeway.isOutside(it.getValue()));
+      if (ours.size() > spec.size()) {
+        notIn(leeway.unconstrainedStarts(), spec).forEach(ours::remove);
+      }
+    }
+    if (!spec.equals(ours.keySet())) {
       mismatch = beginning(theirs, ours.keySet());
       return false;
     }
@@ -111,10 +123,8 @@ public final class Conformance<S, E> implements GraphListener {
   @Override
   public boolean next(Expansion theirs) {
     int at = dequeue(theirs.state());
-    while (at >= graph.expanded()) {
-      if (!exploreMore.getAsBoolean()) {
-        return false;
-      }
+    if (!expand.test(at)) {
+      return false;
     }
     mismatch = compare(at, theirs);
     if (mismatch != null) {
@@ -161,30 +171,22 @@ public final class Conformance<S, E> implements GraphListener {
         return new Mismatch.Truth(path(at), theirs.state(), names.get(i), !ours, ours);
       }
     }
-    var ours = kernel.takeSteps(at);
-    var spec = distinct(theirs.successors());
-    var successors = spec.stream().map(ours::get).filter(Objects::nonNull).toList();
-    if (successors.size() != spec.size() || successors.size() != ours.size()) {
-      unmatched = new Unmatched(notIn(spec, ours.keySet()), notIn(ours.keySet(), spec));
-      return new Mismatch.Steps(
-          path(at), theirs.state(), Comparison.extraSteps(spec, ours.keySet()));
+    var edges = kernel.steps(at);
+    var match = matcher.match(theirs.state(), theirs.successors(), edges);
+    if (!match.extra().isEmpty()) {
+      unmatched = match.unmatched();
+      return new Mismatch.Steps(path(at), theirs.state(), match.extra());
     }
-    successors.forEach(this::find);
+    kernel.addToHash(at, match.shared());
+    for (var edge : match.shared().values()) {
+      events.merge(edge.event(), 1L, Long::sum);
+      find(edge.target());
+    }
+    edges.stream()
+        .map(KernelSide.Edge::target)
+        .filter(it -> !found.get(it))
+        .forEach(kernel::forget);
     return null;
-  }
-
-  /// Removes the duplicates from the steps that TLC reported for one state, keeping their order.
-  /// Also updates the step counts that the `Certificate` reports.
-  private Set<TraceStep> distinct(List<TraceStep> steps) {
-    var distinct = new LinkedHashSet<TraceStep>();
-    for (var step : steps) {
-      if (distinct.add(step)) {
-        specActions.merge(step.action().name(), 1L, Long::sum);
-      } else {
-        repeated++;
-      }
-    }
-    return distinct;
   }
 
   /// Returns the outcome of the comparison, given the verdict with which TLC ended.
@@ -192,30 +194,35 @@ public final class Conformance<S, E> implements GraphListener {
   /// @throws TlcException if TLC failed before it reached a state, for example because it cannot
   ///   read the spec
   public Outcome outcome(Verdict verdict) {
+    return outcome(verdict, graph::actionCounts);
+  }
+
+  /// Returns the outcome of the comparison, with `actions` as the kernel's counts of steps.
+  Outcome outcome(Verdict verdict, Supplier<SortedMap<String, Long>> actions) {
     if (mismatch != null) {
       return new Outcome.Different(mismatch, done);
     }
     if (verdict instanceof Verdict.Failed(var fault, var behaviour)) {
       return new Outcome.Different(unevaluated(fault, behaviour), done);
     }
-    if (done == graph.size()) {
-      return new Outcome.Equal(certificate());
+    if (done > 0 && done == found.cardinality()) {
+      return new Outcome.Equal(certificate(actions.get()));
     }
     if (verdict instanceof Verdict.Holds) {
       kernel.requireDistinct();
       throw new IllegalStateException(
-          "TLC reported only %d of %d states".formatted(done, graph.size()));
+          "TLC reported only %d of %d states".formatted(done, found.cardinality()));
     }
     return new Outcome.Unfinished(done);
   }
 
-  private Certificate certificate() {
+  private Certificate certificate(SortedMap<String, Long> actions) {
     return new Certificate(
         done,
         kernel.transitions(),
-        repeated,
-        specActions,
-        graph.actionCounts(),
+        matcher.repeated(),
+        matcher.specActions(),
+        actions,
         digest().graphHash(),
         ComparisonScope.of(kernel.predicates()));
   }
@@ -223,6 +230,11 @@ public final class Conformance<S, E> implements GraphListener {
   /// Returns the initial state that leads to the mismatch; null unless the kernel has several.
   @Nullable Value start() {
     return graph.starts() > 1 ? start : null;
+  }
+
+  /// Returns the number of the kernel's steps that have been compared, for each event.
+  Map<E, Long> events() {
+    return events;
   }
 
   /// Returns the steps in which the two sides differ; none unless the mismatch is in the steps.

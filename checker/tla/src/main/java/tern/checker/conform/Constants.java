@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import tern.checker.value.Bool;
 import tern.checker.value.Fn;
 import tern.checker.value.Int;
@@ -14,7 +15,7 @@ import tern.checker.value.Tuple;
 import tern.checker.value.Value;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
-import tern.tla.config.ConfigParser;
+import tern.tla.trace.ValueReader;
 
 /// Builds the TLC configuration for the spec of a protocol written in Java.
 public final class Constants {
@@ -29,13 +30,26 @@ public final class Constants {
   /// Otherwise a configuration for the formula `Spec` is generated. Each constant of the module
   /// then takes its value from the record component of the same name in `protocol`.
   public static String config(Path module, Object protocol) {
-    var name = String.valueOf(module.getFileName());
-    var file = ConfigFile.beside(module);
-    if (Files.isRegularFile(file)) {
-      var text = TextFiles.read(file);
-      requireSame(file, text, protocol);
-      return text;
+    return config(module, null, protocol).text();
+  }
+
+  /// Returns the configuration in the file `chosen`, or as [#config(Path, Object)] does if that is
+  /// null.
+  static ConfigFile config(Path module, @Nullable Path chosen, Object protocol) {
+    var file = chosen == null ? ConfigFile.beside(module) : chosen;
+    if (chosen == null && !Files.isRegularFile(file)) {
+      return new ConfigFile(file, generated(module, file, protocol));
     }
+    if (file.toString().endsWith(".tla")) {
+      throw new UserError(file + " is a TLA+ module, not a configuration: name a .cfg file");
+    }
+    var config = new ConfigFile(file, TextFiles.read(file));
+    config.assignments().forEach(it -> requireSame(file, it, protocol));
+    return config;
+  }
+
+  private static String generated(Path module, Path file, Object protocol) {
+    var name = String.valueOf(module.getFileName());
     var config = new StringBuilder("SPECIFICATION Spec\n");
     for (var constant : declared(TextFiles.read(module))) {
       var value = component(protocol, constant, name);
@@ -49,27 +63,29 @@ public final class Constants {
     return config.toString();
   }
 
-  /// Checks that the configuration `text` agrees with the record `protocol`. A constant and a
-  /// record component with the same name must have the same value.
-  private static void requireSame(Path file, String text, Object protocol) {
-    if (!(protocol instanceof Record record)) {
-      return;
+  /// Checks that a constant has the same value as the record component of its name, if `protocol`
+  /// has one.
+  private static void requireSame(Path file, ConfigFile.Assignment assignment, Object protocol) {
+    Value value;
+    Value other;
+    try {
+      other = ValueReader.parse(TlaText.withoutComments(assignment.value()));
+      value = ByName.component(protocol, assignment.name()).orElse(other);
+    } catch (ValueReader.BadText | IllegalArgumentException ignored) {
+      return; // Tern has no value for some Java types, and TLC reports an error in the file
     }
-    for (var assignment : new ConfigFile(file, text).assignments()) {
-      Value value;
-      Value other;
-      try {
-        other = new ConfigParser(unused -> "", assignment.value()).parseValue();
-        value = new ByName<>().fields(record).getOrDefault(assignment.name(), other);
-      } catch (UserError | IllegalArgumentException ignored) {
-        continue; // Tern has no value for an operator, a model value, or some Java types
-      }
-      if (!other.equals(value)) {
-        throw new UserError(
-            "%s: %s is %s in this file but %s in %s: give both the same value"
-                .formatted(
-                    file, assignment.name(), other, value, protocol.getClass().getSimpleName()));
-      }
+    if (!assignment.substitution() && !other.equals(value)) {
+      throw new UserError(
+          "%s: %s is %s in this file but %s in %s: %s"
+              .formatted(
+                  file,
+                  assignment.name(),
+                  other,
+                  value,
+                  protocol.getClass().getSimpleName(),
+                  Hints.ofCase(List.of(other), List.of(value)).isEmpty()
+                      ? "give both the same value"
+                      : "the case of a name must match too"));
     }
   }
 
@@ -96,14 +112,10 @@ public final class Constants {
   }
 
   private static Value component(Object protocol, String name, String module) {
-    if (protocol instanceof Record record) {
-      var value = new ByName<>().fields(record).get(name);
-      if (value != null) {
-        return value;
-      }
-    }
-    throw new IllegalArgumentException(
-        "%s declares the constant %s, but %s has no record component of that name: add one, or write a .cfg file beside the module"
-            .formatted(module, name, protocol.getClass().getSimpleName()));
+    return ByName.component(protocol, name)
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "%s declares the constant %s, but %s has no record component of that name: add one, or write a .cfg file beside the module"
+                    .formatted(module, name, protocol.getClass().getSimpleName())));
   }
 }

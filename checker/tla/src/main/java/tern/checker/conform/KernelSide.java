@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.StateGraph;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.TraceStep;
@@ -25,10 +25,13 @@ final class KernelSide<S, E> {
   private final List<Integer> questions = new ArrayList<>();
   private final Map<Integer, Value> frontier = new HashMap<>();
   private final Map<E, ActionCall> actions = new HashMap<>();
-  private final Map<E, String> labels = new HashMap<>();
+  private final Map<ActionCall, String> labels = new HashMap<>();
   private GraphHash.Digest[] digests;
   private final BitSet taken = new BitSet();
   private long transitions;
+
+  /// A step with its event, and the number of the state that it leads to.
+  record Edge<E>(TraceStep step, E event, int target) {}
 
   KernelSide(StateGraph<S, E> graph, Translation<S, E> translation) {
     this.graph = graph;
@@ -73,41 +76,58 @@ final class KernelSide<S, E> {
         : frontier.computeIfAbsent(number, this::translate);
   }
 
-  /// Returns the steps from the state with this number. Each step is mapped to the number of the
-  /// state that it leads to. Also adds the state and its steps to the graph's hash, so it must be
-  /// called at most once for each state.
-  Map<TraceStep, Integer> takeSteps(int number) {
-    var steps = new LinkedHashMap<TraceStep, Integer>();
-    take(number, (event, next) -> steps.put(new TraceStep(action(event), value(next)), next));
+  /// Returns the steps from the state with this number.
+  ///
+  /// @throws IllegalArgumentException if two of the state and its successors have one translation
+  List<Edge<E>> steps(int number) {
+    var steps = new ArrayList<Edge<E>>();
+    var numbers = new HashMap<Value, Integer>();
+    numbers.put(value(number), number);
+    graph.forEachStep(
+        number,
+        (event, next) -> {
+          var value = value(next);
+          requireSame(numbers.putIfAbsent(value, next), next);
+          steps.add(new Edge<>(new TraceStep(action(event), value), event, next));
+        });
     return steps;
   }
 
-  /// Adds the state with this number, and its outgoing steps, to the graph's hash. Use this instead
-  /// of `takeSteps` when only the hash is needed.
-  void addToHash(int number) {
-    take(number, (call, next) -> {});
+  /// Adds the state with this number and these of its steps to the graph's hash. It must be called
+  /// at most once for each state.
+  void addToHash(int number, Map<TraceStep, Edge<E>> steps) {
+    steps.forEach((step, edge) -> addStep(number, step.action(), edge.target()));
+    addState(number);
   }
 
-  private void take(int number, StateGraph.StepVisitor<E> visitor) {
-    var from = digest(number);
+  /// Adds the state with this number and all its steps to the graph's hash.
+  void addToHash(int number) {
+    graph.forEachStep(number, (event, next) -> addStep(number, action(event), next));
+    addState(number);
+  }
+
+  private void addStep(int from, ActionCall action, int to) {
+    hash.addStep(digest(from), labels.computeIfAbsent(action, ActionCall::toString), digest(to));
+    transitions++;
+  }
+
+  private void addState(int number) {
     if (number < graph.starts()) {
-      hash.addInitial(from);
+      hash.addInitial(digest(number));
     }
-    hash.addTruths(from, truths(number));
-    graph.forEachStep(
-        number,
-        (event, successor) -> {
-          visitor.visit(event, successor);
-          hash.addStep(from, label(event), digest(successor));
-          transitions++;
-        });
+    hash.addTruths(digest(number), truths(number));
+    forget(number);
+  }
+
+  /// Stops caching the translation of a state.
+  void forget(int number) {
     frontier.remove(number);
     taken.set(number);
   }
 
   private GraphHash.Digest digest(int number) {
     if (number >= digests.length) {
-      digests = Arrays.copyOf(digests, graph.size());
+      digests = Arrays.copyOf(digests, 2 * graph.size());
     }
     if (digests[number] == null) {
       digests[number] = hash.state(value(number));
@@ -115,8 +135,7 @@ final class KernelSide<S, E> {
     return digests[number];
   }
 
-  /// Returns the graph's hashes, which cover the states passed to `takeSteps` or `addToHash` so
-  /// far, and their steps.
+  /// Returns the graph's hashes, which cover the states and steps passed to `addToHash` so far.
   GraphDigest digest() {
     return hash.result();
   }
@@ -125,21 +144,25 @@ final class KernelSide<S, E> {
   void requireDistinct() {
     var numbers = new HashMap<GraphHash.Digest, Integer>();
     for (int number = 0; number < digests.length; number++) {
-      var other =
-          digests[number] == null && number >= graph.starts()
-              ? null
-              : numbers.putIfAbsent(digest(number), number);
-      if (other != null && graph.state(other).equals(graph.state(number))) {
-        throw new IllegalArgumentException(
-            "state(nodes, links, purse) returns %s for two different states: include every node, channel and budget"
-                .formatted(graph.state(number)));
-      }
-      if (other != null) {
-        throw new IllegalArgumentException(
-            "the states %s and %s are both translated to %s: each state needs a value of its own"
-                .formatted(graph.state(other), graph.state(number), translate(number)));
+      if (digests[number] != null || number < graph.starts()) {
+        requireSame(numbers.putIfAbsent(digest(number), number), number);
       }
     }
+  }
+
+  /// Throws unless `other`, the number of a state with the same translation, is null or `number`.
+  void requireSame(@Nullable Integer other, int number) {
+    if (other == null || other == number) {
+      return;
+    }
+    if (graph.state(other).equals(graph.state(number))) {
+      throw new IllegalArgumentException(
+          "state(nodes, links, purse) returns %s for two different states: include every node, channel and budget"
+              .formatted(graph.state(number)));
+    }
+    throw new IllegalArgumentException(
+        "the states %s and %s are both translated to %s: each state needs a value of its own"
+            .formatted(graph.state(other), graph.state(number), translate(number)));
   }
 
   /// Returns the number of steps that have been added to the graph's hash so far.
@@ -159,10 +182,6 @@ final class KernelSide<S, E> {
 
   private ActionCall action(E event) {
     return actions.computeIfAbsent(event, translation::action);
-  }
-
-  private String label(E event) {
-    return labels.computeIfAbsent(event, unused -> action(event).toString());
   }
 
   private Value translate(int number) {

@@ -118,11 +118,7 @@ public final class MismatchStory {
     }
     for (int i = 1; i < steps.size(); i++) {
       step(i, steps.get(i).action());
-      for (var change : Diff.between(steps.get(i - 1).state(), steps.get(i).state())) {
-        lines.add(
-            "      • %s: %s → %s"
-                .formatted(change.path(), text(change.left()), text(change.right())));
-      }
+      changes(Diff.between(steps.get(i - 1).state(), steps.get(i).state()));
     }
     var loop = violation.behaviour().loop();
     if (loop != null && loop.action().equals(ActionCall.STUTTER)) {
@@ -133,6 +129,14 @@ public final class MismatchStory {
       lines.add(
           "Then %s leads back to %s, and this repeats forever."
               .formatted(names.apply(loop.action()), target));
+    }
+  }
+
+  private void changes(List<Difference> changes) {
+    for (var change : changes) {
+      lines.add(
+          "      • %s: %s → %s"
+              .formatted(change.path(), text(change.left()), text(change.right())));
     }
   }
 
@@ -159,6 +163,11 @@ public final class MismatchStory {
     var side = extra.side();
     var nearest = extra.nearest();
     var action = names.apply(extra.action());
+    if (nearest == null && !extra.differences().isEmpty()) {
+      lines.add("Then only the %s can make this change, by %s:".formatted(name(side), action));
+      changes(extra.differences());
+      return;
+    }
     if (nearest != null && nearest.equals(extra.action())) {
       lines.add("Then " + action + " gives different states:");
     } else {

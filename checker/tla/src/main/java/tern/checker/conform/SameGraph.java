@@ -2,6 +2,9 @@ package tern.checker.conform;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import tern.checker.conform.ClassTranslation.Mapping;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.tlc.TlcJar;
@@ -12,23 +15,148 @@ import tern.harness.Property;
 /// sides define has the same value.
 ///
 /// ```java
-/// SameGraph.require(new Commit(3), Path.of("Commit.tla"));
+/// SameGraph.of(new Commit(3), Path.of("Commit.tla")).config(Path.of("Small.cfg")).require();
 /// ```
 ///
-/// If the spec uses a construct that the chosen TLC is known to evaluate wrongly, each method
-/// prints a warning on standard error.
-public final class SameGraph {
-  private SameGraph() {}
+/// States and events are translated as [ByName] describes. The protocol's own properties are
+/// compared if the spec has state predicates of the same names. If the spec uses a construct that
+/// the chosen TLC is known to evaluate wrongly, a warning is printed on standard error.
+///
+/// An instance is immutable: each option returns a copy.
+///
+/// @param <S> a state
+/// @param <E> an event
+public final class SameGraph<S, E> {
+  private final NodeSystem<S, ?, ?, E> protocol;
+  private final Path module;
+  private final ComparisonOptions options;
+  private final TlcJar tlc;
+  private final Mapping<S, E> mapping;
+  private final List<Property<S>> required;
 
-  /// Explores the protocol and its spec with the bundled TLC, and asserts that their state graphs
-  /// are equal. States and events are translated with [ByName]. The protocol's own properties are
-  /// compared if the spec has state predicates of the same names.
+  private SameGraph(
+      NodeSystem<S, ?, ?, E> protocol,
+      Path module,
+      ComparisonOptions options,
+      TlcJar tlc,
+      Mapping<S, E> mapping,
+      List<Property<S>> required) {
+    this.protocol = protocol;
+    this.module = module;
+    this.options = options;
+    this.tlc = tlc;
+    this.mapping = mapping;
+    this.required = required;
+  }
+
+  /// Begins a comparison of a protocol with the spec whose root module is in the file `module`.
+  public static <S, E> SameGraph<S, E> of(NodeSystem<S, ?, ?, E> protocol, Path module) {
+    return new SameGraph<>(
+        protocol,
+        module,
+        ComparisonOptions.DEFAULT,
+        TlcJar.bundled(),
+        Mapping.of(protocol),
+        List.of());
+  }
+
+  /// Uses the TLC configuration in `file`. The default is the `.cfg` file beside the module. If
+  /// there is none, each constant takes its value from the protocol's record component of the same
+  /// name.
+  public SameGraph<S, E> config(Path file) {
+    return with(new ComparisonOptions(file, options.library(), options.names()));
+  }
+
+  /// Also looks for modules in these directories and jars.
+  public SameGraph<S, E> library(Path... places) {
+    var library = Stream.concat(options.library().stream(), Stream.of(places)).toList();
+    return with(new ComparisonOptions(options.config(), library, options.names()));
+  }
+
+  /// Runs the TLC in `jar`, a `tla2tools.jar`, instead of the bundled one.
+  public SameGraph<S, E> tlc(Path jar) {
+    return with(TlcJar.at(jar));
+  }
+
+  /// Compares only the states, and which of them follows which. Steps that change nothing are left
+  /// out on both sides.
+  public SameGraph<S, E> withoutNames() {
+    return with(new ComparisonOptions(options.config(), options.library(), false));
+  }
+
+  /// Maps each state to the spec's variables, given as a record or as a map from their names. The
+  /// comparison throws an [IllegalArgumentException] if two states have the same variables.
+  public SameGraph<S, E> variables(Function<S, ?> variables) {
+    return with(new Mapping<>(variables, mapping.actions()));
+  }
+
+  /// Maps each event to the spec's action: a record with its name and parameters, or an enum
+  /// constant.
+  public SameGraph<S, E> actions(Function<E, ?> actions) {
+    return with(new Mapping<>(mapping.variables(), actions));
+  }
+
+  /// Also compares these state predicates, which the spec must define under the same names.
+  @SafeVarargs
+  @SuppressWarnings("varargs") // the array is only read
+  public final SameGraph<S, E> check(Property<S>... properties) {
+    return with(List.of(properties));
+  }
+
+  private SameGraph<S, E> with(ComparisonOptions other) {
+    return new SameGraph<>(protocol, module, other, tlc, mapping, required);
+  }
+
+  private SameGraph<S, E> with(TlcJar other) {
+    return new SameGraph<>(protocol, module, options, other, mapping, required);
+  }
+
+  private SameGraph<S, E> with(Mapping<S, E> other) {
+    return new SameGraph<>(protocol, module, options, tlc, other, required);
+  }
+
+  private SameGraph<S, E> with(List<Property<S>> more) {
+    var all = Stream.concat(required.stream(), more.stream()).toList();
+    return new SameGraph<>(protocol, module, options, tlc, mapping, all);
+  }
+
+  /// Explores the protocol and its spec, and asserts that their state graphs are equal.
   ///
-  /// @param module the spec's root module. If no `.cfg` file is beside it, each constant takes its
-  ///   value from the protocol's record component of the same name.
-  /// @param properties further state predicates, which the spec must define under the same names
   /// @throws AssertionError if the graphs differ, or the spec violates a property that its `.cfg`
   ///   file names; the message shows the steps that lead there
+  public Certificate require() {
+    var result = compare();
+    var name =
+        protocol.getClass().isHidden() ? "The protocol" : protocol.getClass().getSimpleName();
+    var sides = name + " and " + module.getFileName();
+    return switch (result.outcome()) {
+      case Outcome.Equal(var certificate) -> certificate;
+      case Outcome.Different unused -> throw new AssertionError(result.text(sides));
+      default ->
+          throw new IllegalStateException(
+              "%s fill the heap after %,d equal states: bound every counter and list, for example with a CONSTRAINT"
+                  .formatted(sides, result.states()));
+    };
+  }
+
+  /// Explores the protocol and its spec, and returns the result of comparing their state graphs.
+  /// The result is [Outcome.Unfinished] if the states fill the heap.
+  public Outcome run() {
+    return compare().outcome();
+  }
+
+  private ComparisonResult compare() {
+    var limits =
+        new Limits(Limits.NONE.states(), Limits.NONE.time(), Runtime.getRuntime().maxMemory());
+    var result =
+        new SpecComparison<>(protocol, module, options, mapping, required)
+            .run(tlc, limits, ConformProgress.NONE);
+    // A test that passes shows nothing of its certificate.
+    result.scope().warnings().forEach(warning -> System.err.println("tern: warning: " + warning));
+    return result;
+  }
+
+  /// A short form of `of(protocol, module).check(properties).require()`.
   @SafeVarargs
   @SuppressWarnings("varargs") // the array is only read
   public static <S, N, M, E> Certificate require(
@@ -42,16 +170,7 @@ public final class SameGraph {
   @SuppressWarnings("varargs") // the array is only read
   public static <S, N, M, E> Certificate require(
       NodeSystem<S, N, M, E> protocol, Path module, TlcJar tlc, Property<S>... properties) {
-    var result = compare(protocol, module, tlc, new ByName<>(), List.of(properties));
-    var sides = protocol.getClass().getSimpleName() + " and " + module.getFileName();
-    return switch (result.outcome()) {
-      case Outcome.Equal(var certificate) -> certificate;
-      case Outcome.Different unused -> throw new AssertionError(result.text(sides));
-      default ->
-          throw new IllegalStateException(
-              "%s fill the heap after %,d equal states: bound every counter and list on both sides"
-                  .formatted(sides, result.states()));
-    };
+    return of(protocol, module).with(tlc).check(properties).require();
   }
 
   /// Explores the protocol and its spec with the bundled TLC, and returns the result of comparing
@@ -75,22 +194,9 @@ public final class SameGraph {
       TlcJar tlc,
       Translation<S, E> translation,
       List<Property<S>> properties) {
-    return compare(protocol, module, tlc, translation, properties).outcome();
-  }
-
-  private static <S, N, M, E> ComparisonResult compare(
-      NodeSystem<S, N, M, E> protocol,
-      Path module,
-      TlcJar tlc,
-      Translation<S, E> translation,
-      List<Property<S>> properties) {
-    var limits =
-        new Limits(Limits.NONE.states(), Limits.NONE.time(), Runtime.getRuntime().maxMemory());
-    var result =
-        new SpecComparison<>(protocol, module, translation, properties)
-            .run(tlc, limits, ConformProgress.NONE);
-    // A test that passes shows nothing of its certificate.
-    result.scope().warnings().forEach(warning -> System.err.println("tern: warning: " + warning));
-    return result;
+    var comparison = of(protocol, module).with(tlc).with(properties);
+    return translation instanceof ByName
+        ? comparison.run()
+        : comparison.variables(translation::state).actions(translation::action).run();
   }
 }

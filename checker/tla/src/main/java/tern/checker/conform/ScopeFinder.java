@@ -13,11 +13,13 @@ import tern.checker.tlc.SpecOutline;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.Verdict;
+import tern.harness.Assumes;
+import tern.harness.Fairness;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
 
 /// Works out the [ComparisonScope] of a user's protocol from its spec and the spec's configuration.
-record ScopeFinder(Path module, ConfigFile config, SpecOutline outline) {
+record ScopeFinder(Object protocol, Path module, ConfigFile config, SpecOutline outline) {
   // The levels of TLA+ formulas. Level 0 is a constant, and level 2 an action.
   private static final int STATE = 1;
   private static final int TEMPORAL = 3;
@@ -29,35 +31,52 @@ record ScopeFinder(Path module, ConfigFile config, SpecOutline outline) {
   /// end.
   private static final Pattern UNCHECKED = Pattern.compile("\\b(?:THEOREM|LEMMA)\\b.*|====(?s:.*)");
 
-  /// Whether the spec defines `name` as a formula that can be evaluated in one state.
-  static boolean isPredicate(SpecOutline outline, String name) {
-    var operator = outline.operators().get(name);
-    return operator != null && operator.arity() == 0 && operator.level() <= STATE;
+  /// Whether the spec defines a property's name as a formula that can be evaluated in one state,
+  /// and the property's test stands for that formula.
+  static boolean isPredicate(SpecOutline outline, Property<?> property) {
+    var operator = outline.operators().get(property.name());
+    return property.kind() != Kind.LEADS_TO
+        && property.kind() != Kind.NO_DEADLOCK
+        && operator != null
+        && operator.arity() == 0
+        && operator.level() <= STATE;
   }
 
   /// Returns the scope of a comparison.
   ///
   /// @param properties the protocol's properties
+  /// @param sideNotes the notes on the protocol's side of the comparison
   /// @param equal whether the graphs are equal
   /// @param run the run of TLC that checked the properties of the configuration
   ComparisonScope scope(
-      List<? extends Property<?>> properties, boolean equal, TlcJar tlc, TlcResult run) {
+      List<? extends Property<?>> properties,
+      List<String> sideNotes,
+      boolean equal,
+      TlcJar tlc,
+      TlcResult run) {
     var names = properties.stream().map(Property::name).distinct().toList();
     var compared = new ArrayList<String>();
     var temporal = new ArrayList<String>();
     var javaOnly = new ArrayList<String>();
     for (var name : names) {
-      (isPredicate(outline, name) ? compared : has(name, TEMPORAL) ? temporal : javaOnly).add(name);
+      boolean shared =
+          properties.stream().anyMatch(it -> it.name().equals(name) && isPredicate(outline, it));
+      (shared ? compared : has(name, TEMPORAL) ? temporal : javaOnly).add(name);
     }
     var specOnly = new TreeSet<>(config.names(ConfigFile.CHECKS));
     specOnly.addAll(unusedFormulas());
     names.forEach(specOnly::remove);
     var notes = new ArrayList<>(notes());
+    notes.addAll(sideNotes);
+    var fairness =
+        protocol instanceof Assumes<?> own ? own.fairness() : List.of(Fairness.byDefault());
     if (equal
         && !outline.fairness()
-        && properties.stream().anyMatch(it -> it.kind() == Kind.EVENTUALLY)) {
+        && properties.stream().anyMatch(it -> it.kind().isLiveness())
+        && !fairness.stream().allMatch(Fairness.none()::equals)) {
       notes.add(
-          "the class's liveness properties assume weak fairness, but the spec has no fairness");
+          "the class's liveness properties assume %s fairness, but the spec has no fairness"
+              .formatted(fairness.equals(List.of(Fairness.byDefault())) ? "weak" : "its declared"));
     }
     return new ComparisonScope(
         tlc.version(),
@@ -107,17 +126,24 @@ record ScopeFinder(Path module, ConfigFile config, SpecOutline outline) {
   private List<String> notes() {
     var notes = new TreeMap<Integer, String>();
     for (var entry : config.entries(ConfigFile.IGNORED)) {
-      notes.put(entry.start(), entry + " was ignored");
+      var effect =
+          switch (entry.keyword()) {
+            case "VIEW" -> "left out: states were compared and checked by all their variables";
+            case "SYMMETRY" ->
+                "left out: all states were compared and checked, also symmetric ones";
+            default -> "ignored";
+          };
+      notes.put(entry.start(), entry + " was " + effect);
     }
     for (var entry : config.entries(ConfigFile.CONSTRAINTS)) {
-      notes.put(entry.start(), "the spec's steps that " + entry + " excludes were not compared");
+      notes.put(entry.start(), entry + " bounds both sides: steps beyond it were not compared");
     }
     for (var it : config.assignments()) {
       if (outline.operators().containsKey(it.name())) {
         notes.put(
             it.start(),
             "the spec was compared with its definition of %s replaced".formatted(it.name()));
-      } else if (it.substitution()) {
+      } else if (it.substitution() && ByName.hasComponent(protocol, it.name())) {
         notes.put(
             it.start(), "the value of %s was not compared with the class's".formatted(it.name()));
       }

@@ -10,8 +10,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.conform.ClassTranslation.Mapping;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
+import tern.checker.tlc.GraphListener;
+import tern.checker.tlc.SpecService;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcResult;
@@ -30,31 +33,51 @@ import tern.tla.UserError;
 public final class SpecComparison<S, E> {
   private final NodeSystem<S, ?, ?, E> protocol;
   private final Path module;
-  private final Translation<S, E> translation;
+  private final List<Path> library;
+  private final Mapping<S, E> mapping;
   private final List<Property<S>> required;
   private final List<Property<S>> properties;
   private final ConfigFile config;
 
-  /// Reads the spec's configuration, and tests that the protocol is pure.
+  /// Reads the spec's configuration, and tests that the protocol is pure. States and events are
+  /// mapped as the protocol declares.
+  public SpecComparison(NodeSystem<S, ?, ?, E> protocol, Path module, ComparisonOptions options) {
+    this(protocol, module, options, Mapping.of(protocol), List.of());
+  }
+
+  /// Creates a comparison with a mapping of the caller's.
   ///
   /// @param required the properties that the spec must define. The protocol's own properties are
   ///   compared only if the spec defines them.
-  public SpecComparison(
+  SpecComparison(
       NodeSystem<S, ?, ?, E> protocol,
       Path module,
-      Translation<S, E> translation,
+      ComparisonOptions options,
+      Mapping<S, E> mapping,
       List<Property<S>> required) {
     var unused = Check.of(protocol); // throws if the protocol is not pure
     this.protocol = protocol;
     this.module = module;
-    this.translation = translation;
+    this.library = options.library();
+    this.mapping = options.names() ? mapping : new Mapping<>(mapping.variables(), null);
     this.required = List.copyOf(required);
     this.properties = Stream.concat(own(protocol).stream(), required.stream()).distinct().toList();
-    this.config = new ConfigFile(ConfigFile.beside(module), Constants.config(module, protocol));
+    this.config = Constants.config(module, options.config(), protocol);
     if (config.entries(Set.of("SPECIFICATION", "INIT")).isEmpty()) {
       throw new UserError(
-          ConfigFile.beside(module) + " names no behaviour: add SPECIFICATION, or INIT and NEXT");
+          config.path() + " names no behaviour: add SPECIFICATION, or INIT and NEXT");
     }
+  }
+
+  /// Throws an [IllegalArgumentException] if a state has no TLA+ value, so that a caller can fail
+  /// before it explores the protocol.
+  public void requireTranslatable(S state) {
+    var unused = new ClassTranslation<>(mapping).state(state);
+  }
+
+  /// Whether steps must agree in their actions, and not only in their states.
+  public boolean comparesNames() {
+    return mapping.actions() != null;
   }
 
   @SuppressWarnings("unchecked") // a protocol declares properties of its own state type
@@ -76,26 +99,36 @@ public final class SpecComparison<S, E> {
                 limits.states(),
                 limits.time().minusNanos(System.nanoTime() - begin),
                 limits.heap());
-    try (var apart = ApartFromClasses.of(module)) {
-      var used = config.without(ConfigFile.IGNORED);
-      var side = new ClassSide<>(protocol, translation, properties, required, left, progress);
+    var used = config.without(ConfigFile.IGNORED);
+    try (var apart = ApartFromClasses.of(module);
+        var unconstrained =
+            config.entries(ConfigFile.CONSTRAINTS).isEmpty()
+                ? null
+                : new UnconstrainedSpec(
+                    () -> SpecService.open(tlc, spec(apart.module(), used), 1))) {
+      Supplier<ClassSide<S, E>> sides =
+          () ->
+              new ClassSide<>(
+                  protocol, mapping, unconstrained, properties, required, left, progress);
+      var side = sides.get();
       var first = run(tlc, apart.module(), used, side, left.get().time());
       var violation = violation(first.verdict());
       var verdict = first.verdict();
       if (violation != null) {
         // TLC stops at a violation, so compare the graphs in a run that checks nothing.
         var unchecked = used.without(ConfigFile.CHECKS).without(Set.of("CHECK_DEADLOCK"));
-        side = new ClassSide<>(protocol, translation, properties, required, left, progress);
+        side = sides.get();
         verdict = run(tlc, apart.module(), unchecked, side, left.get().time()).verdict();
       }
       var graphs = side.outcome(verdict);
-      side.rejectUnsupported(config);
+      side.rejectUnsupported();
       var scope =
-          new ScopeFinder(module, config, side.outline())
-              .scope(properties, graphs instanceof Outcome.Equal, tlc, first);
+          new ScopeFinder(protocol, module, config, side.outline())
+              .scope(properties, side.notes(), graphs instanceof Outcome.Equal, tlc, first);
       return new ComparisonResult(
           graphs instanceof Outcome.Equal(var it) ? new Outcome.Equal(it.with(scope)) : graphs,
           side.start(),
+          graphs instanceof Outcome.Different it ? side.hints(it.mismatch()) : List.of(),
           violation,
           scope);
     } catch (TlcException e) {
@@ -103,11 +136,14 @@ public final class SpecComparison<S, E> {
     }
   }
 
-  private static TlcResult run(
-      TlcJar tlc, Path module, ConfigFile config, ClassSide<?, ?> side, Duration time) {
+  private TlcSpec spec(Path root, ConfigFile entries) {
+    return new TlcSpec(root, entries.text(), library);
+  }
+
+  private TlcResult run(
+      TlcJar tlc, Path root, ConfigFile entries, GraphListener side, Duration time) {
     var timer = new CompletableFuture<Boolean>();
-    var spec = new TlcSpec(module, config.text());
-    try (var run = TlcRun.start(tlc, spec, side, config.checksDeadlock())) {
+    try (var run = TlcRun.start(tlc, spec(root, entries), side, entries.checksDeadlock())) {
       var unused =
           timer
               .completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS)

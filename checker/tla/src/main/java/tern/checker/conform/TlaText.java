@@ -27,12 +27,23 @@ final class TlaText {
 
   /// Returns `text` with spaces in place of its strings and comments. Block comments may nest.
   static String code(String text) {
+    return blanked(text, true);
+  }
+
+  /// Returns `text` with spaces in place of its comments.
+  static String withoutComments(String text) {
+    return blanked(text, false);
+  }
+
+  private static String blanked(String text, boolean strings) {
     var code = new StringBuilder(text);
     var mark = OUTSIDE_COMMENT.matcher(text);
     int depth = 0;
     int start = 0;
     while (mark.usePattern(depth == 0 ? OUTSIDE_COMMENT : INSIDE_COMMENT).find(start)) {
-      blank(code, depth == 0 ? mark.start() : start, mark.end());
+      if (strings || !mark.group().startsWith("\"")) {
+        blank(code, depth == 0 ? mark.start() : start, mark.end());
+      }
       depth +=
           switch (mark.group()) {
             case "(*" -> 1;

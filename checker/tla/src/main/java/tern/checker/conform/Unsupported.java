@@ -18,9 +18,8 @@ final class Unsupported {
 
   private Unsupported() {}
 
-  /// Throws a [UserError] if the two sides differ because Tern cannot name one of the spec's steps,
-  /// or because a constraint applies only to the spec.
-  static void reject(Conformance.Unmatched steps, SpecOutline outline, ConfigFile config) {
+  /// Throws a [UserError] if the two sides differ because Tern cannot name one of the spec's steps.
+  static void reject(Conformance.Unmatched steps, SpecOutline outline) {
     for (var ours : steps.kernel()) {
       for (var theirs : steps.spec()) {
         if (ours.state().equals(theirs.state())
@@ -28,18 +27,6 @@ final class Unsupported {
           throw new UserError(hidden(ours.action(), theirs.action(), outline));
         }
       }
-    }
-    var constraints = config.entries(ConfigFile.CONSTRAINTS);
-    if (!constraints.isEmpty() && steps.spec().isEmpty() && !steps.kernel().isEmpty()) {
-      var constraint = constraints.getFirst();
-      var step = steps.kernel().getFirst();
-      throw new UserError(
-          "%s: Tern does not support %s for a class, and only the class allows %s to %s: give the class the same bound, or move the bound into the spec's actions"
-              .formatted(
-                  config.place(constraint.start()),
-                  constraint.keyword(),
-                  step.action(),
-                  MismatchStory.variables(step.state())));
     }
   }
 

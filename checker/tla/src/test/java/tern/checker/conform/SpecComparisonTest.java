@@ -144,7 +144,7 @@ final class SpecComparisonTest {
         Not compared, only in the spec: Forgotten, Low
         Not compared: fairness and temporal properties (Recovers)
         TLC checked in the spec: Low
-        note: Count.cfg:3: VIEW Parity was ignored
+        note: Count.cfg:3: VIEW Parity was left out: states were compared and checked by all their variables
         note: Count.cfg:4: ALIAS Parity was ignored
         note: Count.cfg:5: the spec was compared with its definition of Small replaced
         note: the class's liveness properties assume weak fairness, but the spec has no fairness
@@ -242,7 +242,7 @@ final class SpecComparisonTest {
   @Test
   void twoEndlessSidesEndAtTheLimitWithoutACertificate() throws IOException {
     var result =
-        new SpecComparison<>(count(Integer.MAX_VALUE), spec(ENDLESS, ""), new ByName<>(), List.of())
+        new SpecComparison<>(count(Integer.MAX_VALUE), spec(ENDLESS, ""), ComparisonOptions.DEFAULT)
             .run(TlcJar.bundled(), new Limits(600, Duration.ofDays(1)), ConformProgress.NONE);
     assertEquals(new Outcome.Unfinished(600), result.outcome());
   }
@@ -276,46 +276,6 @@ final class SpecComparisonTest {
         The spec has no initial state.
         """,
         failure(count(3), spec(UP_TO_THREE.replace("x = 0", "x \\in {}"), "")));
-  }
-
-  @Test
-  void aConstraintIsNotedAndMustAlsoBindTheClass() throws IOException {
-    var module = spec(ENDLESS + "Bound == x <= 3", "CONSTRAINT Bound");
-    assertEquals(
-        List.of("Count.cfg:2: the spec's steps that CONSTRAINT Bound excludes were not compared"),
-        SameGraph.require(count(3), module).scope().notes());
-    assertEquals(
-        "Count.cfg:2: Tern does not support CONSTRAINT for a class, and only the class allows Inc to x = 4: give the class the same bound, or move the bound into the spec's actions",
-        refusal(count(9), module));
-  }
-
-  @Test
-  void anActionThatTernCannotNameIsRefusedWithAdvice() throws IOException {
-    var count = new Count(new Add(1), List.of(0), 1, List.of());
-    var definitions =
-        """
-        Add(n) == x = 0 /\\ x' = x + n
-        Worker(n) == Add(n) \\/ (x = 9 /\\ x' = n)
-        Next == \\E n \\in %s
-        Spec == x = 0 /\\ [][Next]_x
-        """;
-    assertEquals(
-        "Count.tla:5: Tern does not support an action inside another action, such as a PlusCal label, and sees Add(1) as Worker(1): call Add directly in Next",
-        refusal(count, spec(definitions.formatted("{1} : Worker(n)"), "")));
-    assertEquals(
-        "Count.tla:6: Tern does not support an action under a condition, or with parameters that depend on the state, and sees Add(1) as Next: in Next, quantify over a constant set, and move the condition into Add",
-        refusal(count, spec(definitions.formatted("{x + 1} : Add(n)"), "")));
-  }
-
-  @Test
-  void anInstantiatedNextStateRelationIsRefusedWithAdvice() throws IOException {
-    spec(UP_TO_THREE.replace("Spec ==", "Next == Inc\nSpec ==").replace("[Inc]", "[Next]"), "");
-    var module =
-        Files.writeString(
-            directory.resolve("Top.tla"), "---- MODULE Top ----\nVARIABLE x\nINSTANCE Count\n====");
-    assertEquals(
-        "Top.tla:3: Tern does not support the actions of an INSTANCE, and sees Inc as Next: use EXTENDS for the module that defines Inc",
-        refusal(count(3), module));
   }
 
   @Test

@@ -1,0 +1,54 @@
+package tern.checker.engine;
+
+import java.util.List;
+
+/// A state graph that grows only by the states that its caller chooses to expand. Not thread-safe.
+///
+/// Internal: this class may change with any release.
+public final class OnDemand<S, N, E> {
+  private final TransitionCache<S, N, ?, E> cache;
+  private final Worker<S, N, ?, E> worker;
+  private final StateGraph<S, E> graph;
+  private final Limits limits;
+  private final LimitMonitor limitMonitor;
+
+  /// Creates a graph of the initial states.
+  public OnDemand(NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, Limits limits) {
+    this.cache = new TransitionCache<>(Guard.of(system), false);
+    var evaluator = new PropertyEvaluator<>(questions, cache);
+    this.worker = new Worker<>(cache, evaluator);
+    this.graph = new StateGraph<>(cache, evaluator, questions);
+    this.limits = limits;
+    this.limitMonitor = new LimitMonitor(limits, cache.tree);
+  }
+
+  /// Returns the graph. It has the steps of the expanded states, but no counts or verdicts.
+  public StateGraph<S, E> graph() {
+    return graph;
+  }
+
+  /// Adds the successors of a state to the graph. Returns false instead if a limit has been
+  /// reached.
+  ///
+  /// @throws ExplorationException if the system or a question throws
+  public boolean expand(int number) {
+    if (graph.size() > limits.states() || limitMonitor.check().isPresent()) {
+      return false;
+    }
+    try {
+      worker.forEachStep(graph.root(number), (event, root) -> graph.add(root, number));
+      var unused = graph.questions().isEmpty() || graph.isTrue(0, number); // evaluates them all
+    } catch (RuntimeException | Error e) {
+      if (e instanceof Error && !Thrown.isViolation(e)) {
+        throw e;
+      }
+      throw new ExplorationException(number, e).after(graph.eventsTo(number));
+    }
+    return true;
+  }
+
+  /// Throws an [InvalidProtocolException] if the system has changed a stored value in place.
+  public void requireUnchanged() {
+    cache.requireUnchanged();
+  }
+}

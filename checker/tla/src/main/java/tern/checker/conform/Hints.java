@@ -1,0 +1,77 @@
+package tern.checker.conform;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.TraceStep;
+import tern.checker.value.Fn;
+import tern.checker.value.SetOf;
+import tern.checker.value.Str;
+import tern.checker.value.Tuple;
+import tern.checker.value.Value;
+
+/// Recognises the mismatches that come from the names in a user's class, and not from its steps.
+final class Hints {
+  private Hints() {}
+
+  /// Returns one line for each likely cause of a mismatch.
+  static List<String> of(Mismatch mismatch, Conformance.Unmatched steps) {
+    if (mismatch instanceof Mismatch.Beginning beginning) {
+      return ofCase(beginning.spec(), List.of(beginning.kernel()));
+    }
+    var hints = new ArrayList<>(ofCase(values(steps.spec()), values(steps.kernel())));
+    if (hints.isEmpty()
+        && !steps.spec().isEmpty()
+        && successors(steps.spec()).equals(successors(steps.kernel()))) {
+      hints.add(
+          "These steps differ only in their names. To compare without names, use withoutNames() or --without-names.");
+    }
+    return hints;
+  }
+
+  private static Set<Value> successors(List<TraceStep> steps) {
+    return steps.stream().map(TraceStep::state).collect(Collectors.toSet());
+  }
+
+  private static List<Value> values(List<TraceStep> steps) {
+    return steps.stream().flatMap(step -> Stream.of(step.state(), value(step.action()))).toList();
+  }
+
+  private static Value value(ActionCall call) {
+    return Value.tuple(Value.of(call.name()), Value.tuple(call.parameters()));
+  }
+
+  /// Returns a line if a string of the spec and one of the class differ only in case.
+  static List<String> ofCase(List<Value> spec, List<Value> java) {
+    var theirs = strings(spec);
+    var ours = strings(java);
+    for (var text : ours) {
+      for (var other : theirs) {
+        if (text.equalsIgnoreCase(other) && !theirs.contains(text) && !ours.contains(other)) {
+          return List.of(
+              "%s in the spec and %s in the class differ only in case: names must match exactly, and an enum constant counts as its toString()."
+                  .formatted(Value.of(other), Value.of(text)));
+        }
+      }
+    }
+    return List.of();
+  }
+
+  private static Set<String> strings(List<Value> values) {
+    return values.stream().flatMap(Hints::strings).collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static Stream<String> strings(Value value) {
+    return switch (value) {
+      case Str string -> Stream.of(string.text());
+      case SetOf set -> set.elements().stream().flatMap(Hints::strings);
+      case Tuple tuple -> tuple.elements().stream().flatMap(Hints::strings);
+      case Fn fn -> Stream.concat(fn.keys().stream(), fn.values().stream()).flatMap(Hints::strings);
+      default -> Stream.empty();
+    };
+  }
+}

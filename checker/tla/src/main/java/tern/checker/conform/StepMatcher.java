@@ -1,0 +1,122 @@
+package tern.checker.conform;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.TraceStep;
+import tern.checker.value.Diff;
+import tern.checker.value.Value;
+
+/// Pairs the spec's steps from a state with the kernel's, and counts the spec's steps.
+///
+/// A step that only the kernel has is excused in two cases: it leaves the kernel's own bound, or
+/// the spec has the very same step and one of its constraints has cut it off.
+final class StepMatcher<E> {
+  private static final ActionCall UNNAMED = new ActionCall("", List.of());
+
+  private final Leeway leeway;
+  private final StepNames names = new StepNames();
+  private final SortedMap<String, Long> specActions = new TreeMap<>();
+  private long repeated;
+
+  /// The result for one state.
+  ///
+  /// @param shared the kernel's steps that the spec has too, in TLC's order, each under the name
+  ///   and successor by which it was compared
+  /// @param extra the steps that only one side allows
+  record Match<E>(
+      Map<TraceStep, KernelSide.Edge<E>> shared,
+      Conformance.Unmatched unmatched,
+      List<ExtraStep> extra) {}
+
+  StepMatcher(Leeway leeway) {
+    this.leeway = leeway;
+  }
+
+  Match<E> match(Value state, List<TraceStep> theirs, List<KernelSide.Edge<E>> edges) {
+    var ours = new LinkedHashMap<TraceStep, KernelSide.Edge<E>>();
+    edges.stream()
+        .filter(edge -> counts(state, edge.step()))
+        .forEach(edge -> ours.putIfAbsent(key(edge.step()), edge));
+    var spec = distinct(named(state, theirs, ours.keySet()));
+    var shared = new LinkedHashMap<TraceStep, KernelSide.Edge<E>>();
+    var onlySpec = new ArrayList<TraceStep>();
+    spec.forEach((key, step) -> {
+      var edge = ours.get(key);
+      if (edge == null) {
+        onlySpec.add(step);
+      } else {
+        shared.put(key, edge);
+      }
+    });
+    var rest = new LinkedHashMap<>(ours);
+    rest.keySet().removeAll(shared.keySet());
+    rest.values().removeIf(edge -> leeway.isOutside(edge.target()));
+    if (!rest.isEmpty()) {
+      named(state, leeway.unconstrainedSteps(state), ours.keySet())
+          .forEach(step -> rest.remove(key(step)));
+    }
+    var onlyKernel = rest.values().stream().map(KernelSide.Edge::step).toList();
+    var unmatched = new Conformance.Unmatched(onlySpec, onlyKernel);
+    if (onlySpec.isEmpty() && onlyKernel.isEmpty()) {
+      return new Match<>(shared, unmatched, List.of());
+    }
+    var extra = new ArrayList<ExtraStep>();
+    if (leeway.comparesNames()) {
+      var compared = new LinkedHashSet<>(ours.keySet());
+      compared.removeIf(step -> !shared.containsKey(step) && !rest.containsKey(step));
+      extra.addAll(Comparison.extraSteps(spec.keySet(), compared));
+    } else {
+      onlySpec.forEach(step -> extra.add(unnamed(Side.SPEC, state, step)));
+      onlyKernel.forEach(step -> extra.add(unnamed(Side.KERNEL, state, step)));
+    }
+    return new Match<>(shared, unmatched, extra);
+  }
+
+  private static ExtraStep unnamed(Side side, Value state, TraceStep step) {
+    return new ExtraStep(side, step.action(), null, Diff.between(state, step.state()));
+  }
+
+  /// Returns the spec's steps that count, under the names that the kernel uses.
+  private List<TraceStep> named(Value state, List<TraceStep> spec, Set<TraceStep> ours) {
+    return leeway.comparesNames()
+        ? names.of(spec, ours)
+        : spec.stream().filter(step -> counts(state, step)).map(TraceStep::innermost).toList();
+  }
+
+  private boolean counts(Value state, TraceStep step) {
+    return leeway.comparesNames() || !step.state().equals(state);
+  }
+
+  private TraceStep key(TraceStep step) {
+    return leeway.comparesNames() ? step : new TraceStep(UNNAMED, step.state());
+  }
+
+  /// Removes the duplicates from the spec's steps, keeping their order, and counts both kinds.
+  private Map<TraceStep, TraceStep> distinct(List<TraceStep> steps) {
+    var distinct = new LinkedHashMap<TraceStep, TraceStep>();
+    for (var step : steps) {
+      if (distinct.putIfAbsent(key(step), step) == null) {
+        specActions.merge(step.action().name(), 1L, Long::sum);
+      } else {
+        repeated++;
+      }
+    }
+    return distinct;
+  }
+
+  SortedMap<String, Long> specActions() {
+    return specActions;
+  }
+
+  /// Returns the number of the spec's steps that were duplicates.
+  long repeated() {
+    return repeated;
+  }
+}
