@@ -10,8 +10,9 @@ export function plain() {
   if (!trace) return html``;
   const scene = trace.steps[place.at - 1];
   const values = scene ? scene.state : trace.initial;
-  const taken = scene?.arrival ? [`receives ${scene.arrival.name} from ${scene.arrival.from}`] : [];
-  return html`<section class="panel side" aria-label="The trace">${diagram(trace.nodes, trace.steps, place.at, [], go)}</section>
+  const mail = scene?.arrival && `${scene.arrival.name} from ${scene.arrival.from}`;
+  const taken = !mail ? [] : [scene.arrival?.fate ? `${mail} is ${scene.arrival.fate}` : `receives ${mail}`];
+  return html`<section class="panel side" aria-label="The trace">${diagram(trace.nodes, trace.steps, place.at, [], go, true)}</section>
     <section id="stage" class="panel" aria-label="The step" tabindex="-1">
       ${bar(html`<p>${scene ? html`<span class="quiet">Step ${scene.n} of ${trace.steps.length}${scene.at ? `, ${scene.at}` : ''}</span> <code>${scene.title}</code>` : 'The beginning'}</p>`)}
       <ul class="changes">${[...taken, ...(scene?.changes ?? []), ...(scene?.sent ?? [])].map(c => html`<li><code>${c}</code></li>`)}</ul>

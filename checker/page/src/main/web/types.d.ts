@@ -1,6 +1,6 @@
 /** The types of the kernel's results, of the page's static data, and of the page's state. */
 
-export interface Arrival { from: string; name: string; says: string; about: string; sentIn: number }
+export interface Arrival { from: string; name: string; says: string; about: string; sentIn: number; fate?: 'lost' | 'duplicated' }
 
 /** A step that was taken. */
 export interface Scene {

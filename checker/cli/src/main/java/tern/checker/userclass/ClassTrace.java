@@ -4,12 +4,15 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tern.checker.bind.TraceView;
 import tern.checker.engine.Path;
 import tern.harness.Happening;
+import tern.harness.Lanes;
 import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.harness.Walk;
@@ -35,10 +38,13 @@ record ClassTrace(
     return Walk.along(binding.system(), path);
   }
 
-  private List<String> nodes() {
-    return IntStream.range(0, binding.system().nodes().size())
-        .mapToObj(binding.system()::name)
-        .toList();
+  /// Returns the names of the nodes that a diagram shows, by their indices.
+  private SortedMap<Integer, String> nodes(List<Happening> happenings) {
+    var system = binding.system();
+    var nodes = new TreeMap<Integer, String>();
+    Lanes.shown(system.nodes().size(), system::isHiddenInDiagrams, happenings)
+        .forEach(node -> nodes.put(node, system.name(node)));
+    return nodes;
   }
 
   @Override
@@ -60,16 +66,23 @@ record ClassTrace(
   @Override
   public String mermaid() {
     var lines = new ArrayList<>(List.of("sequenceDiagram"));
-    for (var node : nodes()) {
-      lines.add("participant n%d as %s".formatted(lines.size() - 1, escaped(List.of(node))));
-    }
+    var happenings = walk().happenings();
+    var nodes = nodes(happenings);
+    nodes.forEach(
+        (node, name) -> lines.add("participant n%d as %s".formatted(node, escaped(List.of(name)))));
     int number = 0;
-    for (var step : walk().happenings()) {
+    for (var step : happenings) {
       if (length() - number++ == repeated) {
         lines.add("loop forever");
       }
       if (step.received() instanceof Happening.Received(int from, var message, _)) {
-        lines.add("n%d->>n%d: %s".formatted(from, step.node(), escaped(List.of(message))));
+        var arrow =
+            switch (step.fate()) {
+              case DELIVERED -> "n%d->>n%d: %s";
+              case LOST -> "n%d--xn%d: %s (lost)";
+              case DUPLICATED -> "n%d-->n%d: %s (duplicated)";
+            };
+        lines.add(arrow.formatted(from, step.node(), escaped(List.of(message))));
       }
       var note = Stream.concat(Stream.of(number + " " + step.event()), step.changes().stream());
       lines.add("Note over n%d: %s".formatted(step.node(), escaped(note.toList())));
@@ -78,7 +91,7 @@ record ClassTrace(
       lines.add("end");
     }
     if (!conclusion.isEmpty()) {
-      lines.add("Note over n0: " + escaped(conclusion));
+      lines.add("Note over n" + nodes.firstKey() + ": " + escaped(conclusion));
     }
     return String.join("\n    ", lines) + "\n";
   }
@@ -106,19 +119,24 @@ record ClassTrace(
     page.put("headline", conclusion.stream().findFirst().orElse(""));
     conclusion.stream().skip(1).forEach(page.putArray("lines")::add);
     var trace = page.putObject("trace").put("loop", repeated).putObject("plain");
-    var nodes = nodes();
-    nodes.forEach(trace.putArray("nodes")::add);
+    var happenings = walk().happenings();
+    var nodes = nodes(happenings);
+    nodes.values().forEach(trace.putArray("nodes")::add);
     var steps = trace.putArray("steps");
-    for (var it : walk().happenings()) {
+    for (var it : happenings) {
       var step = steps.addObject().put("n", steps.size());
       step.put("title", it.event()).put("label", it.event()).put("at", nodes.get(it.node()));
       it.changes().forEach(step.putArray("changes")::add);
       it.sent().forEach(step.putArray("sent")::add);
       if (it.received() instanceof Happening.Received(int from, var message, int sentIn)) {
-        step.putObject("arrival")
-            .put("from", nodes.get(from))
-            .put("name", message)
-            .put("sentIn", sentIn);
+        var arrival =
+            step.putObject("arrival")
+                .put("from", nodes.get(from))
+                .put("name", message)
+                .put("sentIn", sentIn);
+        if (it.fate() != Happening.Fate.DELIVERED) {
+          arrival.put("fate", it.fate().name().toLowerCase(Locale.ROOT));
+        }
       }
     }
     return page;

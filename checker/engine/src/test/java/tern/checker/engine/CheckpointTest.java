@@ -13,15 +13,19 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tern.checker.engine.diff.GraphDiff;
 
 class CheckpointTest {
   private static final TwoPhaseCommit SYSTEM = new TwoPhaseCommit(3);
   private static final int STATES = 288;
   private static final Duration NEVER = Duration.ofDays(1);
+  private static final RandomSystem BAGS = RandomSystem.varied(20);
+
   private static final TreeMap<String, String> IDENTITY = new TreeMap<>();
 
   static {
@@ -66,7 +70,7 @@ class CheckpointTest {
   }
 
   /// Returns a graph's counts, verdicts, states, paths and steps as lines, for comparison.
-  private static List<String> dump(StateGraph<TwoPhaseCommit.Whole, String> graph) {
+  private static List<String> dump(StateGraph<?, ?> graph) {
     var lines = new ArrayList<String>();
     lines.add(graph.actionCounts() + " " + graph.depth() + " " + graph.verdicts());
     for (int number = 0; number < graph.size(); number++) {
@@ -87,6 +91,32 @@ class CheckpointTest {
       assertFalse(graph.complete());
     }
     assertEquals(dump(explore()), dump(resume()));
+  }
+
+  private static StateGraph<RandomSystem.Whole, Integer> exploreBags(
+      CheckpointFile file, int states) {
+    var encoding =
+        new TextEncoding<Integer, RandomSystem.Bit, Integer>(
+            String::valueOf,
+            Integer::valueOf,
+            text -> {
+              var digits = text.replaceAll("\\D", "");
+              return new RandomSystem.Bit(digits.charAt(0) - '0', digits.charAt(1) - '0');
+            },
+            Integer::valueOf);
+    var checkpoints = new Checkpoints<>(file, encoding, NEVER, Assertions::fail);
+    return new Explorer(2)
+        .explore(BAGS, List.of(), new Limits(states, NEVER), ExploreProgress.NONE, checkpoints);
+  }
+
+  @Test
+  void aSearchOfUnorderedChannelsWithInitialMessagesIsResumed() {
+    var whole = new Explorer(1).explore(BAGS, List.of(), Limits.NONE, ExploreProgress.NONE);
+    exploreBags(CheckpointFile.create(file(), IDENTITY), whole.size() / 2);
+    var resumed = exploreBags(CheckpointFile.open(file()), Integer.MAX_VALUE);
+    assertTrue(resumed.resumed() > 50 && whole.starts() > 1);
+    assertEquals(dump(whole), dump(resumed));
+    assertTrue(GraphDiff.of(whole, resumed).equal());
   }
 
   @Test
@@ -195,6 +225,7 @@ class CheckpointTest {
   }
 
   @Test
+  @SuppressWarnings("try") // the file is only held open
   void twoRunsDoNotShareAFile() {
     save(100);
     try (var unused = CheckpointFile.open(file())) {
