@@ -3,9 +3,12 @@ package tern.checker.engine.liveness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tern.checker.engine.Step;
 import tern.checker.engine.liveness.SmallGraph.Edge;
+import tern.checker.engine.liveness.SmallGraph.Fair;
 
 /// A brute-force reference for the liveness check. It computes reachability from all shortest
 /// paths, and finds fair cycles by trying every set of states. It uses neither components nor a
@@ -92,7 +95,28 @@ final class Oracle {
     return (int)
         reachable(0)
             .filter(state -> isDead(state) && tasksOf(property, state).findAny().isPresent())
+            .filter(state -> stem(property, state) < FAR)
             .count();
+  }
+
+  /// Returns the fewest steps with which a state is reached. For the leads-to property, the steps
+  /// must pass a state that satisfies the premise, and the task must be in progress from there on.
+  private int stem(String property, int state) {
+    if (!property.equals(SmallGraph.RESPONSE.property())) {
+      return distance[0][state];
+    }
+    int open =
+        reachable(0).filter(s -> tasksOf(property, s).findAny().isPresent()).map(s -> 1 << s).sum();
+    var within = distances(open);
+    return reachable(0)
+        .filter(s -> in(open, s) && isPremise(s, distance[0][s]))
+        .map(s -> distance[0][s] + within[s][state])
+        .min()
+        .orElse(FAR);
+  }
+
+  private boolean isPremise(int state, int steps) {
+    return graph.assumed().premise().contains(state) && (steps == 0 || !graph.assumed().atStart());
   }
 
   private Stream<String> tasksOf(String property, int state) {
@@ -102,16 +126,17 @@ final class Oracle {
   /// Returns the distance to the nearest state from which a task of the property can stay in
   /// progress forever.
   OptionalInt trap(String property) {
+    int[] stems = IntStream.range(0, size).map(state -> stem(property, state)).toArray();
     var nearest = OptionalInt.empty();
     for (int set = 1; set < 1 << size; set++) {
       for (int state = 0; state < size; state++) {
         int at = state;
         int all = set;
         if (in(set, state)
-            && (nearest.isEmpty() || distance[0][state] < nearest.getAsInt())
-            && distance[0][state] < FAR
+            && (nearest.isEmpty() || stems[state] < nearest.getAsInt())
+            && stems[state] < FAR
             && tasksOf(property, at).anyMatch(task -> isTrap(all, task))) {
-          nearest = OptionalInt.of(distance[0][state]);
+          nearest = OptionalInt.of(stems[state]);
         }
       }
     }
@@ -122,47 +147,54 @@ final class Oracle {
   /// progress.
   private boolean isTrap(int set, String task) {
     var states = IntStream.range(0, size).filter(state -> in(set, state)).boxed().toList();
-    if (states.stream().anyMatch(s -> isDead(s) || !graph.tasksIn(s).contains(task))) {
+    if (states.stream().anyMatch(s -> isDead(s) || graph.isOutside(s) || !graph.tasksIn(s).contains(task))) {
       return false;
     }
     var within = distances(set);
-    return states.stream().allMatch(a -> states.stream().allMatch(b -> within[a][b] < FAR))
-        && IntStream.rangeClosed(1, SmallGraphs.SOURCES)
-            .allMatch(source -> isFair(set, states, source));
-  }
-
-  private boolean isFair(int set, List<Integer> states, int source) {
-    return states.stream().anyMatch(state -> !offers(state, source))
-        || states.stream()
+    var edges =
+        states.stream()
             .flatMap(state -> graph.edgesFrom(state).stream())
-            .anyMatch(
-                edge -> edge.source() == source && edge.from() != edge.to() && in(set, edge.to()));
+            .filter(edge -> in(set, edge.to()));
+    return states.stream().allMatch(a -> states.stream().allMatch(b -> within[a][b] < FAR))
+        && isFair(states, edges.toList());
   }
 
-  private boolean offers(int state, int source) {
-    return graph.edgesFrom(state).stream()
-        .anyMatch(edge -> edge.source() == source && edge.to() != state);
+  /// Whether a behaviour is fair if it visits these states and takes these edges again and again.
+  private boolean isFair(List<Integer> states, List<Edge> edges) {
+    return graph.assumed().fairness().stream()
+        .allMatch(fair -> {
+          Predicate<Integer> disabled = state -> !hasStep(fair, graph.edgesFrom(state));
+          return hasStep(fair, edges)
+              || (fair.strong()
+                  ? states.stream().allMatch(disabled)
+                  : states.stream().anyMatch(disabled));
+        });
   }
 
-  /// Whether a lasso is a valid counterexample: its steps are edges, its cycle closes, its task is
-  /// in progress throughout, and every source takes a step on the cycle or is disabled somewhere on
-  /// it.
+  private static boolean hasStep(Fair fair, List<Edge> edges) {
+    return edges.stream()
+        .anyMatch(edge -> fair.sources().contains(edge.source()) && edge.from() != edge.to());
+  }
+
+  /// Whether a lasso is a valid counterexample: its steps are edges, its cycle closes and is fair,
+  /// and its task stays in progress, for the leads-to property from a state of the premise on.
   boolean accepts(Lasso<Integer, Edge> lasso) {
-    var cycle = new ArrayList<Integer>(List.of(lasso.stem().last()));
-    int at = lasso.stem().last();
+    var states = new ArrayList<Integer>(List.of(lasso.stem().initial()));
     boolean connected = true;
-    for (var step : lasso.cycle()) {
-      connected &= step.event().from() == at && step.event().to() == step.next();
-      connected &= graph.edgesFrom(at).contains(step.event()) && step.next() != at;
-      at = step.next();
-      cycle.add(at);
+    for (var step : Stream.concat(lasso.stem().steps().stream(), lasso.cycle().stream()).toList()) {
+      connected &= graph.edgesFrom(states.getLast()).contains(step.event());
+      connected &= step.event().to() == step.next() && !step.next().equals(states.getLast());
+      states.add(step.next());
     }
+    var pending = states.subList(lasso.since(), states.size());
     return connected
-        && at == lasso.stem().last()
-        && cycle.stream().allMatch(state -> graph.tasksIn(state).contains(lasso.task().what()))
-        && IntStream.rangeClosed(1, SmallGraphs.SOURCES)
-            .allMatch(source ->
-                lasso.cycle().stream().anyMatch(step -> step.event().source() == source)
-                    || cycle.stream().anyMatch(state -> !offers(state, source)));
+        && states.getLast().equals(lasso.stem().last())
+        && !graph.isOutside(states.getLast())
+        && pending.stream().allMatch(state -> graph.tasksIn(state).contains(lasso.task().what()))
+        && (!lasso.task().equals(SmallGraph.RESPONSE)
+            || isPremise(pending.getFirst(), lasso.since()))
+        && isFair(
+            states.subList(lasso.stem().length(), states.size()),
+            lasso.cycle().stream().map(Step::event).toList());
   }
 }

@@ -19,6 +19,11 @@ class OracleProperties {
     return SmallGraphs.all();
   }
 
+  @Provide
+  Arbitrary<SmallGraph> withAssumptions() {
+    return SmallGraphs.withAssumptions();
+  }
+
   @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
   void restIsReachedFromTheSameStates(@ForAll("graphs") SmallGraph graph) {
     var oracle = new Oracle(graph, SmallGraphs.STATES);
@@ -31,6 +36,18 @@ class OracleProperties {
 
   @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
   void aTaskGoesOnForEverWhereSomeSetOfStatesLetsIt(@ForAll("graphs") SmallGraph graph) {
+    compare(graph);
+    requireEveryOutcome("A");
+  }
+
+  @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
+  void soItDoesWithStrongFairnessAPremiseAndABound(@ForAll("withAssumptions") SmallGraph graph) {
+    compare(graph);
+    requireEveryOutcome("A");
+    requireEveryOutcome("R");
+  }
+
+  private static void compare(SmallGraph graph) {
     var oracle = new Oracle(graph, SmallGraphs.STATES);
     for (var ends : graph.check().ends()) {
       assertEquals(oracle.failed(ends.property()), ends.failed());
@@ -43,7 +60,10 @@ class OracleProperties {
                   .map(lasso -> lasso.cycle().isEmpty() ? "stops" : "cycle")
                   .orElse("ends"));
     }
-    Statistics.label("A")
+  }
+
+  private static void requireEveryOutcome(String property) {
+    Statistics.label(property)
         .coverage(coverage -> {
           coverage.check("stops").percentage(p -> p > 5);
           coverage.check("cycle").percentage(p -> p > 4);

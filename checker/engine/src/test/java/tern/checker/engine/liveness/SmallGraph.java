@@ -6,13 +6,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
+import tern.checker.engine.Bounded;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
+import tern.checker.engine.liveness.Demands.Condition;
+import tern.checker.engine.liveness.Demands.Response;
 import tern.harness.StateMachine;
 
 /// A test graph defined by a list of edges. State 0 is the initial state.
@@ -21,16 +25,34 @@ import tern.harness.StateMachine;
 /// @param quiet the quiescent states
 /// @param dead the states with a fatal failure
 record SmallGraph(
-    List<Edge> edges, Map<Integer, List<String>> tasks, Set<Integer> quiet, Set<Integer> dead)
-    implements StateMachine<Integer, SmallGraph.Edge> {
-  static final List<String> PROPERTIES = List.of("A", "B");
-  static final int UNFAIR = 0;
+    List<Edge> edges, Map<Integer, List<String>> tasks, Set<Integer> quiet, Set<Integer> dead, Assumed assumed)
+    implements StateMachine<Integer, SmallGraph.Edge>, Bounded<Integer> {
+  static final List<String> PROPERTIES = List.of("A", "B", "R");
+
+  /// The only task of the leads-to property.
+  static final Task RESPONSE = new Task("R", "R1");
+
 
   private static final Pattern EDGE = Pattern.compile("(\\d)-(\\d)>(\\d)");
 
-  /// @param source the fair source that takes the edge, or [#UNFAIR]
+  /// @param source the fair source that takes the edge, or 0
   /// @param number distinguishes edges between the same two states
   record Edge(int from, int to, int source, int number) {}
+
+  /// A fairness condition on the edges of some sources.
+  record Fair(Set<Integer> sources, boolean strong) {}
+
+  /// The fairness conditions, the states that satisfy the premise of the leads-to property, and the
+  /// states outside the bound.
+  record Assumed(List<Fair> fairness, Set<Integer> premise, boolean atStart, Set<Integer> outside) {
+    /// Weak fairness of each source, and no bound.
+    static final Assumed PLAIN =
+        new Assumed(
+            IntStream.rangeClosed(1, 9).mapToObj(it -> new Fair(Set.of(it), false)).toList(),
+            Set.of(),
+            false,
+            Set.of());
+  }
 
   /// Parses a graph from edges such as `0-1>2`, which leads from 0 to 2 by fair source 1. Source 0,
   /// as in `0-0>2`, marks an optional step.
@@ -43,7 +65,7 @@ record SmallGraph(
       int to = Integer.parseInt(matcher.group(3));
       list.add(new Edge(from, to, source, list.size()));
     }
-    return new SmallGraph(list, Map.of(), Set.of(), Set.of());
+    return new SmallGraph(list, Map.of(), Set.of(), Set.of(), Assumed.PLAIN);
   }
 
   /// Returns a copy in which each given task is in progress in the listed states.
@@ -52,15 +74,28 @@ record SmallGraph(
     statesOfTasks.forEach((task, states) ->
         states.forEach(
             state -> byState.computeIfAbsent(state, unused -> new ArrayList<>()).add(task)));
-    return new SmallGraph(edges, byState, quiet, dead);
+    return new SmallGraph(edges, byState, quiet, dead, assumed);
   }
 
   SmallGraph withQuiet(Integer... states) {
-    return new SmallGraph(edges, tasks, Set.of(states), dead);
+    return new SmallGraph(edges, tasks, Set.of(states), dead, assumed);
   }
 
   SmallGraph withDead(Integer... states) {
-    return new SmallGraph(edges, tasks, quiet, Set.of(states));
+    return new SmallGraph(edges, tasks, quiet, Set.of(states), assumed);
+  }
+
+  SmallGraph assuming(Assumed other) {
+    return new SmallGraph(edges, tasks, quiet, dead, other);
+  }
+
+  @Override
+  public List<Predicate<Integer>> bounds() {
+    return assumed.outside().isEmpty() ? List.of() : List.of(state -> !isOutside(state));
+  }
+
+  boolean isOutside(int state) {
+    return assumed.outside().contains(state) && state != 0 && !dead.contains(state);
   }
 
   @Override
@@ -70,11 +105,11 @@ record SmallGraph(
 
   @Override
   public List<Step<Integer, Edge>> steps(Integer state) {
-    return edgesFrom(state).stream().map(edge -> new Step<>(edge, edge.to())).toList();
+    return edges.stream().filter(edge -> edge.from() == state).map(edge -> new Step<>(edge, edge.to())).toList();
   }
 
   List<Edge> edgesFrom(int state) {
-    return dead.contains(state)
+    return dead.contains(state) || isOutside(state)
         ? List.of()
         : edges.stream().filter(edge -> edge.from() == state).toList();
   }
@@ -102,11 +137,17 @@ record SmallGraph(
     return new Demands<>(
         PROPERTIES,
         state -> tasksIn(state).stream().map(task -> new Task(task.substring(0, 1), task)).toList(),
-        SmallGraph::source);
-  }
-
-  private static @Nullable Object source(Edge edge) {
-    return edge.source() == UNFAIR ? null : edge.source();
+        List.of(
+            new Response<>(
+                RESPONSE,
+                assumed.premise()::contains,
+                assumed.atStart(),
+                state -> !tasksIn(state).contains(RESPONSE.what()))),
+        (edge, node, owed) ->
+            assumed.fairness().stream()
+                .filter(it -> it.sources().contains(edge.source()))
+                .map(it -> new Condition(it, it.strong(), true))
+                .toList());
   }
 
   StateGraph<Integer, Edge> explore() {
