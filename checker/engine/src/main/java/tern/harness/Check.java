@@ -49,9 +49,11 @@ public final class Check<S, E> {
     StateGraph<S, E> explore(Check<S, E> check) {
       var all = new ArrayList<>(Check.<S, N>questions(check.properties));
       all.addAll(questions);
+      var bounded = Guard.within(system, check.bounds);
+      Purity.requireStartWithinBound(bounded);
       return new Explorer(check.threads)
           .catching()
-          .explore(Guard.within(system, check.bounds), all, check.limits, ExploreProgress.NONE);
+          .explore(bounded, all, check.limits, ExploreProgress.NONE);
     }
 
     Explored<S, N, M, E> withoutQuestions() {

@@ -3,11 +3,13 @@ package tern.harness;
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
+import tern.checker.engine.Bounded;
 import tern.checker.engine.Channels;
 import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
+import tern.checker.engine.Violated;
 
 /// A quick test for two mistakes in a protocol that would invalidate every result: values that are
 /// compared by identity, and methods that return different results for the same arguments.
@@ -22,6 +24,22 @@ final class Purity {
     require(
         protocol, "different initial states", Channels.starts(guarded), Channels.starts(guarded));
     Walk.all(guarded).forEach(walk -> require(protocol, walk));
+    requireStartWithinBound(guarded);
+  }
+
+  /// Throws if the system's bounds exclude every initial state, so that nothing would be explored.
+  static void requireStartWithinBound(NodeSystem<?, ?, ?, ?> system) {
+    try {
+      if (Bounded.of(system).isEmpty() || Walk.all(system).stream().anyMatch(Walk::isWithinBound)) {
+        return;
+      }
+    } catch (Throwable e) {
+      Violated.requireViolation(e);
+      return; // the search reports the exception
+    }
+    throw new InvalidProtocolException(
+        "every initial state is outside the bound",
+        "a bound must be true in the states to explore");
   }
 
   private static <S, N, M, E> void require(NodeSystem<S, N, M, E> protocol, Walk<S, N, M, E> walk) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tern.checker.engine.Bounded;
 import tern.checker.engine.Channels;
 import tern.checker.engine.Effect;
 import tern.checker.engine.Guard;
@@ -26,7 +27,7 @@ import tern.checker.engine.Trusted;
 /// most one that is delayed or duplicated. A fault is omitted where the kind of channel allows it
 /// anyway: a delay in a bag or set, and duplication in a set.
 public final class Unreliable<S, N, M, E>
-    implements NodeSystem<S, Unreliable.Host<N, M>, M, Unreliable.Act<E>>, Promises<S>, Trusted {
+    implements NodeSystem<S, Unreliable.Host<N, M>, M, Unreliable.Act<E>>, Promises<S>, Assumes<S>, Trusted {
   private final NodeSystem<S, N, M, E> unguarded;
   private final NodeSystem<S, N, M, E> protocol;
   private final List<Link> links;
@@ -122,6 +123,16 @@ public final class Unreliable<S, N, M, E>
   @Override
   public List<Property<S>> properties() {
     return Check.all(unguarded, List.of());
+  }
+
+  @Override
+  public List<Fairness<?>> fairness() {
+    return FairSteps.declaredBy(unguarded);
+  }
+
+  @Override
+  public List<Predicate<S>> bounds() {
+    return Bounded.of(protocol);
   }
 
   @Override

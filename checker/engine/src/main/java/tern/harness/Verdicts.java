@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
@@ -40,11 +39,6 @@ final class Verdicts<S, E> {
       FairSteps<E> fair,
       StateGraph<S, E> graph,
       Paper paper) {
-    if (graph.outside() == graph.size() && graph.caught().isEmpty()) {
-      throw new InvalidProtocolException(
-          "every initial state is outside the bound",
-          "a bound must be true in the states to explore");
-    }
     return new Verdicts<>(system, graph, paper).result(properties, fair);
   }
 

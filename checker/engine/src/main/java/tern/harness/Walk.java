@@ -157,9 +157,12 @@ public final class Walk<S, N, M, E> {
     return bounds.isEmpty() || !Bounded.excludes(bounds, state());
   }
 
-  /// Whether the current state is within the protocol's bounds, but no step is enabled in it.
+  /// Whether the current state is within the protocol's bounds and has no fatal failure, but no
+  /// step is enabled in it.
   public boolean isDeadEnd() {
-    return isWithinBound() && options(false).isEmpty();
+    return isWithinBound()
+        && nodes.stream().allMatch(node -> system.failure(node).isEmpty())
+        && options(false).isEmpty();
   }
 
   /// Returns the steps that are enabled in the current state. A state outside the protocol's bounds

@@ -8,6 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.engine.Bounded;
 import tern.checker.bind.Binding;
 import tern.checker.bind.Search;
 import tern.checker.bind.TraceView;
@@ -89,11 +90,15 @@ final class FindCommand extends BindingCommand {
             ? withFewestFaults((CephBinding) binding, text, result)
             : shortest(binding, text, result);
     if (found.isEmpty()) {
+      boolean bounded = !Bounded.of(binding.system()).isEmpty();
+      if (bounded) {
+        result.put("bounded", true);
+      }
       print(
           json
               ? result.toString()
-              : "not reachable in %s: searched all %,d states"
-                  .formatted(binding.title(), result.get("states").asLong()));
+              : "not reachable in %s: searched all %,d states%s"
+                  .formatted(binding.title(), result.get("states").asLong(), bounded ? " up to its bound" : ""));
       return false;
     }
     var view = found.get();

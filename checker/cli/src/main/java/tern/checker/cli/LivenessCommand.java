@@ -17,7 +17,7 @@ import tern.checker.model.Manifest.Protocol;
 import tern.checker.page.PageHint;
 import tern.tla.trace.TraceHead;
 
-/// The command `tern liveness`, which checks liveness properties under weak fairness.
+/// The command `tern liveness`, which checks liveness properties under fairness.
 @Command(
     name = "liveness",
     description = {
@@ -25,7 +25,8 @@ import tern.tla.trace.TraceHead;
       "Also checks that every state can reach a quiescent state, in which no step of the "
           + "protocol is enabled. Assumes weak fairness for each source of steps, such as a "
           + "channel, a journal or the monitor: a step that stays enabled is eventually taken. "
-          + "A counterexample is a trace that ends in a cycle, which repeats forever.",
+          + "A counterexample is a trace that ends in a cycle, which repeats forever. For your own "
+          + "Java class, checks its liveness properties under the fairness that it declares.",
       "Exit code: 0 all liveness properties hold; 1 a property is violated; 2 bad input, or"
           + " a limit cut the search short.",
     },

@@ -103,11 +103,6 @@ final class TransitionCache<S, N, M, E> {
     return catching && Thrown.isViolation(e);
   }
 
-  /// Whether exceptions are recorded as violations at all.
-  boolean isCatching() {
-    return catching;
-  }
-
   boolean isBounded() {
     return !bounds.isEmpty();
   }
