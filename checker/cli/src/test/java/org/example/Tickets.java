@@ -9,8 +9,8 @@ import tern.harness.Fairness;
 import tern.harness.Property;
 import tern.harness.StateMachine;
 
-/// A desk that opens and closes, and serves customers while it is open. Customers keep arriving,
-/// so the queue needs a bound.
+/// A desk that opens and closes, and serves customers while it is open. Customers keep arriving, so
+/// the queue needs a bound.
 ///
 /// @param fair the action that is strongly fair
 /// @param quits whether the desk may close for good

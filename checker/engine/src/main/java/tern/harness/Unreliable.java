@@ -27,7 +27,10 @@ import tern.checker.engine.Trusted;
 /// most one that is delayed or duplicated. A fault is omitted where the kind of channel allows it
 /// anyway: a delay in a bag or set, and duplication in a set.
 public final class Unreliable<S, N, M, E>
-    implements NodeSystem<S, Unreliable.Host<N, M>, M, Unreliable.Act<E>>, Promises<S>, Assumes<S>, Trusted {
+    implements NodeSystem<S, Unreliable.Host<N, M>, M, Unreliable.Act<E>>,
+        Promises<S>,
+        Assumes<S>,
+        Trusted {
   private final NodeSystem<S, N, M, E> unguarded;
   private final NodeSystem<S, N, M, E> protocol;
   private final List<Link> links;

@@ -51,7 +51,8 @@ class BoundAndDeadlockTest {
         """
         Liveness assumes weak fairness of each action as a whole, not of each of its parameter values.
         The bound cut the search at 1 further state, checked but not explored.
-        4 states, 4 steps, depth 5: all 2 properties hold within the bound""",
+        4 states, 4 steps, depth 5: all 2 properties hold within the bound\
+        """,
         Check.of(CUT).noDeadlock().inevitably("Nine", n -> n == 9).run().toString());
   }
 
@@ -140,7 +141,8 @@ class BoundAndDeadlockTest {
   void theLimitsCanBeSetOneByOne() {
     var endless = Check.of(new Machine<>(0, n -> Machine.go(n + 1))).noDeadlock();
     endless.maxStates(50).maxTime(Duration.ofSeconds(77));
-    var message = assertThrows(UnboundedException.class, endless::requireHolds).getMessage();
+    var message =
+        String.valueOf(assertThrows(UnboundedException.class, endless::requireHolds).getMessage());
     assertTrue(message.contains("50 states, 77 s"), message);
   }
 

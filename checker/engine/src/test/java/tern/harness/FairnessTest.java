@@ -27,7 +27,8 @@ class FairnessTest {
   record Spin(int wheel) {}
 
   /// A fuse that may trip, and that somebody may reset.
-  record Fuse(List<Fairness<?>> fairness) implements StateMachine<Boolean, Power>, Assumes<Boolean> {
+  record Fuse(List<Fairness<?>> fairness)
+      implements StateMachine<Boolean, Power>, Assumes<Boolean> {
     @Override
     public Boolean initial() {
       return true;
@@ -85,7 +86,8 @@ class FairnessTest {
         ✗ Lit does not hold: at the end it stays false forever
 
         Liveness assumes weak fairness of Trip as a whole, and no other fairness.
-        2 states, 2 steps, depth 2: 1 violated""",
+        2 states, 2 steps, depth 2: 1 violated\
+        """,
         Check.of(new Fuse(List.of(weak(Power.Trip)))).run().toString());
   }
 
@@ -109,8 +111,10 @@ class FairnessTest {
     assertEquals(List.of(new Spin(1), new Spin(1)), loop(wheels().run()));
     assertFalse(wheels().fair(strong(Spin.class)).run().holds());
     assertFalse(wheels().fair(weak(Spin.class).each(it -> it.wheel() > 0)).run().holds());
-    assertFalse(wheels().fair(weak(Spin.class).where("first", it -> it.wheel() == 1)).run().holds());
-    assertTrue(wheels().fair(weak(Spin.class).where("second", it -> it.wheel() == 2)).run().holds());
+    assertFalse(
+        wheels().fair(weak(Spin.class).where("first", it -> it.wheel() == 1)).run().holds());
+    assertTrue(
+        wheels().fair(weak(Spin.class).where("second", it -> it.wheel() == 2)).run().holds());
     assertTrue(wheels().fair(weak("Spin").each()).run().holds());
     assertEquals(
         "weak fairness of Spin for each wheel, and no other fairness",
@@ -179,7 +183,8 @@ class FairnessTest {
   void aStepThatChangesNothingNeitherEnablesNorSatisfiesACondition() {
     Function<Fairness<?>, Result<?, ?>> check =
         fairness ->
-            machine(s -> s == 0 ? List.of(step("Try", 0), step("Try", 1), step("Idle", 0)) : List.of())
+            machine(s ->
+                    s == 0 ? List.of(step("Try", 0), step("Try", 1), step("Idle", 0)) : List.of())
                 .inevitably("Done", s -> s == 1)
                 .fair(fairness)
                 .run();
@@ -222,7 +227,8 @@ class FairnessTest {
           }
           return steps;
         });
-    assertTrue(ladder.inevitably("Top", s -> s == top).fair(strong(Spin.class).each()).run().holds());
+    assertTrue(
+        ladder.inevitably("Top", s -> s == top).fair(strong(Spin.class).each()).run().holds());
   }
 
   @Test
@@ -237,8 +243,10 @@ class FairnessTest {
   @Test
   void aKeyThatThrowsIsAMistakeAndNoVerdict() {
     var check = wheels().fair(weak(Spin.class).each(it -> 1 / (it.wheel() - 2)));
-    var message = assertThrows(InvalidProtocolException.class, check::run).getMessage();
-    assertTrue(message.startsWith("the weak fairness of Spin for each key throws for the event Spin(2)"));
+    var message =
+        String.valueOf(assertThrows(InvalidProtocolException.class, check::run).getMessage());
+    assertTrue(
+        message.startsWith("the weak fairness of Spin for each key throws for the event Spin(2)"));
     assertThrows(IllegalStateException.class, () -> Fairness.none().each());
   }
 
@@ -258,7 +266,8 @@ class FairnessTest {
 
   @Test
   void aGoalCountsOnlyInOrAfterTheStateOfThePremise() {
-    var result = counter().leadsTo("Reaches", List.of(1, 2, 3), (s, n) -> s == 2, Integer::equals).run();
+    var result =
+        counter().leadsTo("Reaches", List.of(1, 2, 3), (s, n) -> s == 2, Integer::equals).run();
     assertEquals(3, result.properties());
     assertEquals(
         List.of(

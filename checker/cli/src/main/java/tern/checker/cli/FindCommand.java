@@ -8,13 +8,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tern.checker.engine.Bounded;
 import tern.checker.bind.Binding;
 import tern.checker.bind.Search;
 import tern.checker.bind.TraceView;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.CephTrace;
 import tern.checker.check.Units;
+import tern.checker.engine.Bounded;
 import tern.checker.search.Faults;
 import tern.harness.OneLine;
 import tern.tla.OutputFile;
@@ -98,7 +98,10 @@ final class FindCommand extends BindingCommand {
           json
               ? result.toString()
               : "not reachable in %s: searched all %,d states%s"
-                  .formatted(binding.title(), result.get("states").asLong(), bounded ? " up to its bound" : ""));
+                  .formatted(
+                      binding.title(),
+                      result.get("states").asLong(),
+                      bounded ? " up to its bound" : ""));
       return false;
     }
     var view = found.get();

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tern.checker.bind.FuzzTarget;
 import tern.checker.bind.TraceView;
+import tern.checker.engine.Bounded;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
@@ -108,7 +109,15 @@ final class ClassFuzzTarget implements FuzzTarget {
   public List<String> coverage(Campaign campaign, boolean early, ObjectNode json) {
     unreached.forEach(json.putArray("unreached")::add);
     var liveness = plain.liveness().map(Property::name).toList();
+    boolean bounded = !Bounded.of(plain.system()).isEmpty();
+    if (bounded) {
+      json.put("bounded", true);
+    }
+    if (!liveness.isEmpty()) {
+      liveness.forEach(json.putArray("notChecked")::add);
+    }
     return Stream.of(
+            "Not searched: " + (bounded ? "states beyond the class's bound" : ""),
             "Not reached: " + String.join(", ", unreached),
             "Liveness is not checked: " + String.join(", ", liveness))
         .filter(line -> !line.endsWith(": "))

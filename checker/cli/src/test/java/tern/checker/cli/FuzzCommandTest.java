@@ -121,4 +121,15 @@ final class FuzzCommandTest {
     says("Not reached: Taken\n", 0, command + 0);
     says("\"unreached\":[\"Taken\"]", 0, command + "0 --json");
   }
+
+  @Test
+  void aClassIsFuzzedWithinItsBoundAndForDeadlock() {
+    var command =
+        "fuzz org.example.Tickets --events 500 --random-seed 1 --set fair=Serve --set quits=";
+    says(
+        "Not searched: states beyond the class's bound\nLiveness is not checked: Served\n",
+        0,
+        command + false);
+    says("✗ NoDeadlock, after 3 steps", 1, command + true);
+  }
 }

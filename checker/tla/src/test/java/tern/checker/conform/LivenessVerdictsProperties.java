@@ -37,6 +37,7 @@ class LivenessVerdictsProperties {
   private static final int CASES = Integer.getInteger("cases", 150);
   private static final int ALONE = Integer.getInteger("alone", 1);
 
+  @SuppressWarnings("InlineFormatString") // too long to read inside a method
   private static final String MODULE =
       """
       ---- MODULE Cases ----
@@ -81,6 +82,7 @@ class LivenessVerdictsProperties {
                  /\\ <>((Is("LEADS_TO") => P) /\\ [](Is("LEADS_TO") => ~Q))
       ====
       """;
+
   private static final String CHECK =
       "SPECIFICATION Spec CONSTRAINT Inside INVARIANT Safe PROPERTY Live";
   private static final String FOLLOW =

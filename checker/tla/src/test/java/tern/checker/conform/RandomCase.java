@@ -101,14 +101,16 @@ record RandomCase(
       case 0 -> new Declared(byName, strong, split(named, it -> 0));
       case 1, 2 -> new Declared(byName.each(), strong, split(named, it -> it));
       case 3 -> new Declared(byTest, strong, split(others, it -> 0));
-      case 4 -> new Declared(byTest.each(Label::parameter), strong, split(others, Label::parameter));
+      case 4 ->
+          new Declared(byTest.each(Label::parameter), strong, split(others, Label::parameter));
       case 5 -> new Declared(byClass.eachAction(), strong, split(it -> true, Label::action));
       default -> new Declared(Fairness.byDefault(), false, split(it -> true, Label::action));
     };
   }
 
   private static Collection<Set<Label>> split(Predicate<Label> chosen, Function<Label, ?> key) {
-    Map<Object, Set<Label>> groups = LABELS.stream().filter(chosen).collect(groupingBy(key, toSet()));
+    Map<Object, Set<Label>> groups =
+        LABELS.stream().filter(chosen).collect(groupingBy(key, toSet()));
     return groups.values();
   }
 

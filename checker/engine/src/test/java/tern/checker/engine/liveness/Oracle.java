@@ -147,7 +147,8 @@ final class Oracle {
   /// progress.
   private boolean isTrap(int set, String task) {
     var states = IntStream.range(0, size).filter(state -> in(set, state)).boxed().toList();
-    if (states.stream().anyMatch(s -> isDead(s) || graph.isOutside(s) || !graph.tasksIn(s).contains(task))) {
+    if (states.stream()
+        .anyMatch(s -> isDead(s) || graph.isOutside(s) || !graph.tasksIn(s).contains(task))) {
       return false;
     }
     var within = distances(set);

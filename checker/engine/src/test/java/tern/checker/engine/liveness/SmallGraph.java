@@ -25,13 +25,16 @@ import tern.harness.StateMachine;
 /// @param quiet the quiescent states
 /// @param dead the states with a fatal failure
 record SmallGraph(
-    List<Edge> edges, Map<Integer, List<String>> tasks, Set<Integer> quiet, Set<Integer> dead, Assumed assumed)
+    List<Edge> edges,
+    Map<Integer, List<String>> tasks,
+    Set<Integer> quiet,
+    Set<Integer> dead,
+    Assumed assumed)
     implements StateMachine<Integer, SmallGraph.Edge>, Bounded<Integer> {
   static final List<String> PROPERTIES = List.of("A", "B", "R");
 
   /// The only task of the leads-to property.
   static final Task RESPONSE = new Task("R", "R1");
-
 
   private static final Pattern EDGE = Pattern.compile("(\\d)-(\\d)>(\\d)");
 
@@ -105,7 +108,10 @@ record SmallGraph(
 
   @Override
   public List<Step<Integer, Edge>> steps(Integer state) {
-    return edges.stream().filter(edge -> edge.from() == state).map(edge -> new Step<>(edge, edge.to())).toList();
+    return edges.stream()
+        .filter(edge -> edge.from() == state)
+        .map(edge -> new Step<>(edge, edge.to()))
+        .toList();
   }
 
   List<Edge> edgesFrom(int state) {
