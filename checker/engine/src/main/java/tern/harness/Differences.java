@@ -43,6 +43,12 @@ final class Differences {
   private void addParts(String path, @Nullable Object before, @Nullable Object after) {
     if (before instanceof Containers.Single from && after instanceof Containers.Single to) {
       add(path, from.value(), to.value());
+    } else if (before instanceof ActorState from && after instanceof ActorState to) {
+      add(path, from.state(), to.state());
+      add("", "timer set: ", to.timers(), from.timers());
+      add("", "timer cleared: ", from.timers(), to.timers());
+    } else if (before instanceof Address) {
+      change(path, Names.text(before), Names.text(after));
     } else if (before instanceof Record && after != null && before.getClass() == after.getClass()) {
       for (var component : before.getClass().getRecordComponents()) {
         add(

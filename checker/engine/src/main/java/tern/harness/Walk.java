@@ -131,8 +131,9 @@ public final class Walk<S, N, M, E> {
   public String diagram(int repeated, Paper paper) {
     var beginning = severalStarts ? "Initial state: " + Names.components(initial) : "";
     var names = IntStream.range(0, nodes.size()).mapToObj(system::name).toList();
-    return new TraceText(names, system::isHiddenInDiagrams, happenings(), paper)
-        .write(beginning, repeated);
+    var text = new TraceText(names, system::isHiddenInDiagrams, happenings(), paper);
+    var history = initial instanceof World ? ((World<?>) state()).historyFailure() : "";
+    return text.write(beginning, repeated) + history;
   }
 
   /// Returns the current state.

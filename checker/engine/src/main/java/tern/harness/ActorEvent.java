@@ -1,0 +1,87 @@
+package tern.harness;
+
+/// The label of a step of an [ActorSystem]. Its text, such as `server receives Ask from client1`,
+/// is the step's name in diagrams and in [Fuzz#replay].
+public sealed interface ActorEvent {
+  /// Returns the actor that takes the step, or that a fault strikes.
+  Address actor();
+
+  /// Returns the name of the step's action, as [Fairness] and statistics use it. The default is the
+  /// name of the record.
+  default String action() {
+    return getClass().getSimpleName();
+  }
+
+  /// A step that an actor takes of its own accord. Its action has the name of `label`.
+  ///
+  /// @param label the value that was passed to [Actor.Steps#add]
+  record Own(Address actor, Object label) implements ActorEvent {
+    @Override
+    public String action() {
+      return Names.ofAction(label);
+    }
+
+    @Override
+    public String toString() {
+      return actor + ": " + StableText.name(label);
+    }
+  }
+
+  /// The delivery of a message. For a message of the class `Ask`, or the enum constant or string
+  /// `Ask`, the action is `ReceiveAsk`.
+  record Receive(Address actor, Address from, Object message) implements ActorEvent {
+    @Override
+    public String action() {
+      return "Receive" + Names.ofAction(message);
+    }
+
+    @Override
+    public String toString() {
+      return text(actor, "receives", message, from);
+    }
+  }
+
+  /// The expiry of a timer.
+  record Timeout(Address actor, String timer) implements ActorEvent {
+    @Override
+    public String toString() {
+      return actor + ": timeout " + timer;
+    }
+  }
+
+  /// A crash; see [Actors#crashes] and [Actors#restarts].
+  record Crash(Address actor, boolean restarts) implements ActorEvent {
+    @Override
+    public String toString() {
+      return actor + (restarts ? " crashes" : " crashes for good");
+    }
+  }
+
+  /// The restart after a crash.
+  record Restart(Address actor) implements ActorEvent {
+    @Override
+    public String toString() {
+      return actor + " restarts";
+    }
+  }
+
+  /// The loss of a message, in the network or at an actor that has yet to restart.
+  record Lose(Address actor, Address from, Object message) implements ActorEvent {
+    @Override
+    public String toString() {
+      return text(actor, "misses", message, from);
+    }
+  }
+
+  /// The duplication of a message in the network.
+  record Duplicate(Address actor, Address from, Object message) implements ActorEvent {
+    @Override
+    public String toString() {
+      return text(actor, "is sent a duplicate of", message, from);
+    }
+  }
+
+  private static String text(Address actor, String verb, Object message, Address from) {
+    return actor + " " + verb + " " + StableText.name(message) + " from " + from;
+  }
+}

@@ -1,0 +1,26 @@
+package tern.harness;
+
+import java.util.Set;
+
+/// The value of one node of an [ActorSystem]. Properties read it through the [World].
+///
+/// Internal: this record may change with any release.
+///
+/// @param state the value that the actor's last handler returned; for the node that records the
+///   history, the [Rounds]
+/// @param timers the names of the timers that are set
+/// @param pending whether the actor has invoked an operation that it has yet to complete
+public record ActorState(Object state, Set<String> timers, Status status, boolean pending) {
+  /// The effect of crashes on an actor.
+  public enum Status {
+    UP,
+    /// The actor has crashed, and will restart.
+    RESTARTING,
+    /// The actor has crashed for good.
+    CRASHED
+  }
+
+  static ActorState of(Object state) {
+    return new ActorState(state, Set.of(), Status.UP, false);
+  }
+}

@@ -1,0 +1,134 @@
+package tern.harness;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import tern.checker.engine.Effect;
+import tern.checker.engine.Link;
+import tern.checker.engine.Move;
+import tern.checker.engine.NodeSystem;
+
+/// A protocol as [Actor]s that exchange messages. Implement [#define], usually in a record whose
+/// components are the protocol's constants. The other methods present each actor as a node of a
+/// [NodeSystem], so the result goes wherever a protocol does. Do not override them.
+///
+/// ```java
+/// record Locks(int clients) implements ActorSystem<Message> {
+///   public void define(Actors<Message> system) {
+///     system.add("server", new Server());
+///     var all = system.add("client", clients, new Client());
+///     system.always("Exclusive", world -> world.count(all, Phase.HOLDING) <= 1);
+///   }
+/// }
+///
+/// Check.of(new Locks(3)).requireHolds();
+/// ```
+///
+/// @param <M> a message
+@FunctionalInterface
+public interface ActorSystem<M>
+    extends NodeSystem<World<M>, ActorState, Envelope<M>, ActorEvent>,
+        Promises<World<M>>,
+        Assumes<World<M>>,
+        SpecMapping<World<M>, ActorEvent> {
+
+  /// Declares the actors, the network, the faults and the properties. This method must be pure.
+  void define(Actors<M> system);
+
+  private ActorNodes<M> built() {
+    return ActorNodes.of(this);
+  }
+
+  @Override
+  default List<ActorState> nodes() {
+    return starts().getFirst();
+  }
+
+  @Override
+  default List<List<ActorState>> starts() {
+    return built().starts();
+  }
+
+  @Override
+  default List<Effect.Send<Envelope<M>>> inFlightAtStart(int start) {
+    return built().inFlightAtStart(start);
+  }
+
+  @Override
+  default List<Link> links() {
+    return built().links;
+  }
+
+  @Override
+  default List<Integer> purse() {
+    return List.copyOf(built().actors.budgets.values());
+  }
+
+  @Override
+  default String budgetName(int budget) {
+    return built().actors.budgetNames().get(budget);
+  }
+
+  @Override
+  default List<Move<ActorState, Envelope<M>, ActorEvent>> moves(int node, ActorState value) {
+    return built().moves(node, value);
+  }
+
+  @Override
+  default List<Move<ActorState, Envelope<M>, ActorEvent>> receive(
+      int link, ActorState value, Envelope<M> message, int place) {
+    return built().receive(value, message);
+  }
+
+  @Override
+  default ActorState told(int node, ActorState value, Object note) {
+    return ActorState.of(((Rounds) value.state()).with((Rounds.Entry) note));
+  }
+
+  @Override
+  default String name(int node) {
+    return isHiddenInDiagrams(node) ? "history" : built().actors.addresses.get(node).toString();
+  }
+
+  @Override
+  default boolean isHiddenInDiagrams(int node) {
+    return node == built().actors.addresses.size();
+  }
+
+  @Override
+  default String action(ActorEvent event) {
+    return event.action();
+  }
+
+  @Override
+  default World<M> state(
+      List<ActorState> nodes, List<List<Envelope<M>>> links, List<Integer> purse) {
+    return new World<>(built().actors, nodes, links, purse);
+  }
+
+  @Override
+  default List<Property<World<M>>> properties() {
+    return List.copyOf(built().actors.properties);
+  }
+
+  @Override
+  default List<Fairness<?>> fairness() {
+    return built().actors.fairness();
+  }
+
+  @Override
+  default List<Predicate<World<M>>> bounds() {
+    return List.copyOf(built().actors.bounds);
+  }
+
+  @Override
+  default Object specVariables(World<M> world) {
+    return built().actors.specVariables(world);
+  }
+
+  @Override
+  default Optional<Function<ActorEvent, ?>> specActions() {
+    return Optional.ofNullable(built().actors.actions);
+  }
+}

@@ -1,0 +1,286 @@
+package tern.harness;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.Link;
+import tern.harness.ActorState.Status;
+
+/// The declarations of an [ActorSystem]: its actors, network, faults, properties and TLA+
+/// variables. Unless declared otherwise, the network is unordered, and there are no faults. Each
+/// method throws an [InvalidProtocolException] for a declaration that makes no sense.
+///
+/// @param <M> a message
+public final class Actors<M> {
+  static final String LOSSES = "losses";
+  static final String DUPLICATES = "duplicates";
+
+  private static final Pattern NAME = Pattern.compile("[A-Za-z]\\w*");
+  private static final Set<String> RESERVED =
+      Set.of("network", "timers", "crashed", "restarting", "budgets", "history", "pending");
+  private static final int MOST_ACTORS = 1_000;
+
+  private static final Fairness<?> DEFAULT_FAIRNESS =
+      Fairness.weak()
+          .where("non-optional steps", event -> true)
+          .each("actor, action and message", event -> event);
+
+  final Map<String, Group<?>> groups = new LinkedHashMap<>();
+  final List<Address> addresses = new ArrayList<>();
+  final Map<String, Address> names = new HashMap<>();
+  final List<Actor<Object, M>> behaviours = new ArrayList<>();
+  final Map<String, Integer> budgets = new LinkedHashMap<>();
+  final List<Crashes> crashes = new ArrayList<>();
+  final List<Property<World<M>>> properties = new ArrayList<>();
+  final List<Predicate<World<M>>> bounds = new ArrayList<>();
+  final List<Sequential<?, Object, Object>> models = new ArrayList<>();
+  private final List<Fairness<?>> fairness = new ArrayList<>();
+  private final Map<String, Function<World<M>, ?>> variables = new LinkedHashMap<>();
+  Link.Kind network = Link.Kind.BAG;
+  @Nullable Function<ActorEvent, ?> actions;
+
+  /// A budget of crashes, which leave an actor with the given status.
+  ///
+  /// @param groups the groups whose members may crash; empty for all
+  record Crashes(String budget, Status status, List<Group<?>> groups) {
+    boolean strike(Address actor) {
+      return groups.isEmpty() || groups.stream().anyMatch(it -> it.members().contains(actor));
+    }
+  }
+
+  Actors() {}
+
+  /// Adds one actor, whose address has the given name.
+  public <S> Group<S> add(String name, Actor<S, M> actor) {
+    return add(name, IntStream.of(0), actor, false);
+  }
+
+  /// Adds a group of actors with the same behaviour, named `name1`, `name2` and so on.
+  public <S> Group<S> add(String name, int count, Actor<S, M> actor) {
+    return add(name, indices(name, count), actor, false);
+  }
+
+  /// Adds a group of actors that are interchangeable, so that symmetry can reduce the search.
+  /// Neither an actor nor a property may then depend on the order or the numbers of the members.
+  public <S> Group<S> addSymmetric(String name, int count, Actor<S, M> actor) {
+    return add(name, indices(name, count), actor, true);
+  }
+
+  private static IntStream indices(String name, int count) {
+    require(
+        count >= 0 && count <= MOST_ACTORS,
+        "the group %s has %d actors".formatted(name, count),
+        "give it 0 to %,d".formatted(MOST_ACTORS));
+    return IntStream.rangeClosed(1, count);
+  }
+
+  @SuppressWarnings("unchecked") // an actor gets only the states that it has returned
+  private <S> Group<S> add(String name, IntStream indices, Actor<S, M> actor, boolean symmetric) {
+    require(
+        NAME.matcher(name).matches() && !RESERVED.contains(name),
+        "an actor cannot be named \"" + name + "\"",
+        RESERVED.contains(name) ? "Tern uses that name" : "use a letter, then letters and digits");
+    require(!groups.containsKey(name), "two actors are named " + name, "rename one");
+    int first = addresses.size();
+    indices.forEach(index -> {
+      var address = new Address(name, index, addresses.size());
+      var other = names.put(address.toString(), address);
+      require(other == null, "two actors are named " + address, "rename one");
+      addresses.add(address);
+      behaviours.add((Actor<Object, M>) Objects.requireNonNull(actor, "actor"));
+    });
+    var group = new Group<S>(name, addresses.subList(first, addresses.size()), symmetric);
+    groups.put(name, group);
+    return group;
+  }
+
+  /// Delivers messages in any order, each once. This is the default.
+  public Actors<M> unordered() {
+    network = Link.Kind.BAG;
+    return this;
+  }
+
+  /// Delivers the messages from one actor to another in the order of sending, each once.
+  public Actors<M> ordered() {
+    network = Link.Kind.FIFO;
+    return this;
+  }
+
+  /// Keeps every message in the network after its delivery, like the set of messages in many TLA+
+  /// specs. A message can then arrive any number of times, in any order.
+  public Actors<M> persistent() {
+    network = Link.Kind.SET;
+    return this;
+  }
+
+  /// Lets the network lose up to `times` messages. The budget is named `losses`.
+  public Actors<M> loses(int times) {
+    return budget(LOSSES, times);
+  }
+
+  /// Lets the network duplicate up to `times` messages. The budget is named `duplicates`.
+  public Actors<M> duplicates(int times) {
+    return budget(DUPLICATES, times);
+  }
+
+  /// Lets up to `times` actors crash for good. The budget is named `crashes`.
+  ///
+  /// @param groups the actors that may crash; none for all
+  public Actors<M> crashes(int times, Group<?>... groups) {
+    return crashes("crashes", times, Status.CRASHED, List.of(groups));
+  }
+
+  /// Lets actors crash and [restart][Actor#restart], up to `times` times in all. A crash cancels
+  /// the actor's timers, and a message that arrives before the restart may be lost. The budget is
+  /// named `restarts`.
+  ///
+  /// @param groups the actors that may crash; none for all
+  public Actors<M> restarts(int times, Group<?>... groups) {
+    return crashes("restarts", times, Status.RESTARTING, List.of(groups));
+  }
+
+  private Actors<M> crashes(String kind, int times, Status status, List<Group<?>> groups) {
+    boolean further = budgets.containsKey(kind) && !groups.isEmpty();
+    var name = further ? kind + " of " + groups.getFirst().name() : kind;
+    crashes.add(new Crashes(name, status, groups));
+    return budget(name, times);
+  }
+
+  /// Declares a budget that all actors share, and [spend][Actor.Context#spend] one unit at a time.
+  public Actors<M> budget(String name, int times) {
+    require(times >= 0, "the budget %s is %d".formatted(name, times), "use 0 to allow nothing");
+    require(budgets.put(name, times) == null, "the budget " + name + " is declared twice", "");
+    return this;
+  }
+
+  /// Declares an invariant; see [Property#always].
+  public Actors<M> always(String name, Predicate<World<M>> test) {
+    return check(Property.always(name, test));
+  }
+
+  /// Declares that some state must satisfy `test`; see [Property#sometimes].
+  public Actors<M> sometimes(String name, Predicate<World<M>> test) {
+    return check(Property.sometimes(name, test));
+  }
+
+  /// Declares that `test` must never stay false forever; see [Property#eventually].
+  public Actors<M> eventually(String name, Predicate<World<M>> test) {
+    return check(Property.eventually(name, test));
+  }
+
+  /// Declares that `goal` must follow whenever `premise` is true; see [Property#leadsTo].
+  public Actors<M> leadsTo(String name, Predicate<World<M>> premise, Predicate<World<M>> goal) {
+    return check(Property.leadsTo(name, premise, goal));
+  }
+
+  /// Declares a leads-to property for each member of a group, named like `Served(client1)`.
+  public Actors<M> leadsTo(
+      String name,
+      Group<?> group,
+      BiPredicate<World<M>, Address> premise,
+      BiPredicate<World<M>, Address> goal) {
+    properties.addAll(Property.leadsTo(name, group.members(), premise, goal));
+    return this;
+  }
+
+  /// Declares that every state must have a step, unless it satisfies `isFinal`.
+  public Actors<M> noDeadlock(Predicate<World<M>> isFinal) {
+    return check(Property.noDeadlock(isFinal));
+  }
+
+  /// Declares that every state must have a step.
+  public Actors<M> noDeadlock() {
+    return check(Property.noDeadlock());
+  }
+
+  /// Makes the [History] of the actors' [operations][Actor.Context#invoke] a part of the state, and
+  /// declares the invariant that it is linearizable.
+  @SuppressWarnings("unchecked") // an operation of another type throws, which is a violation
+  public Actors<M> linearizable(String name, Sequential<?, ?, ?> model) {
+    var untyped = (Sequential<?, Object, Object>) model;
+    models.add(untyped);
+    return always(name, world -> world.history().isLinearizable(untyped));
+  }
+
+  /// Declares a property of any kind.
+  public Actors<M> check(Property<World<M>> property) {
+    properties.add(property);
+    return this;
+  }
+
+  /// Declares the fairness that liveness properties assume, in place of the default. The default,
+  /// `Fairness.weak().each()`, is that each delivery, timeout, restart and step of an actor's own
+  /// happens if it stays enabled. Faults, optional steps and steps that spend a budget need not.
+  public Actors<M> fair(Fairness<?> first, Fairness<?>... more) {
+    fairness.addAll(Stream.concat(Stream.of(first), Stream.of(more)).toList());
+    return this;
+  }
+
+  /// Ends the search in the states that do not satisfy `test`. Such a state is no deadlock.
+  public Actors<M> bound(Predicate<World<M>> test) {
+    bounds.add(test);
+    return this;
+  }
+
+  /// Declares a variable of the TLA+ spec, and computes its value. If no variable is declared, the
+  /// spec must have those of [World#variables].
+  public Actors<M> variable(String name, Function<World<M>, ?> value) {
+    require(variables.put(name, value) == null, "two variables are named " + name, "rename one");
+    return this;
+  }
+
+  /// Makes the comparison with a spec include the names and parameters of actions.
+  ///
+  /// @param action returns a record or an enum constant that is named after the spec's action
+  public Actors<M> actions(Function<ActorEvent, ?> action) {
+    actions = action;
+    return this;
+  }
+
+  Map<String, Object> specVariables(World<M> world) {
+    var values = new LinkedHashMap<String, Object>();
+    variables.forEach((name, value) -> values.put(name, value.apply(world)));
+    return variables.isEmpty() ? world.variables() : values;
+  }
+
+  List<Fairness<?>> fairness() {
+    return fairness.isEmpty() ? List.of(DEFAULT_FAIRNESS) : List.copyOf(fairness);
+  }
+
+  List<String> budgetNames() {
+    return List.copyOf(budgets.keySet());
+  }
+
+  /// Returns the index of a budget in the purse.
+  int budget(String name) {
+    int index = budgetNames().indexOf(name);
+    require(index >= 0, "no budget is named " + name, "declare it with budget(name, times)");
+    return index;
+  }
+
+  /// Whether an address is that of one of these actors.
+  boolean has(@Nullable Address address) {
+    return address != null
+        && address.node() >= 0
+        && address.node() < addresses.size()
+        && addresses.get(address.node()).equals(address);
+  }
+
+  static void require(boolean condition, String mistake, String remedy) {
+    if (!condition) {
+      throw new InvalidProtocolException(mistake, remedy);
+    }
+  }
+}

@@ -1,0 +1,3 @@
+/// Textbook protocols written as actors. Each is a record whose constructor without arguments gives
+/// small constants, and each has a switch for a classic mistake.
+package tern.examples.actors;
