@@ -222,12 +222,12 @@ public record ClassBinding(
 
   @Override
   public Replay.Outcome replay(Trace trace) {
-    return Replay.run(trace, new ClassMachine(this, trace.steps().getFirst().state()));
+    return Replay.run(trace, new ClassMachine(this, trace));
   }
 
   @Override
   public TraceView view(Trace trace, Replay.Outcome outcome) {
-    var machine = new ClassMachine(this, trace.steps().getFirst().state());
+    var machine = new ClassMachine(this, trace);
     var behaviour = Replay.run(trace, machine).behaviour();
     Predicate<Object> violating = state -> violated(state).findAny().isPresent();
     var path = machine.path(violating, 0);

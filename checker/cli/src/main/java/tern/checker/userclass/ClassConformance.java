@@ -2,6 +2,7 @@ package tern.checker.userclass;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.checker.bind.CommandResult;
@@ -27,6 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class ClassConformance {
   private final ClassBinding binding;
   private final SpecFile module;
+  private final ComparisonOptions options;
   private final SpecComparison<Object, Object> comparison;
 
   /// Prepares a comparison. Throws if a file is missing, or if the initial state has no TLA+ value.
@@ -35,6 +37,7 @@ final class ClassConformance {
   ClassConformance(ClassBinding binding, @Nullable Path file, ComparisonOptions options) {
     this.binding = binding;
     this.module = SpecFile.of(binding, file);
+    this.options = options;
     var _ = TextFiles.read(module.path());
     var _ = new TlcSpec(module.path(), "", options.library());
     this.comparison = new SpecComparison<>(binding.system(), module.path(), options);
@@ -47,8 +50,8 @@ final class ClassConformance {
     var result = compare(tlc, new Limits(binding.limits().states(), time, binding.limits().heap()));
     if (result.outcome() instanceof Outcome.Unfinished(int states)) {
       throw new UserError(
-          "%s: the comparison reached a limit after %,d equal states; bound every counter and list, for example with a CONSTRAINT, or raise the limit with --time"
-              .formatted(binding.name(), states));
+          "%s: the comparison reached a limit after %,d equal states; %s, or raise the limit with --time"
+              .formatted(binding.name(), states, comparison.adviceOnLimit()));
     }
     boolean ownNames = comparison.comparesNames() && !(binding.system() instanceof SpecMapping);
     if (result.graphs() instanceof Outcome.Different(var mismatch, _)
@@ -79,7 +82,10 @@ final class ClassConformance {
 
   private ObjectNode json(ComparisonResult result) {
     var json = binding.identify(JsonNodeFactory.instance.objectNode());
-    json.put("states", result.states()).put("namesCompared", comparison.comparesNames());
+    json.put("config", Objects.toString(options.config(), null));
+    var library = json.putArray("library");
+    options.library().forEach(place -> library.add(place.toString()));
+    json.put("namesCompared", comparison.comparesNames()).put("states", result.states());
     boolean equal = result.graphs() instanceof Outcome.Equal;
     if (result.graphs() instanceof Outcome.Equal(var it)) {
       json.put("transitions", it.transitions()).put("graphHash", it.graphHash());

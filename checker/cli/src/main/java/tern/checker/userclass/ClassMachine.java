@@ -3,7 +3,7 @@ package tern.checker.userclass;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +14,7 @@ import tern.harness.Walk;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Call;
 import tern.tla.trace.Machine;
+import tern.tla.trace.Trace;
 
 /// Adapts a user's class to the [Machine] interface, so that traces can be replayed on it. The
 /// adapter only moves forwards, with [#follow].
@@ -22,7 +23,7 @@ import tern.tla.trace.Machine;
 /// and different Java values may have the same TLA+ value. So the adapter follows every path that
 /// fits the trace.
 final class ClassMachine implements Machine {
-  private final Function<Object, Value> translation;
+  private final BiFunction<Object, Integer, Value> translation;
   private final Value initial;
   private Value current;
   private int followed;
@@ -43,14 +44,27 @@ final class ClassMachine implements Machine {
   /// Creates a machine that starts in `begin` if that is an initial state of the protocol, and
   /// otherwise in the first initial state.
   ClassMachine(ClassBinding protocol, @Nullable Value begin) {
+    var own = ClassSteps.translation(protocol, begin);
+    this(protocol, begin, (state, _) -> own.apply(state));
+  }
+
+  /// Creates a machine on which `trace` can be replayed.
+  ClassMachine(ClassBinding protocol, Trace trace) {
+    this(protocol, trace.steps().getFirst().state(), ClassSteps.translation(protocol, trace));
+  }
+
+  private ClassMachine(
+      ClassBinding protocol,
+      @Nullable Value begin,
+      BiFunction<Object, Integer, Value> translation) {
     var starts = Walk.all(protocol.system());
-    this.translation = ClassSteps.translation(protocol, begin);
-    var values = starts.stream().map(walk -> translation.apply(walk.state())).toList();
+    this.translation = translation;
+    var values = starts.stream().map(walk -> translation.apply(walk.state(), 0)).toList();
     this.initial = begin != null && values.contains(begin) ? begin : values.getFirst();
     this.current = initial;
     this.candidates =
         starts.stream()
-            .filter(walk -> translation.apply(walk.state()).equals(initial))
+            .filter(walk -> translation.apply(walk.state(), 0).equals(initial))
             .map(walk ->
                 new Candidate(
                     walk, null, new Step<>("", walk.state()), new Behaviour.Move(null, initial), 0))
@@ -100,7 +114,8 @@ final class ClassMachine implements Machine {
                 before,
                 it.step(),
                 new Behaviour.Move(
-                    ClassSteps.call(it.step().event()), translation.apply(it.step().next())),
+                    ClassSteps.call(it.step().event()),
+                    translation.apply(it.step().next(), followed + 1)),
                 followed + 1));
   }
 

@@ -5,8 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +17,12 @@ import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.checker.value.Value;
 import tern.checker.value.ValueJson;
+import tern.harness.SpecMapping;
 import tern.harness.Unreliable;
 import tern.harness.Walk;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Call;
+import tern.tla.trace.Trace;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -90,6 +94,37 @@ final class ClassSteps {
                 && Walk.all(protocol.system()).stream()
                     .noneMatch(walk -> state(walk.state()).equals(begin)));
     return whole ? ClassSteps::whole : ClassSteps::state;
+  }
+
+  /// Returns the translation of a state, given the number of a trace's step. A trace without Tern's
+  /// header comes from the spec, so it has the spec's variables, tuples and tags.
+  static BiFunction<Object, Integer, Value> translation(ClassBinding protocol, Trace trace) {
+    var steps = trace.steps();
+    var begin = steps.getFirst().state();
+    boolean hasVariables =
+        protocol.initial() instanceof Record || protocol.system() instanceof SpecMapping;
+    if (begin == null || !isOfSpec(trace) || !hasVariables) {
+      var own = translation(protocol, begin);
+      return (state, _) -> own.apply(state);
+    }
+    var variables = variables(protocol);
+    var names = ByName.inferring();
+    return (state, step) -> {
+      var sample = steps.get(Math.min(step, steps.size() - 1)).state();
+      return names.apply(variables.apply(state), Objects.requireNonNullElse(sample, begin));
+    };
+  }
+
+  static boolean isOfSpec(Trace trace) {
+    return trace.head().model() == null;
+  }
+
+  /// Returns the function from a state to the spec's variables.
+  @SuppressWarnings("unchecked") // a protocol maps its own state type
+  static Function<Object, Object> variables(ClassBinding protocol) {
+    return protocol.system() instanceof SpecMapping<?, ?> mapping
+        ? ((SpecMapping<Object, ?>) mapping)::specVariables
+        : state -> state;
   }
 
   static Behaviour.Move move(Step<Object, Object> step) {

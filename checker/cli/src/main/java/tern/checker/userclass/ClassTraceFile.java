@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Path;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
+import tern.harness.SpecMapping;
 import tern.harness.Walk;
 import tern.tla.trace.BadTrace;
 import tern.tla.trace.Behaviour;
@@ -143,21 +145,26 @@ record ClassTraceFile(ClassBinding binding) {
         new TraceSpec(
             Forms.of(binding.initial().getClass()), ClassSteps.actions(binding)::contains);
     var trace = TraceReader.parse(file, text, spec);
+    if (binding.system() instanceof SpecMapping && ClassSteps.isOfSpec(trace)) {
+      // The spec's actions are not the class's events, so the states alone determine the steps.
+      var variables = Forms.ofVariables(ClassSteps.variables(binding).apply(binding.initial()));
+      trace = TraceReader.parse(file, text, new TraceSpec(variables, _ -> false));
+    }
     var first = trace.steps().getFirst();
     if (first.state() != null) {
-      requireVariables(file, first.line(), first.state());
+      requireVariables(file, first.line(), first.state(), ClassSteps.translation(binding, trace));
     }
     var steps =
         trace.steps().stream().map(it -> new Step(it.line(), unescaped(it.call()), it.state()));
     return new Trace(file, trace.line(), trace.head(), steps.toList(), trace.repeated());
   }
 
-  private void requireVariables(String file, int line, Value state) {
+  private void requireVariables(
+      String file, int line, Value state, BiFunction<Object, Integer, Value> translation) {
     var given = WrongSpec.variables(state);
-    var translation = ClassSteps.translation(binding, state);
     var expected =
         Walk.all(binding.system()).stream()
-            .map(walk -> WrongSpec.variables(translation.apply(walk.state())))
+            .map(walk -> WrongSpec.variables(translation.apply(walk.state(), 0)))
             .toList();
     if (!expected.contains(given)) {
       throw new BadTrace(

@@ -10,11 +10,11 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import tern.checker.conform.ByName;
 import tern.tla.trace.Form;
 
 /// Describes the structure ([Form]) that the values of a Java type have in TLA+, as translated by
-/// [tern.checker.conform.ByName]. Where a record type contains itself, the inner occurrence is
-/// described without fields.
+/// [ByName]. Where a record type contains itself, the inner occurrence is described without fields.
 final class Forms {
   private static final String TAG = "type";
   private static final Set<Class<?>> WHOLE_NUMBERS =
@@ -36,6 +36,20 @@ final class Forms {
   /// Returns the TLA+ structure (`Form`) of each component of a record class, by component name.
   static Map<String, Form> of(Class<?> record) {
     return new Forms().record(record).fields();
+  }
+
+  /// Returns the structure of a spec's variables, which are a record or a map from their names. In
+  /// a map, the values show only whether a variable is a set.
+  static Map<String, Form> ofVariables(Object variables) {
+    if (!(variables instanceof Map<?, ?> map)) {
+      return of(variables.getClass());
+    }
+    var forms = new HashMap<String, Form>();
+    map.forEach((name, value) ->
+        forms.put(
+            String.valueOf(name),
+            value instanceof Set ? new Form.SetOf(Form.Atom.OTHER) : Form.Atom.OTHER));
+    return forms;
   }
 
   private Form.RecordOf record(Class<?> type) {
@@ -80,7 +94,7 @@ final class Forms {
   private Form union(Class<?> type) {
     var alternatives = new HashMap<String, Form.RecordOf>();
     for (var permitted : type.getPermittedSubclasses()) {
-      alternatives.put(permitted.getSimpleName(), record(permitted));
+      alternatives.put(ByName.tag(permitted), record(permitted));
     }
     return new Form.OneOf(TAG, alternatives);
   }

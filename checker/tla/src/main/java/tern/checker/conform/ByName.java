@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -51,13 +50,18 @@ public final class ByName<S, E> implements Translation<S, E> {
   private final Map<Class<?>, List<Method>> accessors = new ConcurrentHashMap<>();
   private final Map<Class<?>, Layout> layouts = new ConcurrentHashMap<>();
   private final boolean total;
+  private final boolean infers;
 
   /// Creates a translation that rejects the values that TLA+ does not have.
   public ByName() {
-    this(false);
+    this(false, false);
   }
 
-  private ByName(boolean total) {
+  /// Creates a translation.
+  ///
+  /// @param infers whether the spec's values decide the [Layout] of each record class
+  ByName(boolean total, boolean infers) {
+    this.infers = infers;
     this.total = total;
   }
 
@@ -67,16 +71,16 @@ public final class ByName<S, E> implements Translation<S, E> {
   ///
   /// Internal: this method may change with any release.
   public static ByName<Object, Object> total() {
-    return new ByName<>(true);
+    return new ByName<>(true, false);
   }
 
-  /// Returns a translation of states that accepts every value, as [#total] does, and writes records
-  /// as the spec does in `states`.
+  /// Returns a translation of states that accepts every value, as [#total] does. Its second
+  /// argument is a state of the spec, which shows how records are written.
   ///
   /// Internal: this method may change with any release.
-  public static Function<Object, Value> like(List<Value> states) {
-    var names = total();
-    return state -> names.state(state, states::stream);
+  public static BiFunction<Object, Value, Value> inferring() {
+    var names = new ByName<>(true, true);
+    return (state, sample) -> names.state(state, () -> Stream.of(sample));
   }
 
   /// Returns the tag of a record class: its [SpecTag], or else its simple name.
@@ -92,8 +96,7 @@ public final class ByName<S, E> implements Translation<S, E> {
     return state(state, Samples.NONE);
   }
 
-  /// Translates a state. A record class that occurs for the first time gets its [Layout] from the
-  /// spec's `states`, and keeps it.
+  /// Translates a state, with the spec's `states` as samples for its variables.
   Value state(@Nullable Object state, Samples states) {
     return switch (state) {
       case Record variables -> Value.record(fields(variables, byName(states)));
@@ -224,7 +227,8 @@ public final class ByName<S, E> implements Translation<S, E> {
 
   private Value record(Record record, Samples samples) {
     var type = record.getClass();
-    var layout = layouts.computeIfAbsent(type, it -> Layout.infer(it, samples, layouts));
+    var known = infers ? layouts.get(type) : layouts.computeIfAbsent(type, Layout::standard);
+    var layout = known == null ? Layout.infer(type, samples, layouts) : known;
     return layout.value(
         fields(
             record,

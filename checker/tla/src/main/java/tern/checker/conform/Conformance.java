@@ -182,10 +182,7 @@ public final class Conformance<S, E> implements GraphListener {
       events.merge(edge.event(), 1L, Long::sum);
       find(edge.target());
     }
-    edges.stream()
-        .map(KernelSide.Edge::target)
-        .filter(it -> !found.get(it))
-        .forEach(kernel::forget);
+    edges.stream().filter(edge -> !found.get(edge.target())).forEach(kernel::forget);
     return null;
   }
 

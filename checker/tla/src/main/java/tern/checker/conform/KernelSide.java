@@ -116,13 +116,14 @@ final class KernelSide<S, E> {
       hash.addInitial(digest(number));
     }
     hash.addTruths(digest(number), truths(number));
-    forget(number);
-  }
-
-  /// Stops caching the translation of a state.
-  void forget(int number) {
     frontier.remove(number);
     taken.set(number);
+  }
+
+  /// Drops the translations of a step that was left out, since they may be provisional.
+  void forget(Edge<E> edge) {
+    frontier.remove(edge.target());
+    actions.remove(edge.event());
   }
 
   private GraphHash.Digest digest(int number) {

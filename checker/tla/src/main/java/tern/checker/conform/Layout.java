@@ -34,14 +34,21 @@ record Layout(boolean tuple, String field, @Nullable String tag) {
     return new Layout(false, TAG_FIELD, tagged ? ByName.tag(type) : null);
   }
 
-  /// Returns the only layout of a class that fits any of the `samples`. If there is none, returns a
-  /// layout that shows the class's own tag where the spec has its tags.
+  /// Returns the only layout of a class that fits any of the `samples`, and adds it to `known`. If
+  /// there is none, returns a provisional layout with the class's own tag where the spec has tags.
   ///
   /// @param samples the spec's values at the place where a record of the class has been found
-  /// @param known the layouts of other classes
   static Layout infer(Class<?> type, Samples samples, Map<Class<?>, Layout> known) {
-    var standard = standard(type);
     var fitting = samples.get().flatMap(it -> of(type, it).stream()).distinct().toList();
+    var layout = choose(type, fitting, known);
+    if (fitting.contains(layout)) {
+      known.put(type, layout);
+    }
+    return layout;
+  }
+
+  private static Layout choose(Class<?> type, List<Layout> fitting, Map<Class<?>, Layout> known) {
+    var standard = standard(type);
     if (fitting.contains(standard)) {
       return standard;
     }

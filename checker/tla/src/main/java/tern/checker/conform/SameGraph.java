@@ -125,7 +125,8 @@ public final class SameGraph<S, E> {
   /// @throws AssertionError if the graphs differ, or the spec violates a property that its `.cfg`
   ///   file names; the message shows the steps that lead there
   public Certificate require() {
-    var result = compare();
+    var comparison = comparison();
+    var result = run(comparison);
     var name =
         protocol.getClass().isHidden() ? "The protocol" : protocol.getClass().getSimpleName();
     var sides = name + " and " + module.getFileName();
@@ -134,23 +135,25 @@ public final class SameGraph<S, E> {
       case Outcome.Different unused -> throw new AssertionError(result.text(sides));
       default ->
           throw new IllegalStateException(
-              "%s fill the heap after %,d equal states: bound every counter and list, for example with a CONSTRAINT"
-                  .formatted(sides, result.states()));
+              "%s fill the heap after %,d equal states: %s"
+                  .formatted(sides, result.states(), comparison.adviceOnLimit()));
     };
   }
 
   /// Explores the protocol and its spec, and returns the result of comparing their state graphs.
   /// The result is [Outcome.Unfinished] if the states fill the heap.
   public Outcome run() {
-    return compare().outcome();
+    return run(comparison()).outcome();
   }
 
-  private ComparisonResult compare() {
+  private SpecComparison<S, E> comparison() {
+    return new SpecComparison<>(protocol, module, options, mapping, required);
+  }
+
+  private ComparisonResult run(SpecComparison<S, E> comparison) {
     var limits =
         new Limits(Limits.NONE.states(), Limits.NONE.time(), Runtime.getRuntime().maxMemory());
-    var result =
-        new SpecComparison<>(protocol, module, options, mapping, required)
-            .run(tlc, limits, ConformProgress.NONE);
+    var result = comparison.run(tlc, limits, ConformProgress.NONE);
     // A test that passes shows nothing of its certificate.
     result.scope().warnings().forEach(warning -> System.err.println("tern: warning: " + warning));
     return result;

@@ -75,6 +75,12 @@ public final class SpecComparison<S, E> {
     var unused = new ClassTranslation<>(mapping).state(state);
   }
 
+  /// Returns the advice for a comparison that has reached a limit.
+  public String adviceOnLimit() {
+    return "bound every counter and list, for example with a CONSTRAINT"
+        + (config.entries(Set.of("VIEW")).isEmpty() ? "" : " (the comparison leaves out the VIEW)");
+  }
+
   /// Whether steps must agree in their actions, and not only in their states.
   public boolean comparesNames() {
     return mapping.actions() != null;
