@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
@@ -44,9 +45,9 @@ final class FairSteps<E> implements Demands.Conditions<E> {
   }
 
   @Override
-  public List<Condition> of(E event, int node, boolean owed) {
+  public List<Condition> of(E event, int node, boolean owed, Supplier<?> state) {
     Object own = event instanceof Unreliable.OfProtocol<?> wrapped ? wrapped.event() : event;
-    var step = new Fairness.Labelled(own, system.action(event), node, owed);
+    var step = new Fairness.Labelled(own, system.action(event), node, owed, state);
     actions.add(step.action());
     var conditions = new ArrayList<Condition>();
     for (var fairness : declared) {

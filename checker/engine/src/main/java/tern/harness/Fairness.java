@@ -2,10 +2,13 @@ package tern.harness;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Guard;
 import tern.checker.engine.liveness.Demands.Condition;
 
 /// A fairness assumption for chosen steps, for [Check#fair] and [Assumes#fairness]. Immutable.
@@ -31,7 +34,7 @@ public final class Fairness<T> {
   }
 
   /// A step as a declaration sees it.
-  record Labelled(Object event, String action, int node, boolean owed) {}
+  record Labelled(Object event, String action, int node, boolean owed, Supplier<?> state) {}
 
   /// A way to split the chosen steps into conditions.
   private record Split(String name, Function<Labelled, ?> key) {}
@@ -133,9 +136,25 @@ public final class Fairness<T> {
   ///
   /// @param name the name of the remaining steps in reports
   public Fairness<T> where(String name, Predicate<? super T> test) {
+    return narrowed(name, step -> test.test(Fairness.<T>event(step)));
+  }
+
+  /// Narrows the chosen steps by their event and the state from which they are taken. Give the
+  /// lambda's parameters their types, as in `(State s, Return e) -> ...`.
+  ///
+  /// @param name the name of the remaining steps in reports
+  @SuppressWarnings("unchecked") // a wrong type is reported as an exception of the declaration
+  public <S> Fairness<T> where(String name, BiPredicate<S, ? super T> test) {
+    return narrowed(
+        name,
+        step ->
+            Guard.test(
+                name, state -> test.test(state, Fairness.<T>event(step)), (S) step.state.get()));
+  }
+
+  private Fairness<T> narrowed(String name, Predicate<Labelled> test) {
     requireChosen();
-    return new Fairness<>(
-        strength, name, chosen.and(it -> test.test(Fairness.<T>event(it))), splits);
+    return new Fairness<>(strength, name, chosen.and(test), splits);
   }
 
   /// Makes a separate condition of each event: each action with each value of its parameters.

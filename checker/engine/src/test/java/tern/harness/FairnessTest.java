@@ -128,6 +128,17 @@ class FairnessTest {
     assertEquals(List.of(), loop(door().fair(strong("Pass")).run()));
   }
 
+  @Test
+  void theChoiceOfStepsMayDependOnTheState() {
+    var first = weak(Spin.class).where("first", it -> it.wheel() == 1);
+    Function<Integer, Fairness<?>> secondAt =
+        at ->
+            strong(Spin.class)
+                .where("second", (Integer s, Spin it) -> s.equals(at) && it.wheel() == 2);
+    assertTrue(wheels().fair(first, secondAt.apply(3)).run().holds());
+    assertFalse(wheels().fair(first, secondAt.apply(1)).run().holds());
+  }
+
   /// Two nodes that each flip their own bit with the same event.
   private static TwoNodes flippers(boolean owed) {
     return new TwoNodes(
@@ -228,7 +239,12 @@ class FairnessTest {
           return steps;
         });
     assertTrue(
-        ladder.inevitably("Top", s -> s == top).fair(strong(Spin.class).each()).run().holds());
+        ladder
+            .threads(1)
+            .inevitably("Top", s -> s == top)
+            .fair(strong(Spin.class).each())
+            .run()
+            .holds());
   }
 
   @Test

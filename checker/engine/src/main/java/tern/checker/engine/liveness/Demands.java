@@ -3,6 +3,7 @@ package tern.checker.engine.liveness;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The liveness properties to check, and the fairness assumption under which they must hold.
@@ -34,7 +35,7 @@ public record Demands<S, E>(
         properties,
         tasks,
         List.of(),
-        (event, node, owed) -> {
+        (event, node, owed, state) -> {
           var key = source.apply(event);
           return key == null ? List.of() : List.of(new Condition(key, false, owed));
         });
@@ -58,8 +59,10 @@ public record Demands<S, E>(
   /// A fairness assumption: any number of conditions, which may overlap.
   @FunctionalInterface
   public interface Conditions<E> {
-    /// Returns the conditions that a step belongs to. Called once for each distinct combination of
-    /// arguments among the steps that change the state.
-    List<Condition> of(E event, int node, boolean owed);
+    /// Returns the conditions that a step belongs to. Called only for steps that change the state.
+    ///
+    /// @param state supplies the state before the step. Unless it is called, the result is reused
+    ///   for all steps with the same other arguments.
+    List<Condition> of(E event, int node, boolean owed, Supplier<?> state);
   }
 }

@@ -20,6 +20,11 @@ final class FairSources<E> {
   /// The latest label of each event, by the event's number.
   private final List<@Nullable Label> labels = new ArrayList<>();
 
+  /// The labels of steps whose conditions depend on the state, so that equal ones are stored once.
+  private final Map<List<?>, Label> ofStates = new HashMap<>();
+
+  private boolean readsState;
+
   /// An event at a node, with the numbers of the conditions that its steps enable and satisfy.
   ///
   /// @param other a label of the same event at another node or with another `owed`, or null
@@ -43,12 +48,25 @@ final class FairSources<E> {
         return known;
       }
     }
-    var conditions = fairness.of(cursor.event(event), node, owed);
-    int[] enables = numbers(conditions.stream().filter(Condition::enables));
-    var label =
-        new Label(event, node, owed, enables, numbers(conditions.stream()), labels.get(event));
+    readsState = false;
+    var conditions = fairness.of(cursor.event(event), node, owed, this::state);
+    if (readsState) {
+      return ofStates.computeIfAbsent(
+          List.of(event, conditions), key -> label(event, owed, conditions, null));
+    }
+    var label = label(event, owed, conditions, labels.get(event));
     labels.set(event, label);
     return label;
+  }
+
+  private Object state() {
+    readsState = true;
+    return cursor.state();
+  }
+
+  private Label label(int event, boolean owed, List<Condition> conditions, @Nullable Label other) {
+    int[] enables = numbers(conditions.stream().filter(Condition::enables));
+    return new Label(event, cursor.node(), owed, enables, numbers(conditions.stream()), other);
   }
 
   private int[] numbers(Stream<Condition> conditions) {

@@ -149,7 +149,7 @@ record SmallGraph(
                 assumed.premise()::contains,
                 assumed.atStart(),
                 state -> !tasksIn(state).contains(RESPONSE.what()))),
-        (edge, node, owed) ->
+        (edge, node, owed, state) ->
             assumed.fairness().stream()
                 .filter(it -> it.sources().contains(edge.source()))
                 .map(it -> new Condition(it, it.strong(), true))
