@@ -16,8 +16,8 @@ import tern.harness.Plain;
 /// @param temporal the properties that both sides have, but whose formula in the spec is about
 ///   steps or behaviours
 /// @param checkedByTlc the properties of the configuration that TLC found to hold in the spec
-/// @param notes one line for each entry of the configuration that was ignored, or that changes the
-///   spec, and one if only the Java side assumes fairness
+/// @param notes one line for each entry of the configuration that was left out or that changes the
+///   spec, for each other limit of the comparison, and for each inferred tuple or tag
 /// @param warnings the constructs of the spec that this TLC is known to evaluate wrongly
 public record ComparisonScope(
     String tlcVersion,
