@@ -56,7 +56,7 @@ final class ClassConformance {
     boolean ownNames = comparison.comparesNames() && !(binding.system() instanceof SpecMapping);
     if (result.graphs() instanceof Outcome.Different(var mismatch, _)
         && (ownNames || mismatch instanceof Mismatch.Beginning)) {
-      WrongSpec.rejectIfNamesDiffer(mismatch, binding, module);
+      WrongSpec.rejectIfNamesDiffer(mismatch, result.actions(), binding, module);
     }
     return new CommandResult(
         () -> result.outcome() instanceof Outcome.Equal,

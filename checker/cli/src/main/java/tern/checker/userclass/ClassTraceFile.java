@@ -2,6 +2,7 @@ package tern.checker.userclass;
 
 import static java.util.stream.Collectors.joining;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -141,9 +142,9 @@ record ClassTraceFile(ClassBinding binding) {
 
   /// Parses a trace; throws a [BadTrace] unless its first state has the variables of the class.
   Trace parse(String file, String text) {
-    var spec =
-        new TraceSpec(
-            Forms.of(binding.initial().getClass()), ClassSteps.actions(binding)::contains);
+    var actions = new HashSet<>(ClassSteps.actions(binding));
+    actions.remove("Next"); // TLC also gives this name to steps that the class names more closely
+    var spec = new TraceSpec(Forms.of(binding.initial().getClass()), actions::contains);
     var trace = TraceReader.parse(file, text, spec);
     if (binding.system() instanceof SpecMapping && ClassSteps.isOfSpec(trace)) {
       // The spec's actions are not the class's events, so the states alone determine the steps.

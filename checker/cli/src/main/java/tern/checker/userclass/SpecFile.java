@@ -67,12 +67,6 @@ record SpecFile(Path path) {
     return String.valueOf(path.getFileName());
   }
 
-  /// Whether this module defines `operator`, either itself or by extending a module in the same
-  /// directory.
-  boolean defines(String operator) {
-    return find("^\\s*" + Pattern.quote(operator) + "\\s*(?:\\([^)]*\\))?\\s*==") != null;
-  }
-
   /// Returns the `FILE:LINE` at which an operator is defined, or only the file if the definition is
   /// not found.
   String locationOf(String operator) {

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import tern.checker.bind.Search;
+import tern.checker.conform.ExtraStep;
 import tern.checker.conform.Mismatch;
 import tern.checker.conform.Side;
 import tern.checker.engine.Limits;
@@ -24,7 +25,10 @@ final class WrongSpec {
 
   /// Throws a [UserError] if `mismatch` arises because the user's class and its TLA+ module name
   /// their variables or actions differently. The error gives the relevant location in the module.
-  static void rejectIfNamesDiffer(Mismatch mismatch, ClassBinding protocol, SpecFile module) {
+  ///
+  /// @param specActions the names that the spec's steps can have
+  static void rejectIfNamesDiffer(
+      Mismatch mismatch, Set<String> specActions, ClassBinding protocol, SpecFile module) {
     if (mismatch instanceof Mismatch.Beginning(var spec, var java, _) && !spec.isEmpty()) {
       var specVariables = variables(spec.getFirst());
       var classVariables = variables(java);
@@ -39,33 +43,37 @@ final class WrongSpec {
       }
     }
     if (mismatch instanceof Mismatch.Steps(_, _, var extra)) {
+      boolean renamed = extra.stream().map(ExtraStep::side).distinct().count() > 1;
+      var advice = renamed ? "; to compare only the states, add --without-names" : "";
       for (var step : extra) {
         var action = step.action().name();
         if (step.side() == Side.SPEC && !ClassSteps.actions(protocol).contains(action)) {
-          requireEvent(action, protocol, module);
+          requireEvent(action, protocol, module, advice);
         }
-        if (step.side() == Side.KERNEL && !module.defines(action)) {
+        if (step.side() == Side.KERNEL && !specActions.contains(action)) {
           throw new UserError(
-              "%s: the spec has no action named %s, which is an event of %s"
-                  .formatted(module.locationOf("Next"), action, protocol.name()));
+              "%s: the spec has no action named %s, which is an event of %s%s"
+                  .formatted(module.locationOf("Next"), action, protocol.name(), advice));
         }
       }
     }
   }
 
   /// Throws a [UserError] if the class is small enough to explore, and never takes `action`.
-  private static void requireEvent(String action, ClassBinding protocol, SpecFile module) {
+  private static void requireEvent(
+      String action, ClassBinding protocol, SpecFile module, String advice) {
     var limits = new Limits(SMALL, protocol.limits().time(), protocol.limits().heap());
     var graph = Search.explore(protocol.name(), protocol.system(), List.of(), limits);
     var actions = ClassSteps.actions(protocol, graph);
     if (graph.complete() && !actions.contains(action)) {
       throw new UserError(
-          "%s: %s has no event named %s%s"
+          "%s: %s has no event named %s%s%s"
               .formatted(
                   module.locationOf(action),
                   protocol.name(),
                   action,
-                  Nearest.hint(action, actions, protocol.name() + " has")));
+                  Nearest.hint(action, actions, protocol.name() + " has"),
+                  advice));
     }
   }
 

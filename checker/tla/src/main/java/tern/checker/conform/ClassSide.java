@@ -231,11 +231,4 @@ final class ClassSide<S, E> implements GraphListener, Leeway {
   @Nullable Value start() {
     return conformance == null ? null : conformance.start();
   }
-
-  /// Throws a [tern.tla.UserError] if the steps differ only for lack of a feature.
-  void rejectUnsupported() {
-    if (conformance != null && names) {
-      Unsupported.reject(conformance.unmatched(), outline);
-    }
-  }
 }

@@ -2,6 +2,7 @@ package tern.checker.conform;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.ActionCall;
@@ -16,11 +17,13 @@ import tern.harness.Plain;
 /// @param start the initial state from which the steps to a mismatch begin; null if there is only
 ///   one initial state, or no such steps
 /// @param hints the likely causes of the difference
+/// @param actions the names that the spec's steps can have
 /// @param violation the spec's violation of a property in its configuration; null if TLC found none
 public record ComparisonResult(
     Outcome graphs,
     @Nullable Value start,
     List<String> hints,
+    Set<String> actions,
     Mismatch.@Nullable Violation violation,
     ComparisonScope scope) {
 

@@ -4,18 +4,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TraceStep;
+import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Fn;
 import tern.checker.value.SetOf;
 import tern.checker.value.Str;
 import tern.checker.value.Tuple;
 import tern.checker.value.Value;
 
-/// Recognises the mismatches that come from the names in a user's class, and not from its steps.
+/// Recognises the common causes of a failed comparison.
 final class Hints {
+  private static final Pattern MISSING_MODULE =
+      Pattern.compile("Cannot find source file for module (\\w+)");
+
   private Hints() {}
 
   /// Returns one line for each likely cause of a mismatch.
@@ -30,7 +36,42 @@ final class Hints {
       hints.add(
           "These steps differ only in their names. To compare without names, use withoutNames() or --without-names.");
     }
+    if (hints.isEmpty() && mismatch instanceof Mismatch.Steps difference) {
+      hints.addAll(ofOutcomes(difference, steps));
+    }
     return hints;
+  }
+
+  /// Returns a line if all steps that one side lacks change nothing, or if that side only lacks a
+  /// further outcome of an action.
+  private static List<String> ofOutcomes(Mismatch.Steps difference, Conformance.Unmatched steps) {
+    if (steps.spec().isEmpty() == steps.kernel().isEmpty()) {
+      return List.of();
+    }
+    var lacking = steps.spec().isEmpty() ? "spec" : "class";
+    var extra = steps.spec().isEmpty() ? steps.kernel() : steps.spec();
+    if (successors(extra).equals(Set.of(difference.state()))) {
+      return List.of("The %s lacks only steps that change nothing.".formatted(lacking));
+    }
+    return difference.extra().stream()
+        .filter(it -> it.action().equals(it.nearest()))
+        .limit(1)
+        .map(it ->
+            "%s has several outcomes here, and the %s lacks one of them."
+                .formatted(it.action(), lacking))
+        .toList();
+  }
+
+  /// Returns `failure`, or an exception that also says what to do if a module is missing.
+  static TlcException explained(TlcException failure) {
+    var missing = MISSING_MODULE.matcher(failure.fault().message());
+    if (!missing.find()) {
+      return failure;
+    }
+    var message =
+        "cannot find the module %s: put %1$s.tla beside the spec, or name its directory or jar with --library or SameGraph's library(...)"
+            .formatted(missing.group(1));
+    return new TlcException(new Fault(Fault.Kind.PARSE, message, failure.fault().spots()), null);
   }
 
   private static Set<Value> successors(List<TraceStep> steps) {

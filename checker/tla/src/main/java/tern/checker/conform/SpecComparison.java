@@ -96,7 +96,6 @@ public final class SpecComparison<S, E> {
   /// Compares the state graphs until they differ or a limit is reached.
   ///
   /// @throws TlcException if TLC cannot read the spec
-  /// @throws UserError if the spec needs a feature that the comparison does not support
   public ComparisonResult run(TlcJar tlc, Limits limits, ConformProgress progress) {
     long begin = System.nanoTime();
     Supplier<Limits> left =
@@ -127,7 +126,6 @@ public final class SpecComparison<S, E> {
         verdict = run(tlc, apart.module(), unchecked, side, left.get().time()).verdict();
       }
       var graphs = side.outcome(verdict);
-      side.rejectUnsupported();
       var scope =
           new ScopeFinder(protocol, module, config, side.outline())
               .scope(properties, side.notes(), graphs instanceof Outcome.Equal, tlc, first);
@@ -135,10 +133,11 @@ public final class SpecComparison<S, E> {
           graphs instanceof Outcome.Equal(var it) ? new Outcome.Equal(it.with(scope)) : graphs,
           side.start(),
           graphs instanceof Outcome.Different it ? side.hints(it.mismatch()) : List.of(),
+          side.outline().actions(),
           violation,
           scope);
     } catch (TlcException e) {
-      throw Unsupported.explained(e);
+      throw Hints.explained(e);
     }
   }
 

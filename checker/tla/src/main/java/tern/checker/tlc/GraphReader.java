@@ -36,7 +36,7 @@ final class GraphReader {
 
   private boolean begin(ByteReader in) {
     heading = SpecHeading.read(in);
-    listener.outline(SpecOutline.read(in, heading));
+    listener.outline(SpecOutline.read(in));
     int count = in.readCount();
     ValueDecoder states = new ValueDecoder(in);
     List<Value> initial = new ArrayList<>();

@@ -1,9 +1,9 @@
 package tern.checker.tlc;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.value.ByteReader;
 
@@ -11,7 +11,8 @@ import tern.checker.value.ByteReader;
 ///
 /// @param operators the operators of the root module by name, including those that it extends or
 ///   instantiates
-/// @param actions the names of the actions into which the next-state relation splits
+/// @param actions the names of the actions into which the next-state relation splits, and of those
+///   that they call
 /// @param fairness whether the specification has a fairness condition or another temporal conjunct
 public record SpecOutline(Map<String, Operator> operators, Set<String> actions, boolean fairness) {
   /// The definition of an operator.
@@ -25,13 +26,16 @@ public record SpecOutline(Map<String, Operator> operators, Set<String> actions, 
     actions = Set.copyOf(actions);
   }
 
-  static SpecOutline read(ByteReader in, SpecHeading heading) {
+  static SpecOutline read(ByteReader in) {
     var operators = new HashMap<String, Operator>();
     for (int i = in.readCount(); i > 0; i--) {
       operators.put(
           in.readString(), new Operator(in.readCount(), in.readCount(), Fault.Spot.read(in)));
     }
-    var actions = heading.actions().stream().map(ActionCall::name).collect(Collectors.toSet());
+    var actions = new HashSet<String>();
+    for (int i = in.readCount(); i > 0; i--) {
+      actions.add(in.readString());
+    }
     return new SpecOutline(operators, actions, in.readByte() != 0);
   }
 }

@@ -10,6 +10,7 @@ import tern.checker.value.ByteWriter;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tlc2.tool.Action;
+import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 import tlc2.value.IValue;
 
@@ -81,12 +82,27 @@ final class InnerActions {
     return chains;
   }
 
-  /// Whether a formula may call an action.
   private boolean calls(SemanticNode formula) {
-    SpecTree tree = new SpecTree(spec.tool(), List.of(formula));
+    return called(spec.tool(), List.of(formula)).findAny().isPresent();
+  }
+
+  /// Returns every name that a step of the spec may have.
+  static Set<String> names(LoadedSpec spec) {
+    List<SemanticNode> formulas = spec.actions().stream().map(it -> it.action().pred).toList();
+    return Stream.concat(
+            spec.actions().stream().map(NamedAction::name), called(spec.tool(), formulas))
+        .flatMap(InnerActions::spellings)
+        .collect(Collectors.toSet());
+  }
+
+  /// Returns the names of the actions that these formulas may call.
+  private static Stream<String> called(ITool tool, List<SemanticNode> formulas) {
+    SpecTree tree = new SpecTree(tool, formulas);
     return tree.calls(0)
-        .anyMatch(call ->
-            tree.lookup(call.getOperator()) instanceof OpDefNode it && Branches.isAction(it));
+        .flatMap(call ->
+            tree.lookup(call.getOperator()) instanceof OpDefNode it && Branches.isAction(it)
+                ? Stream.of(it.getName().toString())
+                : Stream.empty());
   }
 
   private Chain chain(NamedAction outer, Branches branches, Branches.Branch branch) {
@@ -105,13 +121,13 @@ final class InnerActions {
     return new Chain(calls, main);
   }
 
-  /// Adds a call. An action `I!Send` of an instance is also added as `Send`, a name that Java
-  /// allows.
   private static void add(
       List<NamedAction> calls, String name, List<IValue> parameters, Action outer) {
-    calls.add(new NamedAction(name, parameters, outer));
-    if (name.contains("!")) {
-      calls.add(new NamedAction(name.substring(name.lastIndexOf('!') + 1), parameters, outer));
-    }
+    spellings(name).forEach(it -> calls.add(new NamedAction(it, parameters, outer)));
+  }
+
+  /// Returns an action's name, and for `I!Send` of an instance also `Send`, which Java allows.
+  private static Stream<String> spellings(String name) {
+    return Stream.of(name, name.substring(name.lastIndexOf('!') + 1)).distinct();
   }
 }

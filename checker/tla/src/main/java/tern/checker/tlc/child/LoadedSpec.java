@@ -140,7 +140,8 @@ final class LoadedSpec {
     actions.forEach(action -> action.write(out, encoder));
   }
 
-  /// Writes the operators of the root module, and whether the specification has fairness.
+  /// Writes the operators of the root module, the names that steps can have, and whether the
+  /// specification has fairness.
   void writeOutline(ByteWriter out) {
     OpDefNode[] operators = processor(tool).getRootModule().getOpDefs();
     out.writeCount(operators.length);
@@ -150,6 +151,9 @@ final class LoadedSpec {
       out.writeCount(operator.getLevel());
       Faults.spot(operator.getLocation()).write(out);
     }
+    Set<String> actionNames = InnerActions.names(this);
+    out.writeCount(actionNames.size());
+    actionNames.forEach(out::writeString);
     out.writeByte(tool.getTemporals().length > 0 ? 1 : 0);
   }
 

@@ -23,7 +23,8 @@ public final class Reply {
   public static final int ERROR = 6;
 
   /// The first frame of a state graph. Contains the spec's variables and actions, as in [#READY],
-  /// then its operators, whether it has fairness, and the initial states.
+  /// then its operators, the names that its steps can have, whether it has fairness, and the
+  /// initial states.
   public static final int BEGINNING = 7;
 
   /// A part of the state graph: several states with their outgoing steps. Each entry holds the
