@@ -52,7 +52,7 @@ final class Eventually<S, E> {
     warnings.addAll(fair.warnings());
     for (var it : wanted) {
       if (it.kind() == Kind.LEADS_TO && isNeverTrue(premise(it)) && !throwing.contains(it)) {
-        warnings.add("the premise of " + it.name() + " is true in no reachable state");
+        warnings.add("the premise of " + it.name() + " is true in none of the states found");
       }
     }
     return results;

@@ -295,7 +295,8 @@ class FairnessTest {
   void aPremiseThatIsNeverTrueIsReported() {
     var result = counter().leadsTo("Empty", s -> s == 4, s -> false).run();
     assertTrue(result.holds());
-    assertEquals(List.of("the premise of Empty is true in no reachable state"), result.warnings());
+    assertEquals(
+        List.of("the premise of Empty is true in none of the states found"), result.warnings());
   }
 
   @Test
