@@ -72,8 +72,8 @@ public final class Actors<M> {
     return add(name, indices(name, count), actor, false);
   }
 
-  /// Adds a group of actors that are interchangeable, so that symmetry can reduce the search.
-  /// Neither an actor nor a property may then depend on the order or the numbers of the members.
+  /// Adds a group of actors that are interchangeable, for [Check#symmetry()] to exploit. Neither an
+  /// actor nor a property may then depend on the order or the numbers of the members.
   public <S> Group<S> addSymmetric(String name, int count, Actor<S, M> actor) {
     return add(name, indices(name, count), actor, true);
   }

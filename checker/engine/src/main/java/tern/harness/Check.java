@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Bounded;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Guard;
@@ -37,6 +39,8 @@ public final class Check<S, E> {
   private final List<Predicate<S>> bounds = new ArrayList<>();
   private List<Property<S>> properties = List.of();
   private @Nullable List<Fairness<?>> fairness;
+  private boolean symmetric;
+  private @Nullable UnaryOperator<S> representative;
   private int threads = Runtime.getRuntime().availableProcessors();
   private Limits limits =
       new Limits(10_000_000, Duration.ofMinutes(10), Runtime.getRuntime().maxMemory());
@@ -47,13 +51,11 @@ public final class Check<S, E> {
   private record Explored<S, N, M, E>(
       NodeSystem<S, N, M, E> system, List<Question<S, N>> questions) {
     StateGraph<S, E> explore(Check<S, E> check) {
-      var all = new ArrayList<>(Check.<S, N>questions(check.properties));
-      all.addAll(questions);
       var bounded = Guard.within(system, check.bounds);
       Purity.requireStartWithinBound(bounded);
-      return new Explorer(check.threads)
-          .catching()
-          .explore(bounded, all, check.limits, ExploreProgress.NONE);
+      return check.symmetric
+          ? check.explore(Guard.of(check.reduced()), List.of())
+          : check.explore(bounded, questions);
     }
 
     Explored<S, N, M, E> withoutQuestions() {
@@ -212,6 +214,39 @@ public final class Check<S, E> {
     return this;
   }
 
+  /// Explores only one state out of each set of equivalent states. The protocol declares which are
+  /// equivalent, through [Symmetric] or [Actors#addSymmetric]. Counterexamples consist of the
+  /// protocol's real steps, but the result's graph has the representatives.
+  ///
+  /// The run throws an [InvalidProtocolException] if it finds that the symmetry does not hold, or
+  /// if there is a liveness property.
+  public Check<S, E> symmetry() {
+    symmetric = true;
+    return this;
+  }
+
+  /// Like [#symmetry()], with a function that does the job of [Symmetric#representative].
+  public Check<S, E> symmetry(UnaryOperator<S> representative) {
+    this.representative = Objects.requireNonNull(representative, "representative");
+    return symmetry();
+  }
+
+  /// Returns the protocol under symmetry reduction.
+  ///
+  /// Internal: this method may change with any release.
+  public StateMachine<S, E> reduced() {
+    return reduction();
+  }
+
+  private Reduced<S, E> reduction() {
+    if (!protocol.questions().isEmpty()) {
+      throw new InvalidProtocolException(
+          "symmetry reduction cannot check a Question", "use a Property");
+    }
+    var all = Stream.concat(Bounded.of(protocol.system()).stream(), bounds.stream()).toList();
+    return new Reduced<>(protocol.system(), representative, properties, all);
+  }
+
   /// Sets the number of states at which the search gives up (default: ten million).
   public Check<S, E> maxStates(int states) {
     return within(new Limits(states, limits.time(), limits.heap()));
@@ -256,6 +291,12 @@ public final class Check<S, E> {
     return requireEnded(evaluate(protocol.explore(this)));
   }
 
+  private <N> StateGraph<S, E> explore(NodeSystem<S, N, ?, E> system, List<Question<S, N>> more) {
+    var all = new ArrayList<>(Check.<S, N>questions(properties));
+    all.addAll(more);
+    return new Explorer(threads).catching().explore(system, all, limits, ExploreProgress.NONE);
+  }
+
   /// Explores the protocol, and returns the result if every property holds. Intended for tests.
   ///
   /// @throws AssertionError with a diagram of each violation, or if there is no property to check
@@ -289,7 +330,7 @@ public final class Check<S, E> {
   public Result<S, E> evaluate(StateGraph<S, E> graph) {
     var system = protocol.system();
     var fair = new FairSteps<>(system, fairness == null ? FairSteps.declaredBy(system) : fairness);
-    return Verdicts.of(system, properties, fair, graph, paper);
+    return Verdicts.of(system, symmetric ? reduction() : null, properties, fair, graph, paper);
   }
 
   static String steps(int count) {

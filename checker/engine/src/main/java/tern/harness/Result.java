@@ -18,22 +18,25 @@ import tern.checker.engine.StateGraph;
 ///   was checked
 /// @param warnings a sentence for each likely mistake that leaves the verdicts valid, such as a
 ///   [Fairness] that matches no step
+/// @param symmetrySample the number of states on whose steps the symmetry was tested; 0 without
+///   [symmetry reduction][Check#symmetry()]
 public record Result<S, E>(
     StateGraph<S, E> graph,
     int properties,
     List<Violation<S, E>> violations,
     List<String> undecided,
     String fairness,
-    List<String> warnings) {
+    List<String> warnings,
+    int symmetrySample) {
 
-  /// Creates a result without warnings.
+  /// Creates a result without warnings or symmetry reduction.
   public Result(
       StateGraph<S, E> graph,
       int properties,
       List<Violation<S, E>> violations,
       List<String> undecided,
       String fairness) {
-    this(graph, properties, violations, undecided, fairness, List.of());
+    this(graph, properties, violations, undecided, fairness, List.of(), 0);
   }
 
   /// Creates a result in which every property is decided, and none is about liveness.
@@ -89,6 +92,10 @@ public record Result<S, E>(
             ? ""
             : "The bound cut the search at %,d further state%s, checked but not explored.\n"
                 .formatted(cuts(), cuts() == 1 ? "" : "s"))
+        + (symmetrySample == 0
+            ? ""
+            : "States are counted up to symmetry, which was tested on a sample of %,d, not proved.\n"
+                .formatted(symmetrySample))
         + "%,d state%s, %,d step%s, depth %d%s: %s"
             .formatted(
                 states(),

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
@@ -18,6 +19,7 @@ final class Verdicts<S, E> {
   private static final int NONE_REPEATED = -1;
 
   private final NodeSystem<S, ?, ?, E> system;
+  private final @Nullable Reduced<S, E> reduced;
   private final StateGraph<S, E> graph;
   private final Paper paper;
   private final List<Violation<S, E>> violations = new ArrayList<>();
@@ -26,23 +28,33 @@ final class Verdicts<S, E> {
   /// The names of the properties that have thrown, and an empty string if the protocol has.
   private final Set<String> threw = new HashSet<>();
 
-  private Verdicts(NodeSystem<S, ?, ?, E> system, StateGraph<S, E> graph, Paper paper) {
+  private Verdicts(
+      NodeSystem<S, ?, ?, E> system,
+      @Nullable Reduced<S, E> reduced,
+      StateGraph<S, E> graph,
+      Paper paper) {
+    this.reduced = reduced;
     this.system = system;
     this.graph = graph;
     this.paper = paper;
   }
 
   /// Returns the result for `properties`, and for the further questions of `graph`.
+  ///
+  /// @param reduced the reduction of `system` whose graph this is, or null if it is that of
+  ///   `system`
   static <S, E> Result<S, E> of(
       NodeSystem<S, ?, ?, E> system,
+      @Nullable Reduced<S, E> reduced,
       List<Property<S>> properties,
       FairSteps<E> fair,
       StateGraph<S, E> graph,
       Paper paper) {
-    return new Verdicts<>(system, graph, paper).result(properties, fair);
+    return new Verdicts<>(system, reduced, graph, paper).result(properties, fair);
   }
 
   private Result<S, E> result(List<Property<S>> properties, FairSteps<E> fair) {
+    int symmetrySample = reduced == null ? 0 : reduced.test(graph);
     var eventually = new Eventually<>(properties, fair, graph);
     graph.failures().forEach((name, state) -> violated(name, name, graph.path(state)));
     graph.caught().forEach(this::addException);
@@ -60,7 +72,13 @@ final class Verdicts<S, E> {
       addQuestion(question++);
     }
     return new Result<>(
-        graph, checked, violations, undecided, eventually.fairness(), eventually.warnings());
+        graph,
+        checked,
+        violations,
+        undecided,
+        eventually.fairness(),
+        eventually.warnings(),
+        symmetrySample);
   }
 
   /// Adds the violation for an exception. Its name includes the place in the code only if an
@@ -86,7 +104,7 @@ final class Verdicts<S, E> {
       var scope = graph.outside() == 0 ? "complete" : "within the bound";
       int states = graph.size() - graph.outside();
       var what = line("%s is not reachable: %,d states, %s".formatted(name, states, scope));
-      var nowhere = new Path<S, E>(graph.state(StateGraph.INITIAL), List.of());
+      var nowhere = real(new Path<>(graph.state(StateGraph.INITIAL), List.of()));
       violations.add(new Violation<>(name, what, nowhere, List.of(), what + "\n"));
     } else if (!verdict.holds()) {
       var path = graph.witness(question).orElseThrow();
@@ -129,7 +147,7 @@ final class Verdicts<S, E> {
   }
 
   private void violated(String name, String what, Path<S, E> path) {
-    violated(name, what, path, List.of(), NONE_REPEATED);
+    violated(name, what, real(path), List.of(), NONE_REPEATED);
   }
 
   private void violated(
@@ -138,6 +156,10 @@ final class Verdicts<S, E> {
     steps.addAll(cycle);
     var diagram = Walk.along(system, new Path<>(path.initial(), steps)).diagram(repeated, paper);
     violations.add(new Violation<>(name, line(what), path, cycle, diagram + line(what) + "\n"));
+  }
+
+  private Path<S, E> real(Path<S, E> path) {
+    return reduced == null ? path : reduced.real(path);
   }
 
   private static String line(String what) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -42,6 +43,10 @@ public final class Walk<S, N, M, E> {
   private List<Integer> budget;
   private @Nullable History history;
 
+  /// The protocol's moves by their arguments. Only [#stepsFrom] keeps them, and it leaves out the
+  /// descriptions of steps, as both take most of a step's time.
+  private @Nullable Map<Object, List<Move<N, M, E>>> known;
+
   /// The last step taken, with its number and the steps before it. Copies of a walk share it.
   private record History(@Nullable History before, Happening last, int number) {}
 
@@ -69,10 +74,7 @@ public final class Walk<S, N, M, E> {
     this.system = Guard.of(system);
     this.severalStarts = starts.size() > 1;
     this.nodes = List.copyOf(starts.get(start).nodes());
-    this.links =
-        starts.get(start).links().stream()
-            .map(link -> link.stream().map(message -> new Sent<>(message, 0)).toList())
-            .toList();
+    this.links = sentAtStart(starts.get(start).links());
     this.budget = List.copyOf(this.system.purse());
     this.initial = state();
   }
@@ -85,6 +87,11 @@ public final class Walk<S, N, M, E> {
     this.links = other.links;
     this.budget = other.budget;
     this.history = other.history;
+    this.known = other.known;
+  }
+
+  private static <M> List<List<Sent<M>>> sentAtStart(List<List<M>> links) {
+    return links.stream().map(link -> link.stream().map(it -> new Sent<>(it, 0)).toList()).toList();
   }
 
   /// Returns a new walk for each distinct initial state.
@@ -172,6 +179,22 @@ public final class Walk<S, N, M, E> {
     return successors(false).stream().map(Successor::step).toList();
   }
 
+  /// Returns the [#steps] of any state, given by its parts. This walk does not change.
+  ///
+  /// @param known a cache that the caller keeps between calls
+  List<Step<S, E>> stepsFrom(
+      List<N> nodes,
+      List<List<M>> links,
+      List<Integer> budget,
+      Map<Object, List<Move<N, M, E>>> known) {
+    var walk = new Walk<>(this);
+    walk.nodes = List.copyOf(nodes);
+    walk.links = sentAtStart(links);
+    walk.budget = List.copyOf(budget);
+    walk.known = known;
+    return walk.steps();
+  }
+
   /// Returns the enabled steps, without those for which the protocol throws. These are the steps
   /// that [Check] follows.
   public List<Step<S, E>> possibleSteps() {
@@ -248,7 +271,11 @@ public final class Walk<S, N, M, E> {
     var options = new ArrayList<Option<N, M, E>>();
     for (int node = 0; node < nodes.size(); node++) {
       int mover = node;
-      for (var move : results(lenient, () -> system.moves(mover, nodes.get(mover)))) {
+      for (var move :
+          moves(
+              lenient,
+              List.of(node, nodes.get(node)),
+              () -> system.moves(mover, nodes.get(mover)))) {
         options.add(new Option<>(node, -1, 0, move));
       }
     }
@@ -266,7 +293,17 @@ public final class Walk<S, N, M, E> {
   }
 
   private List<Move<N, M, E>> receipts(boolean lenient, int link, N value, M message, int place) {
-    return results(lenient, () -> system.receive(link, value, message, place));
+    return moves(
+        lenient,
+        List.of(link, value, message, place),
+        () -> system.receive(link, value, message, place));
+  }
+
+  private List<Move<N, M, E>> moves(
+      boolean lenient, Object key, Supplier<List<Move<N, M, E>>> call) {
+    return known == null
+        ? results(lenient, call)
+        : known.computeIfAbsent(key, unused -> call.get());
   }
 
   private boolean canBePaid(Move<N, M, E> move) {
@@ -287,7 +324,8 @@ public final class Walk<S, N, M, E> {
       change(option.link(), (link, all) -> channels.deliver(link, all, option.index()));
     }
     nodes = with(nodes, option.node(), move.next());
-    var changes = new ArrayList<>(Differences.between(before, move.next()));
+    var changes =
+        new ArrayList<String>(known == null ? Differences.between(before, move.next()) : List.of());
     if (move.cost() != Move.FREE) {
       budget = with(budget, move.cost(), budget.get(move.cost()) - 1);
       var name = system.budgetName(move.cost());
@@ -301,7 +339,7 @@ public final class Walk<S, N, M, E> {
     }
     var fate = move.effects().contains(new Effect.Lose<M>()) ? Fate.LOST : Fate.DELIVERED;
     return new Happening(
-        StableText.name(move.event()),
+        known == null ? StableText.name(move.event()) : "",
         option.node(),
         received,
         changes,
@@ -353,8 +391,8 @@ public final class Walk<S, N, M, E> {
     return system.name(system.links().get(link).to());
   }
 
-  private static String text(Object message) {
-    return Names.text(message instanceof Mail mail ? mail.content() : message);
+  private String text(Object message) {
+    return known == null ? Names.text(message instanceof Mail mail ? mail.content() : message) : "";
   }
 
   private static <T> List<T> with(List<T> list, int place, T value) {

@@ -62,7 +62,8 @@ record ClassResult(
             violations,
             result.undecided(),
             result.fairness(),
-            result.warnings());
+            result.warnings(),
+            result.symmetrySample());
     var others = Plain.of(String.join(", ", unchecked()));
     return shown + (others.isEmpty() ? "" : "; not checked: " + others) + "\n";
   }
@@ -103,6 +104,9 @@ record ClassResult(
     }
     if (result.cuts() > 0) {
       json.put("cuts", result.cuts()).withObjectProperty("kernel").put("distinct", result.states());
+    }
+    if (result.symmetrySample() > 0) {
+      json.put("symmetrySample", result.symmetrySample());
     }
     if (!result.warnings().isEmpty()) {
       result.warnings().forEach(json.putArray("warnings")::add);

@@ -1,0 +1,63 @@
+package tern.examples;
+
+import static java.util.Comparator.comparing;
+import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import tern.examples.TwoPhaseCommit.Message.Prepared;
+import tern.examples.TwoPhaseCommit.State;
+import tern.examples.actors.TwoPhase;
+import tern.harness.ActorSystem;
+import tern.harness.Actors;
+import tern.harness.Check;
+import tern.harness.Property;
+import tern.harness.World;
+
+class SymmetryTest {
+  /// Numbers the managers in the order of everything that the state holds about them.
+  private static State sorted(State state) {
+    var order =
+        state.rmState().keySet().stream()
+            .sorted(
+                comparing((Integer rm) -> state.rmState().get(rm))
+                    .thenComparing(state.tmPrepared()::contains)
+                    .thenComparing(rm -> state.msgs().contains(new Prepared(rm))))
+            .toList();
+    Function<Integer, Integer> name = rm -> order.indexOf(rm) + 1;
+    return new State(
+        order.stream().collect(toMap(name, state.rmState()::get)),
+        state.tmState(),
+        state.tmPrepared().stream().map(name).collect(toSet()),
+        state.msgs().stream()
+            .map(it -> it instanceof Prepared(int rm) ? new Prepared(name.apply(rm)) : it)
+            .collect(toSet()));
+  }
+
+  @Test
+  void eightManagersHave1461States() {
+    var result = Check.of(new TwoPhaseCommit(8)).symmetry(SymmetryTest::sorted).requireHolds();
+    assertEquals(1461, result.states());
+  }
+
+  @Test
+  void soHaveEightManagersAsActors() {
+    assertEquals(1461, Check.of(new Safety()).symmetry().requireHolds().states());
+  }
+
+  /// Two-phase commit as actors, without its liveness property.
+  record Safety() implements ActorSystem<TwoPhase.Message> {
+    @Override
+    public void define(Actors<TwoPhase.Message> system) {
+      new TwoPhase(8, 0, false).define(system);
+    }
+
+    @Override
+    public List<Property<World<TwoPhase.Message>>> properties() {
+      return ActorSystem.super.properties().stream().filter(it -> !it.kind().isLiveness()).toList();
+    }
+  }
+}
