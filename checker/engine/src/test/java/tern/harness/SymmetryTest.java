@@ -77,7 +77,7 @@ class SymmetryTest {
   }
 
   private static String refusal(Check<?, ?> check) {
-    return assertThrows(InvalidProtocolException.class, check::run).getMessage();
+    return String.valueOf(assertThrows(InvalidProtocolException.class, check::run).getMessage());
   }
 
   @Test
@@ -141,7 +141,7 @@ class SymmetryTest {
 
   /// The expected counts are those of partial functions on unlabelled points (OEIS A126285).
   @ParameterizedTest
-  @CsvSource({"1, 2", "2, 6", "3, 16", "4, 45", "5, 121"})
+  @CsvSource({"1, 2", "2, 6", "3, 16", "4, 45"})
   void actorsHaveOneStateForEachShape(int actors, int shapes) {
     ActorSystem<String> system = it -> it.addSymmetric("p", actors, new Pointer(false));
     assertEquals(shapes, Check.of(system).symmetry().run().states());

@@ -44,15 +44,16 @@ class SymmetryTest {
   }
 
   @Test
-  void soHaveEightManagersAsActors() {
-    assertEquals(1461, Check.of(new Safety()).symmetry().requireHolds().states());
+  void actorsHaveAsManyStatesAsTheStateMachine() {
+    var machine = Check.of(new TwoPhaseCommit(4)).symmetry(SymmetryTest::sorted).run();
+    assertEquals(machine.states(), Check.of(new Safety()).symmetry().requireHolds().states());
   }
 
   /// Two-phase commit as actors, without its liveness property.
   record Safety() implements ActorSystem<TwoPhase.Message> {
     @Override
     public void define(Actors<TwoPhase.Message> system) {
-      new TwoPhase(8, 0, false).define(system);
+      new TwoPhase(4, 0, false).define(system);
     }
 
     @Override

@@ -158,7 +158,7 @@ abstract class BindingCommand extends Subcommand {
 
   void refuseClassOptions() {
     refuse(
-        option -> option.equals("--class-path") || SpecOption.NAMES.contains(option),
+        option -> option.matches("--class-path|--symmetry") || SpecOption.NAMES.contains(option),
         "%s applies only to a protocol written in Java; name a class, such as org.example.Commit, or remove the option");
   }
 

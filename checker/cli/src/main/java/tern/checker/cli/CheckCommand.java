@@ -107,6 +107,7 @@ final class CheckCommand extends BindingCommand {
               + "repeated. The command tern repairs lists the names (default: none).")
   private List<Repair> repairs = new ArrayList<>();
 
+  @Mixin private SymmetryOption symmetry = new SymmetryOption();
   @Mixin private SetOption set = new SetOption();
 
   @Option(
@@ -157,7 +158,7 @@ final class CheckCommand extends BindingCommand {
       ignore("--tlc", "--kernel-only skips TLC");
     }
     if (models.size() == 1 && isClass(models.getFirst())) {
-      return check(load(models.getFirst(), set.over(Map.of())));
+      return check(symmetry.applyTo(load(models.getFirst(), set.over(Map.of()))));
     }
     refuseClassOptions();
     if (!models.isEmpty()) {

@@ -15,6 +15,7 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
+import tern.checker.userclass.ClassBinding;
 import tern.tla.OutputFile;
 import tern.tla.Progress;
 import tern.tla.UserError;
@@ -35,6 +36,7 @@ import tern.words.format.Dot;
     },
     footer = {
       "  tern explore attempts --protocol sound",
+      "  tern explore paxos --set skipsFirstPhase=true",
       "  tern explore cancel --set MaxStops=0 --dot cancel.dot",
       "  tern explore handover --set MaxPins=4 --max-states 1000000 --time 5m",
       "  tern explore bound-all --set MaxExports=3 --max-memory 8g --checkpoint b.ckpt",
@@ -49,8 +51,8 @@ final class ExploreCommand extends BindingCommand {
       completionCandidates = KnownModels.class,
       arity = "0..1",
       description =
-          "A model name that 'tern models' lists, a .cfg file, or the name of a Java class "
-              + "that implements your own protocol. Optional with --resume.")
+          "A model name that 'tern models' lists, a .cfg file, an example such as paxos, or the "
+              + "name of a Java class that implements your own protocol. Optional with --resume.")
   private String name = "";
 
   @Option(
@@ -75,6 +77,7 @@ final class ExploreCommand extends BindingCommand {
               + "for your own Java class).")
   private boolean requireComplete;
 
+  @Mixin private SymmetryOption symmetry = new SymmetryOption();
   @Mixin private ExploreLimits limits = new ExploreLimits();
   @Mixin private CheckpointOptions checkpointOptions = new CheckpointOptions();
   @Mixin private ModelOptions models = new ModelOptions();
@@ -85,9 +88,15 @@ final class ExploreCommand extends BindingCommand {
     Units.within("--threads", threads, 1, MAX_THREADS);
     formats.check(json);
     OutputFile.checkAny(dot);
+    if (dot != null && symmetry.wanted) {
+      throw new UserError("--dot draws every state, so it cannot be combined with --symmetry");
+    }
     var saved = checkpointOptions.check(name);
     if (saved.isEmpty() || isClass(name)) {
-      return explore(bind(models, name));
+      var binding = bind(models, name);
+      return binding instanceof ClassBinding own
+          ? explore(symmetry.applyTo(own))
+          : explore(binding);
     }
     refuseClassOptions();
     var _ = limits.limits(Limits.NONE); // validate before renaming an old checkpoint
@@ -119,7 +128,7 @@ final class ExploreCommand extends BindingCommand {
                   size.get().depth()));
     }
     long begin = System.nanoTime();
-    var graph = graph(binding, binding.system(), effectiveLimits);
+    var graph = graph(binding, binding.searched(), effectiveLimits);
     boolean holds =
         print(binding.evaluate(graph, effectiveLimits, (System.nanoTime() - begin) / 1e9), formats);
     var stop = graph.stopped();

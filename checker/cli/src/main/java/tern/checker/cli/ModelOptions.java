@@ -21,6 +21,7 @@ import tern.checker.model.ModelFile;
 import tern.checker.model.ModelPath;
 import tern.checker.model.Repairs;
 import tern.checker.userclass.ClassPath;
+import tern.checker.userclass.Examples;
 import tern.harness.Plain;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Budget;
@@ -207,6 +208,11 @@ public final class ModelOptions {
           name
               + " is a class, but this command accepts only models of Ceph's protocol; "
               + BindingCommand.FOR_CLASSES);
+    }
+    var example = Examples.nearest(name);
+    if (example.isPresent() && !ModelFile.isThere(directory(), name)) {
+      throw new UserError(
+          "no model %s; did you mean the example %s?".formatted(name, example.get()));
     }
     FilesInUse.reading(directory().resolve("manifest.json")); // read later for the expected results
     var file = ModelFile.find(directory(), name);

@@ -11,6 +11,8 @@ import tern.kernel.journal.Entry;
     name = "models",
     description = {
       "Lists the models and their purposes.",
+      "Commands that take a Java class also take these examples of other protocols: "
+          + "abd-register, paxos, raft-election, two-phase-commit.",
       "Exit code: 0.",
     },
     footer = {"  tern models", "  tern models | grep stop"})

@@ -48,11 +48,13 @@ import tern.words.why.Ending;
 /// @param set the values of the class's record components, from `--set`
 /// @param system the instance of the class; its type arguments are unknown, so they appear as
 ///   `Object`
+/// @param symmetry whether the search for violations is reduced by symmetry
 public record ClassBinding(
     String name,
     ClassPath classPath,
     SortedMap<String, String> set,
-    NodeSystem<Object, Object, Object, Object> system)
+    NodeSystem<Object, Object, Object, Object> system,
+    boolean symmetry)
     implements Binding<Object, Object, Object> {
 
   public ClassBinding {
@@ -68,7 +70,21 @@ public record ClassBinding(
     }
     var protocol = (NodeSystem<Object, Object, Object, Object>) Components.create(name, type, set);
     var _ = Check.of(protocol); // throws if the protocol is not pure
-    return new ClassBinding(name, classPath, set, protocol);
+    return new ClassBinding(name, classPath, set, protocol, false);
+  }
+
+  /// Returns this binding with symmetry reduction.
+  public ClassBinding withSymmetry() {
+    return new ClassBinding(name, classPath, set, system, true);
+  }
+
+  @Override
+  public NodeSystem<Object, Object, ?, Object> searched() {
+    return symmetry ? check().reduced() : system;
+  }
+
+  private Check<Object, Object> check() {
+    return symmetry ? Check.of(system).symmetry() : Check.of(system);
   }
 
   /// Returns the TLA+ module that the user's class names as its specification, or an empty string
@@ -117,7 +133,7 @@ public record ClassBinding(
     }
     set.forEach(
         (key, value) -> words.append(" --set ").append(TraceHead.quoted(key + "=" + value)));
-    return words.toString();
+    return words + (symmetry ? " --symmetry" : "");
   }
 
   @Override
@@ -145,7 +161,7 @@ public record ClassBinding(
   /// Returns the verdicts on the class's properties, including liveness if the graph is complete.
   @Override
   public CommandResult evaluate(StateGraph<Object, Object> graph, Limits limits, double seconds) {
-    return new ClassResult(this, properties(), Check.of(system).within(limits), graph).forCommand();
+    return new ClassResult(this, properties(), check().within(limits), graph).forCommand();
   }
 
   @Override

@@ -18,6 +18,7 @@ import tern.checker.engine.StateGraph;
 import tern.checker.tlc.TlcJar;
 import tern.harness.OneLine;
 import tern.harness.Paper;
+import tern.tla.UserError;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Implements `tern check` for a user's class: checks its properties, then compares it with its
@@ -46,8 +47,12 @@ public final class ClassCheck {
             || !options.equals(ComparisonOptions.DEFAULT)
             || !binding.module().isEmpty()
             || SpecFile.find(binding).isPresent();
+    if (binding.symmetry() && tlc != null && hasSpec) {
+      throw new UserError(
+          "the comparison with a spec needs every state: remove --symmetry, or add --kernel-only");
+    }
     var comparison = tlc != null && hasSpec ? new ClassConformance(binding, module, options) : null;
-    var graph = Search.explore(binding.name(), binding.system(), binding.questions(), limits);
+    var graph = Search.explore(binding.name(), binding.searched(), binding.questions(), limits);
     this.binding = binding;
     this.explored = binding.evaluate(graph, limits, 0);
     this.compared =

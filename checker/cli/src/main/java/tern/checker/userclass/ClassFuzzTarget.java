@@ -53,7 +53,8 @@ final class ClassFuzzTarget implements FuzzTarget {
             plain.name(),
             plain.classPath(),
             plain.set(),
-            (NodeSystem<Object, Object, Object, Object>) system);
+            (NodeSystem<Object, Object, Object, Object>) system,
+            false);
     this.goals = plain.properties(Kind.SOMETIMES).map(Property::name).toList();
     this.unreached = new LinkedHashSet<>(goals);
     // The fuzzer checks only invariants. So the user's search predicate is negated and checked as

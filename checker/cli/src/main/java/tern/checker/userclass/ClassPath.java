@@ -4,7 +4,6 @@ import java.io.File;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,20 +50,21 @@ public record ClassPath(String text, List<Path> entries) {
     }
   }
 
-  /// Whether a command-line argument names a class, rather than a model or a file. A directory is
-  /// neither, so it does not hide a class of the same name.
+  /// Whether a command-line argument names a class or one of the [Examples], rather than a model or
+  /// a file. A directory is neither, so it does not hide a class of the same name.
   ///
   /// @param expected true if the command expects a class at this position. A name without a package
   ///   then counts as a class name too.
   public static boolean isClassName(String word, boolean expected) {
-    return (expected ? NAME : CLASS).matcher(word).matches()
-        && (!Files.exists(Path.of(word)) || Files.isDirectory(Path.of(word)));
+    return Examples.NAMES.contains(word)
+        || ((expected ? NAME : CLASS).matcher(word).matches()
+            && (!Files.exists(Path.of(word)) || Files.isDirectory(Path.of(word))));
   }
 
   /// Loads a class. The name of a nested class may use dots in place of `$`.
   Class<?> load(String name) {
-    var loader = new URLClassLoader(urls(), ClassPath.class.getClassLoader());
-    for (var binary = name; !binary.isEmpty(); binary = nested(binary)) {
+    var loader = Examples.loader(urls());
+    for (var binary = Examples.className(name); !binary.isEmpty(); binary = nested(binary)) {
       try {
         return Class.forName(binary, true, loader);
       } catch (ClassNotFoundException _) {

@@ -47,6 +47,7 @@ record SpecFile(Path path) {
     entries.forEach(entry -> addSources(directories, entry.resolve("../..").normalize(), folder));
     entries.forEach(entry -> directories.addAll(List.of(entry.resolve(folder), entry)));
     directories.add(Path.of(""));
+    Examples.specs(protocol.system().getClass()).ifPresent(directories::add);
     return directories.stream()
         .map(directory -> directory.resolve(file))
         .filter(Files::isRegularFile)

@@ -135,6 +135,11 @@ public interface Binding<S, N, E> {
     return protocol().isEmpty() ? json : json.put("protocol", protocol());
   }
 
+  /// Returns the system whose graph [#evaluate] expects: [#system], or a reduction of it.
+  default NodeSystem<S, N, ?, E> searched() {
+    return system();
+  }
+
   /// Returns the JSON fields that describe an exploration, such as its counts of states and
   /// transitions, without the verdicts on properties.
   default ObjectNode describe(StateGraph<S, E> graph) {

@@ -1,0 +1,19 @@
+package tern.checker.cli;
+
+import picocli.CommandLine.Option;
+import tern.checker.userclass.ClassBinding;
+
+/// The option `--symmetry`.
+final class SymmetryOption {
+  @Option(
+      names = "--symmetry",
+      description =
+          "If you name a Java class that declares a symmetry: explore only one out of each set of "
+              + "equivalent states. Refused with a liveness property or a comparison with a spec "
+              + "(default: explore every state).")
+  boolean wanted;
+
+  ClassBinding applyTo(ClassBinding binding) {
+    return wanted ? binding.withSymmetry() : binding;
+  }
+}

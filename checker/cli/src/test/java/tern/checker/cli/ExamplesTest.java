@@ -1,0 +1,109 @@
+package tern.checker.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static tern.checker.cli.MainTest.tern;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tern.checker.model.Installation;
+import tern.checker.userclass.Examples;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Runs commands on the examples that come with Tern.
+final class ExamplesTest {
+  @Test
+  void everyExampleLoadsByItsShortNameAndIsListed() {
+    var help = tern("models", "--help").out();
+    for (var name : Examples.NAMES) {
+      var outcome = tern("fuzz", name, "--events", "100");
+      assertEquals(0, outcome.status(), outcome.toString());
+      assertTrue(help.contains(name), help);
+      assertFalse(Files.exists(Installation.models().resolve(name + ".cfg")), name);
+    }
+  }
+
+  @Test
+  void anExampleFindsItsSpec() {
+    var outcome = tern("conform", "two-phase-commit", "--set", "managers=2");
+    assertEquals(0, outcome.status(), outcome.toString());
+  }
+
+  @Test
+  void aTraceFromAReducedSearchReplays(@TempDir Path directory) throws IOException {
+    var found =
+        tern(
+            "explore",
+            "paxos",
+            "--set",
+            "skipsFirstPhase=true",
+            "--symmetry",
+            "--format",
+            "ndjson");
+    assertEquals(1, found.status(), found.toString());
+    var trace = Files.writeString(directory.resolve("trace.ndjson"), found.out());
+    var explained = tern("explain", trace.toString());
+    assertTrue(explained.out().contains("Agreement does not hold"), explained.toString());
+  }
+
+  @Test
+  void symmetryReducesTheCount() {
+    var json = JsonMapper.shared();
+    var full = json.readTree(tern("explore", "paxos", "--set", "proposers=1", "--json").out());
+    var reduced =
+        json.readTree(
+            tern("check", "paxos", "--set", "proposers=1", "--json", "--symmetry", "--kernel-only")
+                .out());
+    assertTrue(reduced.at("/kernel/distinct").intValue() < full.at("/kernel/distinct").intValue());
+    assertTrue(reduced.at("/symmetrySample").intValue() > 0);
+    assertFalse(full.has("symmetrySample"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "explore raft | did you mean the example raft-election?",
+        "explore two-phase-commit --symmetry | cannot check the liveness property NobodyWaits",
+        "check paxos --symmetry | remove --symmetry, or add --kernel-only",
+        "explore cancel --symmetry | --symmetry applies only to a protocol written in Java",
+        "explore tern.examples.TwoPhaseCommit --set managers=2 --symmetry | declares no symmetry"
+      })
+  void aMistakeGetsOneLine(String command, String message) {
+    var outcome = tern(command.split(" "));
+    assertEquals(2, outcome.status(), outcome.toString());
+    assertEquals(1, outcome.err().lines().count(), outcome.err());
+    assertTrue(outcome.err().contains(message), outcome.err());
+  }
+
+  @Test
+  void aUsersOwnBuildOfAnExampleIsPreferred(@TempDir Path directory) throws IOException {
+    var source =
+        Files.writeString(
+            directory.resolve("LeaseLock.java"),
+            """
+            package tern.examples;
+            import java.util.List;
+            public record LeaseLock() implements tern.harness.StateMachine<Integer, String> {
+              public Integer initial() { return 0; }
+              public List<tern.checker.engine.Step<Integer, String>> steps(Integer n) {
+                return List.of();
+              }
+            }
+            """);
+    var classes = directory.toString();
+    assertEquals(
+        0,
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, null, null, "-proc:none", "-d", classes, source.toString()));
+    var outcome = tern("explore", "tern.examples.LeaseLock", "--class-path", classes);
+    assertTrue(outcome.out().startsWith("1 state, 0 steps"), outcome.toString());
+  }
+}
