@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 import static java.util.stream.Collectors.toUnmodifiableList;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -123,7 +124,13 @@ public final class World<M> {
 
   /// Returns the messages in the network, sorted by receiver and then by sender.
   public List<Envelope<M>> messages() {
-    return links.stream().flatMap(List::stream).toList();
+    var messages = new ArrayList<Envelope<M>>();
+    for (var inbox : links) {
+      if (!inbox.isEmpty()) {
+        messages.addAll(inbox);
+      }
+    }
+    return Collections.unmodifiableList(messages);
   }
 
   /// Returns the messages from one actor to another; on an ordered network, the oldest first.

@@ -1,74 +1,121 @@
 package tern.checker.engine;
 
-import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/// A predicate on a [LazyState], which is evaluated once for each distinct combination of the
-/// places that it reads. Thread-safe.
-///
-/// The results form a decision tree. Each inner vertex names a place, and has a child for each id
-/// that has occurred there. A pure predicate gives the same result in all states that agree on the
-/// places that it has read, so a leaf holds for every state that reaches it.
+/// A predicate on a [LazyState], which is evaluated once for each combination of the places that it
+/// reads. A pure predicate has the same value in all states that agree on those places.
+/// Thread-safe.
 final class CachedPredicate<S> {
-  private static final int ROOT = 0;
-  private static final int TRUE = -1;
-  private static final int FALSE = -2;
+  /// The cache may always have this many entries, and one more for every four tests. It would
+  /// otherwise be as large as the graph if the predicate reads nearly all of each state.
+  private static final int FREE_ENTRIES = 1 << 20;
 
-  /// The tree may always grow to this number of vertices, and beyond it by one for every four
-  /// tests. It would otherwise outgrow the states if the predicate reads nearly all of each.
-  private static final int FREE_VERTICES = 1 << 19;
+  private static final long NO_KEY = -1;
 
-  private final TransitionCache<S, ?, ?, ?> cache;
   final Predicate<S> predicate;
-
-  /// Numbers the vertices below the root by their parent and the id at the parent's place.
-  private final PairTable children = new PairTable();
-
-  /// For each vertex: its place plus 1, `TRUE`, `FALSE`, or 0 while it is being added.
-  private final Ints labels = new Ints();
-
+  private final TransitionCache<S, ?, ?, ?> cache;
   private final LongAdder tests = new LongAdder();
+
+  /// The results so far, or null if the predicate reads too much for a key.
+  private volatile @Nullable Results results;
+
+  /// Results whose key packs the ids at some places into 63 bits.
+  private static final class Results {
+    /// For each place, the bits that its ids have needed so far, or 0 if it has not been read.
+    private final int[] needed;
+
+    private final int[] places;
+    private final int[] widths;
+    private final PairTable trues = new PairTable();
+    private final PairTable falses = new PairTable();
+
+    Results(int[] needed) {
+      this.needed = needed;
+      this.places = IntStream.range(0, needed.length).filter(it -> needed[it] > 0).toArray();
+      int spare = (Long.SIZE - 1 - IntStream.of(needed).sum()) / Math.max(1, places.length);
+      this.widths = IntStream.of(places).map(it -> needed[it] + spare).toArray();
+    }
+
+    /// Returns a state's key, or `NO_KEY` if one of its ids is too large.
+    long key(int[] cells) {
+      long key = 0;
+      long excess = 0;
+      for (int i = 0; i < places.length; i++) {
+        long id = cells[places[i]];
+        key = key << widths[i] | id;
+        excess |= id >>> widths[i];
+      }
+      return excess == 0 ? key : NO_KEY;
+    }
+
+    boolean covers(LazyState<?> state) {
+      for (int place = 0; place < needed.length; place++) {
+        if (needed[place] == 0 && state.hasRead(place)) {
+          return false;
+        }
+      }
+      return true;
+    }
+  }
 
   CachedPredicate(TransitionCache<S, ?, ?, ?> cache, Predicate<S> predicate) {
     this.cache = cache;
     this.predicate = predicate;
+    this.results = new Results(new int[cache.tree.places]);
   }
 
   boolean test(int[] cells) {
     tests.increment();
-    int vertex = ROOT;
-    int label = labels.get(ROOT);
-    while (label > 0) {
-      vertex = children.find(PairTable.pair(vertex, cells[label - 1]));
-      label = vertex == PairTable.ABSENT ? 0 : labels.get(vertex);
+    var known = results;
+    if (known != null) {
+      long key = known.key(cells);
+      if (known.trues.find(key) != PairTable.ABSENT) {
+        return true;
+      }
+      if (known.falses.find(key) != PairTable.ABSENT) {
+        return false;
+      }
     }
-    return label == 0 ? evaluate(cells) : label == TRUE;
+    return SlowPath.call(() -> evaluate(cells));
   }
 
   private boolean evaluate(int[] cells) {
-    var lazy = new LazyState<>(cache, cells);
-    boolean result = predicate.test(lazy.state());
-    if (children.size() < FREE_VERTICES + tests.sum() / 4) {
-      add(cells, lazy.read(), result);
+    var state = new LazyState<>(cache, cells);
+    boolean result = predicate.test(state.state());
+    var known = results;
+    if (known != null && (known.key(cells) == NO_KEY || !known.covers(state))) {
+      known = widen(state, cells);
+    }
+    if (known != null) {
+      var table = result ? known.trues : known.falses;
+      if (table.size() < FREE_ENTRIES + tests.sum() / 4) {
+        table.add(known.key(cells));
+      }
     }
     return result;
   }
 
-  /// Follows the tree as far as it goes, and continues the path with the other places in `read`.
-  private synchronized void add(int[] cells, Set<Integer> read, boolean result) {
-    for (int vertex = ROOT; labels.get(vertex) >= 0; ) {
-      if (labels.get(vertex) == 0) {
-        labels.set(vertex, read.isEmpty() ? (result ? TRUE : FALSE) : read.iterator().next() + 1);
-      } else {
-        int place = labels.get(vertex) - 1;
-        read.remove(place);
-        vertex = children.number(vertex, cells[place]);
+  /// Replaces the results with empty ones whose keys also suit a given state.
+  private synchronized @Nullable Results widen(LazyState<S> state, int[] cells) {
+    var known = results;
+    if (known != null) {
+      int[] needed = known.needed.clone();
+      for (int place = 0; place < needed.length; place++) {
+        if (needed[place] > 0 || state.hasRead(place)) {
+          int bits = Integer.SIZE - Integer.numberOfLeadingZeros(cells[place] | 1);
+          needed[place] = Math.max(needed[place], bits);
+        }
       }
+      results = IntStream.of(needed).sum() < Long.SIZE ? new Results(needed) : null;
     }
+    return results;
   }
 
   long bytes() {
-    return children.bytes() + labels.bytes();
+    var known = results;
+    return known == null ? 0 : known.trues.bytes() + known.falses.bytes();
   }
 }

@@ -15,6 +15,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
   private final VectorWriter writer;
   private final int nodes;
   private final int budget;
+  private final boolean hasInboxes;
 
   /// The vector of the current state.
   private final int[] cells;
@@ -23,7 +24,10 @@ final class Expander<S, N, M, E> implements StateView<S> {
   /// contents as `cells`.
   private final int[] next;
 
+  /// The moves that each node takes without a message, and the id of the value that they belong to.
   private final PackedMoves[] own;
+
+  private final int[] ownValues;
   private final int[][] into;
   private final SleepTracker sleep;
   private long asleep;
@@ -69,9 +73,11 @@ final class Expander<S, N, M, E> implements StateView<S> {
     this.writer = new VectorWriter(tree);
     this.nodes = cache.nodeCount();
     this.budget = tree.places - 1;
+    this.hasInboxes = cache.links().stream().anyMatch(Link::isInbox);
     this.cells = new int[tree.cells()];
     this.next = new int[tree.cells()];
     this.own = new PackedMoves[nodes];
+    this.ownValues = IntStream.generate(() -> -1).limit(nodes).toArray();
     this.into = new int[nodes][];
     this.sleep = new SleepTracker(cache, threadCache);
     this.trigger = new Trigger(cache);
@@ -129,7 +135,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
 
   @Override
   public int together() {
-    return cells[tree.left()];
+    return hasInboxes ? NO_ID : cells[tree.left()];
   }
 
   @Override
@@ -208,7 +214,10 @@ final class Expander<S, N, M, E> implements StateView<S> {
       return true;
     }
     for (int node = 0; node < nodes; node++) {
-      own[node] = cache.moves(node, cells[node]);
+      if (ownValues[node] != cells[node]) {
+        own[node] = cache.moves(node, cells[node]);
+        ownValues[node] = cells[node];
+      }
       failure = failure == null ? own[node].failure() : failure;
     }
     if (failure != null) {
@@ -240,7 +249,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
       return false;
     }
     boolean owed = false;
-    var inbox = cache.inbox(link, content);
+    var inbox = threadCache.inbox(link, trigger.value, content);
     trigger.link = link;
     for (int i = 0; i < inbox.offers().length; i++) {
       trigger.offer = inbox.offers()[i];

@@ -2,26 +2,25 @@ package tern.checker.engine;
 
 import java.util.AbstractList;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.RandomAccess;
-import java.util.Set;
 import java.util.function.IntFunction;
 
 /// A global state whose nodes, channels and budget are decoded only when they are read. It records
 /// which places of the state vector have been read.
 final class LazyState<S> {
-  private final Set<Integer> read = new LinkedHashSet<>();
+  private final boolean[] read;
   private final S state;
 
   <N, M> LazyState(TransitionCache<S, N, M, ?> cache, int[] vector) {
-    int[] cells = vector.clone();
+    int[] cells = Arrays.copyOf(vector, cache.tree.places);
+    this.read = new boolean[cells.length];
     int nodes = cache.nodeCount();
     int budget = cache.tree.places - 1;
     this.state =
         cache.system.state(
             new Parts<>(nodes, i -> cache.value(i, cells[note(i)])),
-            new Parts<>(budget - nodes, i -> cache.messages(cells[note(nodes + i)])),
+            new Parts<>(budget - nodes, i -> cache.cachedMessages(cells[note(nodes + i)])),
             new Parts<>(
                 cache.system.purse().size(), i -> cache.budget(cells[note(budget)]).get(i)));
   }
@@ -31,7 +30,7 @@ final class LazyState<S> {
     var invalid = new int[cache.tree.places];
     Arrays.fill(invalid, Integer.MAX_VALUE);
     try {
-      return new LazyState<>(cache, invalid).read.isEmpty();
+      return Arrays.equals(new LazyState<>(cache, invalid).read, new boolean[invalid.length]);
     } catch (Throwable e) { // no part of that vector can be read
       return false;
     }
@@ -41,14 +40,13 @@ final class LazyState<S> {
     return state;
   }
 
-  private synchronized int note(int place) {
-    read.add(place);
+  private int note(int place) {
+    read[place] = true;
     return place;
   }
 
-  /// Returns a new set of the places read so far, in the order of their first reading.
-  synchronized Set<Integer> read() {
-    return new LinkedHashSet<>(read);
+  boolean hasRead(int place) {
+    return read[place];
   }
 
   private static final class Parts<T> extends AbstractList<T> implements RandomAccess {

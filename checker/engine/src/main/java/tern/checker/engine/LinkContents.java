@@ -1,11 +1,13 @@
 package tern.checker.engine;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 
 /// Assigns an id to each distinct sequence of messages that has occurred in a channel. Messages are
 /// represented by their ids, too.
@@ -34,7 +36,24 @@ final class LinkContents {
   /// @param rests for each message, the id of the sequence that remains in the channel once that
   ///   message is taken
   @SuppressWarnings("ArrayRecordComponent") // instances are never compared
-  record Inbox(int[] offers, int[] rests) {}
+  record Inbox(int[] offers, int[] rests) {
+    private static final Inbox NONE = new Inbox(new int[0], new int[0]);
+
+    /// Returns the messages whose offers pass a test.
+    Inbox only(IntPredicate test) {
+      var kept = NONE;
+      for (int i = 0; i < offers.length; i++) {
+        if (test.test(offers[i])) {
+          int size = kept.offers.length;
+          kept =
+              new Inbox(Arrays.copyOf(kept.offers, size + 1), Arrays.copyOf(kept.rests, size + 1));
+          kept.offers[size] = offers[i];
+          kept.rests[size] = rests[i];
+        }
+      }
+      return kept;
+    }
+  }
 
   /// The ways in which an [Effect] changes a channel.
   enum Change {
@@ -85,7 +104,8 @@ final class LinkContents {
   int after(int number, int effect) {
     int pair = applied.number(number, effect);
     if (results.get(pair) == 0) {
-      results.set(pair, 1 + number(changed(value(number), effects.value(effect))));
+      results.set(
+          pair, 1 + SlowPath.call(() -> number(changed(value(number), effects.value(effect)))));
     }
     return results.get(pair) - 1;
   }

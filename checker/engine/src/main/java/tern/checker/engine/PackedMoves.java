@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// @param others the optional moves
 @SuppressWarnings("ArrayRecordComponent") // instances are never compared
 record PackedMoves(@Nullable String failure, @Nullable Thrown thrown, int[] owed, int[] others) {
+  static final PackedMoves NONE = new PackedMoves(null, null, new int[0], new int[0]);
+
   static final int COST = 0;
   static final int EVENT = 1;
   static final int NEXT = 2;
@@ -150,6 +152,11 @@ record PackedMoves(@Nullable String failure, @Nullable Thrown thrown, int[] owed
   /// Returns the only move of this transition class, or null if there is none or more than one.
   @Nullable PackedMove ofClass(int transitionClass) {
     return only(CLASS, transitionClass);
+  }
+
+  /// Whether the protocol has returned no move, and has not thrown.
+  boolean isEmpty() {
+    return owed.length == 0 && others.length == 0 && thrown == null;
   }
 
   /// Returns the number of moves.

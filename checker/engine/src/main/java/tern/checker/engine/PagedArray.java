@@ -45,7 +45,7 @@ final class PagedArray<T> {
     synchronized (locks[index & (LOCKS - 1)]) {
       var known = get(index);
       if (known == null) {
-        known = first.get();
+        known = SlowPath.call(first);
         set(index, known);
       }
       return known;

@@ -40,6 +40,9 @@ final class PropertyEvaluator<S, N> {
   /// For each question, its test on the global state, if it has one.
   private final List<CachedPredicate<S>> whole;
 
+  /// Whether any question reads the values of nodes, rather than the global state.
+  private final boolean readsNodes;
+
   /// Whether any [NodeFacts] hold an exception.
   private volatile boolean someThrew;
 
@@ -62,6 +65,7 @@ final class PropertyEvaluator<S, N> {
     for (int place = 0; place < questions.size(); place++) {
       sort(questions.get(place), place);
     }
+    this.readsNodes = ofState.cardinality() + atEnd.cardinality() < questions.size();
   }
 
   private void sort(Question<S, N> question, int place) {
@@ -163,7 +167,9 @@ final class PropertyEvaluator<S, N> {
   }
 
   private void checkNodes(StateView<S> at, boolean owed, BitSet falses) {
-    falses.or(ofNodes(at.cells(), at.together()));
+    if (readsNodes) {
+      falses.or(ofNodes(at.cells(), at.together()));
+    }
     for (int node = 0; someThrew && node < nodes; node++) {
       facts(node, at.cells()[node])
           .thrown()
@@ -237,6 +243,9 @@ final class PropertyEvaluator<S, N> {
   ///
   /// @param together the cache key: an id for the combination of all node values in `cells`
   private BitSet ofNodes(int[] cells, int together) {
+    if (together == StateView.NO_ID) {
+      return firstOfNodes(cells);
+    }
     int known = answersOfNodes.get(together);
     if (known == 0) {
       known = 1 + answers.number(firstOfNodes(cells));

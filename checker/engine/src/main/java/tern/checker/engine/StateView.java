@@ -4,10 +4,12 @@ import org.jspecify.annotations.Nullable;
 
 /// The parts of a state that a [PropertyEvaluator] reads.
 interface StateView<S> {
+  int NO_ID = -1;
+
   /// Returns the state vector, which begins with the ids of the node values.
   int[] cells();
 
-  /// Returns an id for the combination of all node values.
+  /// Returns an id for the combination of all node values, or `NO_ID` if none is at hand.
   int together();
 
   /// Whether no channel holds a message, apart from channels that their receiver ignores.

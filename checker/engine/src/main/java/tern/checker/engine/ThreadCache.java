@@ -2,6 +2,9 @@ package tern.checker.engine;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.LinkContents.Inbox;
 
 /// One thread's cache of recent [TransitionCache] lookups, which avoids most accesses to the large
 /// shared tables. Not thread-safe.
@@ -11,11 +14,36 @@ final class ThreadCache {
   private final List<ResultCache<PackedMoves>> receipts = new ArrayList<>();
   private final PairCache extended;
 
+  /// For each channel that can offer several messages, the recent results of [#inbox].
+  private final List<@Nullable ResultCache<Inbox>> inboxes = new ArrayList<>();
+
   ThreadCache(TransitionCache<?, ?, ?, ?> cache) {
     this.cache = cache;
     this.nodes = cache.nodeCount();
     this.extended = new PairCache(cache.tree);
-    cache.links().forEach(unused -> receipts.add(new ResultCache<>(cache.tree)));
+    for (var link : cache.links()) {
+      receipts.add(new ResultCache<>(cache.tree));
+      inboxes.add(link.isQueue() ? null : new ResultCache<>(cache.tree));
+    }
+  }
+
+  /// Returns the messages that a channel offers. It may omit those for which the receiver has no
+  /// move, as is true of most messages that have stayed in a bag or set.
+  ///
+  /// @param number the id of the receiver's value
+  Inbox inbox(int link, int number, int content) {
+    var latest = inboxes.get(link);
+    if (latest == null) {
+      return cache.inbox(link, content);
+    }
+    long pair = PairTable.pair(number, content);
+    var known = latest.get(pair);
+    if (known == null) {
+      IntPredicate handled = offer -> !receive(link, number, offer).isEmpty();
+      known = SlowPath.call(() -> cache.inbox(link, content).only(handled));
+      latest.put(pair, known);
+    }
+    return known;
   }
 
   /// Returns the transitions that a channel's receiver can take when it receives a given message.

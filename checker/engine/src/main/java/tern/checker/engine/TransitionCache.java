@@ -37,6 +37,7 @@ final class TransitionCache<S, N, M, E> {
   private final Interner<Object> notes;
   private final Interner<E> events;
   private final LinkContents contents;
+  private final PagedArray<List<M>> decoded = new PagedArray<>();
   private final BudgetTable budgets = new BudgetTable();
   private final List<PagedArray<PackedMoves>> moves = new ArrayList<>();
   private final List<Table<PackedMoves>> receipts = new ArrayList<>();
@@ -83,7 +84,7 @@ final class TransitionCache<S, N, M, E> {
     }
     links.forEach(unused -> receipts.add(new Table<>()));
     classes = new TransitionClasses(nodeCount, links);
-    tree = new VectorTree(nodeCount, nodeCount + links.size() + 1);
+    tree = VectorTree.of(nodeCount, links);
     lazy = runsUserCode && nodeCount > 1 && LazyState.suits(this);
     cachedBounds = bounds.stream().map(bound -> new CachedPredicate<>(this, bound)).toList();
   }
@@ -162,6 +163,12 @@ final class TransitionCache<S, N, M, E> {
       contentOfLinks.add(messages(cells[nodeCount + link]));
     }
     return system.state(nodes(cells), contentOfLinks, budgets.value(cells[budgetPlace()]));
+  }
+
+  /// Like [#messages], but decodes each sequence only once.
+  List<M> cachedMessages(int content) {
+    var known = decoded.get(content);
+    return known != null ? known : decoded.get(content, () -> messages(content));
   }
 
   List<Integer> budget(int number) {
@@ -287,8 +294,10 @@ final class TransitionCache<S, N, M, E> {
       Cause cause, @Nullable String failure, Supplier<List<Move<N, M, E>>> call) {
     try {
       var moves = call.get();
-      return new PackedMoves(
-          failure, null, packAll(cause, moves, true), packAll(cause, moves, false));
+      return moves.isEmpty() && failure == null
+          ? PackedMoves.NONE
+          : new PackedMoves(
+              failure, null, packAll(cause, moves, true), packAll(cause, moves, false));
     } catch (Throwable e) {
       if (!catches(e)) {
         throw e;

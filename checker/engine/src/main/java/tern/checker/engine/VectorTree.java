@@ -1,6 +1,9 @@
 package tern.checker.engine;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /// Stores state vectors with the tree compression of the model checker LTSmin. The elements of a
 /// vector, called places, are the leaves of a binary tree, whose vertices are called cells. Each
@@ -8,8 +11,8 @@ import java.util.Arrays;
 /// represented by the two ids below the root, called its root pair, and shared parts are stored
 /// once.
 ///
-/// The root's left subtree covers the values of the system's nodes, so its id identifies their
-/// combination.
+/// The places are divided into groups, each of which is one subtree. A good group has far fewer
+/// combinations of ids than the system has states.
 ///
 /// An array `cells` holds one id for each cell: first the places, then the inner cells in
 /// pre-order, starting with the root.
@@ -29,33 +32,63 @@ final class VectorTree {
   private final long[] above;
   private int inner;
 
+  /// Creates an empty store whose root divides the first `middle` places from the others.
+  VectorTree(int middle, int places) {
+    this(List.of(range(0, middle), range(middle, places)));
+  }
+
   /// Creates an empty store for state vectors of one length.
   ///
-  /// @param nodes the number of vector elements that hold node values
-  /// @param places the length of the vector, at least `nodes + 1`
-  VectorTree(int nodes, int places) {
-    this.places = places;
+  /// @param groups at least two groups, which together hold each place once. They go alternately to
+  ///   the left and right, so that nodes of one kind are spread evenly.
+  private VectorTree(List<List<Integer>> groups) {
+    this.places = groups.stream().mapToInt(List::size).sum();
     this.shift = Integer.SIZE - Integer.numberOfLeadingZeros((places - 2) / Long.SIZE);
     this.tables = new PairTable[places - 1];
     this.left = new int[places - 1];
     this.right = new int[places - 1];
     this.above = new long[2 * places - 1];
-    build(0, nodes, places);
+    build(groups);
   }
 
-  private int build(int from, int middle, int to) {
+  /// Returns an empty store for the states of a system. With inboxes, each node forms a group with
+  /// its incoming channels, as one step changes both. Otherwise all nodes form one group; see
+  /// [#left].
+  static VectorTree of(int nodes, List<Link> links) {
+    int budget = nodes + links.size();
+    if (links.stream().noneMatch(Link::isInbox)) {
+      return new VectorTree(nodes, budget + 1);
+    }
+    var groups = new ArrayList<List<Integer>>();
+    range(0, nodes).forEach(node -> groups.add(new ArrayList<>(List.of(node))));
+    range(nodes, budget).forEach(place -> groups.get(links.get(place - nodes).to()).add(place));
+    groups.add(List.of(budget));
+    return new VectorTree(groups);
+  }
+
+  private static List<Integer> range(int from, int to) {
+    return IntStream.range(from, to).boxed().toList();
+  }
+
+  /// Builds the subtree for some groups, and returns its index in a `cells` array.
+  private int build(List<List<Integer>> groups) {
+    if (groups.size() == 1) {
+      var group = groups.getFirst();
+      int middle = (group.size() + 1) / 2;
+      return group.size() == 1
+          ? group.getFirst()
+          : build(List.of(group.subList(0, middle), group.subList(middle, group.size())));
+    }
     int cell = inner++;
     tables[cell] = new PairTable();
-    left[cell] = half(from, middle);
-    right[cell] = half(middle, to);
-    for (int place = from; place < to; place++) {
-      above[place] |= bit(cell);
-    }
+    left[cell] = build(everyOther(groups, 0));
+    right[cell] = build(everyOther(groups, 1));
+    groups.forEach(group -> group.forEach(place -> above[place] |= bit(cell)));
     return places + cell;
   }
 
-  private int half(int from, int to) {
-    return to - from == 1 ? from : build(from, (from + to + 1) / 2, to);
+  private static <T> List<T> everyOther(List<T> list, int first) {
+    return IntStream.iterate(first, i -> i < list.size(), i -> i + 2).mapToObj(list::get).toList();
   }
 
   /// Returns the bit of an inner cell in a set of cells.
@@ -75,7 +108,8 @@ final class VectorTree {
   }
 
   /// Returns the index of the root's left child in a `cells` array (one id for each vertex of the
-  /// tree). The id at that index identifies the local states of all nodes of the system together.
+  /// tree). In a system without inboxes, the id at that index identifies the local states of all
+  /// nodes together.
   int left() {
     return left[ROOT];
   }
