@@ -68,9 +68,12 @@ final class Hints {
     if (!missing.find()) {
       return failure;
     }
-    var message =
-        "cannot find the module %s: put %1$s.tla beside the spec, or name its directory or jar with --library or SameGraph's library(...)"
-            .formatted(missing.group(1));
+    var advice =
+        missing.group(1).equals("TLCExt")
+            ? "it is part of a current TLC, so name that tla2tools.jar with --tlc or SameGraph's tlc(...)"
+            : "put %s.tla beside the spec, or name its directory or jar with --library or SameGraph's library(...)"
+                .formatted(missing.group(1));
+    var message = "cannot find the module %s: %s".formatted(missing.group(1), advice);
     return new TlcException(new Fault(Fault.Kind.PARSE, message, failure.fault().spots()), null);
   }
 

@@ -45,7 +45,7 @@ record ScopeFinder(Object protocol, Path module, ConfigFile config, SpecOutline 
   /// Returns the scope of a comparison.
   ///
   /// @param properties the protocol's properties
-  /// @param sideNotes the notes on the protocol's side of the comparison
+  /// @param sideNotes the notes on the protocol's side of the comparison, and on the library
   /// @param equal whether the graphs are equal
   /// @param run the run of TLC that checked the properties of the configuration
   ComparisonScope scope(

@@ -106,29 +106,32 @@ public final class SpecComparison<S, E> {
                 limits.heap());
     var used = config.without(ConfigFile.IGNORED);
     try (var apart = ApartFromClasses.of(module);
+        var modules = SpecLibrary.of(module, library, tlc);
         var unconstrained =
             config.entries(ConfigFile.CONSTRAINTS).isEmpty()
                 ? null
-                : new UnconstrainedSpec(
-                    () -> SpecService.open(tlc, spec(apart.module(), used), 1))) {
+                : new UnconstrainedSpec(() ->
+                    SpecService.open(
+                        tlc, new TlcSpec(apart.module(), used.text(), modules.places()), 1))) {
       Supplier<ClassSide<S, E>> sides =
           () ->
               new ClassSide<>(
                   protocol, mapping, unconstrained, properties, required, left, progress);
       var side = sides.get();
-      var first = run(tlc, apart.module(), used, side, left.get().time());
+      var first = run(tlc, apart.module(), modules, used, side, left.get().time());
       var violation = violation(first.verdict());
       var verdict = first.verdict();
       if (violation != null) {
         // TLC stops at a violation, so compare the graphs in a run that checks nothing.
         var unchecked = used.without(ConfigFile.CHECKS).without(Set.of("CHECK_DEADLOCK"));
         side = sides.get();
-        verdict = run(tlc, apart.module(), unchecked, side, left.get().time()).verdict();
+        verdict = run(tlc, apart.module(), modules, unchecked, side, left.get().time()).verdict();
       }
       var graphs = side.outcome(verdict);
+      var notes = Stream.concat(side.notes().stream(), modules.notes().stream()).toList();
       var scope =
           new ScopeFinder(protocol, module, config, side.outline())
-              .scope(properties, side.notes(), graphs instanceof Outcome.Equal, tlc, first);
+              .scope(properties, notes, graphs instanceof Outcome.Equal, tlc, first);
       return new ComparisonResult(
           graphs instanceof Outcome.Equal(var it) ? new Outcome.Equal(it.with(scope)) : graphs,
           side.start(),
@@ -141,14 +144,16 @@ public final class SpecComparison<S, E> {
     }
   }
 
-  private TlcSpec spec(Path root, ConfigFile entries) {
-    return new TlcSpec(root, entries.text(), library);
-  }
-
-  private TlcResult run(
-      TlcJar tlc, Path root, ConfigFile entries, GraphListener side, Duration time) {
+  private static TlcResult run(
+      TlcJar tlc,
+      Path root,
+      SpecLibrary library,
+      ConfigFile entries,
+      GraphListener side,
+      Duration time) {
     var timer = new CompletableFuture<Boolean>();
-    try (var run = TlcRun.start(tlc, spec(root, entries), side, entries.checksDeadlock())) {
+    var spec = new TlcSpec(root, entries.text(), library.places());
+    try (var run = TlcRun.start(tlc, spec, side, entries.checksDeadlock())) {
       var unused =
           timer
               .completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS)

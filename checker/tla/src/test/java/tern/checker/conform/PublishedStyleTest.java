@@ -142,7 +142,8 @@ final class PublishedStyleTest {
             "Small.cfg:5: VIEW Boxes was left out: states were compared and checked by all their variables",
             "in the spec, the record Card is [mtype |-> \"1a\"]",
             "in the spec, the record Packet is [mtype |-> \"2a\", weight |-> weight]",
-            "in the spec, the record Parcel is <<town, weight>>"),
+            "in the spec, the record Parcel is <<town, weight>>",
+            "the library was " + directory.resolve("other files")),
         certificate.scope().notes());
   }
 

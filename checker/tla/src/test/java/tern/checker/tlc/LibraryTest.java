@@ -1,5 +1,6 @@
 package tern.checker.tlc;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,7 +15,10 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tern.checker.conform.SameGraph;
+import tern.checker.engine.Step;
 import tern.checker.value.Value;
+import tern.harness.StateMachine;
 import tern.tla.UserError;
 
 /// Loads specs whose modules are in other directories, in jars, or proof libraries.
@@ -37,7 +41,8 @@ final class LibraryTest {
     return SpecService.open(Specs.TLC, spec, 1);
   }
 
-  private Path jar() throws IOException {
+  /// Returns a jar whose override of `Twice` needs this class of TLC, with a name of eight letters.
+  private Path jar(String needed) throws IOException {
     Path jar = directory.resolve("more modules.jar");
     String overrides = "tlc2/overrides/TLCOverrides.class";
     try (var out = new ZipOutputStream(Files.newOutputStream(jar));
@@ -45,7 +50,8 @@ final class LibraryTest {
       out.putNextEntry(new ZipEntry("Packed.tla"));
       out.write(text("Packed", "Twice(n) == 0\nTHEOREM TRUE BY Zenon").getBytes(UTF_8));
       out.putNextEntry(new ZipEntry(overrides));
-      in.transferTo(out);
+      String code = new String(in.readAllBytes(), ISO_8859_1);
+      out.write(code.replace("IntValue", needed).getBytes(ISO_8859_1));
     }
     return jar;
   }
@@ -59,9 +65,40 @@ final class LibraryTest {
     module("second one", "TLAPS", "T == \"second\"");
     String body = "EXTENDS Near, Far, TLAPS, Packed\n" + STILL + "All == <<N, F, T, Twice(4)>>";
     try (var spec =
-        open(body, jar(), directory.resolve("first"), directory.resolve("second one"))) {
+        open(body, jar("IntValue"), directory.resolve("first"), directory.resolve("second one"))) {
       assertEquals("<<\"spec\", \"first\", \"second\", 8>>", spec.constant("All").toString());
     }
+  }
+
+  record State(int x) {}
+
+  record Still(int x) implements StateMachine<State, String> {
+    @Override
+    public State initial() {
+      return new State(x);
+    }
+
+    @Override
+    public List<Step<State, String>> steps(State state) {
+      return List.of();
+    }
+  }
+
+  @Test
+  void aComparisonUsesOverridesUnlessTheyNeedANewerTlcAndSaysSo() throws IOException {
+    Path module = module("spec", "Own", "EXTENDS Packed\n" + STILL.replace("0", "Twice(4)"));
+    Path jar = jar("IntValue");
+    assertEquals(List.of("the library was " + jar), notes(new Still(8), module, jar));
+    assertEquals(
+        List.of(
+            "the library was " + jar,
+            "the library's Java overrides need a newer TLC, so its TLA+ definitions were used"),
+        notes(new Still(0), module, jar("NewValue")));
+  }
+
+  private static List<String> notes(Still still, Path module, Path jar) {
+    var certificate = SameGraph.of(still, module).library(jar).withoutNames().require();
+    return certificate.scope().notes().stream().filter(it -> it.contains("library")).toList();
   }
 
   @Test
