@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -42,8 +43,8 @@ final class InnerActionsTest {
       High(n) == Set(n)
       Chosen == /\\ x \\in 30..33
                 /\\ LET Local(n) == x' = n
-                   IN IF x = 30 THEN Local(x + 1)
-                      ELSE CASE x = 31 -> Low [] x < 33 -> High(x) [] OTHER -> x' = 7
+                   IN IF x = 30 THEN Local(x)
+                      ELSE CASE x = 31 -> Low [] x < 33 -> High(x) [] OTHER -> x' = 0
 
       Word(w) == x' = w
       Mixed == x = 40 /\\ (Word("none") \\/ Word(3))
@@ -52,7 +53,12 @@ final class InnerActionsTest {
       Primed == x = 50 /\\ x' \\in 1..3 /\\ \\E n \\in {x'} : Above(x', 1) /\\ IF x' = 2 THEN Set(n) ELSE TRUE
 
       Within(S) == x' = 1 /\\ x \\in S
-      Endless == x = 60 /\\ Within(Nat)
+      Apply(F(_)) == x' = F(x)
+      Endless == x = 60 /\\ (Within(Nat) \\/ Apply(LAMBDA n : n + 1))
+
+      Many == \\E n \\in {n \\in 1..12 : x = 100} : Set(n)
+      Below(n) == x' < n
+      Tested == x = 110 /\\ x' \\in 1..12 /\\ \\E n \\in {11, 13} : Below(n)
 
       D == INSTANCE Dial WITH At <- 70, v <- x
       P(at) == INSTANCE Dial WITH At <- at, v <- x
@@ -61,7 +67,7 @@ final class InnerActionsTest {
       Timeout == x > 0 /\\ Restart
 
       Next == \\/ \\E self \\in {1} : worker(self)
-              \\/ Inbox \\/ Chosen \\/ Mixed \\/ Primed \\/ Endless
+              \\/ Inbox \\/ Chosen \\/ Mixed \\/ Primed \\/ Endless \\/ Many \\/ Tested
               \\/ D!Any \\/ P(80)!Turn(5) \\/ Restart \\/ Timeout
       Spec == x = 0 /\\ [][Next]_x
       """;
@@ -114,11 +120,21 @@ final class InnerActionsTest {
   }
 
   @Test
+  void aQuantifierWithManySuccessorsMayAssignOrOnlyTestThem() {
+    assertEquals(
+        IntStream.rangeClosed(1, 12).mapToObj("%d: Many [Set(%1$d)]"::formatted).toList(),
+        steps(100));
+    assertEquals(
+        List.of("10: [Tested] Below(11) or [Tested] Below(13)", "11: [Tested] Below(13)"),
+        steps(110).subList(9, 11));
+  }
+
+  @Test
   void onlyTheChosenArmOfAConditionIsCalled() {
-    assertEquals(List.of("31: [Chosen] Local(31)"), steps(30));
+    assertEquals(List.of("30: [Chosen] Local(30)"), steps(30));
     assertEquals(List.of("0: [Chosen] Low Set(0)"), steps(31));
     assertEquals(List.of("32: [Chosen] High(32) Set(32)"), steps(32));
-    assertEquals(List.of("7: [Chosen]"), steps(33));
+    assertEquals(List.of("0: [Chosen]"), steps(33));
   }
 
   @Test
@@ -132,8 +148,8 @@ final class InnerActionsTest {
   }
 
   @Test
-  void anActionWithAnInfiniteArgumentHasNoParameters() {
-    assertEquals(List.of("1: [Endless] Within"), steps(60));
+  void anActionHasNoParametersIfOneIsInfiniteOrAnOperator() {
+    assertEquals(List.of("1: [Endless] Within", "61: [Endless] Apply"), steps(60));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package tern.checker.tlc.child;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,25 +17,29 @@ import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.Subst;
 import tla2sany.semantic.SubstInNode;
+import tlc2.tool.Action;
 import tlc2.tool.EvalControl;
-import tlc2.tool.EvalException;
 import tlc2.tool.IContextEnumerator;
 import tlc2.tool.ITool;
+import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.tool.ToolGlobals;
 import tlc2.util.Context;
 import tlc2.value.IValue;
 import tlc2.value.impl.BoolValue;
-import util.Assert.TLCRuntimeException;
 
 /// Finds the branches of an action's formula that lead from one state to successors that TLC has
 /// already computed. It follows `\/`, `/\`, `\E`, `IF`, `CASE`, `LET`, `INSTANCE` and calls of
 /// actions, and TLC evaluates every other expression. So it can neither add nor remove a step.
 final class Branches {
+  /// The number of branches up to which it is cheapest to test each against a formula.
+  private static final int FEW = 8;
+
   private final ITool tool;
   private final NamedAction action;
   private final TLCState from;
   private final List<TLCState> successors;
+  private final long[] fingerprints;
 
   /// A call of an action, whose arguments are yet to be evaluated in `bound`.
   record Call(String name, List<ExprOrOpArgNode> arguments, Context bound) {}
@@ -62,6 +67,7 @@ final class Branches {
     this.action = action;
     this.from = from;
     this.successors = successors;
+    this.fingerprints = successors.stream().mapToLong(TLCState::fingerPrint).toArray();
   }
 
   /// Returns the branches of the action that lead to one of the successors.
@@ -124,7 +130,7 @@ final class Branches {
       case ToolGlobals.OPCODE_be -> {
         IContextEnumerator all = tool.contexts(call, bound, from, primed(live), EvalControl.Clear);
         for (Context next = all.nextElement(); next != null; next = all.nextElement()) {
-          found.addAll(follow(arguments[0], next, live));
+          found.addAll(follow(arguments[0], next, candidates(arguments[0], next, live)));
         }
       }
       case ToolGlobals.OPCODE_ite -> {
@@ -149,6 +155,28 @@ final class Branches {
       default -> found.addAll(satisfying(call, bound, live));
     }
     return List.copyOf(found);
+  }
+
+  /// Returns the `live` branches, without those whose successor TLC does not generate from
+  /// `formula`. Otherwise each element of a quantifier's set would be tested with every successor.
+  private List<Branch> candidates(SemanticNode formula, Context bound, List<Branch> live) {
+    if (live.size() <= FEW) {
+      return live;
+    }
+    Set<Long> generated = new HashSet<>();
+    try {
+      StateVec states =
+          tool.getNextStates(new Action(formula, bound, action.action().getOpDef()), from);
+      for (int i = 0; i < states.size(); i++) {
+        if (!states.elementAt(i).allAssigned()) {
+          return live;
+        }
+        generated.add(states.elementAt(i).fingerPrint());
+      }
+    } catch (RuntimeException ignored) {
+      return live; // the formula reads a primed variable that another conjunct assigns
+    }
+    return live.stream().filter(it -> generated.contains(fingerprints[it.successor()])).toList();
   }
 
   private List<Branch> followOperator(OpApplNode call, Context bound, List<Branch> live) {
@@ -232,7 +260,7 @@ final class Branches {
   private static <T> List<T> orNone(Supplier<List<T>> evaluation) {
     try {
       return evaluation.get();
-    } catch (TLCRuntimeException | EvalException | StackOverflowError ignored) {
+    } catch (RuntimeException | StackOverflowError ignored) {
       return List.of();
     }
   }
