@@ -3,6 +3,7 @@ package tern.harness;
 import static java.util.stream.Collectors.joining;
 
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
@@ -69,8 +70,12 @@ final class Names {
   /// Whether a record uses the compiler-generated `toString`. The generated method can be
   /// recognised by its `final` modifier.
   private static boolean isPlain(Record record) {
+    return isPlain(record.getClass());
+  }
+
+  static boolean isPlain(Class<?> record) {
     try {
-      return Modifier.isFinal(record.getClass().getMethod("toString").getModifiers());
+      return Modifier.isFinal(record.getMethod("toString").getModifiers());
     } catch (NoSuchMethodException e) {
       throw new IllegalStateException(e);
     }
@@ -95,12 +100,20 @@ final class Names {
 
   /// Reads a record component by reflection.
   static @Nullable Object get(RecordComponent component, Object owner) {
+    return get(accessor(component), owner);
+  }
+
+  static Method accessor(RecordComponent component) {
+    var accessor = component.getAccessor();
+    accessor.setAccessible(true); // records in tests are rarely public
+    return accessor;
+  }
+
+  static @Nullable Object get(Method accessor, Object owner) {
     try {
-      var accessor = component.getAccessor();
-      accessor.setAccessible(true); // records in tests are rarely public
       return accessor.invoke(owner);
     } catch (IllegalAccessException | InvocationTargetException e) {
-      throw new IllegalStateException(component + " cannot be read", e);
+      throw new IllegalStateException(accessor + " cannot be read", e);
     }
   }
 }

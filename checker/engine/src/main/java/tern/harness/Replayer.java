@@ -10,8 +10,11 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.MachineWalker;
+import tern.checker.engine.Machines;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Origin;
+import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Violated;
@@ -40,7 +43,7 @@ final class Replayer<S, E> {
     }
   }
 
-  private Replayer(Subject subject, Function<List<String>, Run<S, E>> runner) {
+  Replayer(Subject subject, Function<List<String>, Run<S, E>> runner) {
     this.subject = subject;
     this.runner = runner;
   }
@@ -54,12 +57,22 @@ final class Replayer<S, E> {
   static <S, N, M, E> Replayer<S, E> of(
       NodeSystem<S, N, M, E> system, List<Property<S>> invariants) {
     var questions = invariants.stream().map(Check::<S, N>question).toList();
-    var walker = Walker.sorting(system, questions, StableText.outline(), new StableText<>(system));
+    var texts = new StableText<>(system);
+    if (Machines.applyTo(system, questions)) {
+      var walker = MachineWalker.of(system, questions, StableText.outline(), texts);
+      return of(system, walker, walker::path);
+    }
+    var walker = Walker.sorting(system, questions, StableText.outline(), texts);
+    return of(system, walker, walker::path);
+  }
+
+  private static <S, E> Replayer<S, E> of(
+      NodeSystem<S, ?, ?, E> system, Subject walker, Function<List<String>, Path<S, E>> pathOf) {
     int choices = system.starts().stream().distinct().count() > 1 ? 1 : 0;
     return new Replayer<>(
         walker,
         steps -> {
-          var path = walker.path(steps);
+          var path = pathOf.apply(steps);
           var states =
               Stream.concat(Stream.of(path.initial()), path.steps().stream().map(Step::next));
           return new Run<>(

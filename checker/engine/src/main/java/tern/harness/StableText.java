@@ -23,7 +23,6 @@ import tern.checker.engine.StepTexts;
 /// The texts of a protocol's values that guide the fuzzer. They are the same in every JVM: sets and
 /// maps are sorted, and no hash code appears.
 final class StableText<E> implements StepTexts<E> {
-  private static final Pattern WORD = Pattern.compile("\\p{L}+");
   private static final Pattern LINE_BREAK = Pattern.compile("\\R");
 
   /// The limit on nested objects whose fields are read. Unlike records, they may form a cycle.
@@ -44,8 +43,7 @@ final class StableText<E> implements StepTexts<E> {
   }
 
   static <N, M, E> Outline<N, M, E> outline() {
-    return new Outline<>(
-        StableText::words, unused -> "", StableText::words, event -> oneLine(name(event)));
+    return new Outline<>(Words::of, unused -> "", Words::of, event -> oneLine(name(event)));
   }
 
   /// Returns an event's name. It equals [Names#stored] wherever that cannot depend on the JVM.
@@ -54,19 +52,7 @@ final class StableText<E> implements StepTexts<E> {
     return text.contains("{") || text.contains("[") ? text : withoutHashCodes(event);
   }
 
-  /// Summarises a value for the fuzzer's coverage measurement. The summary is the sorted list of
-  /// the words in the value's text; numbers are omitted. Two values thus have the same summary if
-  /// they differ only in their counters, or in which of their parts is in which protocol phase.
-  private static String words(Object value) {
-    return WORD.matcher(withoutHashCodes(value))
-        .results()
-        .map(it -> it.group())
-        .sorted()
-        .toList()
-        .toString();
-  }
-
-  private static String withoutHashCodes(Object value) {
+  static String withoutHashCodes(Object value) {
     var stored = Names.stored(value);
     return stored.contains("@") ? format(value, true, DEPTH) : stored;
   }

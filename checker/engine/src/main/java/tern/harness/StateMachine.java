@@ -1,5 +1,6 @@
 package tern.harness;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Guard;
@@ -10,8 +11,9 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
 
 /// A protocol as a single state machine: an initial state and a next-state function. This is the
-/// simplest way to write a checkable protocol. A protocol of many servers is explored faster as a
-/// [NodeSystem].
+/// simplest way to write a checkable protocol. A search calls [#steps] in every state, so a
+/// protocol of many servers is explored faster as a [NodeSystem], whose moves are computed once for
+/// each value of a node.
 ///
 /// Both methods must be pure and thread-safe. States and events must be immutable values, such as
 /// records, enums, strings and unmodifiable collections of them. A search or walk throws an
@@ -64,10 +66,12 @@ public interface StateMachine<S, E> extends NodeSystem<S, S, Void, E>, Promises<
 
   @Override
   default List<Move<S, Void, E>> moves(int node, S state) {
-    return present(steps(state), "steps()").stream()
-        .map(step -> present(step, "steps()"))
-        .map(step -> Move.<S, Void, E>owed(step.event(), step.next(), List.of()))
-        .toList();
+    var steps = present(steps(state), "steps()");
+    var moves = new ArrayList<Move<S, Void, E>>(steps.size());
+    for (var step : steps) {
+      moves.add(Move.owed(present(step, "steps()").event(), step.next(), List.of()));
+    }
+    return moves;
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// Finds the fields that a class's hand-written `equals` reads, directly or through other methods
@@ -14,6 +15,18 @@ import java.util.Set;
 ///
 /// Internal: this class may change with any release.
 public final class ComparedFields {
+  private static final ClassValue<Boolean> HAND_WRITTEN =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          var equals = ValueType.method(type, "equals", Object.class);
+          // The method that the compiler generates for a record is final, and names no member.
+          return type.isRecord()
+              ? !Modifier.isFinal(equals.getModifiers()) || uses(type, "equals").orElse(0L) > 0
+              : equals.getDeclaringClass() != Object.class;
+        }
+      };
+
   private final Set<String> classes = new HashSet<>();
   private final List<MemberUses.Use> uses = new ArrayList<>();
   private final Set<String> called = new HashSet<>();
@@ -23,11 +36,16 @@ public final class ComparedFields {
 
   /// Whether a class has an `equals` that is neither `Object`'s nor generated for a record.
   public static boolean isHandWritten(Class<?> type) {
-    var equals = ValueType.method(type, "equals", Object.class);
-    // The method that the compiler generates for a record is final.
-    return type.isRecord()
-        ? !Modifier.isFinal(equals.getModifiers())
-        : equals.getDeclaringClass() != Object.class;
+    return HAND_WRITTEN.get(type);
+  }
+
+  /// Returns the number of calls and reads of fields in a class's methods of one name. Empty if the
+  /// class file is unavailable.
+  static Optional<Long> uses(Class<?> type, String method) {
+    var search = new ComparedFields();
+    return search.load(type)
+        ? Optional.of(search.uses.stream().filter(it -> it.method().equals(method)).count())
+        : Optional.empty();
   }
 
   /// Returns those of `fields` that the `equals` of `type` reads. Returns all of them if `equals`

@@ -22,7 +22,7 @@ public final class Counterparts {
   private final int[] found;
 
   Counterparts(TransitionCache<?, ?, ?, ?> from, TransitionCache<?, ?, ?, ?> to) {
-    if (from.tree.places != to.tree.places || !from.links().equals(to.links())) {
+    if (from.nodeCount() != to.nodeCount() || !from.links().equals(to.links())) {
       throw new IllegalArgumentException(
           "cannot compare the graphs: their systems have different nodes or links");
     }
@@ -40,11 +40,28 @@ public final class Counterparts {
   /// graph. Returns [#ABSENT] if there is no equal state.
   public int state(int number) {
     from.tree.read(from.tree.root().get(number + 1), cells);
+    if (from.components != null || to.components != null) {
+      return ofMachine(from.nodes(cells).getFirst());
+    }
     for (int place = 0; place < from.tree.places; place++) {
       found[place] = at(place, cells[place]);
       if (found[place] == ABSENT) {
         return ABSENT;
       }
+    }
+    return to.tree.find(found) - 1;
+  }
+
+  /// Looks up a state machine's state as a whole, since the graphs may split it differently.
+  private int ofMachine(Object value) {
+    if (!from.system.purse().equals(to.system.purse())) {
+      return ABSENT;
+    }
+    if (to.components != null) {
+      to.components.write(value, found, to.components.noParts());
+    } else {
+      found[0] = to.numberAt(0, value);
+      found[1] = to.numberAt(1, List.of());
     }
     return to.tree.find(found) - 1;
   }

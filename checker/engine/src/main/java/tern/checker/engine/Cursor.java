@@ -12,7 +12,8 @@ public final class Cursor<S, E> {
   private final Expander<S, ?, ?, E> expander;
   private final TransitionCache<S, ?, ?, E> cache;
   private final PropertyEvaluator<S, ?> evaluator;
-  private final PairTable roots;
+  private final StateGraph<S, E> graph;
+  private int state;
 
   /// A callback for the steps of a state.
   @FunctionalInterface
@@ -25,22 +26,26 @@ public final class Cursor<S, E> {
     void step(int event, boolean owed, int successor);
   }
 
-  Cursor(TransitionCache<S, ?, ?, E> cache, PropertyEvaluator<S, ?> evaluator) {
+  Cursor(
+      StateGraph<S, E> graph,
+      TransitionCache<S, ?, ?, E> cache,
+      PropertyEvaluator<S, ?> evaluator) {
     this.expander = new Expander<>(cache);
     this.cache = cache;
     this.evaluator = evaluator;
-    this.roots = cache.tree.root();
+    this.graph = graph;
   }
 
   /// Moves the cursor to the state with the given number.
   public void go(int state) {
-    expander.load(roots.get(state + 1));
+    this.state = state;
+    expander.load(graph.root(state));
   }
 
   /// Calls `visitor` with each step from the current state.
   public void forEachStep(StepVisitor visitor) {
     expander.forEachStep((event, owed, next, changed) ->
-        visitor.step(event, owed, roots.find(expander.root(next, changed)) - 1));
+        visitor.step(event, owed, graph.successor(state, expander.root(next, changed))));
   }
 
   /// Whether the current state is quiescent: no node has work in progress and no message is in

@@ -30,6 +30,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
   private final int[] ownValues;
   private final int[][] into;
   private final SleepTracker sleep;
+  private final @Nullable MachineExpander<S, N, M, E> machine;
   private long asleep;
   private @Nullable String failure;
   private final List<Thrown> thrown = new ArrayList<>();
@@ -81,6 +82,10 @@ final class Expander<S, N, M, E> implements StateView<S> {
     this.into = new int[nodes][];
     this.sleep = new SleepTracker(cache, threadCache);
     this.trigger = new Trigger(cache);
+    this.machine =
+        cache.components == null
+            ? null
+            : new MachineExpander<>(cache, cache.components, cells, e -> recover("", e));
     Arrays.setAll(into, node -> linksInto(cache.links(), node));
     Arrays.fill(cells, -1);
   }
@@ -124,7 +129,12 @@ final class Expander<S, N, M, E> implements StateView<S> {
 
   @Override
   public S state() {
-    return cache.state(cells);
+    return machine == null ? cache.state(cells) : Machines.state(cache.system, machine.value());
+  }
+
+  @Override
+  public @Nullable NodeFacts machineFacts() {
+    return machine == null ? null : machine.facts();
   }
 
   /// Returns the vector of the current state.
@@ -197,9 +207,9 @@ final class Expander<S, N, M, E> implements StateView<S> {
   }
 
   /// Returns the sleep set (the steps to skip; see [SleepSets]) for the state that the current step
-  /// leads to.
+  /// leads to. A state machine skips no steps, and passes on the id of the step's event instead.
   long asleepNext() {
-    return sleep.after(cells, trigger, packed, offset);
+    return machine != null ? machine.event() : sleep.after(cells, trigger, packed, offset);
   }
 
   /// Calls `visitor` with every step from the current state. Returns whether any is weakly fair. A
@@ -212,6 +222,12 @@ final class Expander<S, N, M, E> implements StateView<S> {
     if (outside) {
       failure = cache.failure(cells);
       return true;
+    }
+    if (machine != null) {
+      failure = cache.system.failure(machine.value()).orElse(null);
+      var moves = failure == null ? machine.forEachStep(next, visitor) : List.<Move<N, M, E>>of();
+      hasStep = !moves.isEmpty();
+      return hasStep && moves.getFirst().owed();
     }
     for (int node = 0; node < nodes; node++) {
       if (ownValues[node] != cells[node]) {

@@ -69,7 +69,9 @@ public final class Explorer {
       ExploreProgress progress,
       boolean untilTrue,
       @Nullable Checkpoints<N, M, E> checkpoints) {
-    var cache = new TransitionCache<>(system, catching && checkpoints == null);
+    // A checkpoint's encoding is one of whole node values.
+    boolean isMachine = checkpoints == null && Machines.applyTo(system, questions);
+    var cache = new TransitionCache<>(system, catching && checkpoints == null, isMachine);
     var evaluator = new PropertyEvaluator<>(questions, cache);
     var graph = new StateGraph<>(cache, evaluator, questions);
     boolean done = false;

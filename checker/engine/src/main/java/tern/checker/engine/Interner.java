@@ -1,5 +1,6 @@
 package tern.checker.engine;
 
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,7 @@ final class Interner<T> {
   private static final long ENTRY =
       Layout.object(Integer.BYTES + 3 * Layout.REFERENCE) + 2 * Layout.REFERENCE + Layout.INTEGER;
 
-  private final ConcurrentMap<T, Integer> numbers = new ConcurrentHashMap<>();
+  private final ConcurrentMap<Object, Integer> numbers = new ConcurrentHashMap<>();
   private final PagedArray<T> values = new PagedArray<>();
   private int size;
 
@@ -23,6 +24,20 @@ final class Interner<T> {
   /// The [Fingerprint] of each watched value that has a modifiable part.
   private final PagedArray<Long> fingerprints = new PagedArray<>();
 
+  private final boolean hashesContent;
+
+  private record Key(Object value, int hash) {
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Key key && Objects.equals(value, key.value);
+    }
+
+    @Override
+    public int hashCode() {
+      return hash;
+    }
+  }
+
   Interner() {
     this(null);
   }
@@ -31,17 +46,33 @@ final class Interner<T> {
   /// since it got its id. This detects a change through any reference, not only through an
   /// argument.
   Interner(@Nullable String watched) {
+    this(watched, false);
+  }
+
+  private Interner(@Nullable String watched, boolean hashesContent) {
     this.watched = watched;
+    this.hashesContent = hashesContent;
+  }
+
+  /// Returns an interner for a user's states or their components. It watches them, and does not
+  /// rely on the hash codes of sets and maps; see [Content#hash].
+  static <T> Interner<T> ofStates() {
+    return new Interner<>("a state", true);
   }
 
   int number(T value) {
-    var known = numbers.get(value);
-    return known != null ? known : numbers.computeIfAbsent(value, this::add);
+    var key = key(value);
+    var known = numbers.get(key);
+    return known != null ? known : numbers.computeIfAbsent(key, unused -> add(value));
+  }
+
+  private Object key(Object value) {
+    return hashesContent ? new Key(value, Long.hashCode(Content.hash(value))) : value;
   }
 
   /// Returns the id of a value, or [#ABSENT] if it has none.
   int find(Object value) {
-    return numbers.getOrDefault(value, ABSENT);
+    return numbers.getOrDefault(key(value), ABSENT);
   }
 
   /// Returns the value for an id that this interner has assigned.
@@ -56,6 +87,11 @@ final class Interner<T> {
     return value;
   }
 
+  /// Whether the watched value with the given id has a modifiable part.
+  boolean isModifiable(int number) {
+    return fingerprints.get(number) != null;
+  }
+
   /// Throws an [InvalidProtocolException] if any watched value has changed.
   void requireUnchanged() {
     for (int number = watched == null ? 0 : size(); number > 0; number--) {
@@ -65,8 +101,8 @@ final class Interner<T> {
 
   private void requireUnchanged(int number, T value) {
     var fingerprint = fingerprints.get(number);
-    if (fingerprint != null && Fingerprint.differs(fingerprint, value)) {
-      throw Fingerprint.changed(watched + " was changed after the step that created it");
+    if (fingerprint != null && watched != null) {
+      ChangeWatch.requireUnchanged(watched, value, fingerprint);
     }
   }
 
@@ -76,7 +112,8 @@ final class Interner<T> {
 
   /// Returns the interner's heap usage in bytes, excluding the values themselves.
   synchronized long bytes() {
-    return size * ENTRY + values.bytes() + (watched == null ? 0 : fingerprints.bytes());
+    long entry = ENTRY + (hashesContent ? Layout.object(Integer.BYTES + Layout.REFERENCE) : 0);
+    return size * entry + values.bytes() + (watched == null ? 0 : fingerprints.bytes());
   }
 
   private int add(T value) {

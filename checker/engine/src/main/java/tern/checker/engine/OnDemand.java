@@ -14,7 +14,8 @@ public final class OnDemand<S, N, E> {
 
   /// Creates a graph of the initial states.
   public OnDemand(NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, Limits limits) {
-    this.cache = new TransitionCache<>(Guard.of(system), false);
+    this.cache =
+        new TransitionCache<>(Guard.of(system), false, Machines.applyTo(system, questions));
     var evaluator = new PropertyEvaluator<>(questions, cache);
     this.worker = new Worker<>(cache, evaluator);
     this.graph = new StateGraph<>(cache, evaluator, questions);
@@ -36,7 +37,7 @@ public final class OnDemand<S, N, E> {
       return false;
     }
     try {
-      worker.forEachStep(graph.root(number), (event, root) -> graph.add(root, number));
+      worker.forEachStep(graph.root(number), (event, root) -> graph.add(root, number, event));
       var unused = graph.questions().isEmpty() || graph.isTrue(0, number); // evaluates them all
     } catch (RuntimeException | Error e) {
       if (e instanceof Error && !Thrown.isViolation(e)) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Predicate;
 import tern.checker.engine.Question.Kind;
 
 /// Evaluates properties ([Question]s) on states and steps. Each method adds the indices of the
@@ -57,7 +56,8 @@ final class PropertyEvaluator<S, N> {
     this.questions = List.copyOf(questions);
     this.cache = cache;
     this.nodes = cache.nodeCount();
-    this.whole = questions.stream().map(it -> new CachedPredicate<>(cache, whole(it))).toList();
+    this.whole =
+        questions.stream().map(it -> new CachedPredicate<>(cache, it.ofWholeState())).toList();
     for (int node = 0; node < nodes; node++) {
       facts.add(new PagedArray<>());
       stepViews.add(new Ints());
@@ -82,14 +82,6 @@ final class PropertyEvaluator<S, N> {
       case Question.OfState<S, N> unused -> ofState.set(place);
       case Question.AtEnd<S, N> unused -> atEnd.set(place);
     }
-  }
-
-  private Predicate<S> whole(Question<S, N> question) {
-    return switch (question.scope()) {
-      case Question.OfState<S, N>(var test) -> test;
-      case Question.AtEnd<S, N>(var test) -> test;
-      default -> state -> true;
-    };
   }
 
   private Asked asked(int place, ViewAnswers<N> views) {
@@ -151,7 +143,9 @@ final class PropertyEvaluator<S, N> {
   /// @param owed whether a weakly fair move is enabled in the state
   void checkState(StateView<S> at, boolean owed, BitSet falses) {
     try {
-      checkNodes(at, owed, falses);
+      if (at.machineFacts() == null) { // a state machine has no questions about its node
+        checkNodes(at, owed, falses);
+      }
     } catch (Throwable e) {
       if (!at.recover("", e)) {
         throw e;
@@ -194,7 +188,7 @@ final class PropertyEvaluator<S, N> {
       return false;
     }
     for (int node = 0; node < nodes; node++) {
-      if (!facts(node, at.cells()[node]).quiet()) {
+      if (!facts(at, node).quiet()) {
         return false;
       }
     }
@@ -208,7 +202,7 @@ final class PropertyEvaluator<S, N> {
     boolean down = false;
     boolean settled = true;
     for (int node = 0; node < nodes; node++) {
-      var known = facts(node, at.cells()[node]);
+      var known = facts(at, node);
       if (known.heldUp()) {
         return true;
       }
@@ -283,6 +277,11 @@ final class PropertyEvaluator<S, N> {
       views[node] = facts(node, cells[node]).views()[asked.views];
     }
     return views;
+  }
+
+  private NodeFacts facts(StateView<S> at, int node) {
+    var computed = at.machineFacts();
+    return computed != null ? computed : facts(node, at.cells()[node]);
   }
 
   private NodeFacts facts(int node, int number) {

@@ -106,6 +106,15 @@ public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
     return new Question<>(name, kind, wider);
   }
 
+  /// Returns the test on the global state, which is always true if the scope has none.
+  Predicate<S> ofWholeState() {
+    return switch (scope) {
+      case OfState<S, N>(var test) -> test;
+      case AtEnd<S, N>(var test) -> test;
+      default -> state -> true;
+    };
+  }
+
   /// Whether this question tests single states rather than steps.
   public boolean isOfStates() {
     return kind != Kind.STEP;

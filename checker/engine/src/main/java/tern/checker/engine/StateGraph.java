@@ -26,6 +26,11 @@ public final class StateGraph<S, E> {
   private final List<? extends Question<S, ?>> questions;
   private final PairTable roots;
   private final Ints parents = new Ints();
+
+  /// For a state machine, 1 plus the id of the event that first led to each state. Its steps cannot
+  /// be recomputed for a report once it has changed a state in place.
+  private final Ints arrivals = new Ints();
+
   private final Totals totals;
   private final SleepSets sleepSets = new SleepSets();
   private final Map<String, Caught> caught = new LinkedHashMap<>();
@@ -66,6 +71,10 @@ public final class StateGraph<S, E> {
       totals.levelEnd = size;
     }
     for (int i = chunk.begin(state); i < chunk.end(state); i++) {
+      if (cache.components != null) {
+        add(chunk.unknown(i), totals.expanded, (int) chunk.asleep(i)); // see Expander.asleepNext
+        continue;
+      }
       int before = size;
       int number = add(chunk.unknown(i), totals.expanded);
       if (number == before) {
@@ -84,6 +93,14 @@ public final class StateGraph<S, E> {
       size++;
     }
     return number;
+  }
+
+  /// Adds a state unless it is already present, with the id of the event that leads to it.
+  void add(long root, int parent, int event) {
+    int before = size;
+    if (add(root, parent) == before) {
+      arrivals.set(before, 1 + event);
+    }
   }
 
   /// Records the limit that stopped the exploration.
@@ -196,7 +213,7 @@ public final class StateGraph<S, E> {
     var footprints = new ArrayList<Footprint>();
     footprints.add(new Footprint("visited set", size, roots.pairBytes()));
     footprints.add(new Footprint("index", size, roots.indexBytes()));
-    footprints.add(new Footprint("paths", size, parents.bytes()));
+    footprints.add(new Footprint("paths", size, parents.bytes() + arrivals.bytes()));
     footprints.add(new Footprint("sleep sets", (long) size - totals.expanded, sleepSets.bytes()));
     footprints.addAll(cache.footprints());
     footprints.add(evaluator.footprint());
@@ -221,12 +238,19 @@ public final class StateGraph<S, E> {
           roots.add(root);
         });
     for (int i = 0; i < roots.size(); i++) {
-      visitor.visit(cache.event(events.get(i)), number(roots.get(i)));
+      visitor.visit(cache.event(events.get(i)), successor(number, roots.get(i)));
     }
   }
 
-  private int number(long root) {
-    return roots.find(root) - 1;
+  /// Returns the number of a successor of state `from`, or -1 if the search has not come that far.
+  int successor(int from, long root) {
+    int number = roots.find(root) - 1;
+    if (number < 0 && from < expanded()) {
+      throw new InvalidProtocolException(
+              "the protocol returns different steps on each call", "keep its methods pure")
+          .after(eventsTo(from));
+    }
+    return number;
   }
 
   /// Returns a shortest path to state `number`: the first one that the search found.
@@ -234,10 +258,17 @@ public final class StateGraph<S, E> {
     var steps = new ArrayList<Step<S, E>>();
     int at = number;
     for (; at >= starts(); at = parents.get(at)) {
-      steps.add(new Step<>(worker.eventBetween(root(parents.get(at)), root(at)), state(at)));
+      steps.add(new Step<>(arrival(at), state(at)));
     }
     Collections.reverse(steps);
     return new Path<>(state(at), steps);
+  }
+
+  /// Returns the event that first led to a state.
+  private E arrival(int number) {
+    return arrivals.get(number) > 0
+        ? cache.event(arrivals.get(number) - 1)
+        : worker.eventBetween(root(parents.get(number)), root(number));
   }
 
   /// Returns the events of [#path], separated by commas. It builds no state, so it works even if a
@@ -245,14 +276,14 @@ public final class StateGraph<S, E> {
   synchronized String eventsTo(int number) {
     var events = new ArrayList<String>();
     for (int at = number; at >= starts(); at = parents.get(at)) {
-      events.add(String.valueOf(worker.eventBetween(root(parents.get(at)), root(at))));
+      events.add(String.valueOf(arrival(at)));
     }
     return String.join(", ", events.reversed());
   }
 
   /// Returns a new cursor, with which one thread can read states without locking this graph.
   public Cursor<S, E> cursor() {
-    return new Cursor<>(cache, evaluator);
+    return new Cursor<>(this, cache, evaluator);
   }
 
   /// Returns a mapping from this graph's states and events to the equal ones in `other`.

@@ -24,6 +24,12 @@ interface StateView<S> {
 
   S state();
 
+  /// Computes the facts of the only node if its value has no id, as it is stored in [Components].
+  /// Otherwise returns null.
+  default @Nullable NodeFacts machineFacts() {
+    return null;
+  }
+
   /// Records an exception as a violation in this state. Returns false if the caller must rethrow it
   /// instead.
   ///

@@ -15,7 +15,8 @@ import tern.checker.engine.LinkContents.Change;
 /// the moves of each node value are computed once. Thread-safe.
 ///
 /// A state is a vector of ids. Its elements are called places: one for each node, one for each
-/// channel, and a last one for the remaining budget.
+/// channel, and a last one for the remaining budget. A state machine is the exception: its places
+/// are those of its [Components], and its moves are not cached.
 final class TransitionCache<S, N, M, E> {
   final NodeSystem<S, N, M, E> system;
 
@@ -45,6 +46,9 @@ final class TransitionCache<S, N, M, E> {
   final VectorTree tree;
   final TransitionClasses classes;
 
+  /// The encoding of a state machine's states, or null if each node has one place.
+  final @Nullable Components<N> components;
+
   /// A memo table whose keys are pairs of ids.
   private static final class Table<T> {
     private final PairTable pairs = new PairTable();
@@ -66,6 +70,11 @@ final class TransitionCache<S, N, M, E> {
   /// Creates an empty cache. If `catching` is set, a call of a user's protocol that throws yields
   /// no moves, and the exception becomes a violation.
   TransitionCache(NodeSystem<S, N, M, E> protocol, boolean catching) {
+    this(protocol, catching, false);
+  }
+
+  /// Creates an empty cache that stores states by component if `isMachine` is set; see [Machines].
+  TransitionCache(NodeSystem<S, N, M, E> protocol, boolean catching, boolean isMachine) {
     this.system = Guard.withForeignSends(protocol);
     this.runsUserCode = Guard.runsUserCode(system);
     this.catching = catching && runsUserCode;
@@ -78,13 +87,17 @@ final class TransitionCache<S, N, M, E> {
     this.links = List.copyOf(system.links());
     this.contents = new LinkContents(links, messages::value);
     for (int node = 0; node < nodeCount; node++) {
-      values.add(interner("a state"));
+      values.add(runsUserCode ? Interner.ofStates() : new Interner<>());
       moves.add(new PagedArray<>());
       told.add(new Table<>());
     }
     links.forEach(unused -> receipts.add(new Table<>()));
     classes = new TransitionClasses(nodeCount, links);
-    tree = VectorTree.of(nodeCount, links);
+    components = isMachine ? new Components<>(starts.getFirst().nodes().getFirst()) : null;
+    tree =
+        components == null
+            ? VectorTree.of(nodeCount, links)
+            : new VectorTree(components.places() / 2, components.places());
     lazy = runsUserCode && nodeCount > 1 && LazyState.suits(this);
     cachedBounds = bounds.stream().map(bound -> new CachedPredicate<>(this, bound)).toList();
   }
@@ -95,8 +108,12 @@ final class TransitionCache<S, N, M, E> {
 
   /// Throws an [InvalidProtocolException] if a value has changed since it was first seen.
   void requireUnchanged() {
-    values.forEach(Interner::requireUnchanged);
+    stored().forEach(Interner::requireUnchanged);
     List.of(messages, notes, events).forEach(Interner::requireUnchanged);
+  }
+
+  private List<? extends Interner<?>> stored() {
+    return components == null ? values : components.values;
   }
 
   /// Whether an exception is to be recorded as a violation, rather than end the search.
@@ -143,6 +160,10 @@ final class TransitionCache<S, N, M, E> {
 
   /// Writes the vector of the initial state with index `start` to the beginning of `cells`.
   void initial(int start, int[] cells) {
+    if (components != null) {
+      components.write(starts.get(start).nodes().getFirst(), cells, components.noParts());
+      return;
+    }
     for (int node = 0; node < nodeCount; node++) {
       cells[node] = values.get(node).number(starts.get(start).nodes().get(node));
     }
@@ -158,6 +179,9 @@ final class TransitionCache<S, N, M, E> {
 
   /// Decodes a state vector to the system's global state.
   S state(int[] cells) {
+    if (components != null) {
+      return Machines.state(system, nodes(cells).getFirst());
+    }
     var contentOfLinks = new ArrayList<List<M>>();
     for (int link = 0; link < links.size(); link++) {
       contentOfLinks.add(messages(cells[nodeCount + link]));
@@ -179,7 +203,10 @@ final class TransitionCache<S, N, M, E> {
     return contents.value(content).stream().map(messages::value).toList();
   }
 
-  private List<N> nodes(int[] cells) {
+  List<N> nodes(int[] cells) {
+    if (components != null) {
+      return List.of(components.read(cells, components.noParts()));
+    }
     var nodes = new ArrayList<N>();
     for (int node = 0; node < nodeCount; node++) {
       nodes.add(value(node, cells[node]));
@@ -212,6 +239,11 @@ final class TransitionCache<S, N, M, E> {
 
   E event(int number) {
     return events.value(number);
+  }
+
+  /// Returns an event's id, and assigns one if it has none.
+  int number(E event) {
+    return events.number(event);
   }
 
   String action(int event) {
@@ -441,7 +473,7 @@ final class TransitionCache<S, N, M, E> {
   List<Footprint> footprints() {
     return List.of(
         new Footprint("inner tables", tree.innerPairs(), tree.innerBytes()),
-        new Footprint("node values", size(values), bytes(values)),
+        new Footprint("node values", size(stored()), bytes(stored())),
         new Footprint("messages", messages.size(), messages.bytes()),
         new Footprint("contents of links", contents.size(), contents.bytes()),
         new Footprint("events", events.size(), events.bytes()),

@@ -3,11 +3,15 @@ package tern.checker.engine;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +25,17 @@ final class ValueType {
           return new ValueType(type);
         }
       };
+
+  private static final Set<Class<?>> ATOMS =
+      Set.of(Integer.class, String.class, Boolean.class, Long.class, Character.class);
+  private static final Set<Class<?>> CONTAINERS =
+      Set.of(Set.class, List.class, Map.class, Optional.class);
+
+  /// The commonest unmodifiable containers, which are recognised faster than by a lookup.
+  private static final Class<?>[] COMMON =
+      Stream.of(Set.of(), Map.of(), List.of(), Set.of(0), List.of(0))
+          .map(Object::getClass)
+          .toArray(Class<?>[]::new);
 
   /// The way in which the parts of an instance are read.
   enum Kind {
@@ -40,10 +55,15 @@ final class ValueType {
   private final Kind kind;
   private final boolean byIdentity;
   private final boolean unmodifiable;
+  private final boolean plainRecord;
   private final List<Field> fields;
 
-  /// The fields whose declared type allows a modifiable value.
-  private final List<Field> open;
+  /// The fields whose declared type allows a modifiable value at any depth.
+  private final Field[] open;
+
+  /// The fields that are declared as containers of constants, such as `Set<Integer>`. Only the
+  /// container itself can be modifiable, so its elements need not be read.
+  private final Field[] containers;
 
   private ValueType(Class<?> type) {
     var name = type.getName();
@@ -54,12 +74,22 @@ final class ValueType {
             || kind == Kind.OPTIONAL
             || name.startsWith("java.util.ImmutableCollections$")
             || name.startsWith("io.vavr.collection.");
+    this.plainRecord =
+        kind == Kind.RECORD && type.isRecord() && !ComparedFields.isHandWritten(type);
     this.fields = kind == Kind.RECORD || kind == Kind.OBJECT ? content(type) : List.of();
-    this.open = fields.stream().filter(it -> !isAtomic(it.getType())).toList();
+    this.containers = fields.stream().filter(ValueType::holdsConstants).toArray(Field[]::new);
+    this.open =
+        fields.stream()
+            .filter(it -> !holdsConstants(it) && !isConstantType(it.getType(), new HashSet<>()))
+            .toArray(Field[]::new);
   }
 
   static ValueType of(Object value) {
     return TYPES.get(value.getClass());
+  }
+
+  static ValueType ofClass(Class<?> type) {
+    return TYPES.get(type);
   }
 
   Kind kind() {
@@ -69,6 +99,11 @@ final class ValueType {
   /// Whether the class inherits `equals` or `hashCode` from `Object`.
   boolean byIdentity() {
     return byIdentity;
+  }
+
+  /// Whether the class is a record whose fields can be read, and whose `equals` is generated.
+  boolean isPlainRecord() {
+    return plainRecord;
   }
 
   List<Field> fields() {
@@ -85,8 +120,30 @@ final class ValueType {
         || value instanceof Character;
   }
 
-  private static boolean isAtomic(Class<?> type) {
-    return type.isPrimitive() || type.isEnum() || type == String.class || type == Integer.class;
+  /// Whether no value of a declared type has a modifiable part.
+  ///
+  /// @param entered the types that are being tested already, as a type may refer to itself
+  private static boolean isConstantType(Type declared, Set<Class<?>> entered) {
+    if (!(declared instanceof Class<?> type)) {
+      return false;
+    }
+    if (type.isPrimitive() || type.isEnum() || ATOMS.contains(type) || !entered.add(type)) {
+      return true;
+    }
+    if (type.isInterface() && type.isSealed()) {
+      return Stream.of(type.getPermittedSubclasses()).allMatch(it -> isConstantType(it, entered));
+    }
+    return type.isRecord()
+        && kind(type) == Kind.RECORD
+        && Stream.of(type.getRecordComponents())
+            .allMatch(it -> isConstantType(it.getType(), entered));
+  }
+
+  private static boolean holdsConstants(Field field) {
+    return CONTAINERS.contains(field.getType())
+        && field.getGenericType() instanceof ParameterizedType declared
+        && Stream.of(declared.getActualTypeArguments())
+            .allMatch(it -> isConstantType(it, new HashSet<>()));
   }
 
   /// Whether `value` is known to have no modifiable part.
@@ -105,12 +162,27 @@ final class ValueType {
   }
 
   private boolean hasConstantFields(Object value) {
+    for (var field : containers) {
+      var container = read(field, value);
+      if (container != null && !isUnmodifiable(container)) {
+        return false;
+      }
+    }
     for (var field : open) {
       if (!isConstant(read(field, value))) {
         return false;
       }
     }
     return true;
+  }
+
+  private static boolean isUnmodifiable(Object container) {
+    for (var type : COMMON) {
+      if (container.getClass() == type) {
+        return true;
+      }
+    }
+    return of(container).unmodifiable;
   }
 
   private static boolean areConstant(Iterable<?> elements) {

@@ -33,6 +33,12 @@ public final class Violated {
     return add(Thrown.of(source, e));
   }
 
+  /// Adds an exception from a step, and returns true, since the walk goes on.
+  boolean recover(Throwable e) {
+    add("", e);
+    return true;
+  }
+
   String add(Thrown thrown) {
     var name = thrown.key();
     if (exceptions.putIfAbsent(name, thrown.exception()) == null) {

@@ -1,0 +1,41 @@
+package tern.checker.engine;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+
+/// Watches the latest modifiable values of a run that keeps no table of its values. It detects a
+/// change through any reference, as an [Interner] does. Thread-safe.
+final class ChangeWatch {
+  private static final int MOST_VALUES = 20_000;
+
+  private final Queue<Watched> latest = new ArrayDeque<>();
+
+  private record Watched(String what, Object value, long fingerprint) {}
+
+  /// Starts to watch a value. If too many are watched, tests the oldest for the last time.
+  ///
+  /// @param what the value's name in messages
+  void add(String what, Object value, long fingerprint) {
+    if (fingerprint != Fingerprint.CONSTANT) {
+      Watched oldest;
+      synchronized (this) {
+        latest.add(new Watched(what, value, fingerprint));
+        oldest = latest.size() > MOST_VALUES ? latest.remove() : null;
+      }
+      if (oldest != null) {
+        requireUnchanged(oldest.what, oldest.value, oldest.fingerprint);
+      }
+    }
+  }
+
+  /// Throws an [InvalidProtocolException] if a watched value has changed.
+  synchronized void requireUnchanged() {
+    latest.forEach(it -> requireUnchanged(it.what, it.value, it.fingerprint));
+  }
+
+  static void requireUnchanged(String what, Object value, long fingerprint) {
+    if (Fingerprint.differs(fingerprint, value)) {
+      throw Fingerprint.changed(what + " was changed after the step that created it");
+    }
+  }
+}

@@ -1,0 +1,229 @@
+package tern.checker.engine;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.TypeVariable;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Converts the states of a [state machine][Machines] to vectors and back. Each component of the
+/// state's record has a place in the vector, and each of its distinct values is stored once. The
+/// first initial state determines the places. Thread-safe.
+///
+/// A state is split only if its record's constructor builds the same state from the stored
+/// components. Any other state is stored whole, in the first place.
+final class Components<N> {
+  /// The limits up to which records inside the state's record are split too.
+  private static final int NESTED_PLACES = 32;
+
+  private static final int NESTED_DEPTH = 3;
+
+  private enum Mark {
+    /// The stored form of a component that is null.
+    NULL,
+    /// The absence of a value.
+    NONE
+  }
+
+  private record Whole(Object state) {}
+
+  /// A part of the state: the state itself, a record in it, or a component that is not split.
+  private sealed interface Part {}
+
+  /// A part with a place of its own.
+  ///
+  /// @param constantOnly whether a constructor receives the part, and might change it
+  /// @param splits for each value, whether a state that has it may be split
+  /// @param constants for a stored value that is modifiable, an equal one that is not. Handing that
+  ///   out spares the tests for changes.
+  private record Leaf(
+      int index,
+      int place,
+      boolean constantOnly,
+      PagedArray<Boolean> splits,
+      PagedArray<Object> constants)
+      implements Part {}
+
+  private record Split(int index, Constructor<?> constructor, List<Field> fields, List<Part> parts)
+      implements Part {}
+
+  /// The values of each place.
+  final List<Interner<Object>> values = new ArrayList<>();
+
+  private final Part root;
+  private int parts;
+
+  Components(N initial) {
+    root = layOut(initial, 0, false);
+  }
+
+  private Part layOut(@Nullable Object value, int depth, boolean constantOnly) {
+    if (value == null || !ValueType.of(value).isPlainRecord()) {
+      return leaf(constantOnly);
+    }
+    var type = value.getClass();
+    var fields = ValueType.of(value).fields();
+    boolean fits = depth < NESTED_DEPTH && values.size() + fields.size() <= NESTED_PLACES;
+    if (fields.isEmpty() || (depth > 0 && !fits)) {
+      return leaf(constantOnly);
+    }
+    // A constructor without code of its own calls only that of Record.
+    boolean runsCode = constantOnly || ComparedFields.uses(type, "<init>").orElse(2L) > 1;
+    var ordered = new ArrayList<Field>();
+    var inner = new ArrayList<Part>();
+    try {
+      for (var component : type.getRecordComponents()) {
+        var field = type.getDeclaredField(component.getName());
+        field.setAccessible(true);
+        ordered.add(field);
+        // The class of any other component is likely to differ from state to state.
+        boolean fixed =
+            field.getType().isRecord() || field.getGenericType() instanceof TypeVariable;
+        inner.add(layOut(fixed ? ValueType.read(field, value) : null, depth + 1, runsCode));
+      }
+      var types = Stream.of(type.getRecordComponents()).map(RecordComponent::getType);
+      var constructor = type.getDeclaredConstructor(types.toArray(Class<?>[]::new));
+      constructor.setAccessible(true);
+      return new Split(parts++, constructor, ordered, inner);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(type + " is not a well-formed record", e);
+    }
+  }
+
+  private Leaf leaf(boolean constantOnly) {
+    values.add(Interner.ofStates());
+    return new Leaf(
+        parts++, values.size() - 1, constantOnly, new PagedArray<>(), new PagedArray<>());
+  }
+
+  /// Returns the length of a vector. A [VectorTree] needs at least two places.
+  int places() {
+    return Math.max(2, values.size());
+  }
+
+  /// Returns an array for the parts of one state, which holds none yet.
+  @Nullable Object[] noParts() {
+    var none = new Object[parts];
+    Arrays.fill(none, Mark.NONE);
+    return none;
+  }
+
+  /// Decodes a vector, and leaves the state's parts in `known`.
+  @SuppressWarnings("unchecked")
+  N read(int[] cells, @Nullable Object[] known) {
+    if (values.getFirst().value(cells[0]) instanceof Whole(var state)) {
+      Arrays.fill(known, Mark.NONE);
+      return (N) state;
+    }
+    return (N) Objects.requireNonNull(read(root, cells, known));
+  }
+
+  private @Nullable Object read(Part part, int[] cells, @Nullable Object[] known) {
+    if (part instanceof Leaf leaf) {
+      known[leaf.index] = value(leaf, cells[leaf.place]);
+      return known[leaf.index];
+    }
+    var split = (Split) part;
+    @Nullable Object[] given = new Object[split.parts.size()];
+    for (int i = 0; i < given.length; i++) {
+      given[i] = read(split.parts.get(i), cells, known);
+    }
+    known[split.index] = build(split, given);
+    if (known[split.index] == Mark.NONE) {
+      throw new InvalidProtocolException(
+          "the constructor of %s has different results for equal arguments"
+              .formatted(split.constructor.getDeclaringClass().getSimpleName()),
+          "keep it pure");
+    }
+    return known[split.index];
+  }
+
+  private @Nullable Object value(Leaf leaf, int number) {
+    var constant = leaf.constants.get(number);
+    var value = constant != null ? constant : values.get(leaf.place).value(number);
+    return value == Mark.NULL ? null : value;
+  }
+
+  /// Encodes a state, without looking at the parts that it shares with another.
+  ///
+  /// @param cells the vector of the other state, which is overwritten
+  /// @param known the parts of the other state, from [#read] or [#noParts]
+  void write(Object state, int[] cells, @Nullable Object[] known) {
+    if (root instanceof Leaf) {
+      cells[0] = values.getFirst().number(state);
+      cells[1] = 0;
+    } else if (write(root, state, cells, known) == Mark.NONE) {
+      Arrays.fill(cells, 0, places(), 0);
+      cells[0] = values.getFirst().number(new Whole(state));
+    } else if (values.size() == 1) {
+      cells[1] = 0;
+    }
+  }
+
+  /// Encodes a part. Returns it as [#read] will, or `NONE` if the state must be stored whole.
+  @SuppressWarnings("ReferenceEquality") // a step leaves most parts alone
+  private @Nullable Object write(
+      Part part, @Nullable Object value, int[] cells, @Nullable Object[] known) {
+    if (part instanceof Leaf leaf) {
+      return value == known[leaf.index] ? value : write(leaf, value, cells);
+    }
+    var split = (Split) part;
+    if (value == known[split.index]) {
+      return value;
+    }
+    if (value == null || value.getClass() != split.constructor.getDeclaringClass()) {
+      return Mark.NONE;
+    }
+    @Nullable Object[] given = new Object[split.parts.size()];
+    for (int i = 0; i < given.length; i++) {
+      given[i] =
+          write(split.parts.get(i), ValueType.read(split.fields.get(i), value), cells, known);
+      if (given[i] == Mark.NONE) {
+        return Mark.NONE;
+      }
+    }
+    return build(split, given);
+  }
+
+  private @Nullable Object write(Leaf leaf, @Nullable Object value, int[] cells) {
+    int number = values.get(leaf.place).number(value == null ? Mark.NULL : value);
+    cells[leaf.place] = number;
+    var stored = value(leaf, number);
+    boolean splits =
+        leaf.splits.get(
+            number,
+            () ->
+                Content.isInterchangeable(stored)
+                    && (!leaf.constantOnly || ValueType.isConstant(stored)));
+    if (splits
+        && value != null
+        && values.get(leaf.place).isModifiable(number)
+        && ValueType.isConstant(value)) {
+      return leaf.constants.get(number, () -> value);
+    }
+    return splits ? stored : Mark.NONE;
+  }
+
+  /// Returns the record with the given components, or `NONE` if its constructor refuses or alters
+  /// them.
+  private static Object build(Split split, @Nullable Object[] given) {
+    Object built;
+    try {
+      built = split.constructor.newInstance(given);
+    } catch (ReflectiveOperationException e) {
+      Violated.requireViolation(Objects.requireNonNullElse(e.getCause(), e));
+      return Mark.NONE;
+    }
+    for (int i = 0; i < given.length; i++) {
+      if (!Objects.equals(given[i], ValueType.read(split.fields.get(i), built))) {
+        return Mark.NONE;
+      }
+    }
+    return built;
+  }
+}

@@ -1,0 +1,154 @@
+package tern.checker.engine;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Subject.Choice;
+
+/// Names and sorts the steps of a state machine for a [MachineWalker], by the rules of [StepOrder].
+/// The name of each event is computed once. Not thread-safe.
+final class MachineChoices<N, E> {
+  /// The number of events whose names are kept from one walk to the next.
+  private static final int MOST_EVENTS = 100_000;
+
+  private final Function<E, String> nameOf;
+  private final StepTexts<E> texts;
+  private final ChangeWatch watch;
+  private final int firstKey;
+  private final Map<E, Label> labels = new HashMap<>();
+  private int keys;
+
+  /// An event's name, with the choices that have been made from it.
+  private static final class Label {
+    private final String name;
+    private final String action;
+
+    /// The choices by [MachineChoices#choice]'s slot.
+    private Choice[] choices = new Choice[2];
+
+    Label(String name, String action) {
+      this.name = name;
+      this.action = action;
+    }
+  }
+
+  /// An enabled step.
+  static final class Option<N, E> {
+    final Move<N, ?, E> move;
+    Choice choice;
+    private final Label label;
+    private @Nullable Boolean stutters;
+
+    /// The step's position in the order in which the system lists its steps.
+    private final int listed;
+
+    private Option(Move<N, ?, E> move, Choice choice, Label label, int listed) {
+      this.move = move;
+      this.choice = choice;
+      this.label = label;
+      this.listed = listed;
+    }
+
+    /// Whether the step leaves its state, `from`, unchanged.
+    boolean leadsBackTo(N from) {
+      if (stutters == null) {
+        stutters = move.next().equals(from);
+      }
+      return stutters;
+    }
+  }
+
+  /// Creates an empty table of names.
+  ///
+  /// @param firstKey the lowest [Choice#key] that is free
+  MachineChoices(Function<E, String> nameOf, StepTexts<E> texts, ChangeWatch watch, int firstKey) {
+    this.nameOf = nameOf;
+    this.texts = texts;
+    this.watch = watch;
+    this.firstKey = firstKey;
+    this.keys = firstKey;
+  }
+
+  /// Forgets all names if there are too many, and returns whether it did. Call this between walks.
+  boolean tidy() {
+    boolean full = labels.size() > MOST_EVENTS;
+    if (full) {
+      labels.clear();
+      keys = firstKey;
+    }
+    return full;
+  }
+
+  /// Returns the steps for `moves`, sorted by name, and the outcomes of one event by their states.
+  List<Option<N, E>> sorted(List<? extends Move<N, ?, E>> moves) {
+    var options = new ArrayList<Option<N, E>>(moves.size());
+    for (var move : moves) {
+      var label = label(move.event());
+      options.add(new Option<>(move, choice(label, 0, move.owed()), label, options.size()));
+    }
+    options.sort((a, b) -> a.label.name.compareTo(b.label.name));
+    int from = 0;
+    for (int to = 1; to <= options.size(); to++) {
+      if (to == options.size()
+          || !options.get(to).label.name.equals(options.get(from).label.name)) {
+        if (to - from > 1) {
+          sortOutcomes(options.subList(from, to));
+        }
+        from = to;
+      }
+    }
+    return options;
+  }
+
+  private void sortOutcomes(List<Option<N, E>> outcomes) {
+    var contents = new HashMap<Option<N, E>, String>();
+    outcomes.forEach(it -> contents.put(it, texts.contents(it.move.next())));
+    outcomes.sort(
+        Comparator.<Option<N, E>, String>comparing(it -> contents.getOrDefault(it, ""))
+            .thenComparing(it -> texts.contents(it.move.event())));
+    for (int i = 0; i < outcomes.size(); i++) {
+      var option = outcomes.get(i);
+      option.choice = choice(option.label, i + 1, option.move.owed());
+    }
+  }
+
+  private Label label(E event) {
+    var label = labels.get(event);
+    if (label == null) {
+      label = new Label(nameOf.apply(event), texts.action(event));
+      labels.put(event, label);
+      watch.add("an event", event, Fingerprint.of(event));
+    }
+    return label;
+  }
+
+  /// Returns the choice for an event's outcome, counted from 1, or 0 if it has only one.
+  private Choice choice(Label label, int outcome, boolean owed) {
+    int slot = 2 * outcome + (owed ? 1 : 0);
+    if (slot >= label.choices.length) {
+      label.choices = Arrays.copyOf(label.choices, 2 * slot);
+    }
+    if (label.choices[slot] == null) {
+      var name = outcome == 0 ? label.name : StepOrder.outcome(label.name, outcome - 1);
+      label.choices[slot] = new Choice(name, label.action, keys, keys, 0, Move.FREE, owed);
+      keys++;
+    }
+    return label.choices[slot];
+  }
+
+  /// Returns the name that earlier releases gave each of the enabled steps.
+  List<String> formerNames(List<Option<N, E>> options) {
+    var names = new HashMap<Option<N, E>, String>();
+    var counts = new HashMap<String, Integer>();
+    for (var option : options.stream().sorted(Comparator.comparingInt(it -> it.listed)).toList()) {
+      var name = texts.formerName(option.move.event());
+      names.put(option, WalkCache.numbered(name, counts.merge(name, 1, Integer::sum) - 1));
+    }
+    return options.stream().map(it -> names.getOrDefault(it, "")).toList();
+  }
+}

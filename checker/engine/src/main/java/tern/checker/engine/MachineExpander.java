@@ -1,0 +1,119 @@
+package tern.checker.engine;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Enumerates the steps of a [state machine][Machines] for an [Expander]. It calls the protocol
+/// each time, because a search needs the steps of a state only once. Not thread-safe.
+final class MachineExpander<S, N, M, E> {
+  private static final BitSet NONE_FALSE = new BitSet();
+  private static final int[] NO_VIEWS = {};
+
+  private final TransitionCache<S, N, M, E> cache;
+  private final Components<N> components;
+  private final Predicate<Throwable> recover;
+  private final int places;
+
+  /// The expander's current vector.
+  private final int[] cells;
+
+  /// The vector that was decoded last, with its parts and its value.
+  private final int[] decoded;
+
+  private final @Nullable Object[] parts;
+  private @Nullable N value;
+
+  /// The vector of each successor, followed by the id of its event.
+  private int[][] successors = {};
+
+  private int event;
+
+  /// Creates the helper of one expander.
+  ///
+  /// @param recover records an exception, and returns whether the search goes on
+  MachineExpander(
+      TransitionCache<S, N, M, E> cache,
+      Components<N> components,
+      int[] cells,
+      Predicate<Throwable> recover) {
+    this.cache = cache;
+    this.components = components;
+    this.cells = cells;
+    this.recover = recover;
+    this.places = components.places();
+    this.decoded = new int[places];
+    this.parts = components.noParts();
+  }
+
+  /// Returns the node's value in the current state.
+  N value() {
+    var known = value;
+    if (known == null || !Arrays.equals(cells, 0, places, decoded, 0, places)) {
+      value = null;
+      known = components.read(cells, parts);
+      System.arraycopy(cells, 0, decoded, 0, places);
+      value = known;
+    }
+    return known;
+  }
+
+  NodeFacts facts() {
+    var system = cache.system;
+    var it = value();
+    return new NodeFacts(
+        NONE_FALSE,
+        system.isQuiet(it),
+        system.isDown(it),
+        system.isSettled(it),
+        system.isHeldUp(it),
+        NO_VIEWS,
+        List.of());
+  }
+
+  /// Returns the id of the event of the step that is being visited.
+  int event() {
+    return event;
+  }
+
+  /// Calls `visitor` with every step from the current state, and returns their moves.
+  ///
+  /// @param next a copy of the current vector, which holds each successor in turn
+  List<Move<N, M, E>> forEachStep(int[] next, Expander.Visitor visitor) {
+    var moves = encode(Machines.moves(cache.system, value(), recover));
+    for (int step = 0; step < moves.size(); step++) {
+      int[] successor = successors[step];
+      long changed = 0;
+      for (int place = 0; place < places; place++) {
+        next[place] = successor[place];
+        changed |= successor[place] == cells[place] ? 0 : cache.tree.above(place);
+      }
+      event = successor[places];
+      visitor.step(event, moves.get(step).owed(), next, changed);
+      System.arraycopy(cells, 0, next, 0, next.length);
+    }
+    return moves;
+  }
+
+  /// Fills `successors`, and returns `moves`, or none if a user's `equals` or `hashCode` throws.
+  private List<Move<N, M, E>> encode(List<Move<N, M, E>> moves) {
+    if (moves.size() > successors.length) {
+      successors = new int[2 * moves.size()][places + 1];
+    }
+    try {
+      for (int step = 0; step < moves.size(); step++) {
+        System.arraycopy(cells, 0, successors[step], 0, places);
+        components.write(moves.get(step).next(), successors[step], parts);
+        successors[step][places] = cache.number(moves.get(step).event());
+      }
+      return moves;
+    } catch (Throwable e) {
+      if (!recover.test(e)) {
+        throw e;
+      }
+      return List.of();
+    }
+  }
+}

@@ -1,0 +1,315 @@
+package tern.checker.engine;
+
+import java.lang.ref.SoftReference;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.MachineChoices.Option;
+
+/// Adapts a [state machine][Machines] to the fuzzer's [Subject] interface. It takes the same walks
+/// as a [Walker], but hashes only the states that it visits, and remembers only the latest.
+///
+/// Internal: this class may change with any release.
+public final class MachineWalker<S, N, M, E> implements Subject {
+  private static final String INIT = "Init";
+  private static final String STATE = "a state";
+  private static final int RECENT_BITS = 12;
+
+  /// The snapshot of a walker that has yet to choose an initial state.
+  private static final Object NOT_BEGUN = new Object();
+
+  private final Shared<S, N, M, E> shared;
+  private final MachineChoices<N, E> choices;
+
+  /// The current state, or null until an initial state is chosen.
+  private @Nullable Position<N, E> at;
+
+  /// A direct-mapped cache of visited states, which gives way when memory is short.
+  private SoftReference<@Nullable Position<N, E>[]> recent = new SoftReference<>(null);
+
+  /// The data that a walker shares with its forks.
+  ///
+  /// @param starts the initial states, in the order in which the first step offers them
+  private record Shared<S, N, M, E>(
+      NodeSystem<S, N, M, E> system,
+      List<Predicate<S>> bounds,
+      List<Question<S, N>> questions,
+      Outline<N, M, E> outline,
+      StepTexts<E> texts,
+      List<Start<N>> starts,
+      ChangeWatch watch) {}
+
+  /// An initial state, with its position in the system's own list.
+  private record Start<N>(N value, long fingerprint, String contents, int listed) {}
+
+  /// A snapshot of a walker. Snapshots are equal if their values are.
+  private record Saved<N>(N value, long fingerprint, long hash) {
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Saved<?> saved
+          && hash == saved.hash
+          && Objects.equals(value, saved.value);
+    }
+
+    @Override
+    public int hashCode() {
+      return Long.hashCode(hash);
+    }
+  }
+
+  /// A visited state, with its steps and its violations.
+  private static final class Position<N, E> {
+    private final Saved<N> saved;
+    private final Violated violated = new Violated();
+    private List<String> names = List.of();
+    private List<Option<N, E>> enabled = List.of();
+    private boolean failed;
+
+    /// The result of [Subject#outline], or 0 until it is needed.
+    private long outline;
+
+    Position(Saved<N> saved) {
+      this.saved = saved;
+    }
+  }
+
+  /// Returns a walker in the initial state. [Machines#applyTo] must accept the arguments.
+  ///
+  /// @param questions the invariants
+  public static <S, N, M, E> MachineWalker<S, N, M, E> of(
+      NodeSystem<S, N, M, E> system,
+      List<Question<S, N>> questions,
+      Outline<N, M, E> outline,
+      StepTexts<E> texts) {
+    Guard.requireDistinct(questions.stream().map(Question::name).toList());
+    var guarded = Guard.of(system);
+    var values = guarded.starts().stream().map(List::getFirst).distinct().toList();
+    var starts = new ArrayList<Start<N>>();
+    for (var value : values) {
+      var contents = values.size() > 1 ? texts.contents(value) : "";
+      starts.add(new Start<>(value, Fingerprint.of(value), contents, starts.size()));
+    }
+    starts.sort(Comparator.comparing(Start::contents));
+    var bounds = Bounded.of(guarded);
+    return new MachineWalker<>(
+        new Shared<>(guarded, bounds, questions, outline, texts, starts, new ChangeWatch()));
+  }
+
+  private MachineWalker(Shared<S, N, M, E> shared) {
+    this.shared = shared;
+    this.choices =
+        new MachineChoices<>(
+            shared.outline.event(), shared.texts, shared.watch, shared.starts.size());
+    reset();
+  }
+
+  @Override
+  public Subject fork() {
+    return new MachineWalker<>(shared);
+  }
+
+  @Override
+  public void requireUnchanged() {
+    shared.watch.requireUnchanged();
+  }
+
+  @Override
+  public void reset() {
+    if (choices.tidy()) {
+      recent.clear();
+    }
+    at = null;
+    if (shared.starts.size() == 1) {
+      take(0);
+    }
+  }
+
+  @Override
+  public int steps() {
+    return at == null ? shared.starts.size() : at.enabled.size();
+  }
+
+  @Override
+  public Choice choice(int step) {
+    return at == null
+        ? new Choice(StepOrder.outcome(INIT, step), INIT, step, step, 0, Move.FREE, true)
+        : at.enabled.get(step).choice;
+  }
+
+  @Override
+  public int resolve(String stored) {
+    int step = Subject.super.resolve(stored);
+    if (step >= 0) {
+      return step;
+    }
+    var former =
+        at == null
+            ? shared.starts.stream().map(it -> INIT + " #" + (it.listed + 1)).toList()
+            : choices.formerNames(at.enabled);
+    return former.indexOf(stored);
+  }
+
+  @Override
+  public boolean stutters(int step) {
+    return at != null && at.enabled.get(step).leadsBackTo(at.saved.value);
+  }
+
+  @Override
+  public void take(int step) {
+    N value;
+    if (at == null) {
+      var start = shared.starts.get(step);
+      value = start.value;
+      ChangeWatch.requireUnchanged(STATE, value, start.fingerprint);
+    } else {
+      value = at.enabled.get(step).move.next();
+    }
+    visit(new Saved<>(value, Fingerprint.of(value), Content.hash(value)));
+  }
+
+  @SuppressWarnings("unchecked")
+  private void visit(Saved<N> state) {
+    var table = recent.get();
+    if (table == null) {
+      table = (Position<N, E>[]) new Position<?, ?>[1 << RECENT_BITS];
+      recent = new SoftReference<>(table);
+    }
+    int slot = Slots.of(state.hash, RECENT_BITS);
+    var known = table[slot];
+    if (known != null && known.saved.equals(state)) {
+      ChangeWatch.requireUnchanged(STATE, known.saved.value, known.saved.fingerprint);
+      at = known;
+    } else {
+      at = examine(state);
+      table[slot] = at;
+      shared.watch.add(STATE, state.value, state.fingerprint);
+    }
+  }
+
+  /// Lists the steps from a state, and evaluates the questions on it.
+  private Position<N, E> examine(Saved<N> state) {
+    var system = shared.system;
+    var position = new Position<N, E>(state);
+    var violated = position.violated;
+    boolean outside = false;
+    try {
+      outside =
+          !shared.bounds.isEmpty()
+              && Bounded.excludes(shared.bounds, Machines.state(system, state.value));
+      var failure = system.failure(state.value);
+      if (failure.isPresent()) {
+        violated.add(failure.get());
+      } else if (!outside) {
+        position.enabled = choices.sorted(Machines.moves(system, state.value, violated::recover));
+      }
+    } catch (Throwable e) {
+      violated.add("", e);
+    }
+    position.failed = position.enabled.isEmpty() && !violated.names().isEmpty();
+    if (!shared.questions.isEmpty()) {
+      check(state.value, position.enabled.isEmpty() && !position.failed && !outside, violated);
+    }
+    position.names = violated.names();
+    return position;
+  }
+
+  private void check(N value, boolean isDeadEnd, Violated violated) {
+    var falses = new ArrayList<String>(0);
+    try {
+      var state = Machines.state(shared.system, value);
+      long fingerprint = Fingerprint.of(state);
+      for (var question : shared.questions) {
+        try {
+          if ((isDeadEnd || question.scope() instanceof Question.OfState)
+              && !Guard.test(question.name(), question.ofWholeState(), state, fingerprint)) {
+            falses.add(question.name());
+          }
+        } catch (Throwable e) {
+          violated.add(question.name(), e);
+        }
+      }
+    } catch (Throwable e) {
+      violated.add("", e);
+    }
+    falses.forEach(violated::add);
+  }
+
+  @Override
+  public List<String> violated() {
+    return at == null ? List.of() : at.names;
+  }
+
+  @Override
+  public @Nullable Throwable exception(String violation) {
+    return at == null ? null : at.violated.exception(violation);
+  }
+
+  @Override
+  public boolean hasFailed() {
+    return at != null && at.failed;
+  }
+
+  @Override
+  public long outline() {
+    if (at != null && at.outline == 0) {
+      at.outline = Subject.mix(0, shared.outline.node().apply(at.saved.value).hashCode());
+    }
+    return at == null ? 0 : at.outline;
+  }
+
+  /// Returns the same number as a [Walker], because corpora store it.
+  @Override
+  public long detail(int node) {
+    int detail = at == null ? 0 : shared.outline.detail().apply(at.saved.value).hashCode();
+    return Subject.mix(Subject.mix(node, detail), List.of().hashCode());
+  }
+
+  @Override
+  public Object save() {
+    return at == null ? NOT_BEGUN : at.saved;
+  }
+
+  @Override
+  @SuppressWarnings("unchecked")
+  public boolean restore(Object snapshot) {
+    if (snapshot instanceof Saved<?> saved) {
+      ChangeWatch.requireUnchanged(STATE, saved.value, saved.fingerprint);
+      visit((Saved<N>) saved);
+    } else {
+      at = null;
+    }
+    return true;
+  }
+
+  /// Replays a schedule of step names from the start, and returns the resulting path. The path ends
+  /// before the first state for which [NodeSystem#state] throws.
+  ///
+  /// @throws IllegalArgumentException if a step is not enabled
+  public Path<S, E> path(List<String> schedule) {
+    reset();
+    int first = at == null ? 1 : 0;
+    if (at == null) {
+      var listed = IntStream.range(0, steps()).filter(it -> shared.starts.get(it).listed == 0);
+      take(schedule.isEmpty() ? listed.findFirst().orElseThrow() : require(schedule, 0));
+    }
+    var initial = Machines.state(shared.system, Objects.requireNonNull(at).saved.value);
+    var steps = new ArrayList<Step<S, E>>();
+    for (int i = first; i < schedule.size(); i++) {
+      int step = require(schedule, i);
+      var move = Objects.requireNonNull(at).enabled.get(step).move;
+      take(step);
+      try {
+        if (steps.size() == i - first) {
+          steps.add(new Step<>(move.event(), Machines.state(shared.system, move.next())));
+        }
+      } catch (Throwable e) {
+        Violated.requireViolation(e);
+      }
+    }
+    return new Path<>(initial, steps);
+  }
+}
