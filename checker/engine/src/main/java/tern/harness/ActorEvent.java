@@ -27,12 +27,13 @@ public sealed interface ActorEvent {
     }
   }
 
-  /// The delivery of a message. For a message of the class `Ask`, or the enum constant or string
-  /// `Ask`, the action is `ReceiveAsk`.
+  /// The delivery of a message. For a record, enum constant or string named `Ask`, the action is
+  /// `ReceiveAsk`. For a message of another type, it is `Receive`.
   record Receive(Address actor, Address from, Object message) implements ActorEvent {
     @Override
     public String action() {
-      return "Receive" + Names.ofAction(message);
+      boolean named = message instanceof Record || message instanceof Enum || message instanceof String;
+      return "Receive" + (named ? Names.ofAction(message) : "");
     }
 
     @Override

@@ -62,6 +62,15 @@ final class ActorNodes<M> {
     return (ActorNodes<M>) last.nodes;
   }
 
+  /// Makes the next use of a system run its `define` again. A test may have changed a field that
+  /// the method reads since the last check.
+  static void forget(ActorSystem<?> system) {
+    synchronized (BUILT) {
+      BUILT.remove(system);
+      recent = null;
+    }
+  }
+
   List<Group<?>> groups() {
     return List.copyOf(actors.groups.values());
   }

@@ -29,12 +29,11 @@ public final class Actors<M> {
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z]\\w*");
   private static final Set<String> RESERVED =
-      Set.of("network", "timers", "crashed", "restarting", "budgets", "history", "pending");
+      Set.of("network", "timers", "crashed", "restarting", "spent", "history", "pending");
   private static final int MOST_ACTORS = 1_000;
 
   private static final Fairness<?> DEFAULT_FAIRNESS =
       Fairness.weak()
-          .where("non-optional steps", event -> true)
           .each("actor, action and message", event -> event);
 
   final Map<String, Group<?>> groups = new LinkedHashMap<>();

@@ -74,7 +74,7 @@ public final class Fairness<T> {
 
   /// Returns weak fairness of all steps of a [StateMachine], or of all owed moves of nodes.
   public static Fairness<Object> weak() {
-    return chosen(Strength.WEAK, "all owed steps", Labelled::owed);
+    return chosen(Strength.WEAK, "non-optional steps", Labelled::owed);
   }
 
   /// Returns weak fairness of the steps whose events are instances of `type`.

@@ -20,6 +20,9 @@ final class Purity {
   private Purity() {}
 
   static <S, N, M, E> void require(NodeSystem<S, N, M, E> protocol) {
+    if (protocol instanceof ActorSystem<?> actors) {
+      ActorNodes.forget(actors);
+    }
     var guarded = Guard.of(protocol);
     require(
         protocol, "different initial states", Channels.starts(guarded), Channels.starts(guarded));

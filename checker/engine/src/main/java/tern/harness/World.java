@@ -189,7 +189,7 @@ public final class World<M> {
 
   /// Returns the whole state as variables, as trace files and `tern find` name them. Each actor or
   /// group is a variable, and so is the [#network]. The variables `timers`, `crashed`,
-  /// `restarting`, `budgets`, `history` and `pending` exist if the system declares such a thing.
+  /// `restarting`, `spent`, `history` and `pending` exist if the system declares such a thing.
   public Map<String, Object> variables() {
     var variables = new LinkedHashMap<String, Object>();
     for (var group : actors.groups.values()) {
@@ -205,7 +205,9 @@ public final class World<M> {
       variables.put(name, actorsThat(it -> it.status() == crashes.status()));
     }
     if (!purse.isEmpty()) {
-      variables.put("budgets", actors.budgetNames().stream().collect(toMap(it -> it, this::left)));
+      // Unlike the units left, the units spent compare between systems with different budgets.
+      var budgets = actors.budgets.entrySet().stream();
+      variables.put("spent", budgets.collect(toMap(Map.Entry::getKey, it -> it.getValue() - left(it.getKey()))));
     }
     if (!actors.models.isEmpty()) {
       variables.put("history", rounds().rounds());

@@ -37,10 +37,13 @@ class HistoryTest {
 
   @Test
   void aReadMayNotReturnAnOlderValueThanAnEarlierRead() {
+    var history = new History<Operation<Integer>, Integer>();
     history.invoke("writer", new Write<>(1));
-    read("a", 1);
-    assertTrue(history.isLinearizable(register));
-    read("b", 0);
+    history.invoke("a", new Read<>());
+    history.complete("a", 1);
+    history.requireLinearizable(new Register<>(0));
+    history.invoke("b", new Read<>());
+    history.complete("b", 0);
     var error = assertThrows(AssertionError.class, () -> history.requireLinearizable(register));
     assertEquals(
         """

@@ -76,7 +76,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   /// Returns a protocol's name in messages.
   public static String name(NodeSystem<?, ?, ?, ?> system) {
     var name = system.getClass().getSimpleName();
-    return name.isEmpty() ? "the protocol" : name;
+    return name.isEmpty() || system.getClass().isHidden() ? "the protocol" : name;
   }
 
   /// Throws if two properties have one name, as the result of one could then hide the other's.
