@@ -6,6 +6,7 @@ import tern.harness.ActorSystem;
 import tern.harness.Actors;
 import tern.harness.Address;
 import tern.harness.Copy;
+import tern.harness.World;
 
 /// Two-phase commit. Each resource manager either aborts, or prepares and tells the coordinator.
 /// The coordinator commits once all have prepared, and may abort until then. A manager that has
@@ -108,5 +109,11 @@ public record TwoPhase(int managers, int crashes, boolean commitsOnMajority)
         "Consistent", w -> w.count(all, Phase.COMMITTED) == 0 || w.count(all, Phase.ABORTED) == 0);
     system.sometimes("AllCommitted", w -> w.count(all, Phase.COMMITTED) == managers);
     system.eventually("NobodyWaits", w -> w.count(all, Phase.PREPARED) == 0);
+
+    system.variable("decision", w -> w.state(coordinator).phase());
+    system.variable("heard", w -> w.state(coordinator).prepared());
+    system.variable("up", w -> w.isUp(coordinator.address()));
+    system.variable("phase", w -> w.states(all));
+    system.variable("sent", World::network);
   }
 }
