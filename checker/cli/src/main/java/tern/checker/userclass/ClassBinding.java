@@ -154,7 +154,7 @@ public record ClassBinding(
     properties().stream()
         .filter(it -> it.kind() != Kind.LEADS_TO && it.kind() != Kind.NO_DEADLOCK)
         .forEach(it -> tests.put(it.name(), it.test()));
-    var predicate = PredicateParser.parse(text, Forms.of(initial().getClass()).keySet(), tests);
+    var predicate = PredicateParser.parse(text, Forms.ofVariables(initial()).keySet(), tests);
     return state -> predicate.test(new StateView(state));
   }
 

@@ -12,6 +12,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tern.harness.ActorEvent;
+import tern.harness.World;
 import tern.checker.conform.ByName;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
@@ -47,6 +49,9 @@ final class ClassSteps {
     if (event instanceof Unreliable.OfProtocol<?>(var wrapped, _)) {
       return call(wrapped);
     }
+    if (event instanceof ActorEvent step) {
+      return new Call(step.action(), NAMES.fields((Record) step));
+    }
     if (event instanceof Record call) {
       return new Call(call.getClass().getSimpleName(), NAMES.fields(call));
     }
@@ -70,12 +75,12 @@ final class ClassSteps {
     return json;
   }
 
-  /// Translates a state of a user's class to a TLA+ value. A Java record becomes a TLA+ record, and
+  /// Translates a state of a user's class to a TLA+ value. A Java record or a [World] becomes a TLA+ record, and
   /// any other Java object becomes the string that its `toString` returns.
   static Value state(Object state) {
     return switch (state) {
       case Value translated -> translated;
-      case Record _ -> NAMES.state(state);
+      case Record _, World<?> _ -> NAMES.state(state);
       default -> Value.of(state.toString());
     };
   }
@@ -158,7 +163,7 @@ final class ClassSteps {
       }
     }
     for (var parent : type.getInterfaces()) {
-      if (parent.isSealed()) {
+      if (parent.isSealed() && parent != ActorEvent.class) {
         addRecords(names, parent);
       }
     }

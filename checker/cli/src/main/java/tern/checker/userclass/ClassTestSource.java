@@ -3,6 +3,7 @@ package tern.checker.userclass;
 import static java.util.stream.Collectors.joining;
 
 import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ record ClassTestSource(ClassBinding binding, List<Fault> faults, int times) {
     return Stream.<Class<?>>iterate(type(), it -> it != null, Class::getEnclosingClass)
             .anyMatch(it -> test.test(it.getModifiers()))
         || Stream.of(type().getDeclaredConstructors())
-            .filter(it -> it.getParameterCount() == binding.set().size())
+            .filter(it -> it.getParameterCount() == parameters().size())
             .allMatch(it -> test.test(it.getModifiers()));
   }
 
@@ -49,14 +50,7 @@ record ClassTestSource(ClassBinding binding, List<Fault> faults, int times) {
     boolean reachable =
         !type().getPackageName().isEmpty() && !anyModifiers(it -> !Modifier.isPublic(it));
     var home = reachable && !implied.isEmpty() ? implied : type().getPackageName();
-    var protocol =
-        "new %s%s(%s)"
-            .formatted(
-                type().getCanonicalName(),
-                type().getTypeParameters().length == 0 ? "" : "<>",
-                Components.arguments(binding.name(), type(), binding.set()).stream()
-                    .map(ClassTestSource::literal)
-                    .collect(joining(", ")));
+    var protocol = creation(parameters().stream().map(this::argument).collect(joining(", ")));
     var kinds = faults.stream().map(it -> ", Fault." + it.name()).collect(joining());
     return """
     %simport org.junit.jupiter.api.Test;
@@ -84,6 +78,27 @@ record ClassTestSource(ClassBinding binding, List<Fault> faults, int times) {
                 ? protocol
                 : "Unreliable.of(%s, %d%s)".formatted(protocol, times, kinds),
             steps.stream().map(it -> "\n            " + Plain.literal(it)).collect(joining(",")));
+  }
+
+  /// Returns the components that the test passes to the constructor.
+  private List<RecordComponent> parameters() {
+    return binding.set().isEmpty() ? List.of() : List.of(type().getRecordComponents());
+  }
+
+  private String creation(String arguments) {
+    var diamond = type().getTypeParameters().length == 0 ? "" : "<>";
+    return "new %s%s(%s)".formatted(type().getCanonicalName(), diamond, arguments);
+  }
+
+  /// Returns a component's value as a literal, or else as an expression for its default.
+  private String argument(RecordComponent component) {
+    var value = Components.read(component, binding.system());
+    return value instanceof Number
+            || value instanceof Boolean
+            || value instanceof String
+            || value instanceof Enum
+        ? literal(value)
+        : creation("") + "." + component.getName() + "()";
   }
 
   private static String literal(Object value) {

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.harness.World;
 import tern.checker.engine.Path;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
@@ -81,7 +82,7 @@ record ClassTraceFile(ClassBinding binding) {
   String itf(Path<Object, Object> path, int repeated) {
     var variables =
         hasVariables(path)
-            ? Forms.of(path.initial().getClass())
+            ? Forms.ofVariables(path.initial())
             : Map.<String, Form>of(ClassSteps.WHOLE, Form.Atom.OTHER);
     return visible(ItfTrace.write(binding.head(), behaviour(path, repeated), variables));
   }
@@ -97,12 +98,12 @@ record ClassTraceFile(ClassBinding binding) {
   }
 
   /// Whether the components of a path's states can be the variables of a trace. All states must be
-  /// records of one class, which is not one of several alternatives.
+  /// worlds, or records of one class, which is not one of several alternatives.
   private static boolean hasVariables(Path<Object, Object> path) {
     var type = path.initial().getClass();
-    return type.isRecord()
+    return (type.isRecord() || type == World.class)
         && Stream.of(type.getInterfaces()).noneMatch(Class::isSealed)
-        && !Forms.of(type).containsKey(TraceSpec.COUNTER)
+        && !Forms.ofVariables(path.initial()).containsKey(TraceSpec.COUNTER)
         && path.steps().stream().allMatch(it -> it.next().getClass() == type);
   }
 
@@ -144,7 +145,7 @@ record ClassTraceFile(ClassBinding binding) {
   Trace parse(String file, String text) {
     var actions = new HashSet<>(ClassSteps.actions(binding));
     actions.remove("Next"); // TLC also gives this name to steps that the class names more closely
-    var spec = new TraceSpec(Forms.of(binding.initial().getClass()), actions::contains);
+    var spec = new TraceSpec(Forms.ofVariables(binding.initial()), actions::contains);
     var trace = TraceReader.parse(file, text, spec);
     if (binding.system() instanceof SpecMapping && ClassSteps.isOfSpec(trace)) {
       // The spec's actions are not the class's events, so the states alone determine the steps.

@@ -17,8 +17,8 @@ import tern.harness.OneLine;
 import tern.tla.UserError;
 import tern.tla.config.Nearest;
 
-/// Instantiates a user's protocol class. A record gets its components from `--set`. Any other class
-/// needs a constructor without parameters.
+/// Instantiates a user's protocol class. A record gets its components from `--set`, and those that
+/// are not set from its constructor without parameters. Any other class needs such a constructor.
 final class Components {
   private static final Map<Class<?>, Function<String, Object>> INTEGERS =
       Map.of(
@@ -53,13 +53,15 @@ final class Components {
     return new Components(name, type, values).create();
   }
 
-  /// Returns the arguments with which [#create(String, Class, Map)] has called the constructor.
-  static List<Object> arguments(String name, Class<?> type, Map<String, String> values) {
-    return values.isEmpty()
-        ? List.of()
-        : Arrays.stream(type.getRecordComponents())
-            .map(new Components(name, type, values)::value)
-            .toList();
+  /// Returns the value of a record's component.
+  static Object read(RecordComponent component, Object record) {
+    try {
+      var accessor = component.getAccessor();
+      accessor.setAccessible(true); // a record declared in a test is rarely public
+      return accessor.invoke(record);
+    } catch (ReflectiveOperationException e) {
+      throw new UserError("cannot read " + component + ": " + e, e);
+    }
   }
 
   private Object create() {
@@ -78,8 +80,13 @@ final class Components {
                         : Nearest.suggestion(given, names)));
       }
     }
-    if (values.isEmpty() && hasNoArgConstructor()) {
-      return construct(List.of(), List.of());
+    var types = components.stream().<Class<?>>map(RecordComponent::getType).toList();
+    if (hasNoArgConstructor()) {
+      var defaults = construct(List.of(), List.of());
+      var arguments =
+          components.stream()
+              .map(it -> values.containsKey(it.getName()) ? value(it) : read(it, defaults));
+      return values.isEmpty() ? defaults : construct(types, arguments.toList());
     }
     for (var component : components) {
       if (!values.containsKey(component.getName())) {
@@ -91,9 +98,7 @@ final class Components {
       throw new UserError(
           name + " has no constructor without parameters: add one, or make it a record");
     }
-    return construct(
-        components.stream().<Class<?>>map(RecordComponent::getType).toList(),
-        components.stream().map(this::value).toList());
+    return construct(types, components.stream().map(this::value).toList());
   }
 
   private boolean hasNoArgConstructor() {
@@ -135,7 +140,7 @@ final class Components {
     var constants = wanted.getEnumConstants();
     if (constants == null) {
       throw new UserError(
-          "%s: cannot set %s of type %s, because --set supports only numbers, boolean, String and enums; add a constructor without parameters"
+          "%s: cannot set %s of type %s, because --set supports only numbers, boolean, String and enums; set it in a constructor without parameters"
               .formatted(name, component.getName(), wanted.getSimpleName()));
     }
     return Arrays.stream(constants)

@@ -10,6 +10,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import tern.harness.Address;
+import tern.harness.World;
 import tern.checker.conform.ByName;
 import tern.tla.trace.Form;
 
@@ -38,9 +40,12 @@ final class Forms {
     return new Forms().record(record).fields();
   }
 
-  /// Returns the structure of a spec's variables, which are a record or a map from their names. In
+  /// Returns the structure of variables, which are a record, a [World] or a map from their names. In
   /// a map, the values show only whether a variable is a set.
   static Map<String, Form> ofVariables(Object variables) {
+    if (variables instanceof World<?> world) {
+      return ofVariables(world.variables());
+    }
     if (!(variables instanceof Map<?, ?> map)) {
       return of(variables.getClass());
     }
@@ -68,7 +73,7 @@ final class Forms {
       case ParameterizedType generic when generic.getRawType() instanceof Class<?> raw ->
           generic(raw, generic.getActualTypeArguments());
       case Class<?> plain when WHOLE_NUMBERS.contains(plain) -> Form.Atom.NUMBER;
-      case Class<?> plain when plain.isRecord() -> record(plain);
+      case Class<?> plain when plain.isRecord() && plain != Address.class -> record(plain);
       case Class<?> plain when plain.isSealed() -> union(plain);
       default -> Form.Atom.OTHER;
     };

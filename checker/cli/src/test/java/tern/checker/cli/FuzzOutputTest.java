@@ -178,6 +178,18 @@ final class FuzzOutputTest {
   }
 
   @Test
+  void aViolationOfAnActorSystemIsSavedAsATraceAndAsATest() {
+    tern(1, "fuzz org.example.Mailer --set restarts=1 --events 300 --random-seed 1 --output TMP");
+    assertContains(tern(0, "explain TMP/Mailer-Kept.ndjson").out(), "store restarts");
+    var file = directory.resolve("FuzzMailerKeptTest.java");
+    var failure =
+        assertThrows(
+            InvocationTargetException.class,
+            () -> TestFileTest.run(file, "org.example.FuzzMailerKeptTest", directory));
+    assertContains(String.valueOf(failure.getCause()), "✗ Kept, after 5 steps");
+  }
+
+  @Test
   void aViolationIsPrintedIfItsFileCannotBeWritten() {
     var output = directory.resolve("out").toFile();
     Drift.OBSERVER.set(output::delete);

@@ -24,6 +24,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
+import tern.harness.Address;
+import tern.harness.World;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
 import tern.harness.SpecTag;
@@ -100,6 +102,7 @@ public final class ByName<S, E> implements Translation<S, E> {
   Value state(@Nullable Object state, Samples states) {
     return switch (state) {
       case Record variables -> Value.record(fields(variables, byName(states)));
+      case World<?> world -> value(world, states);
       case Map<?, ?> variables
           when variables.keySet().stream().allMatch(String.class::isInstance) ->
           function(variables, states);
@@ -169,6 +172,8 @@ public final class ByName<S, E> implements Translation<S, E> {
           Value.of(number.intValue());
       case String text -> total ? encodable(text) : Value.of(text);
       case Enum<?> constant -> Value.of(constant.toString());
+      case Address address -> Value.of(address.toString());
+      case World<?> world -> function(world.variables(), samples);
       case Record record -> record(record, samples);
       case Map<?, ?> map -> function(map, samples);
       case Set<?> set -> Value.set(values(set, samples));
