@@ -9,7 +9,8 @@ import tern.harness.Register;
 
 /// A client that writes one of `values` to a store, and sends it again after a timeout. It uses
 /// every feature of actors that adds to the state. The store keeps nothing across a restart.
-public record Mailer(int losses, int restarts, List<Integer> values) implements ActorSystem<Integer> {
+public record Mailer(int losses, int restarts, List<Integer> values)
+    implements ActorSystem<Integer> {
   public Mailer() {
     this(0, 0, List.of(1, 2));
   }
@@ -23,13 +24,15 @@ public record Mailer(int losses, int restarts, List<Integer> values) implements 
     @Override
     public void steps(Integer value, Steps<Integer, Integer> steps) {
       if (value == 0) {
-        steps.add("Write", me -> {
-          int chosen = me.choose(values);
-          me.invoke(new Register.Write<>(chosen));
-          me.setTimer("retry");
-          me.send(me.address("store"), chosen);
-          return chosen;
-        });
+        steps.add(
+            "Write",
+            me -> {
+              int chosen = me.choose(values);
+              me.invoke(new Register.Write<>(chosen));
+              me.setTimer("retry");
+              me.send(me.address("store"), chosen);
+              return chosen;
+            });
       }
     }
 

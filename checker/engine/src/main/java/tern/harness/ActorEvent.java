@@ -32,7 +32,8 @@ public sealed interface ActorEvent {
   record Receive(Address actor, Address from, Object message) implements ActorEvent {
     @Override
     public String action() {
-      boolean named = message instanceof Record || message instanceof Enum || message instanceof String;
+      boolean named =
+          message instanceof Record || message instanceof Enum || message instanceof String;
       return "Receive" + (named ? Names.ofAction(message) : "");
     }
 

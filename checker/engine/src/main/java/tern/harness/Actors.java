@@ -33,8 +33,7 @@ public final class Actors<M> {
   private static final int MOST_ACTORS = 1_000;
 
   private static final Fairness<?> DEFAULT_FAIRNESS =
-      Fairness.weak()
-          .each("actor, action and message", event -> event);
+      Fairness.weak().each("actor, action and message", event -> event);
 
   final Map<String, Group<?>> groups = new LinkedHashMap<>();
   final List<Address> addresses = new ArrayList<>();

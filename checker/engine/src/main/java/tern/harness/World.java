@@ -207,7 +207,9 @@ public final class World<M> {
     if (!purse.isEmpty()) {
       // Unlike the units left, the units spent compare between systems with different budgets.
       var budgets = actors.budgets.entrySet().stream();
-      variables.put("spent", budgets.collect(toMap(Map.Entry::getKey, it -> it.getValue() - left(it.getKey()))));
+      variables.put(
+          "spent",
+          budgets.collect(toMap(Map.Entry::getKey, it -> it.getValue() - left(it.getKey()))));
     }
     if (!actors.models.isEmpty()) {
       variables.put("history", rounds().rounds());

@@ -104,7 +104,8 @@ class ActorSystemTest {
 
   private static ActorSystem<String> pipe(String messages, Consumer<Actors<String>> more) {
     return system -> {
-      system.add("source", new Source(List.of(messages.split("", -1)).subList(0, messages.length())));
+      system.add(
+          "source", new Source(List.of(messages.split("", -1)).subList(0, messages.length())));
       system.add("sink", new Sink());
       more.accept(system);
     };
@@ -134,10 +135,12 @@ class ActorSystemTest {
 
   private static String mistakeIn(Consumer<Context<String>> step) {
     return mistake(system -> {
-      system.add("a", new Once(me -> {
-        step.accept(me);
-        return 1;
-      }));
+      system.add(
+          "a",
+          new Once(me -> {
+            step.accept(me);
+            return 1;
+          }));
       system.budget("tries", 2);
     });
   }
@@ -305,7 +308,8 @@ class ActorSystemTest {
   void aBoundIsNoDeadlock() {
     assertEquals(List.of("NoDeadlock"), violated(pipe("a", Actors::noDeadlock)));
     assertEquals(List.of(), violated(pipe("a", it -> it.noDeadlock(w -> w.inFlight() == 0))));
-    assertEquals(List.of(), violated(pipe("a", it -> it.noDeadlock().bound(w -> w.inFlight() > 0))));
+    assertEquals(
+        List.of(), violated(pipe("a", it -> it.noDeadlock().bound(w -> w.inFlight() > 0))));
   }
 
   /// An actor that passes a token to any other, which counts the hops.
@@ -361,14 +365,16 @@ class ActorSystemTest {
 
           @Override
           public void steps(Integer state, Steps<Integer, String> steps) {
-            steps.add("Next", me -> {
-              switch (state) {
-                case 0 -> me.invoke(new Register.Read<>());
-                case 1 -> me.complete(0);
-                default -> me.later();
-              }
-              return state + 1;
-            });
+            steps.add(
+                "Next",
+                me -> {
+                  switch (state) {
+                    case 0 -> me.invoke(new Register.Read<>());
+                    case 1 -> me.complete(0);
+                    default -> me.later();
+                  }
+                  return state + 1;
+                });
           }
 
           @Override
@@ -408,7 +414,8 @@ class ActorSystemTest {
         });
     var schedule =
         Fuzz.of(system)
-            .replay("client1: Go", "client1 crashes", "client1 restarts", "client1: Go", "client2: Go");
+            .replay(
+                "client1: Go", "client1 crashes", "client1 restarts", "client1: Go", "client2: Go");
     schedule.requireHolds();
     assertEquals(3, schedule.states().getLast().history().calls().size());
     assertFalse(Fuzz.of(system).replay("client2: Go").holds());
@@ -444,15 +451,21 @@ class ActorSystemTest {
     assertTrue(mistakeIn(me -> me.setTimer("t")).contains("override timeout()"));
     assertTrue(mistakeIn(me -> me.invoke("op")).contains("declare linearizable"));
     assertTrue(mistakeIn(me -> me.complete("result")).contains("has none pending"));
-    assertTrue(mistakeIn(me -> {
-      me.send(me.self(), "m");
-      me.ignore();
-    }).startsWith("a calls ignore() after an effect"));
-    assertTrue(mistakeIn(me -> {
-      while (me.choose(List.of(true, false))) {
-        me.cancelTimer("t");
-      }
-    }).startsWith("a makes over 1,000 choices"));
+    assertTrue(
+        mistakeIn(
+                me -> {
+                  me.send(me.self(), "m");
+                  me.ignore();
+                })
+            .startsWith("a calls ignore() after an effect"));
+    assertTrue(
+        mistakeIn(
+                me -> {
+                  while (me.choose(List.of(true, false))) {
+                    me.cancelTimer("t");
+                  }
+                })
+            .startsWith("a makes over 1,000 choices"));
   }
 
   @Test

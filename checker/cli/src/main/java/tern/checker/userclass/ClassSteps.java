@@ -12,16 +12,16 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tern.harness.ActorEvent;
-import tern.harness.World;
 import tern.checker.conform.ByName;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.checker.value.Value;
 import tern.checker.value.ValueJson;
+import tern.harness.ActorEvent;
 import tern.harness.SpecMapping;
 import tern.harness.Unreliable;
 import tern.harness.Walk;
+import tern.harness.World;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Call;
 import tern.tla.trace.Trace;
@@ -75,8 +75,8 @@ final class ClassSteps {
     return json;
   }
 
-  /// Translates a state of a user's class to a TLA+ value. A Java record or a [World] becomes a TLA+ record, and
-  /// any other Java object becomes the string that its `toString` returns.
+  /// Translates a state of a user's class to a TLA+ value. A Java record or a [World] becomes a
+  /// TLA+ record, and any other Java object becomes the string that its `toString` returns.
   static Value state(Object state) {
     return switch (state) {
       case Value translated -> translated;

@@ -10,9 +10,9 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import tern.checker.conform.ByName;
 import tern.harness.Address;
 import tern.harness.World;
-import tern.checker.conform.ByName;
 import tern.tla.trace.Form;
 
 /// Describes the structure ([Form]) that the values of a Java type have in TLA+, as translated by
@@ -40,8 +40,8 @@ final class Forms {
     return new Forms().record(record).fields();
   }
 
-  /// Returns the structure of variables, which are a record, a [World] or a map from their names. In
-  /// a map, the values show only whether a variable is a set.
+  /// Returns the structure of variables, which are a record, a [World] or a map from their names.
+  /// In a map, the values show only whether a variable is a set.
   static Map<String, Form> ofVariables(Object variables) {
     if (variables instanceof World<?> world) {
       return ofVariables(world.variables());

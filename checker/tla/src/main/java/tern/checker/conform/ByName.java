@@ -24,11 +24,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
-import tern.harness.Address;
-import tern.harness.World;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
+import tern.harness.Address;
 import tern.harness.SpecTag;
+import tern.harness.World;
 import tern.tla.trace.Fields;
 
 /// A [Translation] for a protocol whose Java names equal the names in its spec.
