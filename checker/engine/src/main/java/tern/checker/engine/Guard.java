@@ -16,32 +16,25 @@ import org.jspecify.annotations.Nullable;
 public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<S>, Trusted {
   private final NodeSystem<S, N, M, E> system;
   private final String name;
-  private final int nodes;
   private final List<Link> links;
   private final List<Integer> purse;
   private final List<Predicate<S>> bounds;
-
-  private final boolean foreignSends;
+  private final MoveRules<M> rules;
 
   private Guard(NodeSystem<S, N, M, E> system, boolean foreignSends) {
     this(system, foreignSends, List.of());
   }
 
   private Guard(NodeSystem<S, N, M, E> system, boolean foreignSends, List<Predicate<S>> more) {
-    this.foreignSends = foreignSends;
     this.system = system;
     this.name = name(system);
-    this.nodes = starts().getFirst().size();
+    int nodes = starts().getFirst().size();
     this.links = List.copyOf(complete(system.links(), "links()"));
     this.purse = List.copyOf(complete(system.purse(), "purse()"));
     this.bounds =
         Stream.concat(complete(Bounded.of(system), "bounds()").stream(), more.stream()).toList();
-    for (var link : links) {
-      if (!link.isInbox()) {
-        requireIndex("has a link from node", link.from(), nodes, "nodes()");
-      }
-      requireIndex("has a link to node", link.to(), nodes, "nodes()");
-    }
+    this.rules = new MoveRules<>(name, nodes, links, purse.size(), foreignSends);
+    links.forEach(rules::check);
     if (purse.stream().anyMatch(budget -> budget < 0)) {
       throw mistake("has a negative budget in its purse " + purse, "use 0 to disable a move");
     }
@@ -133,7 +126,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   @Override
   public List<Effect.Send<M>> inFlightAtStart(int start) {
     var sent = complete(system.inFlightAtStart(start), "inFlightAtStart()");
-    sent.forEach(it -> check(it, (what, remedy) -> mistake("initially " + what, remedy)));
+    sent.forEach(rules::checkInitial);
     return sent;
   }
 
@@ -155,7 +148,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   @Override
   public List<Move<N, M, E>> moves(int node, N value) {
     var moves = watched("moves()", () -> system.moves(node, value), value, null);
-    moves.forEach(move -> check(node, move, null));
+    moves.forEach(move -> rules.check(node, move, null));
     return moves;
   }
 
@@ -163,7 +156,8 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   public List<Move<N, M, E>> receive(int link, N value, M message, int place) {
     var moves =
         watched("receive()", () -> system.receive(link, value, message, place), value, message);
-    moves.forEach(move -> check(links.get(link).to(), move, new Received(link, message)));
+    var received = new MoveRules.Received(link, message);
+    moves.forEach(move -> rules.check(links.get(link).to(), move, received));
     return moves;
   }
 
@@ -185,107 +179,6 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
           "returns a state, message or event that is compared by identity",
           "use records and lists, not arrays or classes without equals and hashCode");
     }
-  }
-
-  /// A message that a move receives, with its channel.
-  private record Received(int link, Object message) {}
-
-  /// Creates the exception for a mistake in a given step or initial state.
-  private interface Mistakes {
-    InvalidProtocolException of(String what, String remedy);
-  }
-
-  private void check(int node, Move<N, M, E> move, @Nullable Received received) {
-    if (move.event() == null) {
-      throw mistake("has a step whose event is null", "");
-    }
-    if (move.next() == null) {
-      throw mistake(move, "has null as its next state", "");
-    }
-    if (move.cost() != Move.FREE && !isIndex(move.cost(), purse.size())) {
-      throw mistake(
-          move,
-          "costs budget " + move.cost() + outside(purse.size(), "purse()"),
-          "a move that uses no budget costs Move.FREE");
-    }
-    Mistakes mistakes = (what, remedy) -> mistake(move, what, remedy);
-    int fates = 0;
-    for (var effect : move.effects()) {
-      check(effect, mistakes);
-      if (effect instanceof Effect.Send<M>(int link, M message)
-          && !foreignSends
-          && !new Received(link, message).equals(received)) {
-        requireSender(node, link, links.get(link).sender(message), mistakes);
-      }
-      fates += effect instanceof Effect.Lose || effect instanceof Effect.Duplicate ? 1 : 0;
-    }
-    if (fates > (received == null ? 0 : 1)) {
-      throw mistakes.of(
-          "loses or duplicates a message that it does not receive",
-          "use one Effect.Lose or Effect.Duplicate in a move from receive()");
-    }
-  }
-
-  private void requireSender(int node, int link, int sender, Mistakes mistakes) {
-    if (sender != node) {
-      throw links.get(link).isInbox()
-          ? mistakes.of(
-              "of node %d sends a message whose sender() is %d".formatted(node, sender), "")
-          : mistakes.of(
-              "of node %d sends on link %d, which begins at node %d".formatted(node, link, sender),
-              "send on a link that begins at the node");
-    }
-  }
-
-  private void check(Effect<M> effect, Mistakes mistakes) {
-    switch (effect) {
-      case Effect.Send<M>(int link, M message) -> {
-        check(mistakes, "sends on link", link, links.size(), "links()");
-        if (message == null) {
-          throw mistakes.of("sends null", "");
-        }
-        if (links.get(link).isInbox() && !(message instanceof Mail)) {
-          throw mistakes.of(
-              "sends %s to the inbox %d".formatted(message, link),
-              "a message in an inbox must implement Mail");
-        }
-        check(mistakes, "sends from node", links.get(link).sender(message), nodes, "nodes()");
-      }
-      case Effect.Empty<M>(int link) ->
-          check(mistakes, "empties link", link, links.size(), "links()");
-      case Effect.Tell<M>(int other, Object note) -> {
-        check(mistakes, "tells node", other, nodes, "nodes()");
-        if (note == null) {
-          throw mistakes.of("tells null", "");
-        }
-      }
-      case Effect.Disconnect<M>(int link, int sender) -> {
-        check(mistakes, "disconnects link", link, links.size(), "links()");
-        check(mistakes, "disconnects node", sender, nodes, "nodes()");
-      }
-      case Effect.Lose<M>() -> {}
-      case Effect.Duplicate<M>() -> {}
-    }
-  }
-
-  private static void check(Mistakes mistakes, String what, int index, int size, String list) {
-    if (!isIndex(index, size)) {
-      throw mistakes.of(what + " " + index + outside(size, list), "");
-    }
-  }
-
-  private void requireIndex(String what, int index, int size, String list) {
-    check(this::mistake, what, index, size, list);
-  }
-
-  private static boolean isIndex(int index, int size) {
-    return index >= 0 && index < size;
-  }
-
-  private static String outside(int size, String list) {
-    return size == 0
-        ? ", but " + list + " is empty"
-        : ", but the indices of %s are 0 to %d".formatted(list, size - 1);
   }
 
   @Override
@@ -369,11 +262,6 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
       }
     }
     return list;
-  }
-
-  private InvalidProtocolException mistake(Move<N, M, E> move, String what, String remedy) {
-    return new InvalidProtocolException(
-        "in %s, the step %s %s".formatted(name, move.event(), what), remedy);
   }
 
   private InvalidProtocolException mistake(String what, String remedy) {

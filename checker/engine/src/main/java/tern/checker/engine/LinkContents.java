@@ -32,7 +32,7 @@ final class LinkContents {
   /// each such message.
   ///
   /// @param offers for each message, an id that encodes the message and its position in the
-  ///   channel; see [#offer]
+  ///   channel; see [#message] and [#place]
   /// @param rests for each message, the id of the sequence that remains in the channel once that
   ///   message is taken
   @SuppressWarnings("ArrayRecordComponent") // instances are never compared
@@ -139,10 +139,14 @@ final class LinkContents {
     return inbox;
   }
 
-  /// Decodes an id from [Inbox#offers]. Returns the message's id and its position in the channel,
-  /// packed into one `long`.
-  long offer(int number) {
-    return offers.get(number);
+  /// Returns the id of the message for an id from [Inbox#offers].
+  int message(int offer) {
+    return PairTable.first(offers.get(offer));
+  }
+
+  /// Returns the `place` of [NodeSystem#receive] for an id from [Inbox#offers].
+  int place(int offer) {
+    return PairTable.second(offers.get(offer));
   }
 
   int size() {

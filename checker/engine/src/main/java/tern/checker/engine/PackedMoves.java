@@ -1,7 +1,6 @@
 package tern.checker.engine;
 
 import java.util.Arrays;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The moves that a node can take from one local state for one [Trigger]. They are packed into int
@@ -89,12 +88,10 @@ record PackedMoves(@Nullable String failure, @Nullable Thrown thrown, int[] owed
     }
   }
 
-  /// Encodes one move as a sequence of ints.
-  static IntStream pack(
-      int cost, int event, int next, boolean local, int transitionClass, int[] effects) {
-    return IntStream.concat(
-        IntStream.of(cost, event, next, local ? 1 : 0, transitionClass, 0, 0, 0, 0, effects.length),
-        IntStream.of(effects));
+  /// Returns the ints with which a move begins. Two more follow for each of its effects.
+  static int[] head(
+      int cost, int event, int next, boolean local, int transitionClass, int effects) {
+    return new int[] {cost, event, next, local ? 1 : 0, transitionClass, 0, 0, 0, 0, 2 * effects};
   }
 
   static boolean isLocal(int[] packed, int offset) {

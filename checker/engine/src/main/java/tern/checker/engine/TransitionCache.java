@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.LinkContents.Change;
+import tern.checker.engine.MovePacker.Cause;
 
 /// A memoised form of a [NodeSystem]. Each node value, message and event gets an integer id, and
 /// the moves of each node value are computed once. Thread-safe.
@@ -39,6 +39,7 @@ final class TransitionCache<S, N, M, E> {
   private final Interner<E> events;
   private final LinkContents contents;
   private final PagedArray<List<M>> decoded = new PagedArray<>();
+  private final MovePacker<N, M, E> packer;
   private final BudgetTable budgets = new BudgetTable();
   private final List<PagedArray<PackedMoves>> moves = new ArrayList<>();
   private final List<Table<PackedMoves>> receipts = new ArrayList<>();
@@ -93,6 +94,7 @@ final class TransitionCache<S, N, M, E> {
     }
     links.forEach(unused -> receipts.add(new Table<>()));
     classes = new TransitionClasses(nodeCount, links);
+    packer = new MovePacker<>(system, links, values, messages, notes, events, contents, classes);
     components = isMachine ? new Components<>(starts.getFirst().nodes().getFirst()) : null;
     tree =
         components == null
@@ -261,11 +263,9 @@ final class TransitionCache<S, N, M, E> {
   /// Returns the sender of a message in a channel. `offer` is an id from [#inbox].
   int sender(int link, int offer) {
     var channel = links.get(link);
-    return channel.isInbox() ? channel.sender(messages.value(message(offer))) : channel.from();
-  }
-
-  private int message(int offer) {
-    return PairTable.first(contents.offer(offer));
+    return channel.isInbox()
+        ? channel.sender(messages.value(contents.message(offer)))
+        : channel.from();
   }
 
   boolean skips(int link) {
@@ -311,80 +311,24 @@ final class TransitionCache<S, N, M, E> {
 
   private PackedMoves firstReceipt(int link, int number, int offer) {
     int node = links.get(link).to();
-    var message = messages.value(message(offer));
-    int place = PairTable.second(contents.offer(offer));
+    var message = messages.value(contents.message(offer));
+    int place = contents.place(offer);
     return packAll(
         new Cause(node, link, offer),
         null,
         () -> system.receive(link, value(node, number), message, place));
   }
 
-  /// The node that moves and the message that it receives, as in a [Trigger].
-  private record Cause(int node, int link, int offer) {}
-
   private PackedMoves packAll(
       Cause cause, @Nullable String failure, Supplier<List<Move<N, M, E>>> call) {
     try {
-      var moves = call.get();
-      return moves.isEmpty() && failure == null
-          ? PackedMoves.NONE
-          : new PackedMoves(
-              failure, null, packAll(cause, moves, true), packAll(cause, moves, false));
+      return packer.pack(cause, failure, call.get());
     } catch (Throwable e) {
       if (!catches(e)) {
         throw e;
       }
       return new PackedMoves(failure, Thrown.of("", e), new int[0], new int[0]);
     }
-  }
-
-  private int[] packAll(Cause cause, List<Move<N, M, E>> moves, boolean owed) {
-    return moves.stream()
-        .filter(move -> move.owed() == owed)
-        .flatMapToInt(move -> pack(cause, move))
-        .toArray();
-  }
-
-  private IntStream pack(Cause cause, Move<N, M, E> move) {
-    int event = events.number(move.event());
-    int next = values.get(cause.node).number(move.next());
-    int[] effects = move.effects().stream().flatMapToInt(it -> effect(cause, it)).toArray();
-    boolean local =
-        system.failure(move.next()).isEmpty()
-            && move.effects().stream().allMatch(effect -> isLocal(cause, effect));
-    int transitionClass = local ? transitionClass(cause, event) : TransitionClasses.NONE;
-    return PackedMoves.pack(move.cost(), event, next, local, transitionClass, effects);
-  }
-
-  private int transitionClass(Cause cause, int event) {
-    return cause.link == Trigger.NO_LINK
-        ? classes.ofOwn(cause.node, event)
-        : classes.ofReceipt(cause.link, cause.offer);
-  }
-
-  /// Whether an effect commutes with the local moves of all other nodes. Sending on a channel that
-  /// lets its receiver [skip][Link#skips] does not, because it can enable a move of the receiver
-  /// while earlier messages are waiting. Nor does a loss from a set, which sending would undo.
-  private boolean isLocal(Cause cause, Effect<M> effect) {
-    if (effect instanceof Effect.Send<M>(int link, M message)) {
-      return links.get(link).sender(message) == cause.node && !skips(link);
-    }
-    return effect instanceof Effect.Lose && links.get(cause.link).kind() != Link.Kind.SET;
-  }
-
-  private IntStream effect(Cause cause, Effect<M> effect) {
-    return switch (effect) {
-      case Effect.Send<M>(int link, M it) -> change(link, Change.SEND, messages.number(it));
-      case Effect.Empty<M>(int link) -> change(link, Change.EMPTY, 0);
-      case Effect.Tell<M>(int other, Object note) -> IntStream.of(other, notes.number(note));
-      case Effect.Lose<M>() -> change(cause.link, Change.LOSE, message(cause.offer));
-      case Effect.Duplicate<M>() -> change(cause.link, Change.DUPLICATE, message(cause.offer));
-      case Effect.Disconnect<M>(int link, int sender) -> change(link, Change.DISCONNECT, sender);
-    };
-  }
-
-  private IntStream change(int link, Change change, int argument) {
-    return IntStream.of(nodeCount + link, contents.effect(link, change, argument));
   }
 
   /// Applies one effect of a transition, such as sending a message, to a node or channel. Returns
