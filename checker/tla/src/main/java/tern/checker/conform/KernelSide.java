@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.StateGraph;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.TraceStep;
+import tern.checker.value.Diff;
 import tern.checker.value.Value;
 
 /// The kernel's state graph, translated to TLA+ values on demand.
@@ -161,9 +162,16 @@ final class KernelSide<S, E> {
           "state(nodes, links, purse) returns %s for two different states: include every node, channel and budget"
               .formatted(graph.state(number)));
     }
+    var names = ByName.total();
+    var differences =
+        Diff.between(names.value(graph.state(other)), names.value(graph.state(number)));
     throw new IllegalArgumentException(
-        "the states %s and %s are both translated to %s: each state needs a value of its own"
-            .formatted(graph.state(other), graph.state(number), translate(number)));
+        "two states differ (%s), but both are translated to %s: each state needs a value of its own"
+            .formatted(
+                differences.isEmpty()
+                    ? graph.state(other) + " vs " + graph.state(number)
+                    : differences.getFirst(),
+                translate(number)));
   }
 
   /// Returns the number of steps that have been added to the graph's hash so far.

@@ -160,7 +160,7 @@ final class BoundsAndMappingsTest {
     var merging =
         comparison(climb, LOW).withoutNames().variables(it -> it.x == 4 ? new State(3) : it);
     assertEquals(
-        "the states State[x=3] and State[x=4] are both translated to [x |-> 3]: each state needs a value of its own",
+        "two states differ (x: 3 vs 4), but both are translated to [x |-> 3]: each state needs a value of its own",
         assertThrows(IllegalArgumentException.class, merging::require).getMessage());
   }
 }

@@ -305,7 +305,7 @@ final class SpecComparisonTest {
           }
         };
     assertEquals(
-        "the states State[x=0] and State[x=2] are both translated to [x |-> 0]: each state needs a value of its own",
+        "two states differ (x: 0 vs 2), but both are translated to [x |-> 0]: each state needs a value of its own",
         assertThrows(
                 IllegalArgumentException.class,
                 () -> SameGraph.of(count(3), module, parity, List.of()))
