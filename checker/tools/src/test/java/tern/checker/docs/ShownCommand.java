@@ -20,6 +20,7 @@ import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Release;
 import tern.checker.model.Manifest;
+import tern.checker.userclass.Examples;
 import tern.kernel.Assertion;
 import tern.kernel.Repair;
 import tern.kernel.invariant.Invariants;
@@ -152,13 +153,13 @@ record ShownCommand(List<String> arguments) {
         };
   }
 
-  /// Whether a word is a model of the manifest, an existing file of the repository, or something
+  /// Whether a word is a model of the manifest, an example, an existing file of the repository, or something
   /// that the reader supplies: a file, a class or `NAME=VALUE`.
   private static boolean isModelOrFile(String word) {
     if (word.startsWith("spec/") || word.startsWith("checker/")) {
       return Files.exists(AllModels.HOME.resolve(word));
     }
-    return MODELS.contains(word) || word.contains(".") || word.contains("=");
+    return MODELS.contains(word) || Examples.NAMES.contains(word) || word.contains(".") || word.contains("=");
   }
 
   @Override
