@@ -71,7 +71,7 @@ final class ActorNodes<M> {
     }
   }
 
-  List<Group<?>> groups() {
+  List<ActorGroup<?>> groups() {
     return List.copyOf(actors.groups.values());
   }
 

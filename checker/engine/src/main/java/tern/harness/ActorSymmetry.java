@@ -42,8 +42,8 @@ final class ActorSymmetry<M> implements UnaryOperator<World<M>> {
     this.links = system.links();
     this.groups =
         ActorNodes.of(system).groups().stream()
-            .filter(Group::symmetric)
-            .map(Group::members)
+            .filter(ActorGroup::symmetric)
+            .map(ActorGroup::members)
             .toList();
     if (groups.isEmpty()) {
       throw new InvalidProtocolException(

@@ -35,7 +35,7 @@ public final class Actors<M> {
   private static final Fairness<?> DEFAULT_FAIRNESS =
       Fairness.weak().each("actor, action and message", event -> event);
 
-  final Map<String, Group<?>> groups = new LinkedHashMap<>();
+  final Map<String, ActorGroup<?>> groups = new LinkedHashMap<>();
   final List<Address> addresses = new ArrayList<>();
   final Map<String, Address> names = new HashMap<>();
   final List<Actor<Object, M>> behaviours = new ArrayList<>();
@@ -52,7 +52,7 @@ public final class Actors<M> {
   /// A budget of crashes, which leave an actor with the given status.
   ///
   /// @param groups the groups whose members may crash; empty for all
-  record Crashes(String budget, Status status, List<Group<?>> groups) {
+  record Crashes(String budget, Status status, List<ActorGroup<?>> groups) {
     boolean strike(Address actor) {
       return groups.isEmpty() || groups.stream().anyMatch(it -> it.members().contains(actor));
     }
@@ -61,18 +61,18 @@ public final class Actors<M> {
   Actors() {}
 
   /// Adds one actor, whose address has the given name.
-  public <S> Group<S> add(String name, Actor<S, M> actor) {
+  public <S> ActorGroup<S> add(String name, Actor<S, M> actor) {
     return add(name, IntStream.of(0), actor, false);
   }
 
   /// Adds a group of actors with the same behaviour, named `name1`, `name2` and so on.
-  public <S> Group<S> add(String name, int count, Actor<S, M> actor) {
+  public <S> ActorGroup<S> add(String name, int count, Actor<S, M> actor) {
     return add(name, indices(name, count), actor, false);
   }
 
   /// Adds a group of actors that are interchangeable, for [Check#symmetry()] to exploit. Neither an
   /// actor nor a property may then depend on the order or the numbers of the members.
-  public <S> Group<S> addSymmetric(String name, int count, Actor<S, M> actor) {
+  public <S> ActorGroup<S> addSymmetric(String name, int count, Actor<S, M> actor) {
     return add(name, indices(name, count), actor, true);
   }
 
@@ -85,7 +85,8 @@ public final class Actors<M> {
   }
 
   @SuppressWarnings("unchecked") // an actor gets only the states that it has returned
-  private <S> Group<S> add(String name, IntStream indices, Actor<S, M> actor, boolean symmetric) {
+  private <S> ActorGroup<S> add(
+      String name, IntStream indices, Actor<S, M> actor, boolean symmetric) {
     require(
         NAME.matcher(name).matches() && !RESERVED.contains(name),
         "an actor cannot be named \"" + name + "\"",
@@ -99,7 +100,7 @@ public final class Actors<M> {
       addresses.add(address);
       behaviours.add((Actor<Object, M>) Objects.requireNonNull(actor, "actor"));
     });
-    var group = new Group<S>(name, addresses.subList(first, addresses.size()), symmetric);
+    var group = new ActorGroup<S>(name, addresses.subList(first, addresses.size()), symmetric);
     groups.put(name, group);
     return group;
   }
@@ -136,7 +137,7 @@ public final class Actors<M> {
   /// Lets up to `times` actors crash for good. The budget is named `crashes`.
   ///
   /// @param groups the actors that may crash; none for all
-  public Actors<M> crashes(int times, Group<?>... groups) {
+  public Actors<M> crashes(int times, ActorGroup<?>... groups) {
     return crashes("crashes", times, Status.CRASHED, List.of(groups));
   }
 
@@ -145,11 +146,11 @@ public final class Actors<M> {
   /// named `restarts`.
   ///
   /// @param groups the actors that may crash; none for all
-  public Actors<M> restarts(int times, Group<?>... groups) {
+  public Actors<M> restarts(int times, ActorGroup<?>... groups) {
     return crashes("restarts", times, Status.RESTARTING, List.of(groups));
   }
 
-  private Actors<M> crashes(String kind, int times, Status status, List<Group<?>> groups) {
+  private Actors<M> crashes(String kind, int times, Status status, List<ActorGroup<?>> groups) {
     boolean further = budgets.containsKey(kind) && !groups.isEmpty();
     var name = further ? kind + " of " + groups.getFirst().name() : kind;
     crashes.add(new Crashes(name, status, groups));
@@ -186,7 +187,7 @@ public final class Actors<M> {
   /// Declares a leads-to property for each member of a group, named like `Served(client1)`.
   public Actors<M> leadsTo(
       String name,
-      Group<?> group,
+      ActorGroup<?> group,
       BiPredicate<World<M>, Address> premise,
       BiPredicate<World<M>, Address> goal) {
     properties.addAll(Property.leadsTo(name, group.members(), premise, goal));

@@ -58,13 +58,13 @@ public final class World<M> {
   }
 
   /// Returns the state of an actor that was added alone. A crashed actor keeps its last state.
-  public <S> S state(Group<S> actor) {
+  public <S> S state(ActorGroup<S> actor) {
     return state(actor, actor.address());
   }
 
   /// Returns the state of one member of a group.
   @SuppressWarnings("unchecked") // the members of a group have its type of state
-  public <S> S state(Group<S> group, Address member) {
+  public <S> S state(ActorGroup<S> group, Address member) {
     var state = node(member).state();
     if (!member.group().equals(group.name())) {
       throw new InvalidProtocolException(member + " is not in the group " + group.name(), "");
@@ -73,31 +73,31 @@ public final class World<M> {
   }
 
   /// Returns the state of each member of a group, in order. In TLA+ this is a function.
-  public <S> Map<Address, S> states(Group<S> group) {
+  public <S> Map<Address, S> states(ActorGroup<S> group) {
     return states(group, state -> state);
   }
 
   /// Returns a part of the state of each member of a group, in order.
-  public <S, T> Map<Address, T> states(Group<S> group, Function<? super S, T> part) {
+  public <S, T> Map<Address, T> states(ActorGroup<S> group, Function<? super S, T> part) {
     var states = new LinkedHashMap<Address, T>();
     group.members().forEach(it -> states.put(it, part.apply(state(group, it))));
     return Collections.unmodifiableMap(states);
   }
 
   /// Returns the states of all actors whose state is of the given type, in order. This serves a
-  /// property that is written outside [ActorSystem#define], and so has no [Group].
+  /// property that is written outside [ActorSystem#define], and so has no [ActorGroup].
   public <S> List<S> states(Class<S> type) {
     var states = actors.addresses.stream().map(it -> node(it).state());
     return states.filter(type::isInstance).map(type::cast).toList();
   }
 
   /// Returns the number of members of a group that are in the given state.
-  public <S> int count(Group<S> group, S state) {
+  public <S> int count(ActorGroup<S> group, S state) {
     return countIf(group, state::equals);
   }
 
   /// Returns the number of members of a group whose state satisfies `test`.
-  public <S> int countIf(Group<S> group, Predicate<? super S> test) {
+  public <S> int countIf(ActorGroup<S> group, Predicate<? super S> test) {
     int count = 0;
     for (var member : group.members()) {
       count += test.test(state(group, member)) ? 1 : 0;

@@ -153,13 +153,16 @@ record ShownCommand(List<String> arguments) {
         };
   }
 
-  /// Whether a word is a model of the manifest, an example, an existing file of the repository, or something
-  /// that the reader supplies: a file, a class or `NAME=VALUE`.
+  /// Whether a word is a model of the manifest, an example, an existing file of the repository, or
+  /// something that the reader supplies: a file, a class or `NAME=VALUE`.
   private static boolean isModelOrFile(String word) {
     if (word.startsWith("spec/") || word.startsWith("checker/")) {
       return Files.exists(AllModels.HOME.resolve(word));
     }
-    return MODELS.contains(word) || Examples.NAMES.contains(word) || word.contains(".") || word.contains("=");
+    return MODELS.contains(word)
+        || Examples.NAMES.contains(word)
+        || word.contains(".")
+        || word.contains("=");
   }
 
   @Override

@@ -9,8 +9,8 @@ import tern.checker.engine.InvalidProtocolException;
 /// @param symmetric whether the members are declared to be interchangeable
 /// @param <S> the state of a member
 @SuppressWarnings("UnusedTypeParameter") // it types the results of World
-public record Group<S>(String name, List<Address> members, boolean symmetric) {
-  public Group {
+public record ActorGroup<S>(String name, List<Address> members, boolean symmetric) {
+  public ActorGroup {
     members = List.copyOf(members);
   }
 
