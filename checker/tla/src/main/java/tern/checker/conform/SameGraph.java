@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tern.checker.conform.ClassTranslation.Mapping;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
@@ -30,7 +31,7 @@ public final class SameGraph<S, E> {
   private final NodeSystem<S, ?, ?, E> protocol;
   private final Path module;
   private final ComparisonOptions options;
-  private final TlcJar tlc;
+  private final @Nullable TlcJar tlc; // null for the bundled one
   private final Mapping<S, E> mapping;
   private final List<Property<S>> required;
 
@@ -38,7 +39,7 @@ public final class SameGraph<S, E> {
       NodeSystem<S, ?, ?, E> protocol,
       Path module,
       ComparisonOptions options,
-      TlcJar tlc,
+      @Nullable TlcJar tlc,
       Mapping<S, E> mapping,
       List<Property<S>> required) {
     this.protocol = protocol;
@@ -52,12 +53,7 @@ public final class SameGraph<S, E> {
   /// Begins a comparison of a protocol with the spec whose root module is in the file `module`.
   public static <S, E> SameGraph<S, E> of(NodeSystem<S, ?, ?, E> protocol, Path module) {
     return new SameGraph<>(
-        protocol,
-        module,
-        ComparisonOptions.DEFAULT,
-        TlcJar.bundled(),
-        Mapping.of(protocol),
-        List.of());
+        protocol, module, ComparisonOptions.DEFAULT, null, Mapping.of(protocol), List.of());
   }
 
   /// Uses the TLC configuration in `file`. The default is the `.cfg` file beside the module. If
@@ -153,7 +149,7 @@ public final class SameGraph<S, E> {
   private ComparisonResult run(SpecComparison<S, E> comparison) {
     var limits =
         new Limits(Limits.NONE.states(), Limits.NONE.time(), Runtime.getRuntime().maxMemory());
-    var result = comparison.run(tlc, limits, ConformProgress.NONE);
+    var result = comparison.run(tlc == null ? TlcJar.bundled() : tlc, limits, ConformProgress.NONE);
     // A test that passes shows nothing of its certificate.
     result.scope().warnings().forEach(warning -> System.err.println("tern: warning: " + warning));
     return result;
