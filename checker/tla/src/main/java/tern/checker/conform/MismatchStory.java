@@ -181,7 +181,7 @@ public final class MismatchStory {
               + name(side.other())
               + " allows is "
               + names.apply(nearest)
-              + ":");
+              + (extra.differences().isEmpty() ? ", which gives the same state." : ":"));
     }
     differences(extra.differences());
   }

@@ -48,12 +48,15 @@ class MismatchStoryTest {
             STATE,
             List.of(
                 new ExtraStep(Side.KERNEL, PIN, far, PHASE.subList(1, 2)),
+                new ExtraStep(Side.SPEC, far, PIN, List.of()),
                 new ExtraStep(Side.SPEC, EXPORT, null, List.of()))),
         """
         In the initial state:
         Then only the kernel allows AuthPin(0, "/a").
           The closest step that the spec allows is AuthPin(1, "/a"):
           mds[0].lastTid: spec 1, kernel 2
+        Then only the spec allows AuthPin(1, "/a").
+          The closest step that the kernel allows is AuthPin(0, "/a"), which gives the same state.
         Then only the spec allows ExportDir(0, "/a").
           The kernel does not allow this action in this state.
         """);
