@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Bounded;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Strategy;
@@ -44,6 +45,7 @@ public final class Fuzz<S, E> {
   private final Function<List<Property<S>>, Replayer<S, E>> protocol;
 
   private List<Property<S>> properties;
+  private @Nullable CalmPhase<S> calm;
   private @Nullable Duration time;
   private @Nullable Long events;
   private @Nullable Path corpus;
@@ -52,6 +54,7 @@ public final class Fuzz<S, E> {
   private int steps = Plan.STEPS;
   private Strategy strategy = Strategy.GUIDED;
   private boolean untilFirst;
+  private boolean bounded;
   private LongConsumer progress = unused -> {};
 
   private Fuzz(Function<List<Property<S>>, Replayer<S, E>> protocol, List<Property<S>> properties) {
@@ -66,14 +69,72 @@ public final class Fuzz<S, E> {
   ///   shows that it is not pure or compares its values by identity
   public static <S, N, M, E> Fuzz<S, E> of(NodeSystem<S, N, M, E> protocol) {
     Purity.require(protocol);
-    return new Fuzz<>(
-        invariants -> Replayer.of(protocol, invariants), Check.all(protocol, List.of()));
+    var fuzz =
+        new Fuzz<S, E>(
+            invariants -> Replayer.of(protocol, invariants), Check.all(protocol, List.of()));
+    fuzz.bounded = !Bounded.of(protocol).isEmpty();
+    return fuzz;
   }
 
   /// Creates a fuzzer for a mutable system whose states cannot be copied. `start` must return a
   /// fresh instance in the initial state on each call.
   public static <S extends Simulation> Fuzz<S, String> of(Supplier<S> start) {
     return new Fuzz<>(invariants -> Replayer.of(start, invariants), List.of());
+  }
+
+  /// Creates a fuzzer for real code that runs in a [Simulator]. For each walk, `start` adds the
+  /// nodes to a new simulator, and returns the object on which properties are tested. If that is
+  /// [AutoCloseable], it is closed when its walk ends.
+  public static <S> Fuzz<S, SimulatedStep> simulate(Function<Simulator, S> start) {
+    var calm = new CalmPhase<S>();
+    Function<List<Property<S>>, Replayer<S, SimulatedStep>> replayers =
+        invariants -> {
+          var subject = new SimulatorSubject<>(start, invariants, calm.copy());
+          return new Replayer<>(subject, subject::run);
+        };
+    var fuzz = new Fuzz<>(replayers, List.of());
+    fuzz.calm = calm;
+    return fuzz;
+  }
+
+  /// Adds an [invariant][Property#always].
+  public Fuzz<S, E> always(String name, Predicate<S> test) {
+    return check(Property.always(name, test));
+  }
+
+  /// Adds a [reachability property][Property#sometimes].
+  public Fuzz<S, E> sometimes(String name, Predicate<S> test) {
+    return check(Property.sometimes(name, test));
+  }
+
+  /// Adds a liveness property of a [simulation][#simulate]: `test` must become true in the *calm
+  /// phase* with which walks end. In that phase crashed nodes restart, no fault or optional step
+  /// occurs, each message takes a millisecond, and timers fire on time.
+  ///
+  /// @throws IllegalStateException if this fuzzer was not created by [#simulate]
+  public Fuzz<S, E> afterCalm(String name, Predicate<S> test) {
+    calm().add(new Property<>(name, Kind.INEVITABLY, test));
+    return check(List.of());
+  }
+
+  /// Sets the maximum number of steps of the [calm phase][#afterCalm] (default: 10,000).
+  public Fuzz<S, E> calmSteps(int steps) {
+    calm().limit(steps);
+    return this;
+  }
+
+  /// Sets the maximum simulated time of the [calm phase][#afterCalm] (default: none).
+  public Fuzz<S, E> calmTime(Duration time) {
+    calm().limit(time);
+    return this;
+  }
+
+  private CalmPhase<S> calm() {
+    if (calm == null) {
+      throw new IllegalStateException(
+          "only Fuzz.simulate has a calm phase; use Check for the liveness of a protocol");
+    }
+    return calm;
   }
 
   /// Adds properties to check.
@@ -87,7 +148,9 @@ public final class Fuzz<S, E> {
   ///
   /// @throws IllegalArgumentException if two properties have the same name
   public Fuzz<S, E> check(List<Property<S>> more) {
-    properties = Check.all(properties, more);
+    var all = Check.all(properties, more);
+    var unused = Check.all(all, calm == null ? List.of() : calm.goals()); // tests the names
+    properties = all;
     return this;
   }
 
@@ -126,6 +189,11 @@ public final class Fuzz<S, E> {
   public Fuzz<S, E> strategy(Strategy strategy) {
     this.strategy = strategy;
     return this;
+  }
+
+  /// Sets the strategy for choosing walks (default: [Scheduling#GUIDED]).
+  public Fuzz<S, E> strategy(Scheduling scheduling) {
+    return strategy(Strategy.valueOf(scheduling.name()));
   }
 
   /// Sets the directory in which the fuzzer saves its progress for later runs: the violations that
@@ -193,6 +261,9 @@ public final class Fuzz<S, E> {
       notes.add("The run ended early: " + e);
     }
     notes.addAll(0, campaign.notes());
+    if (bounded) {
+      notes.add("Walks end at the protocol's bound: no state beyond it was searched.");
+    }
     for (var found : triage.found()) {
       var why = "No memory was left to replay these steps.";
       violations.putIfAbsent(
@@ -205,6 +276,13 @@ public final class Fuzz<S, E> {
         unreached,
         properties.stream().filter(it -> it.kind().isLiveness()).map(Property::name).toList(),
         notes);
+  }
+
+  /// Runs the fuzzer, and returns its result if it found no violation. Intended for tests.
+  ///
+  /// @throws AssertionError with a diagram of each violation and the random seed
+  public FuzzResult<S, E> requireHolds() {
+    return run().requireHolds();
   }
 
   /// Returns the adapter through which a campaign runs the protocol. The fuzzer only detects

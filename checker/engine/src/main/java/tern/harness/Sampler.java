@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.Scheduler;
 import tern.checker.engine.fuzz.Shrinker;
@@ -36,11 +37,13 @@ public final class Sampler<S, E> {
   }
 
   private List<String> walk(long seed, int steps) {
-    var scheduler = new Scheduler(new SplittableRandom(seed));
+    var random = new SplittableRandom(seed);
+    var scheduler = new Scheduler(random, subject, Strategy.GUIDED, steps);
     scheduler.begin();
     subject.tidy();
     subject.reset();
     var taken = new ArrayList<String>();
+    takeUnlisted(subject.seeding(random), taken);
     var idle = new BitSet();
     while (taken.size() < steps && !isViolated() && idle.cardinality() < subject.steps()) {
       int step = scheduler.pick(subject, idle);
@@ -54,7 +57,15 @@ public final class Sampler<S, E> {
         taken.add(name);
       }
     }
+    takeUnlisted(isViolated() ? -1 : subject.calm(), taken);
     return taken;
+  }
+
+  private void takeUnlisted(int step, List<String> taken) {
+    if (step >= 0) {
+      taken.add(subject.choice(step).name());
+      subject.take(step);
+    }
   }
 
   private boolean isViolated() {

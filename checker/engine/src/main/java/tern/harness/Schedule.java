@@ -40,7 +40,7 @@ public final class Schedule<S, E> {
     return run.events();
   }
 
-  /// Returns the initial state and the state after each event. For a [Simulation], returns only the
+  /// Returns the initial state and the state after each event. For a simulation, returns only the
   /// last state, which is already closed if it is [AutoCloseable]. Empty if the simulation could
   /// not be created, or did not repeat a violation.
   public List<S> states() {

@@ -1,133 +1,51 @@
 package tern.harness;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
-import tern.checker.engine.Violated;
-import tern.harness.Property.Kind;
 
-/// Adapts a [Simulation] to the fuzzer's [Subject] interface. It has no steps until it is reset.
-final class Simulated<S extends Simulation> implements Subject {
+/// Adapts a [Simulation] to the fuzzer's [Subject] interface.
+final class Simulated<S extends Simulation> extends MutableSubject<S> {
   private final Supplier<S> start;
-  private final List<Property<S>> invariants;
   private final Map<String, Choice> choices = new HashMap<>();
-  private final Violated violated = new Violated();
-
-  /// The instance of the current walk, or null if the walk has ended or could not begin.
-  private @Nullable S simulation;
-
-  private List<String> enabled = List.of();
-  private int outline;
-  private boolean failed;
 
   Simulated(Supplier<S> start, List<Property<S>> invariants) {
+    super(invariants);
     this.start = start;
-    this.invariants = invariants;
   }
 
   @Override
   public void reset() {
-    end();
-    advance(() -> simulation = Objects.requireNonNull(start.get(), "the factory returned null"));
+    begin(start, () -> {});
   }
 
   @Override
   public void take(int step) {
-    var name = enabled.get(step);
-    advance(() -> Objects.requireNonNull(simulation).take(name));
-  }
-
-  private void advance(Runnable change) {
-    violated.clear();
-    failed = false;
-    try {
-      change.run();
-      var now = Objects.requireNonNull(simulation);
-      test(Kind.ALWAYS, now);
-      var names = new ArrayList<>(now.enabled());
-      names.sort(null); // the simulation's own order may come from a hash table
-      enabled = names;
-      if (names.isEmpty()) {
-        test(Kind.NO_DEADLOCK, now);
-      }
-      outline = now.outline().hashCode();
-    } catch (Throwable e) {
-      violated.add("", e);
-      failed = true;
-      enabled = List.of();
-      outline = 0;
-    }
-  }
-
-  private void test(Kind kind, S now) {
-    for (var it : invariants) {
-      if (it.kind() == kind) {
-        violated.test(it.name(), it.test(), now);
-      }
-    }
+    var name = choice(step).name();
+    advance(() -> {
+      instance().take(name);
+      testInvariants();
+    });
   }
 
   @Override
-  public void end() {
-    var last = simulation;
-    simulation = null;
-    enabled = List.of();
-    try {
-      if (last instanceof AutoCloseable closeable) {
-        closeable.close();
-      }
-    } catch (Throwable e) {
-      violated.add(CLOSE, e);
-    }
+  List<Choice> list(S current) {
+    // The simulation's own order may come from a hash table.
+    return current.enabled().stream().sorted().map(this::named).toList();
   }
 
-  @Override
-  public int steps() {
-    return enabled.size();
-  }
-
-  @Override
-  public Choice choice(int step) {
+  private Choice named(String step) {
     int key = choices.size();
     return choices.computeIfAbsent(
-        enabled.get(step),
-        name -> new Choice(name, Names.ofAction(name), key, key, 0, Move.FREE, true));
+        step, name -> new Choice(name, Names.ofAction(name), key, key, 0, Move.FREE, true));
   }
 
   @Override
-  public List<String> violated() {
-    return violated.names();
-  }
-
-  @Override
-  public @Nullable Throwable exception(String violation) {
-    return violated.exception(violation);
-  }
-
-  @Override
-  public boolean hasFailed() {
-    return failed;
-  }
-
-  @Override
-  public long outline() {
-    return outline;
-  }
-
-  @Override
-  public @Nullable Object save() {
-    return null;
-  }
-
-  @Override
-  public boolean restore(Object saved) {
-    return false;
+  long summarise(S current) {
+    return current.outline().hashCode();
   }
 
   @Override
@@ -141,10 +59,6 @@ final class Simulated<S extends Simulation> implements Subject {
     for (int i = 0; i < steps.size(); i++) {
       take(require(steps, i));
     }
-    return new Replayer.Run<>(
-        steps.size(),
-        steps,
-        simulation == null ? List.of() : List.of(simulation),
-        () -> Schedule.numbered(steps));
+    return new Replayer.Run<>(steps.size(), steps, states(), () -> Schedule.numbered(steps));
   }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 /// A mutable system to fuzz, such as real server code on a simulated network. [Fuzz] creates a new
 /// instance for each walk. It must be deterministic: the same steps from the start must have the
 /// same result. If the class implements [AutoCloseable], each instance is closed when its walk
-/// ends.
+/// ends. A [Simulator] is an alternative that brings its own network, timers and faults.
 ///
 /// An exception or error from any of these methods, from the factory or from `close` is a
 /// violation.

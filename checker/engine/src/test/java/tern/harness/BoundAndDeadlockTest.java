@@ -169,6 +169,7 @@ class BoundAndDeadlockTest {
             .run();
     assertEquals(Set.of("Small"), result.violations().keySet());
     assertEquals(List.of("On"), result.unchecked());
+    assertTrue(result.toString().contains("no state beyond it was searched"));
   }
 
   @Test

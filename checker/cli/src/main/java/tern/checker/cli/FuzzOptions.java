@@ -76,7 +76,9 @@ final class FuzzOptions {
               + "behaviour, and starts most random walks from a saved state. 'replay' also returns "
               + "to states that showed new behaviour, but by repeating the steps that led there, so"
               + " it need not copy states. 'uniform' starts every walk in the initial state, and "
-              + "picks each enabled step with equal probability (default: guided).")
+              + "picks each enabled step with equal probability. 'partitions' and 'slow-nodes' "
+              + "also start in the initial state; for random periods, they hold back the messages "
+              + "between two groups of nodes, or all steps of one node (default: guided).")
   private Strategy strategy = Strategy.GUIDED;
 
   @Option(

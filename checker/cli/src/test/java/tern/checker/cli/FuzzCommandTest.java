@@ -98,6 +98,17 @@ final class FuzzCommandTest {
   }
 
   @Test
+  void partitionsAndSlowNodesAreSchedulers() {
+    for (var scheduler : List.of("partitions", "slow-nodes")) {
+      says(
+          "RestInv: 2 steps",
+          1,
+          "fuzz handover --protocol sound --network loss --events 2000 --random-seed 1 --scheduler "
+              + scheduler);
+    }
+  }
+
+  @Test
   void theBenchmarkFailsWhereAFindingIsMissed() {
     says("0 of 1 found", 1, "fuzz --findings early-ack --scheduler uniform --events 100000");
   }

@@ -13,10 +13,16 @@ public enum Strategy {
   /// replays, one step is removed and another is inserted.
   REPLAY,
   /// Chooses uniformly among the enabled steps, and starts every walk in the initial state.
-  UNIFORM;
+  UNIFORM,
+  /// Holds back the messages between two changing groups of nodes, for random periods. Every walk
+  /// starts in the initial state.
+  PARTITIONS,
+  /// Holds back all steps of one changing node, for random periods. Every walk starts in the
+  /// initial state.
+  SLOW_NODES;
 
   @Override
   public String toString() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -2,6 +2,7 @@ package tern.checker.engine;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,28 @@ public interface Subject {
 
   /// Takes the enabled step with the given index.
   void take(int step);
+
+  /// Returns the number of events that the last [#take] has executed.
+  default int work() {
+    return 1;
+  }
+
+  /// Returns the index of a step that gives a new walk random numbers of its own, or -1 if the
+  /// system uses none. The step is not among the listed [#steps], but [#find] knows its name.
+  default int seeding(RandomGenerator random) {
+    return -1;
+  }
+
+  /// Returns the index of a step that ends the walk with a calm phase, or -1 if there is none. The
+  /// step is not among the listed [#steps], but [#find] knows its name.
+  default int calm() {
+    return -1;
+  }
+
+  /// Whether the system marks its timers and faults in [Choice#kind].
+  default boolean hasTimers() {
+    return false;
+  }
 
   /// Returns the names of the properties that the current state or the last step violates. If a
   /// node has failed fatally, the list also has the failure's name.
@@ -150,8 +173,33 @@ public interface Subject {
   ///   steps matters
   /// @param cost the budget counter that the step decrements, or [Move#FREE]
   /// @param owed whether the step is weakly fair
+  /// @param from the sender of the message that the step concerns, or [#NO_SENDER]
   record Choice(
-      String name, String action, int key, int strand, int node, int cost, boolean owed) {}
+      String name,
+      String action,
+      int key,
+      int strand,
+      int node,
+      int cost,
+      boolean owed,
+      int from,
+      Kind kind) {
+    public static final int NO_SENDER = -1;
+
+    /// The kinds of step that a scheduler tells apart.
+    public enum Kind {
+      PLAIN,
+      /// A step that waits for time to pass.
+      TIMER,
+      FAULT
+    }
+
+    /// Describes a plain step without a message.
+    public Choice(
+        String name, String action, int key, int strand, int node, int cost, boolean owed) {
+      this(name, action, key, strand, node, cost, owed, NO_SENDER, Kind.PLAIN);
+    }
+  }
 
   /// Returns the violation name under which an exception thrown by the system is reported.
   static String thrown(Throwable e) {

@@ -142,7 +142,8 @@ final class WalkCache<S, N, M, E> {
       var name = twins < OUTCOME ? numbered(text, twins) : StepOrder.outcome(text, twins - OUTCOME);
       var action = order == null ? cache.action(event) : order.texts.action(cache.event(event));
       int strand = strand(link, sender, key);
-      known = new Choice(name, action, key, strand, node, cost, owed);
+      int from = link == Trigger.NO_LINK ? Choice.NO_SENDER : sender;
+      known = new Choice(name, action, key, strand, node, cost, owed, from, Choice.Kind.PLAIN);
       choices.set(key, known);
     }
     return known;

@@ -89,7 +89,7 @@ public final class Campaign {
 
   private void fuzz(Predicate<List<Hit>> enough) {
     subject.reset();
-    boolean stuck = subject.steps() == 0;
+    boolean stuck = subject.steps() == 0 && subject.calm() < 0;
     addHits(List.of());
     var late = plan.clock();
     if (directory != null) {

@@ -1,9 +1,9 @@
 package tern.checker.engine.fuzz;
 
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
@@ -17,7 +17,7 @@ final class Corpus {
 
   private static final int CONTESTANTS = 6;
 
-  private final Set<Long> features = new HashSet<>();
+  private final Map<Long, Entry> features = new HashMap<>();
 
   /// The corpus entries, in two lists: one for each measure of coverage. The first list has the
   /// states that gave a new coarse summary of all nodes together. The second has the states that
@@ -30,13 +30,13 @@ final class Corpus {
   /// A state with new coverage, from which later walks can resume.
   static final class Entry {
     /// The hash that identifies this entry's coverage. It is computed from a summary of the state
-    /// and from the action that led to that state. The hash's lowest bit says which of the two
-    /// lists in `kinds` holds the entry.
+    /// and, unless the system has timers, from the action that led to that state. The hash's lowest
+    /// bit says which of the two lists in `kinds` holds the entry.
     final long feature;
 
-    final Trail trail;
+    Trail trail;
     @Nullable Object state;
-    private int uses;
+    private long uses;
 
     Entry(long feature, Trail trail, @Nullable Object state) {
       this.feature = feature;
@@ -58,7 +58,7 @@ final class Corpus {
   /// with the index `kind`.
   static long feature(Subject subject, Subject.Choice step, int kind) {
     long summary = kind == 0 ? subject.outline() : subject.detail(step.node());
-    return Subject.mix(summary, step.action().hashCode()) << 1 | kind;
+    return Subject.mix(summary, subject.hasTimers() ? 0 : step.action().hashCode()) << 1 | kind;
   }
 
   void clear() {
@@ -71,19 +71,30 @@ final class Corpus {
   }
 
   boolean has(long feature) {
-    return features.contains(feature);
+    return features.containsKey(feature);
   }
 
   /// Adds a copy of an entry, unless the corpus already has an entry with the same coverage hash.
   void add(Entry entry) {
-    if (features.add(entry.feature)) {
+    if (!has(entry.feature)) {
       var copy = new Entry(entry.feature, entry.trail, entry.state);
+      features.put(entry.feature, copy);
       var entries = kinds.get(entry.kind());
       if (entries.size() < MAX) {
         entries.add(copy);
       } else {
         features.remove(entries.set(random.nextInt(MAX), copy).feature);
       }
+    }
+  }
+
+  /// Counts another visit to known coverage as a use of its entry, so that rare coverage is drawn
+  /// more often. Keeps `trail` if it is a shorter way there. For entries without a snapshot only.
+  void visit(long feature, Trail trail) {
+    var entry = features.get(feature);
+    if (entry != null) {
+      entry.uses++;
+      entry.trail = trail.length < entry.trail.length ? trail : entry.trail;
     }
   }
 

@@ -15,9 +15,22 @@ import tern.checker.engine.Subject;
 
 /// Executes the random walks of one thread of a [Campaign].
 final class Fuzzer {
+  /// The inverse of the share of the events that calm phases may take.
+  private static final int CALM_SHARE = 8;
+
+  /// The number of walks over which the length of a timed system's walks grows to its maximum. Such
+  /// walks never end by themselves, and short ones find shallow bugs sooner.
+  private static final int GROWTH = 32;
+
+  private static final int LEAST_STEPS = 20;
+
   private final Subject subject;
   private final Plan plan;
   private final Strategy strategy;
+
+  /// Whether the strategy measures coverage.
+  private final boolean guided;
+
   private final SplittableRandom random;
   private final Scheduler scheduler;
   private final BitSet barred = new BitSet();
@@ -38,6 +51,12 @@ final class Fuzzer {
   long events;
   long walks;
 
+  /// The part of `events` that calm phases have taken.
+  private long calmEvents;
+
+  /// The maximum length of the current walk.
+  private int limit;
+
   Fuzzer(Subject subject, Plan plan, long share, SplittableRandom random) {
     this.subject = subject;
     this.plan = plan;
@@ -47,7 +66,8 @@ final class Fuzzer {
             ? Strategy.REPLAY
             : plan.strategy();
     this.random = random;
-    this.scheduler = new Scheduler(random);
+    this.scheduler = new Scheduler(random, subject, strategy, plan.steps());
+    this.guided = strategy == Strategy.GUIDED || strategy == Strategy.REPLAY;
     this.corpus = new Corpus(random);
   }
 
@@ -72,8 +92,17 @@ final class Fuzzer {
   private void walk() {
     walks++;
     scheduler.begin();
-    if (strategy == Strategy.UNIFORM || corpus.size() == 0 || random.nextInt(4) == 0) {
+    limit = plan.steps();
+    if (guided && subject.hasTimers()) {
+      limit =
+          (int) Math.min(limit, Math.max(LEAST_STEPS, limit * Math.min(walks, GROWTH) / GROWTH));
+    }
+    if (!guided || corpus.size() == 0 || random.nextInt(subject.hasTimers() ? 2 : 4) == 0) {
       reset();
+      int seeding = subject.seeding(random);
+      if (seeding >= 0 && events < share) {
+        take(seeding);
+      }
     } else if (strategy == Strategy.GUIDED) {
       resume(corpus.draw());
     } else {
@@ -82,10 +111,20 @@ final class Fuzzer {
     while (goesOn() && step()) {
       longest = trail.length > longest.length ? trail : longest;
     }
+    endInCalm();
+  }
+
+  /// Runs the calm phase, if there is one, unless such phases have had their share of the events.
+  private void endInCalm() {
+    int calm = subject.calm();
+    if (calm >= 0 && (calmEvents * CALM_SHARE <= events || subject.steps() == 0)) {
+      take(calm);
+      calmEvents += subject.work();
+    }
   }
 
   private boolean goesOn() {
-    return events < share && trail.length < plan.steps() && subject.steps() > 0;
+    return events < share && trail.length < limit && subject.steps() > 0;
   }
 
   private void reset() {
@@ -119,7 +158,7 @@ final class Fuzzer {
 
   private void mutate(List<String> schedule) {
     reset();
-    boolean changed = random.nextBoolean();
+    boolean changed = !subject.hasTimers() && random.nextBoolean();
     int out = changed ? random.nextInt(schedule.size()) : -1;
     int in = changed ? random.nextInt(schedule.size()) : -1;
     for (int i = 0; i < schedule.size() && goesOn(); i++) {
@@ -170,14 +209,14 @@ final class Fuzzer {
     var before = subject.violated();
     trail = new Trail(trail, choice.name());
     subject.take(step);
-    events++;
+    events += subject.work();
     actions.add(choice.action());
-    if (strategy == Strategy.UNIFORM && subject.violated().isEmpty()) {
+    if (!guided && subject.violated().isEmpty()) {
       return;
     }
     long feature = Corpus.feature(subject, choice, 0);
     report(before, feature);
-    if (strategy != Strategy.UNIFORM && subject.steps() > 0) {
+    if (guided && subject.steps() > 0) {
       remember(feature);
       remember(Corpus.feature(subject, choice, 1));
     }
@@ -198,6 +237,8 @@ final class Fuzzer {
       var entry = new Corpus.Entry(feature, trail, subject.save());
       corpus.add(entry);
       novel.add(entry);
+    } else if (subject.hasTimers()) {
+      corpus.visit(feature, trail);
     }
   }
 

@@ -3,6 +3,7 @@ package tern.checker.engine.fuzz;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.SplittableRandom;
+import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Subject.Choice;
 
@@ -19,10 +20,14 @@ import tern.checker.engine.Subject.Choice;
 /// choice would spend the whole fault budget early. One walk in three postpones some actions for as
 /// long as possible, as in swarm testing (Groce et al., 2012). Without this, if ten nodes could
 /// each abort, nearly every walk would contain an abort.
+///
+/// The strategies for partitions and slow nodes use [Phases] instead, and so do most walks of a
+/// system with timers.
 public final class Scheduler {
   private static final int POS = -1;
   private static final int[] CHANGES = {POS, POS, 0, 1, 2, 4, 7};
   private static final int RARITIES = 6;
+  private static final int WALKS = 16;
 
   private final SplittableRandom random;
   private double[] priorities = new double[0];
@@ -41,12 +46,30 @@ public final class Scheduler {
 
   private double meanLength = 30;
 
-  public Scheduler(SplittableRandom random) {
+  private final Phases phases;
+
+  /// The number of walks out of [#WALKS] that use `phases`.
+  private final int phased;
+
+  private boolean inPhases;
+
+  /// Creates a scheduler for a subject, and for any strategy but the uniform one.
+  ///
+  /// @param steps the maximum length of a walk
+  public Scheduler(SplittableRandom random, Subject subject, Strategy strategy, int steps) {
     this.random = random;
+    this.phases = new Phases(random, strategy, steps);
+    boolean always = strategy == Strategy.PARTITIONS || strategy == Strategy.SLOW_NODES;
+    this.phased = always ? WALKS : subject.hasTimers() ? WALKS - 1 : 0;
   }
 
   /// Starts a new walk, and draws its scheduling parameters.
   public void begin() {
+    inPhases = phased > 0 && random.nextInt(WALKS) < phased;
+    if (inPhases) {
+      phases.begin();
+      return;
+    }
     meanLength += (length - meanLength) / 20;
     length = 0;
     walk++;
@@ -57,6 +80,9 @@ public final class Scheduler {
 
   /// Returns the index of the next step to take, or -1 if every enabled step is in `barred`.
   public int pick(Subject subject, BitSet barred) {
+    if (inPhases) {
+      return phases.pick(subject, barred);
+    }
     length++;
     int best = highest(subject, barred);
     if (best >= 0 && changes == POS) {

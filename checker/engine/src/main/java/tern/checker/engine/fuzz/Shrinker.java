@@ -145,6 +145,7 @@ public final class Shrinker {
     var current = best;
     for (int failures = 0; failures < MOVES && best.size() > 1; failures++) {
       current = violating(changed(current, random), best.size()).orElse(current);
+      failures += subject.work() / best.size(); // a long calm phase costs as much as many replays
       if (current.size() < best.size()) {
         failures = adopt(current) ? 0 : failures + MOVES / MAX_REFUSALS;
         current = best;

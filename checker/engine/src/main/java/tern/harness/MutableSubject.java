@@ -1,0 +1,144 @@
+package tern.harness;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Subject;
+import tern.checker.engine.Violated;
+import tern.harness.Property.Kind;
+
+/// A [Subject] whose states cannot be copied, so that each walk has an instance of its own. It has
+/// no steps until it is reset.
+abstract class MutableSubject<S> implements Subject {
+  final List<Property<S>> invariants;
+  final Violated violated = new Violated();
+
+  /// The instance of the current walk, or null if the walk has ended or could not begin.
+  private @Nullable S instance;
+
+  private List<Choice> enabled = List.of();
+  private long outline;
+  private boolean failed;
+
+  MutableSubject(List<Property<S>> invariants) {
+    this.invariants = invariants;
+  }
+
+  /// Returns the enabled steps of an instance.
+  abstract List<Choice> list(S current);
+
+  /// Returns the [#outline] of an instance.
+  abstract long summarise(S current);
+
+  /// Closes the current instance, and begins a walk with a new one.
+  ///
+  /// @param prepare runs before the first test of the invariants
+  final void begin(Supplier<S> start, Runnable prepare) {
+    end();
+    advance(() -> {
+      instance = Objects.requireNonNull(start.get(), "the factory returned null");
+      prepare.run();
+      testInvariants();
+    });
+  }
+
+  /// Runs a change of the instance, and lists the steps that follow. An exception is a violation.
+  final void advance(Runnable change) {
+    violated.clear();
+    failed = false;
+    try {
+      change.run();
+      enabled = isOver() ? List.of() : list(instance());
+      if (enabled.isEmpty() && !isOver()) {
+        test(Kind.NO_DEADLOCK);
+      }
+      outline = summarise(instance());
+    } catch (Throwable e) {
+      violated.add("", e);
+      failed = true;
+      enabled = List.of();
+      outline = 0;
+    }
+  }
+
+  final void testInvariants() {
+    test(Kind.ALWAYS);
+  }
+
+  private void test(Kind kind) {
+    for (var it : invariants) {
+      if (it.kind() == kind) {
+        violated.test(it.name(), it.test(), instance());
+      }
+    }
+  }
+
+  /// Whether the walk is over, so that a state without steps is no deadlock.
+  boolean isOver() {
+    return false;
+  }
+
+  final S instance() {
+    return Objects.requireNonNull(instance);
+  }
+
+  /// Returns the instance of the current walk, if there is one.
+  final List<S> states() {
+    return instance == null ? List.of() : List.of(instance);
+  }
+
+  @Override
+  public final void end() {
+    var last = instance;
+    instance = null;
+    enabled = List.of();
+    try {
+      if (last instanceof AutoCloseable closeable) {
+        closeable.close();
+      }
+    } catch (Throwable e) {
+      violated.add(CLOSE, e);
+    }
+  }
+
+  @Override
+  public final int steps() {
+    return enabled.size();
+  }
+
+  @Override
+  public Choice choice(int step) {
+    return enabled.get(step);
+  }
+
+  @Override
+  public final List<String> violated() {
+    return violated.names();
+  }
+
+  @Override
+  public final @Nullable Throwable exception(String violation) {
+    return violated.exception(violation);
+  }
+
+  @Override
+  public final boolean hasFailed() {
+    return failed;
+  }
+
+  @Override
+  public final long outline() {
+    return outline;
+  }
+
+  @Override
+  public final @Nullable Object save() {
+    return null;
+  }
+
+  @Override
+  public final boolean restore(Object saved) {
+    return false;
+  }
+}

@@ -1,0 +1,215 @@
+package tern.harness;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.InvalidProtocolException;
+
+/// The environment in which [Fuzz#simulate] runs real code: nodes with timers, a network, a clock
+/// and a source of random numbers. Each walk has a new simulator. The fuzzer chooses which message
+/// arrives next, which timer fires, and which fault occurs.
+///
+/// ```java
+/// Servers(Simulator sim) {
+///   SimulatedNetwork<Message> network = sim.orderedNetwork();
+///   network.allow(Fault.LOSS, sim.budget("losses", 2));
+///   var node = sim.node("a");
+///   var server = new Server(sim.clock(), (to, message) -> network.send(node, to, message));
+///   network.listen(node, server::handle);
+///   ...
+/// }
+/// ```
+///
+/// The code must run on the calling thread, and take time and randomness only from the simulator.
+public final class Simulator {
+  /// The least time that passes in the calm phase between the cause of a step and the step.
+  static final Duration LATENCY = Duration.ofMillis(1);
+
+  private static final int MOST_TASKS = 1_000_000;
+  private static final Instant START = Instant.parse("2000-01-01T00:00:00Z");
+
+  final List<SimulatedNode> nodes = new ArrayList<>();
+  final Queue<Runnable> tasks = new ArrayDeque<>();
+  final Timelines timelines = new Timelines();
+
+  /// The record from which a diagram is drawn, or null while the fuzzer searches.
+  final @Nullable Journal journal;
+
+  private final SplittableRandom seeds;
+  private final Set<String> budgets = new HashSet<>();
+  private @Nullable SimulatedNetwork<?> network;
+  private @Nullable Supplier<String> outline;
+  private Duration now = Duration.ZERO;
+  private boolean calm;
+  private boolean random;
+
+  /// A named limit on the number of times that some steps, such as faults, occur in one walk.
+  /// Several kinds of step may share a budget.
+  public static final class Budget {
+    private final String name;
+    final int index;
+    private int left;
+
+    private Budget(String name, int index, int size) {
+      this.name = name;
+      this.index = index;
+      this.left = size;
+    }
+
+    /// Returns the number of steps that the budget still allows.
+    public int left() {
+      return left;
+    }
+
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
+
+  Simulator(int seed, @Nullable Journal journal) {
+    this.seeds = new SplittableRandom(seed);
+    this.journal = journal;
+  }
+
+  /// Adds a node. Diagrams show the nodes in the order in which they were added.
+  public SimulatedNode node(String name) {
+    if (name.isBlank() || nodes.stream().anyMatch(it -> it.name().equals(name))) {
+      throw new InvalidProtocolException(
+          name.isBlank() ? "a node has no name" : "two nodes are called " + OneLine.name(name),
+          "give each node a name of its own");
+    }
+    nodes.add(new SimulatedNode(this, name, nodes.size()));
+    return nodes.getLast();
+  }
+
+  /// Creates the network, which delivers the messages from one node to another in the order in
+  /// which they were sent.
+  public <M> SimulatedNetwork<M> orderedNetwork() {
+    return network(true);
+  }
+
+  /// Creates the network, which delivers messages in any order.
+  public <M> SimulatedNetwork<M> unorderedNetwork() {
+    return network(false);
+  }
+
+  private <M> SimulatedNetwork<M> network(boolean ordered) {
+    if (network != null) {
+      throw new InvalidProtocolException(
+          "the simulation creates a second network", "create one, and share it among the nodes");
+    }
+    var created = new SimulatedNetwork<M>(this, ordered);
+    network = created;
+    return created;
+  }
+
+  /// Creates a budget that allows `size` steps in each walk.
+  public Budget budget(String name, int size) {
+    if (size < 0) {
+      throw new InvalidProtocolException(
+          "the budget " + OneLine.name(name) + " is negative: " + size, "");
+    }
+    if (!budgets.add(name)) {
+      throw new InvalidProtocolException(
+          "two budgets are called " + OneLine.name(name), "create one, and share it");
+    }
+    return new Budget(name, budgets.size() - 1, size);
+  }
+
+  /// Returns the clock that all nodes share. It starts at the beginning of the year 2000, and moves
+  /// forward when a timer fires that is not yet due.
+  public Clock clock() {
+    InstantSource source = () -> START.plus(now);
+    return source.withZone(ZoneOffset.UTC);
+  }
+
+  /// Returns a new, independent source of random numbers. The fuzzer varies the numbers between
+  /// walks, and a replay repeats them.
+  public Random random() {
+    random = true;
+    return new Random(seeds.nextLong());
+  }
+
+  /// Sets a short summary of the current state, for measuring coverage. It should name the
+  /// protocol's phases and omit counters, and must be the same in every JVM. Without it, coverage
+  /// is measured only by the kinds of step and message at each node.
+  public void outline(Supplier<String> summary) {
+    this.outline = Objects.requireNonNull(summary, "summary");
+  }
+
+  /// Whether the calm phase has begun; see [Fuzz#afterCalm].
+  public boolean isCalm() {
+    return calm;
+  }
+
+  void beginCalm() {
+    calm = true;
+  }
+
+  boolean usesRandom() {
+    return random;
+  }
+
+  /// Returns the time since the start.
+  Duration now() {
+    return now;
+  }
+
+  /// Moves the clock forward to `time`, unless it is past that already.
+  void reach(Duration time) {
+    now = time.compareTo(now) > 0 ? time : now;
+  }
+
+  long outline() {
+    return outline == null ? timelines.outline() : outline.get().hashCode();
+  }
+
+  List<EnabledStep> enabled() {
+    var steps = new ArrayList<EnabledStep>();
+    if (network != null) {
+      network.addSteps(steps);
+    }
+    nodes.forEach(node -> node.addSteps(steps));
+    return steps;
+  }
+
+  void take(EnabledStep step) {
+    if (step.budget() != null) {
+      step.budget().left--;
+    }
+    if (journal != null) {
+      journal.begin(step);
+    }
+    step.effect().run();
+    runTasks();
+    timelines.add(step);
+    if (journal != null) {
+      journal.end(step.node());
+    }
+  }
+
+  void runTasks() {
+    for (int run = 0; !tasks.isEmpty(); run++) {
+      if (run == MOST_TASKS) {
+        throw new InvalidProtocolException(
+            "execute() has run %,d tasks in one step".formatted(run),
+            "give a task that repeats itself to schedule()");
+      }
+      tasks.remove().run();
+    }
+  }
+}

@@ -1,0 +1,219 @@
+package tern.harness;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Move;
+import tern.checker.engine.Subject;
+
+/// Adapts code that runs in a [Simulator] to the fuzzer's [Subject] interface. Two steps are not
+/// listed, and have the indices after those that are: the calm phase, and the choice of a seed.
+final class SimulatorSubject<S> extends MutableSubject<S> {
+  private static final Choice CALM = new Choice("Calm", "Calm", 0, 0, 0, Move.FREE, false);
+  private static final Pattern SEED = Pattern.compile("Seed\\((0|[1-9]\\d{0,8})\\)");
+  private static final int SEEDS = 1_000_000_000;
+
+  private final Function<Simulator, S> start;
+  private final CalmPhase<S> calm;
+  private final Map<Identity, Choice> choices = new HashMap<>();
+  private final Map<List<Integer>, Integer> channels = new HashMap<>();
+  private Simulator simulator = new Simulator(0, null);
+  private List<EnabledStep> enabled = List.of();
+  private @Nullable Journal journal;
+  private boolean begun;
+  private boolean usesRandom;
+  private int work;
+
+  /// The seed that the unlisted step offers.
+  private int seed;
+
+  /// The parts of a step that determine its [Choice].
+  private record Identity(
+      String verb, String from, String node, String label, int twins, Choice.Kind kind) {}
+
+  SimulatorSubject(Function<Simulator, S> start, List<Property<S>> invariants, CalmPhase<S> calm) {
+    super(invariants);
+    this.start = start;
+    this.calm = calm;
+  }
+
+  @Override
+  public void reset() {
+    create(0);
+    begun = false;
+  }
+
+  private void create(int seed) {
+    usesRandom |= simulator.usesRandom();
+    var fresh = new Simulator(seed, journal);
+    simulator = fresh;
+    begin(
+        () -> start.apply(fresh),
+        () -> {
+          fresh.runTasks();
+          fresh.timelines.clear();
+          if (journal != null) {
+            journal.start(fresh.nodes);
+          }
+        });
+  }
+
+  @Override
+  public void take(int step) {
+    begun = true;
+    work = 1;
+    if (step < steps()) {
+      var it = enabled.get(step);
+      advance(() -> {
+        simulator.take(it);
+        testInvariants();
+      });
+    } else if (step == steps()) {
+      advance(() -> {
+        if (journal != null) {
+          journal.begin(CALM.name(), 0);
+          journal.highlight("faults end at all nodes, and fair steps follow in the order of time");
+        }
+        calm.run(simulator, instance(), invariants, violated, () -> work++);
+      });
+    } else {
+      if (journal != null) {
+        journal = new Journal();
+        journal.begin(choice(step).name(), 0);
+      }
+      create(seed);
+    }
+  }
+
+  @Override
+  boolean isOver() {
+    return simulator.isCalm();
+  }
+
+  @Override
+  List<Choice> list(S current) {
+    enabled = simulator.enabled();
+    var listed = new ArrayList<Choice>(enabled.size());
+    enabled.forEach(step -> listed.add(describe(step)));
+    return listed;
+  }
+
+  private Choice describe(EnabledStep step) {
+    var sender = step.from();
+    var identity =
+        new Identity(
+            step.verb(),
+            sender == null ? "" : sender.name(),
+            step.node().name(),
+            step.label(),
+            step.twins(),
+            step.kind());
+    var known = choices.get(identity);
+    if (known == null) {
+      int key = choices.size();
+      int node = step.node().index;
+      int from = sender == null ? Choice.NO_SENDER : sender.index;
+      boolean isDelivery = step.event() instanceof SimulatedStep.Deliver;
+      known =
+          new Choice(
+              Subject.written(step.name()),
+              step.action(),
+              key,
+              isDelivery ? channels.computeIfAbsent(List.of(from, node), unused -> key) : key,
+              node,
+              step.budget() == null ? Move.FREE : step.budget().index,
+              step.due() != null,
+              from,
+              step.kind());
+      choices.put(identity, known);
+    }
+    return known;
+  }
+
+  @Override
+  public Choice choice(int step) {
+    if (step <= steps()) {
+      return step < steps() ? super.choice(step) : CALM;
+    }
+    return new Choice("Seed(" + seed + ")", "Seed", 0, 0, 0, Move.FREE, false);
+  }
+
+  @Override
+  public int find(String name) {
+    if (name.equals(CALM.name())) {
+      return canCalm() ? steps() : -1;
+    }
+    var seeding = begun ? null : SEED.matcher(name);
+    if (seeding != null && seeding.matches()) {
+      seed = Integer.parseInt(seeding.group(1));
+      return steps() + 1;
+    }
+    return super.find(name);
+  }
+
+  @Override
+  public int seeding(RandomGenerator random) {
+    return usesRandom || simulator.usesRandom() ? find("Seed(" + random.nextInt(SEEDS) + ")") : -1;
+  }
+
+  @Override
+  public int calm() {
+    return canCalm() && !calm.goals().isEmpty() ? steps() : -1;
+  }
+
+  private boolean canCalm() {
+    return !simulator.isCalm() && !hasFailed() && !states().isEmpty();
+  }
+
+  @Override
+  public int work() {
+    return work;
+  }
+
+  @Override
+  public boolean hasTimers() {
+    return true;
+  }
+
+  @Override
+  long summarise(S current) {
+    return simulator.outline();
+  }
+
+  @Override
+  public long detail(int node) {
+    return simulator.timelines.detail();
+  }
+
+  @Override
+  public Subject fork() {
+    return new SimulatorSubject<>(start, invariants, calm);
+  }
+
+  /// Replays the named steps on a fresh simulation, and records them for a diagram.
+  Replayer.Run<S, SimulatedStep> run(List<String> steps) {
+    var events = new ArrayList<SimulatedStep>();
+    journal = new Journal();
+    try {
+      reset();
+      for (int i = 0; i < steps.size(); i++) {
+        int step = require(steps, i);
+        events.add(
+            step < steps()
+                ? enabled.get(step).event()
+                : step == steps() ? new SimulatedStep.Calm() : new SimulatedStep.Seed(seed));
+        take(step);
+      }
+      var recorded = journal;
+      var nodes = simulator.nodes;
+      return new Replayer.Run<>(steps.size(), events, states(), () -> recorded.diagram(nodes));
+    } finally {
+      journal = null;
+    }
+  }
+}
