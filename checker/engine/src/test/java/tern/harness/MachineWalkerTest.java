@@ -173,6 +173,29 @@ class MachineWalkerTest {
     }
   }
 
+  private record Fragile(int number) {
+    @Override
+    @SuppressWarnings("EqualsUnsafeCast") // that is the mistake
+    public boolean equals(Object other) {
+      return number == ((Fragile) other).number;
+    }
+
+    @Override
+    public int hashCode() {
+      return 100 / (30 - number) + number;
+    }
+  }
+
+  @Test
+  void anExceptionFromHashCodeIsAViolationInSearchAndWalk() {
+    var machine =
+        new Machine<Object>(
+            "start", now -> Machine.go(new Fragile(now instanceof Fragile(int n) ? n + 1 : 1)));
+    var expected = "throws ArithmeticException";
+    assertEquals(expected, Check.of(machine).run().violations().getFirst().property());
+    assertEquals(Set.of(expected), Fuzz.of(machine).seed(1).events(40).run().violations().keySet());
+  }
+
   @Test
   void aChangeToAStateThatTheWalkHasLeftIsRefused() {
     var kept = new ArrayList<Set<Integer>>();

@@ -39,7 +39,7 @@ public final class ComparedFields {
     return HAND_WRITTEN.get(type);
   }
 
-  /// Returns the number of calls and reads of fields in a class's methods of one name. Empty if the
+  /// Returns the number of [uses][MemberUses.Use] in a class's methods of one name. Empty if the
   /// class file is unavailable.
   static Optional<Long> uses(Class<?> type, String method) {
     var search = new ComparedFields();

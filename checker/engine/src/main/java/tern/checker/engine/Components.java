@@ -49,12 +49,19 @@ final class Components<N> {
       PagedArray<Object> constants)
       implements Part {}
 
-  private record Split(int index, Constructor<?> constructor, List<Field> fields, List<Part> parts)
+  /// A record that is split.
+  ///
+  /// @param tested whether each state must be built to see that it is the same, because this
+  ///   record's constructor or an outer one runs code
+  @SuppressWarnings("ArrayRecordComponent") // instances are never compared
+  private record Split(
+      int index, Constructor<?> constructor, Field[] fields, Part[] parts, boolean tested)
       implements Part {}
 
   /// The values of each place.
   final List<Interner<Object>> values = new ArrayList<>();
 
+  private final RecentCollections recent = new RecentCollections();
   private final Part root;
   private int parts;
 
@@ -72,7 +79,7 @@ final class Components<N> {
     if (fields.isEmpty() || (depth > 0 && !fits)) {
       return leaf(constantOnly);
     }
-    // A constructor without code of its own calls only that of Record.
+    // A constructor without code of its own has one use: the call of Record's constructor.
     boolean runsCode = constantOnly || ComparedFields.uses(type, "<init>").orElse(2L) > 1;
     var ordered = new ArrayList<Field>();
     var inner = new ArrayList<Part>();
@@ -89,7 +96,12 @@ final class Components<N> {
       var types = Stream.of(type.getRecordComponents()).map(RecordComponent::getType);
       var constructor = type.getDeclaredConstructor(types.toArray(Class<?>[]::new));
       constructor.setAccessible(true);
-      return new Split(parts++, constructor, ordered, inner);
+      return new Split(
+          parts++,
+          constructor,
+          ordered.toArray(Field[]::new),
+          inner.toArray(Part[]::new),
+          runsCode);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(type + " is not a well-formed record", e);
     }
@@ -129,9 +141,9 @@ final class Components<N> {
       return known[leaf.index];
     }
     var split = (Split) part;
-    @Nullable Object[] given = new Object[split.parts.size()];
+    @Nullable Object[] given = new Object[split.parts.length];
     for (int i = 0; i < given.length; i++) {
-      given[i] = read(split.parts.get(i), cells, known);
+      given[i] = read(split.parts[i], cells, known);
     }
     known[split.index] = build(split, given);
     if (known[split.index] == Mark.NONE) {
@@ -154,10 +166,10 @@ final class Components<N> {
   /// @param cells the vector of the other state, which is overwritten
   /// @param known the parts of the other state, from [#read] or [#noParts]
   void write(Object state, int[] cells, @Nullable Object[] known) {
-    if (root instanceof Leaf) {
+    if (!(root instanceof Split split)) {
       cells[0] = values.getFirst().number(state);
       cells[1] = 0;
-    } else if (write(root, state, cells, known) == Mark.NONE) {
+    } else if (write(split, state, cells, known) == Mark.NONE) {
       Arrays.fill(cells, 0, places(), 0);
       cells[0] = values.getFirst().number(new Whole(state));
     } else if (values.size() == 1) {
@@ -165,32 +177,51 @@ final class Components<N> {
     }
   }
 
-  /// Encodes a part. Returns it as [#read] will, or `NONE` if the state must be stored whole.
+  /// Encodes a part. Returns `NONE` if the state must be stored whole, and otherwise the part: as
+  /// [#read] will return it, if a constructor is to be tested with it.
   @SuppressWarnings("ReferenceEquality") // a step leaves most parts alone
   private @Nullable Object write(
-      Part part, @Nullable Object value, int[] cells, @Nullable Object[] known) {
-    if (part instanceof Leaf leaf) {
-      return value == known[leaf.index] ? value : write(leaf, value, cells);
-    }
-    var split = (Split) part;
+      Split split, @Nullable Object value, int[] cells, @Nullable Object[] known) {
     if (value == known[split.index]) {
       return value;
     }
     if (value == null || value.getClass() != split.constructor.getDeclaringClass()) {
       return Mark.NONE;
     }
-    @Nullable Object[] given = new Object[split.parts.size()];
-    for (int i = 0; i < given.length; i++) {
-      given[i] =
-          write(split.parts.get(i), ValueType.read(split.fields.get(i), value), cells, known);
-      if (given[i] == Mark.NONE) {
-        return Mark.NONE;
+    @Nullable Object[] given = new Object[split.tested ? split.parts.length : 0];
+    for (int i = 0; i < split.parts.length; i++) {
+      var part = ValueType.read(split.fields[i], value);
+      if (split.parts[i] instanceof Leaf leaf) {
+        part = part == known[leaf.index] ? part : write(leaf, part, cells);
+      } else {
+        part = write((Split) split.parts[i], part, cells, known);
+      }
+      if (part == Mark.NONE) {
+        return part;
+      } else if (split.tested) {
+        given[i] = part;
       }
     }
-    return build(split, given);
+    return split.tested ? build(split, given) : value;
   }
 
   private @Nullable Object write(Leaf leaf, @Nullable Object value, int[] cells) {
+    var elements = RecentCollections.elements(value);
+    if (value == null || elements == null) {
+      return intern(leaf, value, cells);
+    }
+    cells[leaf.place] = recent.get(leaf.place, value.getClass(), elements);
+    if (cells[leaf.place] != Interner.ABSENT) {
+      return leaf.constantOnly ? value(leaf, cells[leaf.place]) : value;
+    }
+    var stored = intern(leaf, value, cells);
+    if (stored != Mark.NONE && ValueType.isConstant(value)) {
+      recent.put(leaf.place, value.getClass(), elements, cells[leaf.place]);
+    }
+    return stored;
+  }
+
+  private @Nullable Object intern(Leaf leaf, @Nullable Object value, int[] cells) {
     int number = values.get(leaf.place).number(value == null ? Mark.NULL : value);
     cells[leaf.place] = number;
     var stored = value(leaf, number);
@@ -220,7 +251,7 @@ final class Components<N> {
       return Mark.NONE;
     }
     for (int i = 0; i < given.length; i++) {
-      if (!Objects.equals(given[i], ValueType.read(split.fields.get(i), built))) {
+      if (!Objects.equals(given[i], ValueType.read(split.fields[i], built))) {
         return Mark.NONE;
       }
     }

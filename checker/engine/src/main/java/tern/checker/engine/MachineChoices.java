@@ -57,7 +57,11 @@ final class MachineChoices<N, E> {
     /// Whether the step leaves its state, `from`, unchanged.
     boolean leadsBackTo(N from) {
       if (stutters == null) {
-        stutters = move.next().equals(from);
+        try {
+          stutters = move.next().equals(from);
+        } catch (RuntimeException e) { // as from an equals that casts its argument untested
+          stutters = false;
+        }
       }
       return stutters;
     }

@@ -168,7 +168,14 @@ public final class MachineWalker<S, N, M, E> implements Subject {
     } else {
       value = at.enabled.get(step).move.next();
     }
-    visit(new Saved<>(value, Fingerprint.of(value), Content.hash(value)));
+    try {
+      visit(new Saved<>(value, Fingerprint.of(value), Content.hash(value)));
+    } catch (Throwable e) { // from the state's hashCode or equals
+      Violated.requireViolation(e);
+      at = new Position<>(new Saved<>(value, Fingerprint.CONSTANT, 0));
+      at.names = List.of(at.violated.add("", e));
+      at.failed = true;
+    }
   }
 
   @SuppressWarnings("unchecked")

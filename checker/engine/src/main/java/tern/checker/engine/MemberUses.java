@@ -10,7 +10,11 @@ import java.util.List;
 final class MemberUses {
   private static final int TABLESWITCH = 0xaa;
   private static final int LOOKUPSWITCH = 0xab;
+  private static final int ILOAD = 0x15;
+  private static final int ALOAD_3 = 0x2d;
+  private static final int RETURN = 0xb1;
   private static final int GETFIELD = 0xb4;
+  private static final int PUTFIELD = 0xb5;
   private static final int INVOKEVIRTUAL = 0xb6;
   private static final int INVOKEINTERFACE = 0xb9;
   private static final int WIDE = 0xc4;
@@ -39,7 +43,8 @@ final class MemberUses {
 
   private final List<Use> uses = new ArrayList<>();
 
-  /// An instruction in `method` that reads a field or calls a method of the class `owner`.
+  /// An instruction in `method` that reads a field or calls a method of the class `owner`. In a
+  /// constructor, any other instruction that does more than assign a parameter has empty names.
   record Use(String method, boolean isField, String owner, String member) {}
 
   private MemberUses(byte[] bytes) {
@@ -101,8 +106,14 @@ final class MemberUses {
         int member = code.getChar(at + 1);
         var owner = text(part(part(member, 0), 0));
         uses.add(new Use(method, opcode == GETFIELD, owner, text(part(part(member, 1), 0))));
+      } else if (method.equals("<init>") && !isAssigning(opcode)) {
+        uses.add(new Use(method, false, "", ""));
       }
     }
+  }
+
+  private static boolean isAssigning(int opcode) {
+    return (opcode >= ILOAD && opcode <= ALOAD_3) || opcode == PUTFIELD || opcode == RETURN;
   }
 
   /// Returns the position of the instruction after the one at `at`.

@@ -31,7 +31,6 @@ final class ValueType {
   private static final Set<Class<?>> CONTAINERS =
       Set.of(Set.class, List.class, Map.class, Optional.class);
 
-  /// The commonest unmodifiable containers, which are recognised faster than by a lookup.
   private static final Class<?>[] COMMON =
       Stream.of(Set.of(), Map.of(), List.of(), Set.of(0), List.of(0))
           .map(Object::getClass)
@@ -164,7 +163,7 @@ final class ValueType {
   private boolean hasConstantFields(Object value) {
     for (var field : containers) {
       var container = read(field, value);
-      if (container != null && !isUnmodifiable(container)) {
+      if (container != null && !isCommonContainer(container) && !of(container).unmodifiable) {
         return false;
       }
     }
@@ -176,13 +175,14 @@ final class ValueType {
     return true;
   }
 
-  private static boolean isUnmodifiable(Object container) {
+  /// Whether `value` is of one of the commonest classes of unmodifiable sets, lists and maps.
+  static boolean isCommonContainer(Object value) {
     for (var type : COMMON) {
-      if (container.getClass() == type) {
+      if (value.getClass() == type) {
         return true;
       }
     }
-    return of(container).unmodifiable;
+    return false;
   }
 
   private static boolean areConstant(Iterable<?> elements) {

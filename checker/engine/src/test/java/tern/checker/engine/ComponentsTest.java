@@ -104,6 +104,14 @@ class ComponentsTest {
     assertEquals(0, footprint(explore(new Grid<>(Point::new), 1), "steps of one node"));
   }
 
+  @Test
+  void collectionsWithTheSameElementsMayDiffer() {
+    stored((x, y) -> {
+      var kinds = List.of(Set.of(x), List.of(x), Map.of(x, 0), List.of(x, 0), List.of(0, x, 1));
+      return new Pair<>(kinds.get(y % 5), List.of(y / 5));
+    });
+  }
+
   private sealed interface Phase {}
 
   private record Even(int x, int y) implements Phase {}
