@@ -1,131 +1,194 @@
 package tern.checker.bench;
 
-import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
+import java.lang.ref.Reference;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
-import javax.tools.ToolProvider;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import tern.checker.bench.FuzzBench.Figure;
-import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Strategy;
 import tern.checker.tlc.TlcJar;
+import tern.examples.TwoPhaseCommit;
+import tern.examples.TwoPhaseCommit.State;
+import tern.harness.Check;
 import tern.harness.Fuzz;
-import tern.harness.FuzzResult;
-import tern.tla.Cleanup;
-import tern.tla.TextFiles;
+import tern.harness.Property;
 import tern.tla.UserError;
+import tools.jackson.databind.json.JsonMapper;
 
-/// A benchmark that runs guided fuzzing, uniform fuzzing and TLC's simulator on the two-phase
-/// commit example. It measures the speed of each, and whether each reaches the state in which all
-/// participants have committed.
-///
-/// @param sources the source directory of the examples module. The benchmark compiles the example
-///   at run time, because this module does not depend on that one
-record CommitBench(Path sources, TlcJar tlc) {
-  private static final int MANAGERS = 10;
+/// The benchmark of a user's state machine, the example [TwoPhaseCommit]. It compares [Check] with
+/// a plain search, and [Fuzz] with TLC's simulator. Each runs on one thread with both properties,
+/// after a warm-up. Times are the processor time of a whole process, with its garbage collector.
+public final class CommitBench {
+  private static final int SEARCHED = 8;
+  private static final int FUZZED = 10;
   private static final int STEPS = 100;
-  private static final int EVENTS = 200_000;
-  private static final String NAME = "TwoPhaseCommit";
+  private static final int WARM_UP = 200_000;
+  private static final int EVENTS = 1_000_000;
 
-  void run(Consumer<Figure> report) {
-    var directory = Cleanup.temporaryDirectory();
-    try (var loader = new URLClassLoader(new URL[] {directory.toUri().toURL()})) {
-      ToolProvider.getSystemJavaCompiler()
-          .run(
-              null,
-              null,
-              null,
-              "-d",
-              directory.toString(),
-              sources.resolve("java/tern/examples/" + NAME + ".java").toString());
-      var protocol =
-          (NodeSystem<?, ?, ?, ?>)
-              loader
-                  .loadClass("tern.examples." + NAME)
-                  .getConstructor(int.class)
-                  .newInstance(MANAGERS);
-      for (var strategy : List.of(Strategy.GUIDED, Strategy.UNIFORM)) {
-        var results = new ArrayList<FuzzResult<?, ?>>();
-        var figure =
-            Figure.of(
-                "",
-                () -> {
-                  results.add(
-                      Fuzz.of(protocol)
-                          .seed(1)
-                          .events(EVENTS)
-                          .steps(STEPS)
-                          .strategy(strategy)
-                          .run());
-                  return EVENTS;
-                });
-        report.accept(
-            figure(
-                strategy.toString(), results.getFirst().unreached().isEmpty(), figure.seconds()));
+  private final Consumer<String> print;
+
+  /// One complete search, with the heap that its result takes.
+  record Search(String what, long states, double seconds, double bytesPerState) {
+    @Override
+    public String toString() {
+      return "%-49s %6.2f s %,11.0f states/s %5.0f bytes a state"
+          .formatted(what, seconds, states / seconds, bytesPerState);
+    }
+  }
+
+  private record Timed<T>(T result, double seconds) {
+    static <T> Timed<T> of(Supplier<T> work) {
+      long begin = processorNanos();
+      var result = work.get();
+      return new Timed<>(result, (processorNanos() - begin) / 1e9);
+    }
+
+    private static long processorNanos() {
+      return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
+    }
+  }
+
+  CommitBench(Consumer<String> print) {
+    this.print = print;
+  }
+
+  /// Runs all measurements, prints each as it finishes, and returns them all as JSON.
+  public static String run(Path spec, TlcJar tlc, Consumer<String> print) {
+    var machine = Machine.here();
+    print.accept("On " + machine);
+    var bench = new CommitBench(print);
+    var searches = bench.search(SEARCHED);
+    var figures = bench.fuzz(spec, tlc);
+    return JsonMapper.shared()
+        .writeValueAsString(
+            new TreeMap<>(Map.of("machine", machine, "figures", figures, "searches", searches)));
+  }
+
+  List<Search> search(int managers) {
+    var small = new TwoPhaseCommit(managers - 1);
+    var commit = new TwoPhaseCommit(managers);
+    var check = search("Check", small, commit, CommitBench::check);
+    var plain = search("HashMap", small, commit, CommitBench::plainSearch);
+    if (check.states != plain.states) {
+      throw new UserError(
+          "Check finds %,d states, but the plain search %,d".formatted(check.states, plain.states));
+    }
+    print.accept(
+        "On %,d states, Check runs at %.2f times the rate of a plain search with a HashMap."
+            .formatted(check.states, plain.seconds / check.seconds));
+    return List.of(check, plain);
+  }
+
+  /// The states of a search, each with a path to it.
+  private record Found(Object paths, int states) {}
+
+  private Search search(
+      String who,
+      TwoPhaseCommit small,
+      TwoPhaseCommit commit,
+      Function<TwoPhaseCommit, Found> search) {
+    var _ = search.apply(small);
+    long before = heap();
+    var timed = Timed.of(() -> search.apply(commit));
+    int states = timed.result.states;
+    var what = "two-phase commit, %d managers, %s".formatted(commit.managers(), who);
+    try {
+      return report(new Search(what, states, timed.seconds, (double) (heap() - before) / states));
+    } finally {
+      Reference.reachabilityFence(timed.result.paths);
+    }
+  }
+
+  private static Found check(TwoPhaseCommit commit) {
+    var graph = Check.of(commit).threads(1).run().requireHolds().graph();
+    return new Found(graph, graph.size());
+  }
+
+  /// Searches breadth first, as one would without Tern.
+  private static Found plainSearch(TwoPhaseCommit commit) {
+    var properties = commit.properties();
+    var counts = new int[properties.size()];
+    var parents = new HashMap<>(Map.of(commit.initial(), commit.initial()));
+    for (var queue = new ArrayDeque<>(parents.keySet()); !queue.isEmpty(); ) {
+      var state = queue.remove();
+      for (int i = 0; i < counts.length; i++) {
+        counts[i] += properties.get(i).test().test(state) ? 1 : 0;
       }
-      report.accept(simulate(directory));
-    } catch (IOException | ReflectiveOperationException e) {
-      throw new UserError("cannot measure two-phase commit: " + e, e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new UserError("interrupted", e);
+      for (var step : commit.steps(state)) {
+        if (parents.putIfAbsent(step.next(), state) == null) {
+          queue.add(step.next());
+        }
+      }
     }
+    return new Found(List.of(parents, counts), parents.size());
   }
 
-  private static Figure figure(String who, boolean commits, double seconds) {
-    return new Figure(
-        "two-phase commit, %s: %s".formatted(who, commits ? "all commit" : "no commit"),
-        EVENTS,
-        seconds);
+  /// Collects the garbage, and returns the bytes that were left.
+  private static long heap() {
+    System.gc();
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getType() == MemoryType.HEAP)
+        .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+        .sum();
   }
 
-  /// Runs TLC's simulator, and measures the processor time of its process. The spec never
-  /// deadlocks, so each random walk has exactly `STEPS` steps.
-  private Figure simulate(Path directory) throws IOException, InterruptedException {
-    Files.copy(sources.resolve("tla/" + NAME + ".tla"), directory.resolve(NAME + ".tla"));
-    Files.writeString(
-        directory.resolve("MC.tla"),
-        "---- MODULE MC ----\nEXTENDS %s, TLC\nGoal == AllCommitted => PrintT(\"all commit\")\n====\n"
-            .formatted(NAME));
-    Files.writeString(
-        directory.resolve("MC.cfg"),
-        "SPECIFICATION Spec\nCONSTANT managers = %d\nINVARIANTS Consistent Goal\n"
-            .formatted(MANAGERS));
-    var output = directory.resolve("output");
-    var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    var process =
-        Cleanup.start(
-            new ProcessBuilder(
-                    java,
-                    "-XX:+UseParallelGC",
-                    TlcJar.withoutStatistics(directory),
-                    "-cp",
-                    tlc.path().toString(),
-                    "tlc2.TLC",
-                    "-simulate",
-                    "num=" + EVENTS / STEPS,
-                    "-depth",
-                    String.valueOf(STEPS),
-                    "-seed",
-                    "1",
-                    "MC")
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile()));
-    var time = Duration.ZERO;
-    while (!process.waitFor(20, TimeUnit.MILLISECONDS)) {
-      time = process.info().totalCpuDuration().orElse(time);
+  /// Measures the fuzzer and TLC's simulator.
+  ///
+  /// @param spec the directory of Ceph's spec, beside which a clone has the examples
+  List<Figure> fuzz(Path spec, TlcJar tlc) {
+    var commit = new TwoPhaseCommit(FUZZED);
+    var guided = fuzz(commit, Strategy.GUIDED);
+    var figures = new ArrayList<>(List.of(guided, fuzz(commit, Strategy.UNIFORM), floor(commit)));
+    var module = spec.resolveSibling("checker/examples/src/main/tla/TwoPhaseCommit.tla");
+    if (!Files.isRegularFile(module)) {
+      print.accept("Skipped TLC's simulator: there is no " + module);
+      return figures;
     }
-    var text = TextFiles.peek(output);
-    if (process.exitValue() != 0 || text.contains("Error")) {
-      throw new UserError("TLC's simulator failed: " + text);
-    }
-    return figure("TLC -simulate", text.contains("all commit"), time.toNanos() / 1e9);
+    var simulator = new TlcSimulator(tlc, module, FUZZED, STEPS);
+    var start = simulator.run(WARM_UP);
+    var whole = simulator.run(WARM_UP + EVENTS);
+    figures.add(figure("TLC -simulate", whole.commits(), whole.seconds() - start.seconds()));
+    print.accept(
+        "With %d managers, guided fuzzing runs at %.2f times the rate of TLC's simulator."
+            .formatted(FUZZED, figures.getLast().seconds() / guided.seconds()));
+    return figures;
+  }
+
+  private Figure fuzz(TwoPhaseCommit commit, Strategy strategy) {
+    var fuzz = Fuzz.of(commit).steps(STEPS).strategy(strategy);
+    var _ = fuzz.seed(2).events(WARM_UP).run();
+    var timed = Timed.of(() -> fuzz.seed(1).events(EVENTS).run().requireHolds());
+    return figure(strategy.toString(), timed.result.unreached().isEmpty(), timed.seconds);
+  }
+
+  /// Measures the example's own `steps` on the states of guided walks. The fuzzer has to call it in
+  /// each state that it does not remember.
+  private Figure floor(TwoPhaseCommit commit) {
+    var states = new ArrayList<State>();
+    var noting = Property.<State>always("Noted", states::add);
+    var _ = Fuzz.of(commit).check(noting).steps(STEPS).seed(1).events(WARM_UP).run();
+    var _ = heap(); // so that the measurement does not pay for moving these states
+    var timed = Timed.of(() -> states.stream().mapToInt(it -> commit.steps(it).size()).sum());
+    return report(new Figure("two-phase commit, its steps() alone", states.size(), timed.seconds));
+  }
+
+  private Figure figure(String who, boolean commits, double seconds) {
+    var what = "two-phase commit, %s: %s".formatted(who, commits ? "all commit" : "no commit");
+    return report(new Figure(what, EVENTS, seconds));
+  }
+
+  private <T> T report(T figure) {
+    print.accept(figure.toString());
+    return figure;
   }
 }

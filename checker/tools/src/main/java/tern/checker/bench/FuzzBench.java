@@ -3,7 +3,6 @@ package tern.checker.bench;
 import java.io.ByteArrayInputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,12 +84,7 @@ public final class FuzzBench {
     bench.walks("recovers-large", List.of(), 2_000_000);
     bench.walks(
         "bystander-recovers", List.of("MaxExports=3", "MaxFailures=3", "MaxStandbys=3"), 200_000);
-    var examples = spec.resolveSibling("checker/examples/src/main");
-    if (Files.isDirectory(examples)) {
-      new CommitBench(examples, tlc).run(bench.report);
-    } else {
-      print.accept("Skipped two-phase commit: its sources are not in " + examples);
-    }
+    figures.addAll(new CommitBench(print).fuzz(spec, tlc));
     return JsonMapper.shared()
         .writeValueAsString(new TreeMap<>(Map.of("machine", machine, "figures", figures)));
   }

@@ -8,6 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tern.checker.bench.Bench;
+import tern.checker.bench.CommitBench;
 import tern.checker.bench.FuzzBench;
 import tern.checker.bench.Results;
 import tern.checker.bench.ResultsText;
@@ -19,13 +20,14 @@ import tern.checker.tlc.TlcPool;
 import tern.tla.FilesInUse;
 import tern.tla.OutputFile;
 import tern.tla.Progress;
+import tern.tla.UserError;
 
 /// The command `tern bench`, which runs the benchmarks.
 @Command(
     name = "bench",
     description = {
       "Benchmarks TLC and the Java explorer on the same models.",
-      "Also measures how the number of states grows with a bound.",
+      "Also measures how the number of states grows with a bound, and the speed of a StateMachine.",
       "A run takes about half an hour and needs an otherwise idle machine.",
       "Exit code: 0 success; 2 bad input, or TLC and the explorer disagree.",
     },
@@ -43,6 +45,12 @@ public final class BenchCommand implements ToolCommand {
       description = "Benchmark the commands fuzz and validate instead, which takes a few minutes.")
   private boolean fuzz;
 
+  @Option(
+      names = "--state-machine",
+      description =
+          "Benchmark only the search and the fuzzer on the example TwoPhaseCommit, which takes a few minutes.")
+  private boolean stateMachine;
+
   @Mixin private TlcOption tlc = new TlcOption();
   @Spec private CommandSpec spec;
 
@@ -51,6 +59,13 @@ public final class BenchCommand implements ToolCommand {
     OutputFile.checkAny(file);
     FilesInUse.reading(ModelOptions.spec(), ".tla");
     var out = spec.commandLine().getOut();
+    if (fuzz && stateMachine) {
+      throw new UserError("--fuzz and --state-machine select different benchmarks; give only one");
+    }
+    if (stateMachine) {
+      write(CommitBench.run(ModelOptions.spec(), tlc.jar(), out::println));
+      return Main.HOLDS;
+    }
     if (fuzz) {
       write(FuzzBench.run(ModelOptions.spec(), tlc.jar(), out::println));
       return Main.HOLDS;
@@ -58,6 +73,8 @@ public final class BenchCommand implements ToolCommand {
     var results = measure();
     write(ResultsText.json(results));
     ResultsText.lines(results).forEach(out::println);
+    out.println();
+    var _ = CommitBench.run(ModelOptions.spec(), tlc.jar(), out::println);
     out.flush();
     return Main.HOLDS;
   }
