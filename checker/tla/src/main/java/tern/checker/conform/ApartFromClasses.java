@@ -13,7 +13,7 @@ import tern.tla.UserError;
 ///
 /// TLC treats `Name.class` beside `Name.tla` as Java overrides of the module's operators. A
 /// protocol's class is not such an override, so if the directory holds such a pair, all its modules
-/// are copied to a temporary directory. So they are if one is in UTF-16, which TLC cannot read.
+/// are copied to a temporary directory.
 ///
 /// @param module the module, or its copy
 /// @param copies the directory of the copies, which [#close] deletes; null if nothing was copied
@@ -30,7 +30,7 @@ public record ApartFromClasses(Path module, @Nullable Path copies) implements Au
     }
     try (var files = Files.list(place)) {
       var modules = files.filter(file -> file.toString().endsWith(SUFFIX)).toList();
-      return modules.stream().anyMatch(module -> hasClass(module) || isUtf16(module))
+      return modules.stream().anyMatch(ApartFromClasses::hasClass)
           ? copy(path, modules)
           : new ApartFromClasses(path, null);
     } catch (IOException e) {
@@ -44,23 +44,10 @@ public record ApartFromClasses(Path module, @Nullable Path copies) implements Au
         module.resolveSibling(name.substring(0, name.length() - SUFFIX.length()) + ".class"));
   }
 
-  private static boolean isUtf16(Path module) {
-    try (var in = Files.newInputStream(module)) {
-      return in.read() >= 0xfe; // both byte order marks begin with a byte that UTF-8 lacks
-    } catch (IOException ignored) {
-      return false; // TLC reports the error if it needs the module
-    }
-  }
-
   private static ApartFromClasses copy(Path path, List<Path> modules) throws IOException {
     var copies = Cleanup.temporaryDirectory();
     for (var module : modules) {
-      var copy = copies.resolve(module.getFileName());
-      if (isUtf16(module)) {
-        Files.writeString(copy, TlaText.read(module));
-      } else {
-        Files.copy(module, copy);
-      }
+      Files.copy(module, copies.resolve(module.getFileName()));
     }
     return new ApartFromClasses(copies.resolve(path.getFileName()), copies);
   }

@@ -1,5 +1,6 @@
 package tern.checker.conform;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,13 +23,17 @@ public final class Constants {
   private static final Pattern DECLARATION =
       Pattern.compile("\\bCONSTANTS?\\s+(\\w+(?:\\s*,\\s*\\w+)*)");
 
+  /// The constant that PlusCal declares for variables without an initial value.
+  private static final String UNINITIALISED = "defaultInitValue";
+
   private Constants() {}
 
   /// Returns the TLC configuration for `module`. If a `.cfg` file is beside the module, its text is
   /// returned.
   ///
   /// Otherwise a configuration for the formula `Spec` is generated. Each constant of the module
-  /// then takes its value from the record component of the same name in `protocol`.
+  /// then takes its value from the record component of the same name in `protocol`. A constant
+  /// whose value is its own name becomes a model value, unless the spec has that string.
   public static String config(Path module, Object protocol) {
     return config(module, null, protocol).text();
   }
@@ -52,15 +57,32 @@ public final class Constants {
     var name = String.valueOf(module.getFileName());
     var config = new StringBuilder("SPECIFICATION Spec\n");
     for (var constant : declared(TextFiles.read(module))) {
-      var value = component(protocol, constant, name);
+      var value =
+          constant.equals(UNINITIALISED) && !ByName.hasComponent(protocol, constant)
+              ? Value.of(constant)
+              : component(protocol, constant, name);
       if (!isLiteral(value)) {
         throw new UserError(
             "%s: TLC cannot read %s = %s in a configuration: define an operator with this value, and write CONSTANT %s <- ItsName in %s"
                 .formatted(name, constant, value, constant, file.getFileName()));
       }
-      config.append("CONSTANT ").append(constant).append(" = ").append(value).append('\n');
+      boolean model = value.equals(Value.of(constant)) && !hasString(module, value);
+      config.append("CONSTANT %s = %s\n".formatted(constant, model ? constant : value));
     }
     return config.toString();
+  }
+
+  /// Whether `module` or a module beside it contains this string, which no model value would equal.
+  private static boolean hasString(Path module, Value string) {
+    var directory = module.toAbsolutePath().resolveSibling("");
+    try (var files = Files.list(directory)) {
+      return files
+          .filter(file -> file.toString().endsWith(".tla") && Files.isRegularFile(file))
+          .anyMatch(
+              file -> TlaText.withoutComments(TlaText.read(file)).contains(string.toString()));
+    } catch (IOException e) {
+      throw TextFiles.unreadable(directory.toString(), e);
+    }
   }
 
   /// Checks that a constant has the same value as the record component of its name, if `protocol`

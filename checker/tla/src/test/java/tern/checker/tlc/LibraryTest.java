@@ -1,6 +1,7 @@
 package tern.checker.tlc;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -60,7 +61,7 @@ final class LibraryTest {
   void modulesComeFromTheFirstPlaceThatHasThem() throws IOException {
     module("spec", "Near", "N == \"spec\"");
     module("first", "Near", "N == \"first\"");
-    module("first", "Far", "F == \"first\"");
+    Files.writeString(module("first", "Far", ""), text("Far", "F == \"first\""), UTF_16);
     module("second one", "Far", "F == \"second\"");
     module("second one", "TLAPS", "T == \"second\"");
     String body = "EXTENDS Near, Far, TLAPS, Packed\n" + STILL + "All == <<N, F, T, Twice(4)>>";

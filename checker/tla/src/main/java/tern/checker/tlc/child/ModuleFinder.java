@@ -18,7 +18,8 @@ import util.SimpleFilenameToStream;
 /// in the jars on the class path.
 ///
 /// A proof library that is in none of these places gets a stand-in. A stand-in lacks the theorems
-/// that proofs cite, so TLC is given a copy without proofs of each module that has some.
+/// that proofs cite, so TLC is given a copy without proofs of each module that has some. A module
+/// in UTF-16, which TLC cannot read, is copied too.
 final class ModuleFinder extends SimpleFilenameToStream {
   private static final String SUFFIX = ".tla";
 
@@ -59,7 +60,11 @@ final class ModuleFinder extends SimpleFilenameToStream {
       text = ProofLibraries.standIn(module, other -> resolve(other, true).exists());
       text.ifPresent(unused -> standIns.add(module));
     } else if (file.isFile() && file.canRead()) {
-      text = Proofs.without(TextFiles.decode(Files.readAllBytes(file.toPath())));
+      byte[] bytes = Files.readAllBytes(file.toPath());
+      String decoded = TextFiles.decode(bytes);
+      // Both byte order marks of UTF-16 begin with a byte that UTF-8 lacks.
+      boolean utf16 = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xfe;
+      text = Proofs.without(decoded).or(() -> utf16 ? Optional.of(decoded) : Optional.empty());
     }
     if (text.isEmpty()) {
       return file;
