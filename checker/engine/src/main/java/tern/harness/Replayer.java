@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Channels;
 import tern.checker.engine.MachineWalker;
 import tern.checker.engine.Machines;
 import tern.checker.engine.NodeSystem;
@@ -68,7 +69,7 @@ final class Replayer<S, E> {
 
   private static <S, E> Replayer<S, E> of(
       NodeSystem<S, ?, ?, E> system, Subject walker, Function<List<String>, Path<S, E>> pathOf) {
-    int choices = system.starts().stream().distinct().count() > 1 ? 1 : 0;
+    int choices = Channels.starts(system).size() > 1 ? 1 : 0;
     return new Replayer<>(
         walker,
         steps -> {
