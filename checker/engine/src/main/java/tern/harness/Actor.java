@@ -84,7 +84,8 @@ public interface Actor<S, M> {
     void cancelTimer(String name);
 
     /// Chooses one of `options`. Tern runs the handler once for each, so that every choice is
-    /// explored. Without options, the step is not enabled. A choice is never assumed to be fair.
+    /// explored. Without options, the step is not enabled. Fairness favours no option, except that
+    /// an outcome that changes nothing does not count as taking the step.
     <T> T choose(Collection<T> options);
 
     /// Uses up one unit of a [budget][Actors#budget]. The step is then optional, and is disabled

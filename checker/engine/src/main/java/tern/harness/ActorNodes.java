@@ -9,6 +9,8 @@ import java.util.WeakHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Effect;
+import tern.checker.engine.Fingerprint;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.harness.ActorState.Status;
@@ -28,6 +30,9 @@ final class ActorNodes<M> {
   final List<Link> links;
   private final List<Start<M>> starts;
 
+  /// The [Fingerprint] of each actor's behaviour at the end of `define`.
+  private final long[] fields;
+
   private record Recent(ActorSystem<?> system, ActorNodes<?> nodes) {}
 
   private record Start<M>(List<ActorState> nodes, List<Effect<Envelope<M>>> effects) {}
@@ -40,6 +45,7 @@ final class ActorNodes<M> {
         "a persistent network has a budget of duplicates",
         "remove it, as every message can arrive any number of times");
     links = actors.addresses.stream().map(it -> Link.inbox(it.node(), actors.network)).toList();
+    fields = actors.behaviours.stream().mapToLong(Fingerprint::of).toArray();
     starts = start();
     Actors.require(
         starts.equals(start()),
@@ -80,6 +86,7 @@ final class ActorNodes<M> {
     var all = List.of(new Start<M>(List.of(), List.of()));
     for (var actor : actors.addresses) {
       var outcomes = new Turn<>(actors, actor, ActorState.of("")).outcomes(behaviour(actor)::start);
+      requireSameFields(actor);
       Actors.require(
           !outcomes.isEmpty()
               && outcomes.stream().allMatch(it -> !it.ignored() && it.cost() == Move.FREE),
@@ -125,6 +132,15 @@ final class ActorNodes<M> {
     return actors.behaviours.get(actor.node());
   }
 
+  /// Throws if a handler has changed a field of its actor, as no state would record that change.
+  private void requireSameFields(Address actor) {
+    if (Fingerprint.differs(fields[actor.node()], behaviour(actor))) {
+      throw new InvalidProtocolException(
+          "the actor " + actor.group() + " changes one of its fields",
+          "keep that value in the actor's state, or mark a field that is only a cache as transient");
+    }
+  }
+
   /// Returns the index of a budget of faults, or [Move#FREE] if it allows none.
   private int budget(String name) {
     return actors.budgets.getOrDefault(name, 0) > 0 ? actors.budget(name) : Move.FREE;
@@ -142,6 +158,7 @@ final class ActorNodes<M> {
       return moves.all;
     }
     actor.steps(value.state(), moves);
+    requireSameFields(self);
     for (var timer : value.timers().stream().sorted().toList()) {
       var timers = Copy.without(value.timers(), timer);
       moves.run(
@@ -212,6 +229,7 @@ final class ActorNodes<M> {
                       event, it.next(), it.effects(), it.cost(), fair && it.cost() == Move.FREE))
               .distinct()
               .forEach(all::add);
+      requireSameFields(self());
     }
 
     void fault(ActorEvent event, Effect<Envelope<M>> effect, int cost) {

@@ -83,6 +83,9 @@ public interface ActorSystem<M>
 
   @Override
   default ActorState told(int node, ActorState value, Object note) {
+    if (note instanceof Turn.Failure failure) {
+      throw failure.rethrow();
+    }
     return ActorState.of(((Rounds) value.state()).with((Rounds.Entry) note));
   }
 

@@ -32,7 +32,7 @@ public final class Actors<M> {
       Set.of("network", "timers", "crashed", "restarting", "spent", "history", "pending");
   private static final int MOST_ACTORS = 1_000;
 
-  private static final Fairness<?> DEFAULT_FAIRNESS =
+  static final Fairness<?> DEFAULT_FAIRNESS =
       Fairness.weak().each("actor, action and message", event -> event);
 
   final Map<String, ActorGroup<?>> groups = new LinkedHashMap<>();

@@ -1,8 +1,8 @@
 package tern.harness;
 
-/// The address of an [Actor]. Addresses come from a [ActorGroup] or an [Actor.Context], may be part
-/// of states and messages, and are ordered as their actors were added. In traces and in TLA+, an
-/// address is its name as a string, such as `"server"` or `"client2"`.
+/// The address of an [Actor]. Addresses come from an [ActorGroup] or an [Actor.Context], may be
+/// part of states and messages, and are ordered as their actors were added. In traces and in TLA+,
+/// an address is its name as a string, such as `"server"` or `"client2"`.
 ///
 /// @param group the name under which the actor was added
 /// @param index the actor's number in its group, from 1; 0 for an actor that was added alone

@@ -2,6 +2,7 @@ package tern.harness;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,6 +17,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 
@@ -27,6 +29,17 @@ final class Addresses {
         @Override
         protected Parts computeValue(Class<?> type) {
           return Parts.of(type);
+        }
+      };
+
+  /// Whether a class has a field for an address, or for a collection of addresses.
+  private static final ClassValue<Boolean> DECLARES_ADDRESS =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          return Stream.of(type.getDeclaredFields())
+              .filter(it -> !Modifier.isStatic(it.getModifiers()))
+              .anyMatch(it -> it.getGenericType().getTypeName().contains(Address.class.getName()));
         }
       };
 
@@ -144,10 +157,12 @@ final class Addresses {
     return renamed.equals(map) ? map : renamed;
   }
 
-  /// Returns a value that cannot be rebuilt, unless it is a container that holds an address.
+  /// Returns a value that cannot be rebuilt, unless it is seen to hold an address.
   private static Object requireNoAddress(Object value) {
     var contents = Containers.toJdk(value);
-    if (!value.equals(contents) && term(contents).mentions() != 0) {
+    if (value.equals(contents)
+        ? DECLARES_ADDRESS.get(value.getClass())
+        : term(contents).mentions() != 0) {
       throw new InvalidProtocolException(
           "symmetry reduction cannot rename the addresses in a " + value.getClass().getName(),
           "keep addresses in records and in the JDK's lists, sets and maps");

@@ -28,9 +28,23 @@ final class FairSteps<E> implements Demands.Conditions<E> {
   FairSteps(NodeSystem<?, ?, ?, E> protocol, List<Fairness<?>> fairness) {
     this.isStateMachine = protocol instanceof StateMachine;
     this.system = Guard.of(protocol);
-    this.declared = fairness.stream().filter(it -> !it.equals(Fairness.none())).distinct().toList();
+    var byDefault = defaultOf(protocol);
+    this.declared =
+        fairness.stream()
+            .filter(it -> !it.equals(Fairness.none()))
+            .<Fairness<?>>map(it -> it.equals(Fairness.byDefault()) ? byDefault : it)
+            .distinct()
+            .toList();
     this.unmatched = new LinkedHashSet<>(declared);
-    unmatched.remove(Fairness.byDefault());
+    unmatched.remove(byDefault);
+  }
+
+  private static Fairness<?> defaultOf(NodeSystem<?, ?, ?, ?> protocol) {
+    return switch (protocol) {
+      case ActorSystem<?> unused -> Actors.DEFAULT_FAIRNESS;
+      case Unreliable<?, ?, ?, ?> it -> defaultOf(it.wrapped());
+      default -> Fairness.byDefault();
+    };
   }
 
   /// Returns the fairness that a protocol declares through [Assumes], or else the default.

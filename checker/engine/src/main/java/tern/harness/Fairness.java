@@ -67,7 +67,8 @@ public final class Fairness<T> {
   }
 
   /// Returns the assumption that applies if none is declared: weak fairness of each action as a
-  /// whole, and none for moves that are not [owed][tern.checker.engine.Move#owed].
+  /// whole, and none for moves that are not [owed][tern.checker.engine.Move#owed]. In an
+  /// [ActorSystem], it stands for the [default of actors][Actors#fair].
   public static Fairness<Object> byDefault() {
     return DEFAULT;
   }

@@ -5,10 +5,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Effect;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Move;
+import tern.checker.engine.Thrown;
 import tern.harness.ActorState.Status;
 
 /// One run of an actor's handler, which collects the handler's effects. A handler that makes
@@ -46,6 +48,28 @@ final class Turn<M> implements Actor.Context<M> {
   /// @param ignored whether the handler ended in [#ignore]
   record Outcome<M>(
       ActorState next, List<Effect<Envelope<M>>> effects, int cost, boolean ignored) {}
+
+  /// A note to the actor itself that fails its step. It holds an exception that a handler has
+  /// thrown after [spending][#spend], which counts only in a state in which the budget is not
+  /// empty.
+  record Failure(String description, Throwable thrown) {
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Failure it && description.equals(it.description);
+    }
+
+    @Override
+    public int hashCode() {
+      return description.hashCode();
+    }
+
+    RuntimeException rethrow() {
+      if (thrown instanceof Error error) {
+        throw error;
+      }
+      throw (RuntimeException) thrown;
+    }
+  }
 
   /// Unwinds a handler. It is an error, so that it passes a handler's `catch (Exception e)`.
   private static final class Ended extends Error {
@@ -93,6 +117,14 @@ final class Turn<M> implements Actor.Context<M> {
       state = handler.apply(this);
     } catch (Ended ignored) {
       // The field `end` says why.
+    } catch (RuntimeException | Error e) {
+      if (cost == Move.FREE || e instanceof OutOfMemoryError) {
+        throw e;
+      }
+      var failure = new Failure(Thrown.of("", e).description(), e);
+      outcomes.add(
+          new Outcome<>(before, List.of(new Effect.Tell<>(self.node(), failure)), cost, false));
+      return;
     }
     if (end == End.DISABLED) {
       return;
@@ -116,7 +148,7 @@ final class Turn<M> implements Actor.Context<M> {
   public Address address(String name) {
     var address = actors.names.get(name);
     if (address == null) {
-      throw unknown("an actor", name, actors.addresses);
+      throw unknown("an actor", name, actors.groups.values().stream().flatMap(Turn::inBrief));
     }
     return address;
   }
@@ -125,13 +157,20 @@ final class Turn<M> implements Actor.Context<M> {
   public List<Address> group(String name) {
     var group = actors.groups.get(name);
     if (group == null) {
-      throw unknown("a group", name, List.copyOf(actors.groups.keySet()));
+      throw unknown("a group", name, actors.groups.keySet().stream());
     }
     return group.members();
   }
 
-  private InvalidProtocolException unknown(String kind, String name, List<?> known) {
-    var names = String.join(", ", known.stream().map(Object::toString).toList());
+  private static Stream<String> inBrief(ActorGroup<?> group) {
+    var all = group.members();
+    return all.size() > 2
+        ? Stream.of(all.getFirst() + " to " + all.getLast())
+        : all.stream().map(Address::toString);
+  }
+
+  private InvalidProtocolException unknown(String kind, String name, Stream<String> known) {
+    var names = String.join(", ", known.toList());
     return mistake("asks for %s named %s".formatted(kind, name), "the system has " + names);
   }
 
@@ -201,7 +240,9 @@ final class Turn<M> implements Actor.Context<M> {
   @Override
   public void complete(Object result) {
     if (!pending) {
-      throw mistake("completes an operation, but has none pending", "call invoke first");
+      throw mistake(
+          "completes an operation, but has none pending",
+          "call invoke first; a crash or abandon() ends an operation, so ignore a late reply");
     }
     record(false, result);
   }

@@ -123,6 +123,10 @@ public final class Unreliable<S, N, M, E>
     return new Unreliable<>(unguarded, times, faults, affected.and(channels));
   }
 
+  NodeSystem<S, N, M, E> wrapped() {
+    return unguarded;
+  }
+
   @Override
   public List<Property<S>> properties() {
     return Check.all(unguarded, List.of());

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -234,8 +236,12 @@ class ActorSystemTest {
             return message;
           }
         };
-    var graph = Check.of(system(it -> it.add("n", 2, chooser))).run().graph();
+    var system = system(it -> it.add("n", 2, chooser));
+    var graph = Check.of(system).run().graph();
     assertEquals(List.of(4, 16), List.of(graph.starts(), graph.size()));
+    var busy = Property.<World<String>>always("Busy", w -> w.inFlight() == 2);
+    var text = Fuzz.of(system).check(busy).seed(1).events(50).run().toString();
+    assertTrue(text.contains("Busy, after 1 step\n"), text);
   }
 
   @Test
@@ -302,6 +308,19 @@ class ActorSystemTest {
           it.eventually("Flips", w -> w.state(idle) == 1);
         });
     assertEquals(List.of("Ends", "Flips"), violated(system));
+  }
+
+  @Test
+  void theDefaultFairnessCanBeNamed() {
+    var system =
+        system(it -> {
+          var all = it.add("a", 2, new Flipper(false));
+          it.eventually("Moves", w -> w.state(all, all.members().getFirst()) > 0);
+        });
+    Check.of(system).fair(Fairness.byDefault()).requireHolds();
+    Check.of(Unreliable.of(system, 1, Fault.LOSS)).fair(Fairness.byDefault()).requireHolds();
+    var idle = Check.of(system(it -> it.add("a", new Flipper(true))));
+    assertEquals(List.of(), idle.eventually("True", w -> true).run().warnings());
   }
 
   @Test
@@ -438,7 +457,53 @@ class ActorSystemTest {
   }
 
   @Test
+  void aStepThatAnEmptyBudgetDisablesCannotThrow() {
+    var spender =
+        new Once(me -> {
+          me.spend("tries");
+          return List.of().getFirst();
+        });
+    for (int tries : List.of(0, 1)) {
+      var system =
+          system(it -> {
+            it.add("a", spender);
+            it.budget("tries", tries).always("True", w -> true);
+          });
+      assertEquals(Collections.nCopies(tries, "throws NoSuchElementException"), violated(system));
+      assertEquals(tries == 0, Fuzz.of(system).seed(1).events(50).run().holds());
+    }
+  }
+
+  @Test
+  void anActorThatChangesItsFieldsIsRefused() {
+    var tally =
+        new Actor<Boolean, String>() {
+          private final Set<String> votes = new HashSet<>();
+
+          @Override
+          public Boolean start(Context<String> me) {
+            return false;
+          }
+
+          @Override
+          public Boolean receive(Boolean any, Address from, String vote, Context<String> me) {
+            votes.add(vote);
+            return !votes.isEmpty();
+          }
+        };
+    var message =
+        mistake(it -> {
+          it.add("source", new Source(List.of("yes")));
+          it.add("sink", tally);
+        });
+    assertTrue(message.startsWith("the actor sink changes one of its fields"), message);
+  }
+
+  @Test
   void aMistakeInAHandlerIsNamed() {
+    assertEquals(
+        "a1 asks for an actor named sink; the system has a1 to a9",
+        mistake(it -> it.add("a", 9, new Source(List.of("m")))));
     assertEquals(
         "a asks for an actor named b, in the initial state; the system has a",
         mistakeIn(me -> me.address("b")));

@@ -199,6 +199,17 @@ class SymmetryTest {
   }
 
   @Test
+  void anAddressInsideAnOrdinaryClassIsRefused() {
+    final class Owner {
+      @SuppressWarnings("UnusedVariable") // only its type matters
+      final List<Address> addresses = List.of();
+    }
+    var error =
+        assertThrows(InvalidProtocolException.class, () -> Addresses.term(List.of(new Owner())));
+    assertTrue(String.valueOf(error.getMessage()).contains("keep addresses in records"));
+  }
+
+  @Test
   void actorsWithoutASymmetricGroupAreRefused() {
     ActorSystem<String> system = it -> it.add("p", 2, new Pointer(false));
     assertEquals(

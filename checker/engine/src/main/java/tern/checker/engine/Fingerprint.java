@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 /// A 64-bit hash of the content of a user's value, by which a change in place is detected.
 /// `hashCode` would not do: it stays the same when a set gains 0, when a map gains a key that
 /// equals its value, and when an array changes.
-final class Fingerprint {
+///
+/// Internal: this class may change with any release.
+public final class Fingerprint {
   /// The fingerprint of every value that has no modifiable part.
   static final long CONSTANT = 0;
 
@@ -32,7 +34,8 @@ final class Fingerprint {
 
   private Fingerprint() {}
 
-  static long of(@Nullable Object value) {
+  /// Returns the fingerprint of a value.
+  public static long of(@Nullable Object value) {
     if (ValueType.isConstant(value)) {
       return CONSTANT;
     }
@@ -46,7 +49,7 @@ final class Fingerprint {
   }
 
   /// Whether `value` no longer has the fingerprint `before`.
-  static boolean differs(long before, @Nullable Object value) {
+  public static boolean differs(long before, @Nullable Object value) {
     return before != CONSTANT && of(value) != before;
   }
 
