@@ -22,7 +22,8 @@ class SleepSetsProperties {
   private static final int MAX = 5_000;
 
   private static <S, N, M, E> StateGraph<S, E> explore(NodeSystem<S, N, M, E> system, int threads) {
-    return new Explorer(threads).explore(system, List.of(), Limits.NONE, ExploreProgress.NONE);
+    var limits = new Limits(2 * MAX, Limits.NONE.time());
+    return new Explorer(threads).explore(system, List.of(), limits, ExploreProgress.NONE);
   }
 
   private static <S, E> void assertFindsTheSame(
