@@ -21,6 +21,13 @@ public final class Walker<S, N, M, E> implements Subject {
   private final List<Candidate> enabled = new ArrayList<>();
   private final BitSet falses = new BitSet();
   private final Violated violated = new Violated();
+
+  /// While the steps of a state are listed, the number of steps so far with each name.
+  private int[] namesakes = new int[0];
+
+  /// The state that was last restored. A search returns to it before each of its steps.
+  private @Nullable Restored restored;
+
   private Saved at;
   private boolean owed;
   private boolean failed;
@@ -60,6 +67,9 @@ public final class Walker<S, N, M, E> implements Subject {
       return Long.hashCode(Census.fingerprint(cells));
     }
   }
+
+  /// A state within the bound in which nothing fails or throws, with its steps.
+  private record Restored(Saved state, List<Candidate> enabled, boolean owed) {}
 
   /// Creates a walker in the initial state, for a system that lists its steps in the same order in
   /// every JVM.
@@ -226,11 +236,17 @@ public final class Walker<S, N, M, E> implements Subject {
     }
   }
 
-  private void list(int[] cells) {
+  private void clear() {
     enabled.clear();
     violated.clear();
     owed = false;
+    failed = false;
+    outside = false;
     failure = null;
+  }
+
+  private void list(int[] cells) {
+    clear();
     try {
       outside = cells.length > 0 && shared.tables.cache.isOutside(cells);
       if (outside) {
@@ -245,7 +261,9 @@ public final class Walker<S, N, M, E> implements Subject {
     } catch (Throwable e) {
       failure = violated.add("", e);
     }
+    enabled.forEach(step -> namesakes[step.name()] = 0);
     if (failure != null) {
+      Arrays.fill(namesakes, 0);
       enabled.clear();
     }
     failed = enabled.isEmpty() && !violated.names().isEmpty();
@@ -284,8 +302,12 @@ public final class Walker<S, N, M, E> implements Subject {
     add(packed.owed(), true, source, affordable);
     add(packed.others(), false, source, affordable);
     var order = shared.tables.order;
-    if (order != null && enabled.size() > first) {
-      enabled.subList(first, enabled.size()).removeIf(step -> throwsInTold(step, cells));
+    for (int step = first; order != null && step < enabled.size(); step++) {
+      if (throwsInTold(enabled.get(step), cells)) {
+        enabled.remove(step--);
+      }
+    }
+    if (order != null && enabled.size() > first + 1) {
       order.sort(enabled, first, cells);
     }
   }
@@ -300,6 +322,7 @@ public final class Walker<S, N, M, E> implements Subject {
       return false;
     } catch (Throwable e) {
       violated.add("", e);
+      namesakes[step.name()]--;
       return true;
     }
   }
@@ -310,10 +333,10 @@ public final class Walker<S, N, M, E> implements Subject {
       if ((BudgetTable.need(cost) & affordable) != 0) {
         int event = packed[offset + PackedMoves.EVENT];
         int name = shared.tables.name(event);
-        int twins = 0;
-        for (var other : enabled) {
-          twins += other.name() == name ? 1 : 0;
+        if (name >= namesakes.length) {
+          namesakes = Arrays.copyOf(namesakes, 2 * name + 1);
         }
+        int twins = namesakes[name]++;
         enabled.add(
             new Candidate(
                 shared.tables.choice(
@@ -373,7 +396,17 @@ public final class Walker<S, N, M, E> implements Subject {
       return false;
     }
     at = state;
-    list(state.cells);
+    if (restored != null
+        && restored.state.stamp.equals(state.stamp)
+        && restored.state.equals(state)) {
+      clear();
+      enabled.addAll(restored.enabled);
+      owed = restored.owed;
+    } else {
+      list(state.cells);
+      boolean plain = !outside && violated.names().isEmpty();
+      restored = plain ? new Restored(state, List.copyOf(enabled), owed) : null;
+    }
     return true;
   }
 
