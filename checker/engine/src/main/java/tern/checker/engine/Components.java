@@ -64,6 +64,7 @@ final class Components<N> {
   private final RecentCollections recent = new RecentCollections();
   private final Part root;
   private int parts;
+  private volatile boolean lostOrder;
 
   Components(N initial) {
     root = layOut(initial, 0, false);
@@ -116,6 +117,12 @@ final class Components<N> {
   /// Returns the length of a vector. A [VectorTree] needs at least two places.
   int places() {
     return Math.max(2, values.size());
+  }
+
+  /// Whether a collection with an order of its own, such as a `LinkedHashSet`, has been replaced by
+  /// an equal one without that order. The protocol may then have taken wrong steps.
+  boolean hasLostOrder() {
+    return lostOrder;
   }
 
   /// Returns an array for the parts of one state, which holds none yet.
@@ -231,6 +238,9 @@ final class Components<N> {
             () ->
                 Content.isInterchangeable(stored)
                     && (!leaf.constantOnly || ValueType.isConstant(stored)));
+    if (splits && !ValueType.isConstant(value) && !Content.isInterchangeable(value)) {
+      lostOrder = true;
+    }
     if (splits
         && value != null
         && values.get(leaf.place).isModifiable(number)

@@ -103,7 +103,7 @@ final class Content {
   }
 
   /// Whether an equal value can surely stand in for this one. It cannot if the value may hold more
-  /// than `equals` compares: a further field, or the order of insertion.
+  /// than `equals` compares: a further field, a comparator, or the order of insertion.
   static boolean isInterchangeable(@Nullable Object value) {
     if (value == null || ValueType.isAtom(value)) {
       return true;
@@ -139,9 +139,12 @@ final class Content {
     return true;
   }
 
-  /// Whether a set keeps the order of insertion. Its spliterator tells, even through a wrapper.
+  /// Whether a set keeps the order of insertion or of a comparator. Its spliterator tells, even
+  /// through a wrapper.
   private static boolean keepsOrder(Collection<?> set) {
-    int order = set.spliterator().characteristics() & (Spliterator.ORDERED | Spliterator.SORTED);
-    return set.size() > 1 && order == Spliterator.ORDERED;
+    var elements = set.spliterator();
+    return elements.hasCharacteristics(Spliterator.SORTED)
+        ? elements.getComparator() != null
+        : elements.hasCharacteristics(Spliterator.ORDERED) && set.size() > 1;
   }
 }

@@ -72,6 +72,20 @@ public final class Explorer {
     // A checkpoint's encoding is one of whole node values.
     boolean isMachine = checkpoints == null && Machines.applyTo(system, questions);
     var cache = new TransitionCache<>(system, catching && checkpoints == null, isMachine);
+    var graph = explore(cache, questions, limits, progress, untilTrue, checkpoints);
+    return cache.components != null && cache.components.hasLostOrder()
+        ? explore(
+            new TransitionCache<>(system, catching), questions, limits, progress, untilTrue, null)
+        : graph;
+  }
+
+  private <S, N, M, E> StateGraph<S, E> explore(
+      TransitionCache<S, N, M, E> cache,
+      List<Question<S, N>> questions,
+      Limits limits,
+      ExploreProgress progress,
+      boolean untilTrue,
+      @Nullable Checkpoints<N, M, E> checkpoints) {
     var evaluator = new PropertyEvaluator<>(questions, cache);
     var graph = new StateGraph<>(cache, evaluator, questions);
     boolean done = false;

@@ -7,12 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
@@ -209,6 +212,17 @@ class ComponentsTest {
     assertKeeps((x, y) -> List.of(new View(x, y)));
     assertKeeps((x, y) ->
         Collections.unmodifiableSet(new LinkedHashSet<>(y < 3 ? List.of(x, -1) : List.of(-1, x))));
+  }
+
+  @Test
+  void aCollectionKeepsItsOrderIfAnEqualOneHasAnother() {
+    assertKeeps(
+        (x, y) -> y < 3 ? new TreeSet<>(List.of(x, -1)) : new LinkedHashSet<>(List.of(x, -1)));
+    assertKeeps((x, y) -> {
+      var sorted = new TreeMap<Integer, Integer>(y < 3 ? null : Comparator.reverseOrder());
+      sorted.putAll(Map.of(x, 0, -1, 0));
+      return sorted;
+    });
   }
 
   private static void assertKeeps(BiFunction<Integer, Integer, Object> part) {
