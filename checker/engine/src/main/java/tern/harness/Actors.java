@@ -265,7 +265,11 @@ public final class Actors<M> {
   /// Returns the index of a budget in the purse.
   int budget(String name) {
     int index = budgetNames().indexOf(name);
-    require(index >= 0, "no budget is named " + name, "declare it with budget(name, times)");
+    if (index < 0) {
+      var known = budgets.isEmpty() ? "" : "use " + String.join(", ", budgetNames()) + ", or ";
+      throw new InvalidProtocolException(
+          "no budget is named " + name, known + "declare it with budget(name, times)");
+    }
     return index;
   }
 

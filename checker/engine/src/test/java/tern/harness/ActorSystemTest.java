@@ -511,7 +511,9 @@ class ActorSystemTest {
         "a sends m to b, in the initial state; no actor has that address",
         mistakeIn(me -> me.send(new Address("b", 0, 0), "m")));
     assertTrue(mistakeIn(me -> me.group("as")).startsWith("a asks for a group named as"));
-    assertTrue(mistakeIn(me -> me.spend("trys")).startsWith("no budget is named trys"));
+    assertEquals(
+        "no budget is named trys, in the initial state; use tries, or declare it with budget(name, times)",
+        mistakeIn(me -> me.spend("trys")));
     assertTrue(mistakeIn(me -> List.of(1, 2).forEach(it -> me.spend("tries"))).contains("twice"));
     assertTrue(mistakeIn(me -> me.setTimer("t")).contains("override timeout()"));
     assertTrue(mistakeIn(me -> me.invoke("op")).contains("declare linearizable"));
