@@ -178,6 +178,14 @@ final class FuzzOutputTest {
   }
 
   @Test
+  void mermaidShowsALostMessageButNotTheRecorderOfTheHistory() {
+    var diagram =
+        tern(0, "find org.example.Mailer 'spent.losses = 1' --set losses=1 --format mermaid").out();
+    assertContains(diagram, "participant n1 as store\n    Note over n0");
+    assertContains(diagram, "n0--xn1: 1 (lost)");
+  }
+
+  @Test
   void aViolationOfAnActorSystemIsSavedAsATraceAndAsATest() {
     tern(1, "fuzz org.example.Mailer --set restarts=1 --events 300 --random-seed 1 --output TMP");
     assertContains(tern(0, "explain TMP/Mailer-Kept.ndjson").out(), "store restarts");
