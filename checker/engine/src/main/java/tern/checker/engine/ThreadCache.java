@@ -14,7 +14,7 @@ final class ThreadCache {
   private final List<ResultCache<PackedMoves>> receipts = new ArrayList<>();
   private final PairCache extended;
 
-  /// For each channel that can offer several messages, the recent results of [#inbox].
+  /// The recent results of [#inbox] for each channel, or null for a FIFO channel from one sender.
   private final List<@Nullable ResultCache<Inbox>> inboxes = new ArrayList<>();
 
   ThreadCache(TransitionCache<?, ?, ?, ?> cache) {
