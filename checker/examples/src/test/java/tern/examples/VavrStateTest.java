@@ -50,6 +50,30 @@ class VavrStateTest {
     assertEquals(List.of(expected), walk.happenings().getFirst().changes());
   }
 
+  private record Tokens(HashSet<Integer> taken, TreeMap<Integer, Boolean> marks) {}
+
+  @Test
+  void aSearchCountsEqualCollectionsOnceHoweverTheyWereBuilt() {
+    var machine =
+        new StateMachine<Tokens, String>() {
+          @Override
+          public Tokens initial() {
+            return new Tokens(HashSet.empty(), TreeMap.empty());
+          }
+
+          @Override
+          public List<Step<Tokens, String>> steps(Tokens now) {
+            return Vector.range(0, 4)
+                .flatMap(it ->
+                    List.of(
+                        new Step<>("Take", new Tokens(now.taken.add(it), now.marks)),
+                        new Step<>("Mark", new Tokens(now.taken, now.marks.put(it, true)))))
+                .asJava();
+          }
+        };
+    assertEquals(16 * 16, Check.of(machine).run().graph().size());
+  }
+
   @Test
   void aMapChangesKeyByKey() {
     assertChanges(
