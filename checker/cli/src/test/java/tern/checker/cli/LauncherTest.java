@@ -28,6 +28,7 @@ final class LauncherTest {
           "checker/runtime",
           "checker/engine",
           "checker/tla",
+          "checker/examples",
           "checker/words",
           "checker/ceph",
           "checker/lab",
