@@ -8,20 +8,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.CallChain;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Value;
 
 /// Names the spec's steps as a class does. A step that calls several actions, such as a process and
-/// its label, may have the name of any of them. The class must choose the same one in every step
-/// that calls the same actions.
+/// its label, may have the name of any one of them. The class must choose the same one in every
+/// step that calls the same actions.
 final class StepNames {
   /// For each chain of actions, the positions that have matched the class in every step so far.
   private final Map<List<Signature>, List<Integer>> choices = new HashMap<>();
 
   private final Set<Signature> events = new HashSet<>();
+
+  /// The actions that have been the main one of a step. As a helper, such an action gives no name.
+  private final Set<Signature> mains = new HashSet<>();
 
   private record Signature(String name, int arity) {
     Signature(ActionCall call) {
@@ -38,14 +40,22 @@ final class StepNames {
     if (spec.stream().allMatch(step -> step.chains().isEmpty())) {
       return spec;
     }
-    var named = new LinkedHashSet<TraceStep>();
+    spec.forEach(step -> step.chains().forEach(it -> mains.add(new Signature(it.mainCall()))));
+    var branches = new LinkedHashSet<List<TraceStep>>();
     for (var step : spec) {
       if (step.chains().isEmpty()) {
-        named.add(step);
+        branches.add(List.of(step));
       }
-      for (var chain : step.chains()) {
-        names(chain, step.state(), ours).forEach(it -> named.add(new TraceStep(it, step.state())));
-      }
+      step.chains().forEach(chain -> branches.add(names(chain, step.state(), ours)));
+    }
+    // A branch accounts for only one step of the class, if possible one that no other does.
+    var taken = new HashSet<TraceStep>();
+    branches.stream().filter(names -> names.size() == 1).forEach(taken::addAll);
+    var named = new LinkedHashSet<TraceStep>();
+    for (var names : branches) {
+      var name = names.stream().filter(it -> !taken.contains(it)).findFirst();
+      name.ifPresent(taken::add);
+      named.add(name.orElse(names.getFirst()));
     }
     // TLC counts a step once for each branch that allows it, and so does the certificate.
     var steps = new ArrayList<>(named);
@@ -55,23 +65,26 @@ final class StepNames {
     return steps;
   }
 
-  private List<ActionCall> names(CallChain chain, Value next, Set<TraceStep> ours) {
-    var calls = chain.calls();
+  /// Returns the class's steps that a branch may stand for, or else the step that the class lacks.
+  private List<TraceStep> names(CallChain chain, Value next, Set<TraceStep> ours) {
+    var calls = new ArrayList<>(chain.calls());
+    calls.subList(chain.main() + 1, calls.size()).removeIf(it -> mains.contains(new Signature(it)));
     var key = calls.stream().map(Signature::new).toList();
+    var steps = calls.stream().map(call -> new TraceStep(call, next)).toList();
     var chosen = choices.get(key);
     var open = chosen != null ? chosen.stream() : IntStream.range(0, calls.size()).boxed();
-    var matching = open.filter(i -> ours.contains(new TraceStep(calls.get(i), next))).toList();
+    var matching = open.filter(i -> ours.contains(steps.get(i))).toList();
     if (matching.isEmpty()) {
-      return List.of(chosen != null ? calls.get(chosen.getFirst()) : likeliest(chain));
+      return List.of(steps.get(chosen != null ? chosen.getFirst() : likeliest(key, chain.main())));
     }
     choices.put(key, matching);
-    return matching.stream().map(calls::get).toList();
+    return matching.stream().map(steps::get).toList();
   }
 
-  private ActionCall likeliest(CallChain chain) {
-    return Stream.concat(Stream.of(chain.mainCall()), chain.calls().stream())
-        .filter(call -> events.contains(new Signature(call)))
+  private int likeliest(List<Signature> calls, int main) {
+    return IntStream.concat(IntStream.of(main), IntStream.range(0, calls.size()))
+        .filter(i -> events.contains(calls.get(i)))
         .findFirst()
-        .orElse(chain.mainCall());
+        .orElse(main);
   }
 }

@@ -50,9 +50,22 @@ final class StepNamesTest {
 
   @Test
   void aChoiceStaysOpenWhileSeveralNamesMatch() {
-    var both = named(worker(1, "enter"), step("worker", 1), step("enter", 1));
-    assertEquals(List.of(step("worker", 1), step("enter", 1)), both);
-    assertEquals(List.of(step("enter", 2)), named(worker(2, "enter"), step("enter", 2)));
+    var both = named(worker(1, "enter", "leave"), step("worker", 1), step("enter", 1));
+    assertEquals(List.of(step("enter", 1), step("worker", 1)), both);
+    assertEquals(List.of(step("worker", 2)), named(worker(2, "enter"), step("worker", 2)));
+  }
+
+  @Test
+  void aBranchAccountsForOnlyOneStepOfTheClass() {
+    assertEquals(
+        List.of(step("enter", 1)), named(worker(1, "enter"), step("enter", 1), step("Send", 1)));
+  }
+
+  @Test
+  void anActionWithStepsOfItsOwnDoesNotNameThoseOfItsCallers() {
+    assertEquals(
+        List.of(step("enter", 1), step("Send", 1)),
+        named(worker(1, "enter", "Send"), step("Send", 1)));
   }
 
   @Test

@@ -55,6 +55,7 @@ final class InnerActionsTest {
       Within(S) == x' = 1 /\\ x \\in S
       Apply(F(_)) == x' = F(x)
       Endless == x = 60 /\\ (Within(Nat) \\/ Apply(LAMBDA n : n + 1))
+      Huge == x = 65 /\\ Within(0..2000000000)
 
       Many == \\E n \\in {n \\in 1..12 : x = 100} : Set(n)
       Below(n) == x' < n
@@ -67,7 +68,7 @@ final class InnerActionsTest {
       Timeout == x > 0 /\\ Restart
 
       Next == \\/ \\E self \\in {1} : worker(self)
-              \\/ Inbox \\/ Chosen \\/ Mixed \\/ Primed \\/ Endless \\/ Many \\/ Tested
+              \\/ Inbox \\/ Chosen \\/ Mixed \\/ Primed \\/ Endless \\/ Huge \\/ Many \\/ Tested
               \\/ D!Any \\/ P(80)!Turn(5) \\/ Restart \\/ Timeout
       Spec == x = 0 /\\ [][Next]_x
       """;
@@ -148,7 +149,8 @@ final class InnerActionsTest {
   }
 
   @Test
-  void anActionHasNoParametersIfOneIsInfiniteOrAnOperator() {
+  void anActionHasNoParametersIfOneIsAHugeSetOrAnOperator() {
+    assertEquals(List.of("1: [Huge] Within"), steps(65));
     assertEquals(List.of("1: [Endless] Within", "61: [Endless] Apply"), steps(60));
   }
 

@@ -27,6 +27,7 @@ import tlc2.tool.ToolGlobals;
 import tlc2.util.Context;
 import tlc2.value.IValue;
 import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.Enumerable;
 
 /// Finds the branches of an action's formula that lead from one state to successors that TLC has
 /// already computed. It follows `\/`, `/\`, `\E`, `IF`, `CASE`, `LET`, `INSTANCE` and calls of
@@ -34,6 +35,9 @@ import tlc2.value.impl.BoolValue;
 final class Branches {
   /// The number of branches up to which it is cheapest to test each against a formula.
   private static final int FEW = 8;
+
+  /// The size of the largest set that counts as a parameter, and so is sent with every step.
+  private static final int LARGEST_SET = 10_000;
 
   private final ITool tool;
   private final NamedAction action;
@@ -79,13 +83,16 @@ final class Branches {
     return follow(action.action().pred, action.action().con, live);
   }
 
-  /// Returns the values of a call's arguments in a branch; none if one of them is an operator or an
-  /// infinite set.
+  /// Returns the values of a call's arguments in a branch; none if one of them is an operator, or a
+  /// set that is infinite or very large.
   List<IValue> parameters(Call call, Branch branch) {
     return orNone(() -> {
       List<IValue> values = new ArrayList<>();
       for (ExprOrOpArgNode argument : call.arguments()) {
         IValue value = eval(argument, call.bound(), List.of(branch));
+        if (value instanceof Enumerable set && set.size() > LARGEST_SET) {
+          return List.of();
+        }
         value.fingerPrint(0); // fails unless a state could hold the value
         values.add(value);
       }
