@@ -34,7 +34,7 @@ record SpecLibrary(List<Path> places, List<String> notes, @Nullable Path unpacke
 
   /// Prepares the directories and jars in which `module` finds further modules.
   ///
-  /// @throws UserError if a place is neither
+  /// @throws UserError if a place is neither, or is a TLC
   static SpecLibrary of(Path module, List<Path> places, TlcJar tlc) {
     if (places.isEmpty()) {
       return new SpecLibrary(places, List.of(), null);
@@ -65,6 +65,11 @@ record SpecLibrary(List<Path> places, List<String> notes, @Nullable Path unpacke
     for (var jar : jars) {
       urls.add(jar.toUri().toURL());
       try (var zip = new ZipFile(jar.toFile())) {
+        if (zip.getEntry("tlc2/TLC.class") != null) {
+          throw new UserError(
+              "the library %s contains TLC: name it with --tlc or SameGraph's tlc(...)"
+                  .formatted(jar));
+        }
         classes.addAll(entries(zip, OVERRIDE));
       }
     }

@@ -142,6 +142,15 @@ final class LibraryTest {
     assertEquals("the library " + file + " is neither a directory nor a jar", refusal(file));
   }
 
+  @Test
+  void aTlcIsNoLibrary() throws IOException {
+    Path jar = Specs.TLC.path();
+    var comparison = SameGraph.of(new Still(0), module("spec", "Own", STILL)).library(jar);
+    assertEquals(
+        "the library " + jar + " contains TLC: name it with --tlc or SameGraph's tlc(...)",
+        assertThrows(UserError.class, comparison::require).getMessage());
+  }
+
   private String refusal(Path library) {
     return String.valueOf(
         assertThrows(UserError.class, () -> open(STILL, library).close()).getMessage());
