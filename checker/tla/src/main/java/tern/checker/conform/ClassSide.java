@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -51,9 +50,6 @@ final class ClassSide<S, E> implements GraphListener, Leeway {
   private SpecOutline outline = new SpecOutline(Map.of(), Set.of(), false);
   private @Nullable OnDemand<S, ?, E> search;
   private @Nullable Conformance<S, E> conformance;
-
-  /// The number of the protocol's state that was expanded last; negative before the first.
-  private int current = -1;
 
   /// Creates a listener.
   ///
@@ -108,12 +104,7 @@ final class ClassSide<S, E> implements GraphListener, Leeway {
     }
     var started = start(protocol);
     search = started;
-    IntPredicate expand =
-        state -> {
-          current = state;
-          return started.expand(state);
-        };
-    conformance = new Conformance<>(started.graph(), translation, progress, expand, this);
+    conformance = new Conformance<>(started.graph(), translation, progress, started::expand, this);
   }
 
   private <N> OnDemand<S, N, E> start(NodeSystem<S, N, ?, E> system) {
@@ -215,10 +206,6 @@ final class ClassSide<S, E> implements GraphListener, Leeway {
 
   /// Returns the likely causes of a mismatch, one line each.
   List<String> hints(Mismatch mismatch) {
-    if (mismatch instanceof Mismatch.Steps && isOutside(current)) {
-      return List.of(
-          "This state is outside the class's bound: give the spec the same bound, as a CONSTRAINT in its .cfg file.");
-    }
     return Hints.of(mismatch, conformance().unmatched());
   }
 

@@ -45,10 +45,12 @@ public final class Conformance<S, E> implements GraphListener {
   private int done;
   private @Nullable Mismatch mismatch;
   private @Nullable Value start;
-  private Unmatched unmatched = new Unmatched(List.of(), List.of());
+  private Unmatched unmatched = new Unmatched(List.of(), List.of(), false);
 
   /// The steps that only the spec allows, and those that only the kernel allows, in one state.
-  record Unmatched(List<TraceStep> spec, List<TraceStep> kernel) {}
+  ///
+  /// @param outside whether the spec reaches a state that the kernel's own bound excludes
+  record Unmatched(List<TraceStep> spec, List<TraceStep> kernel, boolean outside) {}
 
   /// Creates a comparison, to be passed to TLC as its [GraphListener].
   ///
@@ -90,9 +92,9 @@ public final class Conformance<S, E> implements GraphListener {
     }
     var spec = Set.copyOf(theirs);
     if (!spec.isEmpty() && ours.keySet().containsAll(spec)) {
-      ours.entrySet()
-          .removeIf(it -> !spec.contains(it.getKey()) && leeway.isOutside(it.getValue()));
-      if (ours.size() > spec.size()) {
+      ours.values().removeIf(leeway::isOutside);
+      unmatched = new Unmatched(List.of(), List.of(), !ours.keySet().containsAll(spec));
+      if (!spec.containsAll(ours.keySet())) {
         notIn(leeway.unconstrainedStarts(), spec).forEach(ours::remove);
       }
     }

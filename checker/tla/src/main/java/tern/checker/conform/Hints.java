@@ -26,6 +26,10 @@ final class Hints {
 
   /// Returns one line for each likely cause of a mismatch.
   static List<String> of(Mismatch mismatch, Conformance.Unmatched steps) {
+    if (steps.outside()) {
+      return List.of(
+          "The spec reaches a state outside the class's bound: give the spec the same bound, as a CONSTRAINT in its .cfg file.");
+    }
     if (mismatch instanceof Mismatch.Beginning beginning) {
       return ofCase(beginning.spec(), List.of(beginning.kernel()));
     }

@@ -16,7 +16,9 @@ import tern.checker.value.Value;
 /// Pairs the spec's steps from a state with the kernel's, and counts the spec's steps.
 ///
 /// A step that only the kernel has is excused in two cases: it leaves the kernel's own bound, or
-/// the spec has the very same step and one of its constraints has cut it off.
+/// the spec has the very same step and one of its constraints has cut it off. A step of the spec
+/// that leaves the kernel's bound is a difference, or else the first case could hide a step into a
+/// state of the compared graph.
 final class StepMatcher<E> {
   private static final ActionCall UNNAMED = new ActionCall("", List.of());
 
@@ -49,7 +51,7 @@ final class StepMatcher<E> {
     var onlySpec = new ArrayList<TraceStep>();
     spec.forEach((key, step) -> {
       var edge = ours.get(key);
-      if (edge == null) {
+      if (edge == null || leeway.isOutside(edge.target())) {
         onlySpec.add(step);
       } else {
         shared.put(key, edge);
@@ -63,7 +65,8 @@ final class StepMatcher<E> {
           .forEach(step -> rest.remove(key(step)));
     }
     var onlyKernel = rest.values().stream().map(KernelSide.Edge::step).toList();
-    var unmatched = new Conformance.Unmatched(onlySpec, onlyKernel);
+    boolean outside = onlySpec.stream().map(this::key).anyMatch(ours::containsKey);
+    var unmatched = new Conformance.Unmatched(onlySpec, onlyKernel, outside);
     if (onlySpec.isEmpty() && onlyKernel.isEmpty()) {
       return new Match<>(shared, unmatched, List.of());
     }

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Step;
+import tern.checker.tlc.TlcException;
 import tern.harness.Assumes;
 import tern.harness.Fairness;
 import tern.harness.Property;
@@ -33,6 +34,8 @@ final class BoundsAndMappingsTest {
       Spec == x \\in {0, 9} /\\ [][Next]_x
       Low == x <= 3
       Slow == x' <= x + 1
+      Broken == x = 2 => x + TRUE = 3
+      Steady == x' = x + 1
       ====
       """;
   private static final String LOW = "CONSTRAINT Low";
@@ -123,10 +126,21 @@ final class BoundsAndMappingsTest {
   }
 
   @Test
-  void aBoundOfTheClassAloneIsPointedOut() throws IOException {
-    assertFails(
-        comparison(new Climb(x -> List.of(0, 1, 2), List.of(it -> it.x <= 3), List.of()), ""),
-        "This state is outside the class's bound: give the spec the same bound");
+  void theSpecMustStayWithinTheBoundOfTheClass() throws IOException {
+    var hint = "The spec reaches a state outside the class's bound: give the spec the same bound";
+    var low = new Climb(x -> List.of(0, 1, 2), List.of(it -> it.x <= 3), List.of());
+    assertFails(comparison(low, ""), "Only the spec begins with x = 9.\n" + hint);
+    // The spec has no step from 3, so the bound alone would hide the wrong step from 0 to 3.
+    var wrong =
+        new Climb(x -> x == 0 ? List.of(1, 3) : List.of(1), List.of(it -> it.x < 3), List.of());
+    assertFails(comparison(wrong, LOW + "\nACTION_CONSTRAINT Steady"), hint);
+  }
+
+  @Test
+  void anErrorInAConstraintIsReportedWithItsCause() throws IOException {
+    var comparison = comparison(new Climb(x -> List.of(0, 1, 2)), "CONSTRAINT Broken");
+    var message = assertThrows(TlcException.class, comparison::require).getMessage() + "";
+    assertTrue(message.startsWith("Climb.tla:9:20: Attempted to apply the operator"), message);
   }
 
   @Test

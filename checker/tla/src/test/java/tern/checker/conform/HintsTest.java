@@ -21,7 +21,8 @@ final class HintsTest {
         new Mismatch.Steps(List.of(), Value.of(0), Comparison.extraSteps(spec, java)),
         new Conformance.Unmatched(
             spec.stream().filter(it -> !java.contains(it)).toList(),
-            java.stream().filter(it -> !spec.contains(it)).toList()));
+            java.stream().filter(it -> !spec.contains(it)).toList(),
+            false));
   }
 
   @Test

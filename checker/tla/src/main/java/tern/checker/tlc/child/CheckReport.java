@@ -12,6 +12,8 @@ import tlc2.tool.TLCState;
 
 /// Encodes the result of a check for the parent, based on TLC's error code.
 final class CheckReport {
+  private static final String PREAMBLE = "(?s).*?The exception was a \\S+\\s*: (\\S+Exception: )?";
+
   private final int code;
   private final ITool tool;
   private final boolean nests;
@@ -94,6 +96,9 @@ final class CheckReport {
               Kind.SYSTEM;
           default -> Faults.isConfig(about) ? Kind.CONFIG : Kind.EVALUATION;
         };
-    return new Fault(kind, text, Faults.spots(text));
+    // For an error in a constraint, the bundled TLC's last message has only the positions.
+    boolean onlyPositions = code == EC.TLC_NESTED_EXPRESSION && Messages.has(EC.GENERAL);
+    String cause = onlyPositions ? Messages.text(EC.GENERAL).replaceFirst(PREAMBLE, "") : text;
+    return new Fault(kind, cause, Faults.spots(text));
   }
 }
