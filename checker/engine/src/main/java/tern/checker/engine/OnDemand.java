@@ -14,8 +14,8 @@ public final class OnDemand<S, N, E> {
 
   /// Creates a graph of the initial states.
   public OnDemand(NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, Limits limits) {
-    this.cache =
-        new TransitionCache<>(Guard.of(system), false, Machines.applyTo(system, questions));
+    // Storage by component may lose the order of a collection, and this search cannot start again.
+    this.cache = new TransitionCache<>(Guard.of(system), false);
     var evaluator = new PropertyEvaluator<>(questions, cache);
     this.worker = new Worker<>(cache, evaluator);
     this.graph = new StateGraph<>(cache, evaluator, questions);
