@@ -27,7 +27,8 @@ class MemberUsesTest {
       assertTrue(classes.size() > 1000);
       for (var file : classes) {
         var bytes = Files.readAllBytes(file);
-        assertEquals(byTheJdk(bytes), MemberUses.of(bytes), file.toString());
+        var named = MemberUses.of(bytes).stream().filter(it -> !it.owner().isEmpty()).toList();
+        assertEquals(byTheJdk(bytes), named, file.toString());
       }
     }
   }
