@@ -1,7 +1,5 @@
 package tern.checker.engine;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.LinkContents.Inbox;
@@ -11,19 +9,23 @@ import tern.checker.engine.LinkContents.Inbox;
 final class ThreadCache {
   private final TransitionCache<?, ?, ?, ?> cache;
   private final int nodes;
-  private final List<ResultCache<PackedMoves>> receipts = new ArrayList<>();
+  private final ResultCache<PackedMoves>[] receipts;
   private final PairCache extended;
 
   /// The recent results of [#inbox] for each channel, or null for a FIFO channel from one sender.
-  private final List<@Nullable ResultCache<Inbox>> inboxes = new ArrayList<>();
+  private final @Nullable ResultCache<Inbox>[] inboxes;
 
+  @SuppressWarnings("unchecked") // the arrays are private
   ThreadCache(TransitionCache<?, ?, ?, ?> cache) {
     this.cache = cache;
     this.nodes = cache.nodeCount();
     this.extended = new PairCache(cache.tree);
-    for (var link : cache.links()) {
-      receipts.add(new ResultCache<>(cache.tree));
-      inboxes.add(link.isQueue() ? null : new ResultCache<>(cache.tree));
+    var links = cache.links();
+    this.receipts = (ResultCache<PackedMoves>[]) new ResultCache<?>[links.size()];
+    this.inboxes = (ResultCache<Inbox>[]) new ResultCache<?>[links.size()];
+    for (int link = 0; link < links.size(); link++) {
+      receipts[link] = new ResultCache<>(cache.tree);
+      inboxes[link] = links.get(link).isQueue() ? null : new ResultCache<>(cache.tree);
     }
   }
 
@@ -32,7 +34,7 @@ final class ThreadCache {
   ///
   /// @param number the id of the receiver's value
   Inbox inbox(int link, int number, int content) {
-    var latest = inboxes.get(link);
+    var latest = inboxes[link];
     if (latest == null) {
       return cache.inbox(link, content);
     }
@@ -49,7 +51,7 @@ final class ThreadCache {
   /// Returns the transitions that a channel's receiver can take when it receives a given message.
   /// This is a cached form of [TransitionCache#receive].
   PackedMoves receive(int link, int number, int offer) {
-    var latest = receipts.get(link);
+    var latest = receipts[link];
     long pair = PairTable.pair(number, offer);
     var known = latest.get(pair);
     if (known == null) {
