@@ -55,7 +55,7 @@ final class Components<N> {
   ///   record's constructor or an outer one runs code
   @SuppressWarnings("ArrayRecordComponent") // instances are never compared
   private record Split(
-      int index, Constructor<?> constructor, Field[] fields, Part[] parts, boolean tested)
+      int index, Constructor<?> constructor, FieldReader[] fields, Part[] parts, boolean tested)
       implements Part {}
 
   /// The values of each place.
@@ -100,7 +100,7 @@ final class Components<N> {
       return new Split(
           parts++,
           constructor,
-          ordered.toArray(Field[]::new),
+          ordered.stream().map(FieldReader::of).toArray(FieldReader[]::new),
           inner.toArray(Part[]::new),
           runsCode);
     } catch (ReflectiveOperationException e) {
@@ -197,7 +197,7 @@ final class Components<N> {
     }
     @Nullable Object[] given = new Object[split.tested ? split.parts.length : 0];
     for (int i = 0; i < split.parts.length; i++) {
-      var part = ValueType.read(split.fields[i], value);
+      var part = split.fields[i].read(value);
       if (split.parts[i] instanceof Leaf leaf) {
         part = part == known[leaf.index] ? part : write(leaf, part, cells);
       } else {
@@ -261,7 +261,7 @@ final class Components<N> {
       return Mark.NONE;
     }
     for (int i = 0; i < given.length; i++) {
-      if (!Objects.equals(given[i], ValueType.read(split.fields[i], built))) {
+      if (!Objects.equals(given[i], split.fields[i].read(built))) {
         return Mark.NONE;
       }
     }

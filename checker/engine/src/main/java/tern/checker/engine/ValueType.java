@@ -58,11 +58,11 @@ final class ValueType {
   private final List<Field> fields;
 
   /// The fields whose declared type allows a modifiable value at any depth.
-  private final Field[] open;
+  private final FieldReader[] open;
 
   /// The fields that are declared as containers of constants, such as `Set<Integer>`. Only the
   /// container itself can be modifiable, so its elements need not be read.
-  private final Field[] containers;
+  private final FieldReader[] containers;
 
   private ValueType(Class<?> type) {
     var name = type.getName();
@@ -76,11 +76,16 @@ final class ValueType {
     this.plainRecord =
         kind == Kind.RECORD && type.isRecord() && !ComparedFields.isHandWritten(type);
     this.fields = kind == Kind.RECORD || kind == Kind.OBJECT ? content(type) : List.of();
-    this.containers = fields.stream().filter(ValueType::holdsConstants).toArray(Field[]::new);
+    this.containers =
+        fields.stream()
+            .filter(ValueType::holdsConstants)
+            .map(FieldReader::of)
+            .toArray(FieldReader[]::new);
     this.open =
         fields.stream()
             .filter(it -> !holdsConstants(it) && !isConstantType(it.getType(), new HashSet<>()))
-            .toArray(Field[]::new);
+            .map(FieldReader::of)
+            .toArray(FieldReader[]::new);
   }
 
   static ValueType of(Object value) {
@@ -162,13 +167,13 @@ final class ValueType {
 
   private boolean hasConstantFields(Object value) {
     for (var field : containers) {
-      var container = read(field, value);
+      var container = field.read(value);
       if (container != null && !isCommonContainer(container) && !of(container).unmodifiable) {
         return false;
       }
     }
     for (var field : open) {
-      if (!isConstant(read(field, value))) {
+      if (!isConstant(field.read(value))) {
         return false;
       }
     }
