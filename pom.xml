@@ -75,6 +75,12 @@
         <artifactId>picocli</artifactId>
         <version>4.7.7</version>
       </dependency>
+      <!-- Parses the Markdown of lesson files. -->
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark</artifactId>
+        <version>0.33.0</version>
+      </dependency>
       <!-- JSON: the manifest, NDJSON output, ITF traces. -->
       <dependency>
         <groupId>tools.jackson.core</groupId>

@@ -43,6 +43,11 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
+    <!-- Lesson files. -->
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+    </dependency>
     <!-- ApiTest checks its signatures, too. -->
     <dependency>
       <groupId>${project.groupId}</groupId>

@@ -1,12 +1,10 @@
 package tern.page;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
@@ -14,13 +12,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.io.TempDir;
 import tern.checker.findings.Findings;
+import tern.checker.lesson.Lesson;
+import tern.checker.lesson.Task;
 import tern.kernel.Repair;
 import tern.page.build.Exercise;
-import tern.page.build.Lesson;
-import tern.page.build.Task;
-import tern.tla.UserError;
 
 /// Checks every goal, answer and step count of the lessons and exercises by a search on the kernel.
 final class LessonsTest {
@@ -116,15 +112,5 @@ final class LessonsTest {
     var script = Files.readString(Clone.HOME.resolve("checker/page/src/main/web/start.js"));
     var claim = " has " + Findings.of(Clone.HOME.resolve("spec")).all().size() + " findings ";
     assertTrue(script.contains(claim), "start.js should say:" + claim);
-  }
-
-  @Test
-  void aMisspeltSettingIsNamed(@TempDir Path directory) throws IOException {
-    var text = Files.readString(Clone.HOME.resolve("checker/page/src/main/lessons/01-copy.md"));
-    var file =
-        Files.writeString(directory.resolve("01-x.md"), text.replace("- rules:", "- ruels:"));
-    assertEquals(
-        file + ", Break it: no such setting: - ruels: order",
-        assertThrows(UserError.class, () -> Lesson.read(file)).getMessage());
   }
 }

@@ -9,6 +9,8 @@ import java.util.TreeMap;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Witness;
+import tern.checker.lesson.Prose;
+import tern.checker.lesson.Task;
 import tern.checker.model.Manifest.Protocol;
 import tern.kernel.Repair;
 
@@ -94,12 +96,12 @@ public record Exercise(
             String.join("\n", finding.changes()),
             finding.protocol() == Protocol.SEED ? "" : "all -" + finding.repair(),
             "",
-            "",
+            List.of(),
             begin,
             finding.situation(),
             left,
-            "Reproduce this finding. It is at most " + left + " steps away.",
-            "The repair `" + finding.repair() + "`: " + finding.repair().sentence());
+            Prose.of("Reproduce this finding. It is at most " + left + " steps away."),
+            Prose.of("The repair `" + finding.repair() + "`: " + finding.repair().sentence()));
     return new Exercise(
         finding.repair().toString(),
         title(finding, findings),

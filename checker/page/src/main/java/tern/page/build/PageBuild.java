@@ -17,10 +17,13 @@ import tern.checker.page.BuiltPage;
 import tern.checker.page.PageFile;
 import tern.tla.OutputFile;
 
-/// Builds the page in two forms: a single HTML file that works offline, and separate files that a
-/// server can deliver under a strict content security policy.
+/// Builds the page in three forms: a single HTML file that works offline; the same file without the
+/// kernel and the data, for other protocols; and separate files that a server can deliver under a
+/// strict content security policy.
 public final class PageBuild {
   private static final String LIT = "META-INF/resources/webjars/lit-html/3.3.2/lit-html.js";
+
+  private static final String KERNEL = "<script id=\"kernel\"[^>]*></script>";
 
   private static final Pattern UNSAFE = Pattern.compile("[\\p{Cntrl}%#\"\\\\<]");
 
@@ -50,10 +53,11 @@ public final class PageBuild {
   /// Writes the page to `out`, first as separate files and then as a single HTML file. The single
   /// file comes last, because the launcher treats its existence as proof that the build is
   /// complete.
-  private static void write(Path home, String kernel, String data, Path out) throws IOException {
+  static void write(Path home, String kernel, String data, Path out) throws IOException {
     var build = new PageBuild(home.resolve("checker/page/src/main/web"), kernel);
     build.site(Files.createDirectories(out.resolve(BuiltPage.SITE)), data);
-    OutputFile.write(out.resolve(BuiltPage.FILE), build.single(data));
+    OutputFile.write(out.resolve("viewer.html"), build.single(false));
+    OutputFile.write(out.resolve(BuiltPage.FILE), PageFile.with(build.single(true), "data", data));
   }
 
   private static String lit() throws IOException {
@@ -80,15 +84,14 @@ public final class PageBuild {
     return modules;
   }
 
-  private String single(String data) throws IOException {
+  private String single(boolean withKernel) throws IOException {
     var imports =
         modules().entrySet().stream()
             .map(module -> "\"%s\":\"%s\"".formatted(module.getKey(), url(module.getValue())))
             .collect(Collectors.joining(","));
-    var page = PageFile.with(index, "data", data);
-    page =
+    var page =
         element(
-            page,
+            index,
             "<link rel=\"stylesheet\" href=\"style.css\">",
             "<style>",
             read("style.css"),
@@ -101,18 +104,16 @@ public final class PageBuild {
             "{\"imports\":{" + imports + "}}",
             "</script>");
     page =
-        element(
-            page,
-            "<script id=\"kernel\"[^>]*></script>",
-            "<script id=\"kernel\">",
-            kernel,
-            "</script>");
-    return element(
-        page,
-        "<script type=\"module\"[^>]*></script>",
-        "<script type=\"text/plain\" id=\"worker\">",
-        read("worker.js"),
-        "</script>\n<script type=\"module\">import 'tern/main.js';</script>");
+        page.replaceFirst(
+            "<script type=\"module\"[^>]*></script>",
+            "<script type=\"module\">import 'tern/main.js';</script>");
+    if (!withKernel) {
+      return page.replaceFirst(KERNEL, "");
+    }
+    var worker = "<script type=\"text/plain\" id=\"worker\">";
+    page =
+        element(page, KERNEL, "<script id=\"kernel\">", kernel, "</script>" + worker + "</script>");
+    return element(page, worker + "</script>", worker, read("worker.js"), "</script>");
   }
 
   /// Returns the HTML `page` with the first match of `pattern` replaced by an element: `text`

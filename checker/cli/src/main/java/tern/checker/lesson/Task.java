@@ -1,9 +1,9 @@
-package tern.page.build;
+package tern.checker.lesson;
 
 import java.util.List;
 
 /// A task in a lesson or exercise: the reader must reach a goal state, or predict whether such a
-/// state is reachable.
+/// state is reachable. The texts are [Prose].
 ///
 /// @param set the constants that differ from the model's, one `NAME=VALUE` on each line
 /// @param repairs the enabled repairs: names, `all`, or `all -NAME`
@@ -19,12 +19,12 @@ public record Task(
     String set,
     String repairs,
     String rules,
-    String rule,
+    List<Object> rule,
     List<String> begin,
     String goal,
     int steps,
-    String text,
-    String done) {
+    List<Object> text,
+    List<Object> done) {
   /// The value of `steps` if the goal is unreachable.
   public static final int NEVER = -1;
 }
