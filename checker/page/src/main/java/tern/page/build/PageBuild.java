@@ -25,6 +25,9 @@ public final class PageBuild {
 
   private static final String KERNEL = "<script id=\"kernel\"[^>]*></script>";
 
+  private static final Pattern STYLESHEET =
+      Pattern.compile("<link rel=\"stylesheet\" href=\"([^\"]+)\">");
+
   private static final Pattern UNSAFE = Pattern.compile("[\\p{Cntrl}%#\"\\\\<]");
 
   /// A pattern for JSDoc comments and indentation, which are stripped when the page is built as a
@@ -89,13 +92,10 @@ public final class PageBuild {
         modules().entrySet().stream()
             .map(module -> "\"%s\":\"%s\"".formatted(module.getKey(), url(module.getValue())))
             .collect(Collectors.joining(","));
-    var page =
-        element(
-            index,
-            "<link rel=\"stylesheet\" href=\"style.css\">",
-            "<style>",
-            read("style.css"),
-            "</style>");
+    var page = index;
+    for (var link : STYLESHEET.matcher(index).results().toList()) {
+      page = element(page, Pattern.quote(link.group()), "<style>", read(link.group(1)), "</style>");
+    }
     page =
         element(
             page,
