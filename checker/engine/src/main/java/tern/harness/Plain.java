@@ -43,6 +43,11 @@ public final class Plain {
           + literal(text.substring(LITERAL))
           + ")";
     }
+    return quoted(text);
+  }
+
+  /// Returns `text` as a string of Java or JSON, in visible characters.
+  static String quoted(String text) {
     return text.codePoints().mapToObj(Plain::escaped).collect(joining("", "\"", "\""));
   }
 

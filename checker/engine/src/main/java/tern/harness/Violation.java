@@ -1,6 +1,7 @@
 package tern.harness;
 
 import java.util.List;
+import java.util.stream.Stream;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 
@@ -16,6 +17,11 @@ public record Violation<S, E>(
     String property, String what, Path<S, E> path, List<Step<S, E>> cycle, String text) {
   public Violation {
     cycle = List.copyOf(cycle);
+  }
+
+  /// Returns the path followed by one round of the cycle.
+  Path<S, E> withCycle() {
+    return new Path<>(path.initial(), Stream.concat(path.steps().stream(), cycle.stream()).toList());
   }
 
   @Override

@@ -43,8 +43,8 @@ public final class Walk<S, N, M, E> {
   private List<Integer> budget;
   private @Nullable History history;
 
-  /// The protocol's moves by their arguments. Only [#stepsFrom] keeps them, and it leaves out the
-  /// descriptions of steps, as both take most of a step's time.
+  /// The protocol's moves by their arguments. Only a walk from [#at] keeps them, and it leaves out
+  /// the descriptions of steps, as both take most of a step's time.
   private @Nullable Map<Object, List<Move<N, M, E>>> known;
 
   /// The last step taken, with its number and the steps before it. Copies of a walk share it.
@@ -54,6 +54,12 @@ public final class Walk<S, N, M, E> {
   ///
   /// Internal: this record may change with any release.
   public record Successor<S, N, M, E>(Step<S, E> step, Walk<S, N, M, E> walk) {}
+
+  /// A state by its parts.
+  record Parts<N, M>(List<N> nodes, List<List<M>> links, List<Integer> budget) {}
+
+  /// A step of a node to the state `next`. It takes `message` from `link`, unless that is negative.
+  record Exit<N, M, E>(int node, int link, @Nullable M message, Move<N, M, E> move, Parts<N, M> next) {}
 
   /// A message in flight, with the number of the step that sent it.
   private record Sent<M>(M message, int step) {}
@@ -187,12 +193,39 @@ public final class Walk<S, N, M, E> {
       List<List<M>> links,
       List<Integer> budget,
       Map<Object, List<Move<N, M, E>>> known) {
+    return at(new Parts<>(nodes, links, budget), known).steps();
+  }
+
+  /// Like [#stepsFrom], but returns the parts of each step.
+  ///
+  /// @param lenient whether to leave out the steps for which the protocol throws
+  List<Exit<N, M, E>> exits(Parts<N, M> from, Map<Object, List<Move<N, M, E>>> known, boolean lenient) {
+    var walk = at(from, known);
+    var exits = new ArrayList<Exit<N, M, E>>();
+    for (var it : walk.options(lenient)) {
+      var message = it.link < 0 ? null : from.links.get(it.link).get(it.index);
+      for (var next : results(lenient, () -> List.of(walk.after(it)))) {
+        var parts = new Parts<>(next.nodes, next.contents(), next.budget);
+        exits.add(new Exit<>(it.node, it.link, message, it.move, parts));
+      }
+    }
+    return exits;
+  }
+
+  private Walk<S, N, M, E> at(Parts<N, M> parts, Map<Object, List<Move<N, M, E>>> known) {
     var walk = new Walk<>(this);
-    walk.nodes = List.copyOf(nodes);
-    walk.links = sentAtStart(links);
-    walk.budget = List.copyOf(budget);
+    walk.nodes = List.copyOf(parts.nodes);
+    walk.links = sentAtStart(parts.links);
+    walk.budget = List.copyOf(parts.budget);
     walk.known = known;
-    return walk.steps();
+    return walk;
+  }
+
+  /// Returns the protocol with the current state as its only initial state.
+  ///
+  /// Internal: this method may change with any release.
+  public NodeSystem<S, N, M, E> ahead() {
+    return Guard.from(system, nodes, contents(), budget);
   }
 
   /// Returns the enabled steps, without those for which the protocol throws. These are the steps
@@ -301,9 +334,8 @@ public final class Walk<S, N, M, E> {
 
   private List<Move<N, M, E>> moves(
       boolean lenient, Object key, Supplier<List<Move<N, M, E>>> call) {
-    return known == null
-        ? results(lenient, call)
-        : known.computeIfAbsent(key, unused -> call.get());
+    var cache = known;
+    return results(lenient, cache == null ? call : () -> cache.computeIfAbsent(key, unused -> call.get()));
   }
 
   private boolean canBePaid(Move<N, M, E> move) {

@@ -34,7 +34,7 @@ import tern.words.why.Ending;
 /// A command that works on a [Binding], whether the user names one of Ceph's models or a class.
 abstract class BindingCommand extends Subcommand {
   static final String FOR_CLASSES =
-      "these commands accept a class: check, conform, diff, explain, explore, find, fuzz, liveness, replay";
+      "these commands accept a class: check, conform, diff, explain, explore, find, fuzz, liveness, page, replay, serve";
 
   private static final String VARIABLE = "TERN_CLASS_PATH";
   private static final Pattern ONLY_FOR_CEPH =

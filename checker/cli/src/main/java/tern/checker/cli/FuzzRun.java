@@ -223,9 +223,9 @@ final class FuzzRun {
     if (withoutPage.isEmpty() || !writesPages) {
       return;
     }
-    String lessons;
+    Path built;
     try {
-      lessons = PageFile.lessons();
+      built = BuiltPage.directory();
     } catch (UserError e) {
       writesPages = false;
       report.note("tern: cannot write the HTML pages: " + e.getMessage());
@@ -237,7 +237,7 @@ final class FuzzRun {
       var trace = Objects.requireNonNull(traces.get(found));
       attempt(
           page,
-          () -> OutputFile.write(page, PageFile.with(lessons, "trace", trace.page().toString())),
+          () -> OutputFile.write(page, PageFile.of(trace.page(), built)),
           report);
     }
   }

@@ -25,7 +25,7 @@ public final class BuiltPage {
 
   /// Returns the directory that contains [#FILE] and [#SITE], building them if needed. Throws a
   /// [UserError] if they are missing and cannot be built.
-  static Path directory() {
+  public static Path directory() {
     var home = Installation.home();
     if (Files.isRegularFile(home.resolve("page").resolve(FILE))) {
       return home.resolve("page");

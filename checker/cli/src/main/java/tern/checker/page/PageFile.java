@@ -1,8 +1,12 @@
 package tern.checker.page;
 
+import java.nio.file.Path;
 import java.util.regex.Matcher;
 import tern.checker.bind.TraceView;
 import tern.tla.TextFiles;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.util.RawValue;
 
 /// Produces the browser page as one HTML file, optionally with embedded data such as a trace.
 public final class PageFile {
@@ -16,9 +20,26 @@ public final class PageFile {
 
   /// Returns the page that shows a trace.
   public static String of(TraceView trace) {
-    var data =
-        trace.page().toString(); // may refuse the trace, so it precedes the build of the page
-    return with(lessons(), "trace", data);
+    return of(trace.page()); // may refuse the trace, so it precedes the build of the page
+  }
+
+  /// Returns the page for the [data][#data] of a user's protocol, or for a trace of Ceph's.
+  public static String of(ObjectNode data) {
+    return of(data, BuiltPage.directory());
+  }
+
+  /// Like [#of(ObjectNode)], with the built page in `directory`.
+  public static String of(ObjectNode data, Path directory) {
+    boolean own = data.has("graphs");
+    var page = TextFiles.read(directory.resolve(own ? BuiltPage.VIEWER : BuiltPage.FILE));
+    return with(page, own ? "data" : "trace", data.toString());
+  }
+
+  /// Returns the data of a page that has one graph, which is given as JSON.
+  public static ObjectNode data(String title, String graph) {
+    var data = JsonNodeFactory.instance.objectNode().put("title", title);
+    data.putArray("graphs").addRawValue(new RawValue(graph));
+    return data;
   }
 
   /// Returns `page` with `json` as the content of the JSON `script` element that has the given

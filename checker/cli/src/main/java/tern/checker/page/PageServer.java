@@ -11,7 +11,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -33,10 +32,11 @@ public final class PageServer implements AutoCloseable {
   private static final Map<String, String> TYPES =
       Map.of("html", "text/html", "js", "text/javascript", "css", "text/css");
 
-  /// Matches the import map, the only script that must be inline. The content security policy
-  /// allows it by its hash.
-  private static final Pattern IMPORT_MAP =
-      Pattern.compile("<script type=\"importmap\">([^<]*)</script>");
+  /// Matches a script or style element, with its attributes and its text.
+  private static final Pattern INLINE = Pattern.compile("(?s)<(script|style)([^>]*)>(.*?)</\\1>");
+
+  /// Matches the attributes of a script element that the browser does not run from its text.
+  private static final Pattern INERT = Pattern.compile("src=|application/json|text/plain");
 
   private final Map<String, String> files;
   private final @Nullable Supplier<String> live;
@@ -48,23 +48,27 @@ public final class PageServer implements AutoCloseable {
     this.live = live;
     this.files = files;
     this.policy =
-        policy(files.getOrDefault(INDEX, "")) + (live == null ? "" : "; connect-src 'self'");
+        policy(files.getOrDefault(INDEX, ""), files.size() == 1) + (live == null ? "" : "; connect-src 'self'");
     this.server = server;
   }
 
   /// Starts a server. Port 0 selects any free port.
   public static PageServer start(int port) {
-    return start(port, null);
+    return start(port, site(), null);
+  }
+
+  /// Starts a server for a page that is a single file.
+  public static PageServer start(int port, String page) {
+    return start(port, Map.of(INDEX, page), null);
   }
 
   /// Starts a server for the page on any free port. The server also answers each request for
   /// `/live.json` by calling `json`.
   public static PageServer live(Supplier<String> json) {
-    return start(0, json);
+    return start(0, site(), json);
   }
 
-  private static PageServer start(int port, @Nullable Supplier<String> live) {
-    var files = read(BuiltPage.directory().resolve(BuiltPage.SITE));
+  private static PageServer start(int port, Map<String, String> files, @Nullable Supplier<String> live) {
     try {
       var server =
           HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), port), 0);
@@ -81,7 +85,8 @@ public final class PageServer implements AutoCloseable {
     }
   }
 
-  private static Map<String, String> read(Path site) {
+  private static Map<String, String> site() {
+    var site = BuiltPage.directory().resolve(BuiltPage.SITE);
     try (var all = Files.list(site)) {
       return all.collect(Collectors.toMap(file -> "/" + file.getFileName(), TextFiles::read));
     } catch (IOException e) {
@@ -89,20 +94,25 @@ public final class PageServer implements AutoCloseable {
     }
   }
 
-  private static String policy(String index) {
-    var hashes =
-        IMPORT_MAP
-            .matcher(index)
-            .results()
-            .map(it ->
-                " 'sha256-"
-                    + Base64.getEncoder()
-                        .encodeToString(Sha256.create().digest(it.group(1).getBytes(UTF_8)))
-                    + "'");
-    return "default-src 'none'; script-src 'self'"
-        + hashes.collect(joining())
-        + "; style-src 'self'; img-src data:; base-uri 'none'; form-action 'none';"
-        + " frame-ancestors 'none'";
+  /// Returns the content security policy. A single file has its modules as `data:` URLs, and makes
+  /// its worker from a blob.
+  private static String policy(String index, boolean single) {
+    return "default-src 'none'; script-src "
+        + (single ? "data:" : "'self'")
+        + hashes(index, "script")
+        + "; style-src"
+        + (single ? hashes(index, "style") + "; worker-src blob:" : " 'self'")
+        + "; img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+  }
+
+  private static String hashes(String page, String tag) {
+    return INLINE
+        .matcher(page)
+        .results()
+        .filter(it -> it.group(1).equals(tag) && !INERT.matcher(it.group(2)).find())
+        .map(it -> Sha256.create().digest(it.group(3).getBytes(UTF_8)))
+        .map(hash -> " 'sha256-" + Base64.getEncoder().encodeToString(hash) + "'")
+        .collect(joining());
   }
 
   /// Returns the URL of the page.

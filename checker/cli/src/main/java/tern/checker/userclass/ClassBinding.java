@@ -1,5 +1,6 @@
 package tern.checker.userclass;
 
+import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,6 +30,7 @@ import tern.checker.value.Diff;
 import tern.checker.value.Value;
 import tern.harness.Check;
 import tern.harness.Fault;
+import tern.harness.PageGraph;
 import tern.harness.Plain;
 import tern.harness.Promises;
 import tern.harness.Property;
@@ -96,6 +98,32 @@ public record ClassBinding(
   /// Returns the class name without its package.
   String simpleName() {
     return system.getClass().getSimpleName();
+  }
+
+  /// Returns the protocol's name on the browser page: the name as given, without its package.
+  public String heading() {
+    return name.replaceFirst(".*[.$]", "");
+  }
+
+  /// Returns the values from `--set` as the browser page has them, one on each line.
+  public String settings() {
+    return String.join("\n", set.entrySet().stream().map(Object::toString).toList());
+  }
+
+  /// Returns the error for a protocol that does not fit the page, with ways to make it smaller.
+  public UserError tooLarge(PageGraph.TooLarge cause) {
+    var components = system instanceof Record ? system.getClass().getRecordComponents() : new RecordComponent[0];
+    var values = Stream.of(components).map(it -> it.getName() + "=" + Components.read(it, system));
+    return new UserError(
+        "%s is too large for the page: %s; %s, start later with --steps, or show only a counterexample with tern check %s --format html"
+            .formatted(
+                name,
+                cause.getMessage(),
+                components.length == 0
+                    ? "make it smaller or bound it"
+                    : "choose smaller values with --set (it has " + String.join(", ", values.toList()) + ")",
+                arguments()),
+        cause);
   }
 
   /// Returns the initial state, or the first if there are several.

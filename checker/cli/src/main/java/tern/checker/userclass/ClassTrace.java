@@ -4,19 +4,19 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tern.checker.bind.TraceView;
 import tern.checker.engine.Path;
+import tern.checker.page.PageFile;
 import tern.harness.Happening;
 import tern.harness.Lanes;
+import tern.harness.PageTrace;
 import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.harness.Walk;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// A trace of the protocol in a user's class, with the text that explains how the trace ends.
@@ -115,30 +115,8 @@ record ClassTrace(
 
   @Override
   public ObjectNode page() {
-    var page = JsonNodeFactory.instance.objectNode().put("name", binding.name());
-    page.put("headline", conclusion.stream().findFirst().orElse(""));
-    conclusion.stream().skip(1).forEach(page.putArray("lines")::add);
-    var trace = page.putObject("trace").put("loop", repeated).putObject("plain");
-    var happenings = walk().happenings();
-    var nodes = nodes(happenings);
-    nodes.values().forEach(trace.putArray("nodes")::add);
-    var steps = trace.putArray("steps");
-    for (var it : happenings) {
-      var step = steps.addObject().put("n", steps.size());
-      step.put("title", it.event()).put("label", it.event()).put("at", nodes.get(it.node()));
-      it.changes().forEach(step.putArray("changes")::add);
-      it.sent().forEach(step.putArray("sent")::add);
-      if (it.received() instanceof Happening.Received(int from, var message, int sentIn)) {
-        var arrival =
-            step.putObject("arrival")
-                .put("from", nodes.get(from))
-                .put("name", message)
-                .put("sentIn", sentIn);
-        if (it.fate() != Happening.Fate.DELIVERED) {
-          arrival.put("fate", it.fate().name().toLowerCase(Locale.ROOT));
-        }
-      }
-    }
-    return page;
+    return PageFile.data(
+        binding.heading(),
+        PageTrace.json(binding.system(), binding.properties(), binding.name(), binding.settings(), path, repeated, conclusion));
   }
 }

@@ -1,5 +1,6 @@
 package tern.checker.engine;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -21,16 +22,20 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   private final List<Predicate<S>> bounds;
   private final MoveRules<M> rules;
 
+  /// The initial state in place of the protocol's own, or null.
+  private final Channels.@Nullable Start<N, M> later;
+
   private Guard(NodeSystem<S, N, M, E> system, boolean foreignSends) {
-    this(system, foreignSends, List.of());
+    this(system, foreignSends, List.of(), null, null);
   }
 
-  private Guard(NodeSystem<S, N, M, E> system, boolean foreignSends, List<Predicate<S>> more) {
+  private Guard(NodeSystem<S, N, M, E> system, boolean foreignSends, List<Predicate<S>> more, Channels.@Nullable Start<N, M> later, @Nullable List<Integer> left) {
     this.system = system;
+    this.later = later;
     this.name = name(system);
     int nodes = starts().getFirst().size();
     this.links = List.copyOf(complete(system.links(), "links()"));
-    this.purse = List.copyOf(complete(system.purse(), "purse()"));
+    this.purse = left != null ? left : List.copyOf(complete(system.purse(), "purse()"));
     this.bounds =
         Stream.concat(complete(Bounded.of(system), "bounds()").stream(), more.stream()).toList();
     this.rules = new MoveRules<>(name, nodes, links, purse.size(), foreignSends);
@@ -48,7 +53,14 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   /// Returns `system` with a guard around it, and with `bounds` in addition to its own.
   public static <S, N, M, E> NodeSystem<S, N, M, E> within(
       NodeSystem<S, N, M, E> system, List<Predicate<S>> bounds) {
-    return bounds.isEmpty() ? of(system) : new Guard<>(system, system instanceof Trusted, bounds);
+    return bounds.isEmpty() ? of(system) : new Guard<>(system, system instanceof Trusted, bounds, null, null);
+  }
+
+  /// Returns `system` with a guard around it, and with the given state as its only initial state.
+  public static <S, N, M, E> NodeSystem<S, N, M, E> from(
+      NodeSystem<S, N, M, E> system, List<N> nodes, List<List<M>> links, List<Integer> purse) {
+    var start = new Channels.Start<>(nodes, links);
+    return new Guard<>(system, system instanceof Trusted, List.of(), start, purse);
   }
 
   /// Like [#of], but lets a node send on any link, as a direct user of the [Explorer] may.
@@ -108,7 +120,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
 
   @Override
   public List<List<N>> starts() {
-    var starts = complete(system.starts(), "starts()");
+    var starts = later != null ? List.of(later.nodes()) : complete(system.starts(), "starts()");
     if (starts.isEmpty()) {
       throw mistake("has no initial state", "");
     }
@@ -125,6 +137,15 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
 
   @Override
   public List<Effect.Send<M>> inFlightAtStart(int start) {
+    if (later != null) {
+      var held = new ArrayList<Effect.Send<M>>();
+      for (int link = 0; link < links.size(); link++) {
+        for (var message : later.links().get(link)) {
+          held.add(new Effect.Send<>(link, message));
+        }
+      }
+      return held;
+    }
     var sent = complete(system.inFlightAtStart(start), "inFlightAtStart()");
     sent.forEach(rules::checkInitial);
     return sent;

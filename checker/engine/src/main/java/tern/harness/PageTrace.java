@@ -1,0 +1,99 @@
+package tern.harness;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Path;
+import tern.harness.PageJson.Claim;
+import tern.harness.PageJson.Facts;
+import tern.harness.Walk.Exit;
+import tern.harness.Walk.Parts;
+
+/// Writes a single trace for the browser page, as a graph that has only the states of the trace.
+///
+/// Internal: this class may change with any release.
+public final class PageTrace {
+  /// The version of the format of a saved trace.
+  public static final int VERSION = 1;
+
+  private PageTrace() {}
+
+  /// A state of a trace, with the step that has led to it.
+  static final class Stop<N, M, E> {
+    final @Nullable Stop<N, M, E> before;
+    final String title;
+    final @Nullable Exit<N, M, E> exit;
+    final Parts<N, M> parts;
+    @Nullable Facts facts;
+
+    Stop(@Nullable Stop<N, M, E> before, String title, @Nullable Exit<N, M, E> exit, Parts<N, M> parts) {
+      this.before = before;
+      this.title = title;
+      this.exit = exit;
+      this.parts = parts;
+    }
+  }
+
+  /// Returns the states of a path. A state may leave out the channels, so several sequences of
+  /// steps can fit the beginning of a path.
+  static <S, N, M, E> List<Stop<N, M, E>> follow(Scenes<S, N, M, E> scenes, Path<S, E> path) {
+    var stops =
+        scenes.starts().stream()
+            .filter(it -> scenes.state(it).equals(path.initial()))
+            .map(it -> new Stop<N, M, E>(null, "", null, it))
+            .toList();
+    for (var step : path.steps()) {
+      var next = new LinkedHashMap<Parts<N, M>, Stop<N, M, E>>();
+      for (var stop : stops) {
+        var visit = scenes.visit(stop.parts);
+        stop.facts = visit.facts().with(List.of(), visit.exits().size() > 1);
+        visit.exits().forEach((title, it) -> {
+          if (it.move().event().equals(step.event()) && scenes.state(it.next()).equals(step.next())) {
+            next.putIfAbsent(it.next(), new Stop<>(stop, title, it, it.next()));
+          }
+        });
+      }
+      stops = next.values().stream().limit(Walk.MOST_ALTERNATIVES).toList();
+    }
+    var last = stops.getFirst();
+    var visit = scenes.visit(last.parts);
+    last.facts = visit.facts().with(List.of(), !visit.exits().isEmpty());
+    return Stream.iterate(last, it -> it != null, it -> it.before).toList().reversed();
+  }
+
+  /// Returns a trace as JSON for the page.
+  ///
+  /// @param set the protocol's settings, one `name=value` on each line
+  /// @param repeated as for [Walk#diagram]
+  /// @param conclusion the lines that say how the trace ends
+  public static <S, N, M, E> String json(
+      NodeSystem<S, N, M, E> protocol,
+      List<Property<S>> properties,
+      String model,
+      String set,
+      Path<S, E> path,
+      int repeated,
+      List<String> conclusion) {
+    var scenes = new Scenes<>(protocol, properties);
+    var stops = follow(scenes, path);
+    var scene = scenes.scene(stops.getFirst().parts);
+    var json = new PageJson(scenes.nodes, scene);
+    int number = 0;
+    for (var stop : stops) {
+      if (stop.exit != null) {
+        var next = scenes.scene(stop.parts);
+        json.step(scenes.action(stop.title, stop.exit, scene, next), ++number);
+        scene = next;
+      }
+      json.state(requireNonNull(stop.facts));
+    }
+    var claims = properties.stream().map(it -> Claim.of(it, null, null)).toList();
+    var headline = conclusion.stream().findFirst().orElse("");
+    var ending = new PageJson.Ending(headline, conclusion.stream().skip(1).toList(), repeated);
+    return PageJson.packed(model, set, ending, false, json.graph(claims, List.of()));
+  }
+}
