@@ -74,7 +74,8 @@ public final class PageGraph<S, N, M, E> {
     NotEnabled(int index, String title, List<String> enabled) {
       super(
           "step %d, %s, is not enabled; enabled steps: %s"
-              .formatted(index + 1, title, enabled.isEmpty() ? "none" : String.join("; ", enabled)));
+              .formatted(
+                  index + 1, title, enabled.isEmpty() ? "none" : String.join("; ", enabled)));
       this.index = index;
     }
 
@@ -115,10 +116,12 @@ public final class PageGraph<S, N, M, E> {
       if (facts == null && parts != null) {
         var visit = scenes.visit(parts);
         facts = visit.facts();
-        visit.exits().forEach((title, exit) -> {
-          var to = vertex(exit.next());
-          edges.add(new Edge(this, scenes.action(title, exit, scene, to.scene), to));
-        });
+        visit
+            .exits()
+            .forEach((title, exit) -> {
+              var to = vertex(exit.next());
+              edges.add(new Edge(this, scenes.action(title, exit, scene, to.scene), to));
+            });
       }
       return edges;
     }
@@ -139,7 +142,10 @@ public final class PageGraph<S, N, M, E> {
       var truths = kinds.map(it -> it == Property.Kind.ALWAYS || it == Property.Kind.NO_DEADLOCK);
       root.facts = new Facts(truths.toList(), List.of(), List.of(), false, false);
       var orders = new HashMap<Parts<N, M>, String>();
-      for (var start : starts.stream().sorted(comparing(it -> orders.computeIfAbsent(it, scenes::order))).toList()) {
+      for (var start :
+          starts.stream()
+              .sorted(comparing(it -> orders.computeIfAbsent(it, scenes::order)))
+              .toList()) {
         var to = vertex(start);
         var caption = Caption.of("Start " + (root.edges.size() + 1));
         root.edges.add(new Edge(root, root.scene.to(to.scene, caption, false), to));
@@ -175,7 +181,8 @@ public final class PageGraph<S, N, M, E> {
   /// Runs the explorer, which is much faster than the description of each state for the page.
   private StateGraph<S, E> explore(Vertex start) {
     var at = start.equals(root) ? null : start.parts;
-    var system = at == null ? scenes.system : Guard.from(protocol, at.nodes(), at.links(), at.budget());
+    var system =
+        at == null ? scenes.system : Guard.from(protocol, at.nodes(), at.links(), at.budget());
     var limits = new Limits(MOST_STATES, MOST_TIME, Runtime.getRuntime().maxMemory());
     var graph =
         new Explorer(Runtime.getRuntime().availableProcessors())
@@ -185,7 +192,9 @@ public final class PageGraph<S, N, M, E> {
       throw tooManyStates();
     }
     if (!graph.complete()) {
-      throw new TooLarge("its first %,d states have used up the memory or %d seconds".formatted(graph.size(), MOST_TIME.toSeconds()));
+      throw new TooLarge(
+          "its first %,d states have used up the memory or %d seconds"
+              .formatted(graph.size(), MOST_TIME.toSeconds()));
     }
     return graph;
   }
@@ -202,7 +211,9 @@ public final class PageGraph<S, N, M, E> {
           edges.stream()
               .filter(it -> Scenes.tight(it.title()).equals(Scenes.tight(title)))
               .findFirst()
-              .orElseThrow(() -> new NotEnabled(path.size(), title.strip(), edges.stream().map(Edge::title).toList())));
+              .orElseThrow(() ->
+                  new NotEnabled(
+                      path.size(), title.strip(), edges.stream().map(Edge::title).toList())));
     }
     return path;
   }
@@ -237,7 +248,8 @@ public final class PageGraph<S, N, M, E> {
   public Optional<List<String>> way(List<String> titles, String goal) {
     var path = follow(start(titles));
     var test = requireNonNull(goals.get(goal), goal);
-    var found = reach(path.isEmpty() ? root : path.getLast().to, it -> it.satisfies(test), it -> true);
+    var found =
+        reach(path.isEmpty() ? root : path.getLast().to, it -> it.satisfies(test), it -> true);
     var last = found.lastEntry();
     var way = Stream.iterate(last.getValue(), it -> it != null, it -> found.get(it.from));
     return last.getKey().satisfies(test)
@@ -247,7 +259,8 @@ public final class PageGraph<S, N, M, E> {
 
   /// Returns the number of states within the protocol's bound that the starting points reach.
   public int states() {
-    return (int) open.stream().filter(it -> it.parts != null && !requireNonNull(it.facts).cut()).count();
+    return (int)
+        open.stream().filter(it -> it.parts != null && !requireNonNull(it.facts).cut()).count();
   }
 
   /// Returns the graph as JSON for the page.
@@ -270,14 +283,16 @@ public final class PageGraph<S, N, M, E> {
     }
     var graph = json.graph(claims(), goals.keySet());
     if (graph.length() > MOST_TEXT) {
-      throw new TooLarge("its states and steps take more than %d MB".formatted(MOST_TEXT / 1_000_000));
+      throw new TooLarge(
+          "its states and steps take more than %d MB".formatted(MOST_TEXT / 1_000_000));
     }
     return PageJson.packed(model, set, null, open.contains(root), graph);
   }
 
   /// Returns the properties, with the verdicts on liveness if the graph is whole.
   private List<Claim> claims() {
-    if (!open.contains(root) || scenes.properties.stream().noneMatch(it -> it.kind().isLiveness())) {
+    if (!open.contains(root)
+        || scenes.properties.stream().noneMatch(it -> it.kind().isLiveness())) {
       return scenes.properties.stream().map(it -> Claim.of(it, null, null)).toList();
     }
     var result = Check.of(protocol).evaluate(explored == null ? explore(root) : explored);
@@ -290,12 +305,14 @@ public final class PageGraph<S, N, M, E> {
     }
     for (var it : result.violations()) {
       if (it.property().equals(property.name())) {
-        
+
         var trail = PageTrace.follow(scenes, it.withCycle());
         var titles = new ArrayList<String>();
         if (root.parts == null) {
           var first = vertex(trail.getFirst().parts);
-          root.edges.stream().filter(edge -> edge.to.equals(first)).forEach(edge -> titles.add(edge.title()));
+          root.edges.stream()
+              .filter(edge -> edge.to.equals(first))
+              .forEach(edge -> titles.add(edge.title()));
         }
         trail.stream().skip(1).forEach(stop -> titles.add(stop.title));
         return Claim.of(property, new PageJson.Lasso(titles, it.cycle().size()), "violated");

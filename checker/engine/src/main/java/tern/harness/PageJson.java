@@ -157,7 +157,9 @@ final class PageJson {
       for (var component : record.getClass().getRecordComponents()) {
         var part = Names.get(component, record);
         if (part != null && !part.equals(false)) {
-          write(part, out.append((out.length() > begin ? ",\"" : "\"") + component.getName() + "\":"));
+          write(
+              part,
+              out.append((out.length() > begin ? ",\"" : "\"") + component.getName() + "\":"));
         }
       }
       out.append('}');

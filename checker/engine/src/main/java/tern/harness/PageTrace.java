@@ -30,7 +30,11 @@ public final class PageTrace {
     final Parts<N, M> parts;
     @Nullable Facts facts;
 
-    Stop(@Nullable Stop<N, M, E> before, String title, @Nullable Exit<N, M, E> exit, Parts<N, M> parts) {
+    Stop(
+        @Nullable Stop<N, M, E> before,
+        String title,
+        @Nullable Exit<N, M, E> exit,
+        Parts<N, M> parts) {
       this.before = before;
       this.title = title;
       this.exit = exit;
@@ -51,11 +55,14 @@ public final class PageTrace {
       for (var stop : stops) {
         var visit = scenes.visit(stop.parts);
         stop.facts = visit.facts().with(List.of(), visit.exits().size() > 1);
-        visit.exits().forEach((title, it) -> {
-          if (it.move().event().equals(step.event()) && scenes.state(it.next()).equals(step.next())) {
-            next.putIfAbsent(it.next(), new Stop<>(stop, title, it, it.next()));
-          }
-        });
+        visit
+            .exits()
+            .forEach((title, it) -> {
+              if (it.move().event().equals(step.event())
+                  && scenes.state(it.next()).equals(step.next())) {
+                next.putIfAbsent(it.next(), new Stop<>(stop, title, it, it.next()));
+              }
+            });
       }
       stops = next.values().stream().limit(Walk.MOST_ALTERNATIVES).toList();
     }

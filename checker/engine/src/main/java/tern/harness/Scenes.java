@@ -131,14 +131,20 @@ final class Scenes<S, N, M, E> {
     var violated = new ArrayList<String>();
     for (int node = 0; node < parts.nodes().size(); node++) {
       var name = nodes.get(node).name();
-      system.failure(parts.nodes().get(node)).ifPresent(it -> violated.add(name + " has failed: " + it));
+      system
+          .failure(parts.nodes().get(node))
+          .ifPresent(it -> violated.add(name + " has failed: " + it));
     }
     if (alone) {
       moves.clear(); // a state machine's moves are never needed twice
     }
     var exits = new ArrayList<Exit<N, M, E>>();
     if (violated.isEmpty()
-        && !test("The protocol", violated, it -> exits.addAll(walk.exits(it, moves, false)) || true, parts)) {
+        && !test(
+            "The protocol",
+            violated,
+            it -> exits.addAll(walk.exits(it, moves, false)) || true,
+            parts)) {
       exits.addAll(walk.exits(parts, moves, true));
     }
     var state = state(parts);
@@ -201,15 +207,15 @@ final class Scenes<S, N, M, E> {
   /// Returns the action of a step from the scene `before` to the scene `after`.
   Action action(String title, Exit<N, M, E> exit, Scene before, Scene after) {
     var move = exit.move();
-    Object event =
-        move.event() instanceof Unreliable.OfProtocol<?> it ? it.event() : move.event();
+    Object event = move.event() instanceof Unreliable.OfProtocol<?> it ? it.event() : move.event();
     var fault = event instanceof Unreliable.OfNetwork<?> it ? it.fault() : null;
     var letter = exit.message() == null ? null : letter(exit.link(), exit.message());
     if (letter == null && event instanceof ActorEvent.Receive it) { // the network has held it back
       letter = new Letter(it.from().node(), exit.node(), Scene.brief(Cards.text(it.message())));
     }
     boolean lost = move.effects().contains(new Effect.Lose<M>());
-    boolean doubled = fault == Fault.DUPLICATION || move.effects().contains(new Effect.Duplicate<M>());
+    boolean doubled =
+        fault == Fault.DUPLICATION || move.effects().contains(new Effect.Duplicate<M>());
     boolean fails = lost || doubled || fault != null || event instanceof ActorEvent.Crash;
     boolean optional = !move.owed() || event instanceof ActorEvent.Timeout;
     var plain = title(exit).text;

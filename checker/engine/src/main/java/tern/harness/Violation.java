@@ -21,7 +21,8 @@ public record Violation<S, E>(
 
   /// Returns the path followed by one round of the cycle.
   Path<S, E> withCycle() {
-    return new Path<>(path.initial(), Stream.concat(path.steps().stream(), cycle.stream()).toList());
+    return new Path<>(
+        path.initial(), Stream.concat(path.steps().stream(), cycle.stream()).toList());
   }
 
   @Override

@@ -59,7 +59,8 @@ public final class Walk<S, N, M, E> {
   record Parts<N, M>(List<N> nodes, List<List<M>> links, List<Integer> budget) {}
 
   /// A step of a node to the state `next`. It takes `message` from `link`, unless that is negative.
-  record Exit<N, M, E>(int node, int link, @Nullable M message, Move<N, M, E> move, Parts<N, M> next) {}
+  record Exit<N, M, E>(
+      int node, int link, @Nullable M message, Move<N, M, E> move, Parts<N, M> next) {}
 
   /// A message in flight, with the number of the step that sent it.
   private record Sent<M>(M message, int step) {}
@@ -199,7 +200,8 @@ public final class Walk<S, N, M, E> {
   /// Like [#stepsFrom], but returns the parts of each step.
   ///
   /// @param lenient whether to leave out the steps for which the protocol throws
-  List<Exit<N, M, E>> exits(Parts<N, M> from, Map<Object, List<Move<N, M, E>>> known, boolean lenient) {
+  List<Exit<N, M, E>> exits(
+      Parts<N, M> from, Map<Object, List<Move<N, M, E>>> known, boolean lenient) {
     var walk = at(from, known);
     var exits = new ArrayList<Exit<N, M, E>>();
     for (var it : walk.options(lenient)) {
@@ -335,7 +337,8 @@ public final class Walk<S, N, M, E> {
   private List<Move<N, M, E>> moves(
       boolean lenient, Object key, Supplier<List<Move<N, M, E>>> call) {
     var cache = known;
-    return results(lenient, cache == null ? call : () -> cache.computeIfAbsent(key, unused -> call.get()));
+    return results(
+        lenient, cache == null ? call : () -> cache.computeIfAbsent(key, unused -> call.get()));
   }
 
   private boolean canBePaid(Move<N, M, E> move) {

@@ -36,9 +36,9 @@ abstract class PageOptions extends BindingCommand {
       completionCandidates = KnownModels.class,
       description =
           "Open the page on MODEL, so that you can choose each step yourself: a "
-                  + "model name, a .cfg file, an example or a Java class. A .json file that a "
-                  + "failed test has written opens as a trace (default: start with the "
-                  + "lessons).")
+              + "model name, a .cfg file, an example or a Java class. A .json file that a "
+              + "failed test has written opens as a trace (default: start with the "
+              + "lessons).")
   private @Nullable String name;
 
   @Option(
@@ -54,8 +54,8 @@ abstract class PageOptions extends BindingCommand {
       paramLabel = "PREDICATE",
       description =
           "With MODEL: set the task of reaching a state that satisfies PREDICATE, "
-                  + "written as for tern find. A search checks that this is possible "
-                  + "(default: none).")
+              + "written as for tern find. A search checks that this is possible "
+              + "(default: none).")
   private @Nullable String goal;
 
   @Option(
@@ -85,7 +85,9 @@ abstract class PageOptions extends BindingCommand {
     var titles = Stream.of(steps.split(";", -1)).filter(it -> !it.isBlank()).toList();
     var binding = bind(models, name);
     return PageFile.of(
-        binding instanceof ClassBinding own ? data(own, titles) : data((CephBinding) binding, titles));
+        binding instanceof ClassBinding own
+            ? data(own, titles)
+            : data((CephBinding) binding, titles));
   }
 
   private ObjectNode data(CephBinding binding, List<String> titles) {

@@ -16,6 +16,9 @@ public final class BuiltPage {
   /// The name of the self-contained HTML file.
   public static final String FILE = "tern.html";
 
+  /// The name of the HTML file without the kernel and the lessons, for a user's protocol.
+  public static final String VIEWER = "viewer.html";
+
   /// The name of the directory that holds the page as separate files, for a web server.
   public static final String SITE = "site";
 

@@ -22,16 +22,16 @@ public record CephPage(CephBinding binding, Behaviour behaviour) {
     var machine = new KernelMachine(chosen.model());
     var moves = new ArrayList<Behaviour.Move>();
     for (var step : steps) {
-        var state = moves.isEmpty() ? machine.initial() : moves.getLast().next();
-        try {
-          moves.add(findEnabled(machine.moves(state), step, moves.size() + 1));
-        } catch (UserError e) {
-          throw new Corrections(chosen.model(), 0)
-              .follow(new Behaviour(machine.initial(), moves))
-              .explain(step.strip())
-              .map(it -> new UserError("--steps: step " + (moves.size() + 1) + ": " + it, e))
-              .orElse(e);
-        }
+      var state = moves.isEmpty() ? machine.initial() : moves.getLast().next();
+      try {
+        moves.add(findEnabled(machine.moves(state), step, moves.size() + 1));
+      } catch (UserError e) {
+        throw new Corrections(chosen.model(), 0)
+            .follow(new Behaviour(machine.initial(), moves))
+            .explain(step.strip())
+            .map(it -> new UserError("--steps: step " + (moves.size() + 1) + ": " + it, e))
+            .orElse(e);
+      }
     }
     return new CephPage(chosen, new Behaviour(machine.initial(), moves));
   }
@@ -54,10 +54,7 @@ public record CephPage(CephBinding binding, Behaviour behaviour) {
   private static Behaviour.Move findEnabled(List<Behaviour.Move> enabled, String step, int number) {
     var titles = enabled.stream().map(move -> String.valueOf(move.call())).toList();
     int found =
-        titles.stream()
-            .map(CephPage::withoutWhitespace)
-            .toList()
-            .indexOf(withoutWhitespace(step));
+        titles.stream().map(CephPage::withoutWhitespace).toList().indexOf(withoutWhitespace(step));
     if (found < 0) {
       throw new UserError(
           "--steps: step %d, %s, is not enabled; enabled steps: %s"

@@ -48,7 +48,8 @@ public final class PageServer implements AutoCloseable {
     this.live = live;
     this.files = files;
     this.policy =
-        policy(files.getOrDefault(INDEX, ""), files.size() == 1) + (live == null ? "" : "; connect-src 'self'");
+        policy(files.getOrDefault(INDEX, ""), files.size() == 1)
+            + (live == null ? "" : "; connect-src 'self'");
     this.server = server;
   }
 
@@ -68,7 +69,8 @@ public final class PageServer implements AutoCloseable {
     return start(0, site(), json);
   }
 
-  private static PageServer start(int port, Map<String, String> files, @Nullable Supplier<String> live) {
+  private static PageServer start(
+      int port, Map<String, String> files, @Nullable Supplier<String> live) {
     try {
       var server =
           HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), port), 0);

@@ -27,7 +27,8 @@ public final class SavedTrace {
         throw new UserError(
             version > PageTrace.VERSION
                 ? file + " was written by a later release of Tern; open it with that release"
-                : file + " is not the trace of a failed test; open other traces with tern explain FILE --format html");
+                : file
+                    + " is not the trace of a failed test; open other traces with tern explain FILE --format html");
       }
       var graph = json.required("graph");
       graph.required("trace").required("headline").stringValue();

@@ -112,7 +112,8 @@ public record ClassBinding(
 
   /// Returns the error for a protocol that does not fit the page, with ways to make it smaller.
   public UserError tooLarge(PageGraph.TooLarge cause) {
-    var components = system instanceof Record ? system.getClass().getRecordComponents() : new RecordComponent[0];
+    var components =
+        system instanceof Record ? system.getClass().getRecordComponents() : new RecordComponent[0];
     var values = Stream.of(components).map(it -> it.getName() + "=" + Components.read(it, system));
     return new UserError(
         "%s is too large for the page: %s; %s, start later with --steps, or show only a counterexample with tern check %s --format html"
@@ -121,7 +122,9 @@ public record ClassBinding(
                 cause.getMessage(),
                 components.length == 0
                     ? "make it smaller or bound it"
-                    : "choose smaller values with --set (it has " + String.join(", ", values.toList()) + ")",
+                    : "choose smaller values with --set (it has "
+                        + String.join(", ", values.toList())
+                        + ")",
                 arguments()),
         cause);
   }

@@ -117,6 +117,13 @@ record ClassTrace(
   public ObjectNode page() {
     return PageFile.data(
         binding.heading(),
-        PageTrace.json(binding.system(), binding.properties(), binding.name(), binding.settings(), path, repeated, conclusion));
+        PageTrace.json(
+            binding.system(),
+            binding.properties(),
+            binding.name(),
+            binding.settings(),
+            path,
+            repeated,
+            conclusion));
   }
 }

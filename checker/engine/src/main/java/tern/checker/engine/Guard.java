@@ -29,7 +29,12 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
     this(system, foreignSends, List.of(), null, null);
   }
 
-  private Guard(NodeSystem<S, N, M, E> system, boolean foreignSends, List<Predicate<S>> more, Channels.@Nullable Start<N, M> later, @Nullable List<Integer> left) {
+  private Guard(
+      NodeSystem<S, N, M, E> system,
+      boolean foreignSends,
+      List<Predicate<S>> more,
+      Channels.@Nullable Start<N, M> later,
+      @Nullable List<Integer> left) {
     this.system = system;
     this.later = later;
     this.name = name(system);
@@ -53,7 +58,9 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   /// Returns `system` with a guard around it, and with `bounds` in addition to its own.
   public static <S, N, M, E> NodeSystem<S, N, M, E> within(
       NodeSystem<S, N, M, E> system, List<Predicate<S>> bounds) {
-    return bounds.isEmpty() ? of(system) : new Guard<>(system, system instanceof Trusted, bounds, null, null);
+    return bounds.isEmpty()
+        ? of(system)
+        : new Guard<>(system, system instanceof Trusted, bounds, null, null);
   }
 
   /// Returns `system` with a guard around it, and with the given state as its only initial state.

@@ -59,7 +59,7 @@ public final class PageBuild {
   static void write(Path home, String kernel, String data, Path out) throws IOException {
     var build = new PageBuild(home.resolve("checker/page/src/main/web"), kernel);
     build.site(Files.createDirectories(out.resolve(BuiltPage.SITE)), data);
-    OutputFile.write(out.resolve("viewer.html"), build.single(false));
+    OutputFile.write(out.resolve(BuiltPage.VIEWER), build.single(false));
     OutputFile.write(out.resolve(BuiltPage.FILE), PageFile.with(build.single(true), "data", data));
   }
 
