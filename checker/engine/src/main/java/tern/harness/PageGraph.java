@@ -12,9 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
@@ -220,7 +220,7 @@ public final class PageGraph<S, N, M, E> {
 
   /// Searches breadth-first until it finds a state that satisfies `goal`. Returns the states in the
   /// order in which they were found, each with the step that led to it.
-  private LinkedHashMap<Vertex, @Nullable Edge> reach(
+  private SequencedMap<Vertex, @Nullable Edge> reach(
       Vertex start, Predicate<Vertex> goal, Predicate<Edge> allowed) {
     var found = new LinkedHashMap<Vertex, @Nullable Edge>();
     found.put(start, null);
@@ -251,10 +251,11 @@ public final class PageGraph<S, N, M, E> {
     var found =
         reach(path.isEmpty() ? root : path.getLast().to, it -> it.satisfies(test), it -> true);
     var last = found.lastEntry();
-    var way = Stream.iterate(last.getValue(), it -> it != null, it -> found.get(it.from));
-    return last.getKey().satisfies(test)
-        ? Optional.of(way.map(Edge::title).toList().reversed())
-        : Optional.empty();
+    var way = new ArrayList<String>();
+    for (var edge = last.getValue(); edge != null; edge = found.get(edge.from)) {
+      way.add(edge.title());
+    }
+    return last.getKey().satisfies(test) ? Optional.of(way.reversed()) : Optional.empty();
   }
 
   /// Returns the number of states within the protocol's bound that the starting points reach.

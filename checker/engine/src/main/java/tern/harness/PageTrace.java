@@ -2,9 +2,9 @@ package tern.harness;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
@@ -69,7 +69,11 @@ public final class PageTrace {
     var last = stops.getFirst();
     var visit = scenes.visit(last.parts);
     last.facts = visit.facts().with(List.of(), !visit.exits().isEmpty());
-    return Stream.iterate(last, it -> it != null, it -> it.before).toList().reversed();
+    var trail = new ArrayList<Stop<N, M, E>>();
+    for (var it = last; it != null; it = it.before) {
+      trail.add(it);
+    }
+    return trail.reversed();
   }
 
   /// Returns a trace as JSON for the page.

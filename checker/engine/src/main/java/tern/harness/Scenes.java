@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
@@ -139,12 +138,10 @@ final class Scenes<S, N, M, E> {
       moves.clear(); // a state machine's moves are never needed twice
     }
     var exits = new ArrayList<Exit<N, M, E>>();
-    if (violated.isEmpty()
-        && !test(
-            "The protocol",
-            violated,
-            it -> exits.addAll(walk.exits(it, moves, false)) || true,
-            parts)) {
+    try {
+      exits.addAll(violated.isEmpty() ? walk.exits(parts, moves, false) : List.of());
+    } catch (RuntimeException | Error e) {
+      violated.add(sentence("The protocol", e));
       exits.addAll(walk.exits(parts, moves, true));
     }
     var state = state(parts);
@@ -152,11 +149,15 @@ final class Scenes<S, N, M, E> {
     boolean cut = stops && Bounded.excludes(Bounded.of(system), state);
     var truths = new ArrayList<Boolean>();
     for (var it : properties) {
-      int before = violated.size();
       boolean deadlock = it.kind() == Kind.NO_DEADLOCK;
-      boolean holds = (deadlock && (!stops || cut)) || test(it.name(), violated, it.test(), state);
-      if (!holds && violated.size() == before && (deadlock || it.kind() == Kind.ALWAYS)) {
-        violated.add(it.name() + " does not hold" + (deadlock ? ": no step is enabled" : ""));
+      boolean holds = false;
+      try {
+        holds = (deadlock && (!stops || cut)) || it.test().test(state);
+        if (!holds && (deadlock || it.kind() == Kind.ALWAYS)) {
+          violated.add(it.name() + " does not hold" + (deadlock ? ": no step is enabled" : ""));
+        }
+      } catch (RuntimeException | Error e) {
+        violated.add(sentence(it.name(), e));
       }
       truths.add(holds);
     }
@@ -164,17 +165,12 @@ final class Scenes<S, N, M, E> {
     return new Visit<>(titled(exits), new Facts(truths, List.of(), sentences, false, cut));
   }
 
-  /// Calls a user's code. If that throws, adds a sentence to `violated` and returns false.
-  private static <T> boolean test(String who, List<String> violated, Predicate<T> test, T value) {
-    try {
-      return test.test(value);
-    } catch (RuntimeException | Error e) {
-      if (!Thrown.isViolation(e)) {
-        throw e;
-      }
-      violated.add(who + " throws " + Thrown.of("", e).description());
-      return false;
+  /// Describes an exception of a user's code, or rethrows it if it is no violation.
+  private static String sentence(String subject, Throwable e) {
+    if (!Thrown.isViolation(e)) {
+      throw new Turn.Failure("", e).rethrow();
     }
+    return subject + " throws " + Thrown.of("", e).description();
   }
 
   private Map<String, Exit<N, M, E>> titled(List<Exit<N, M, E>> exits) {
