@@ -13,6 +13,9 @@ import org.teavm.jso.JSExport;
 import tern.kernel.Repair;
 import tern.kernel.invariant.Invariants;
 import tern.words.format.InForce;
+import tern.words.play.Move;
+import tern.words.play.Search;
+import tern.words.play.Setting;
 import tern.words.situation.Completion;
 import tern.words.situation.Vocabulary;
 
@@ -50,7 +53,7 @@ public final class Main {
   ///
   /// @param config the constants of the model, one `NAME=VALUE` on each line
   /// @param repairs the enabled repairs: space-separated names, `all`, or `all -NAME ...`
-  /// @param rules the [Rule]s that are switched off, such as `order loss`
+  /// @param rules the rules that are switched off, such as `order loss`
   /// @param remedies space-separated pairs `PROPERTY=REPAIR`, each naming the repair that removes a
   ///   violation
   @JSExport

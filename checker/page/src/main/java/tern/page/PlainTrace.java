@@ -11,6 +11,7 @@ import tern.checker.value.Diff;
 import tern.checker.value.Value;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Trace;
+import tern.words.play.RuleBreach;
 import tern.words.story.Node;
 import tern.words.story.Story;
 import tern.words.why.Endings;

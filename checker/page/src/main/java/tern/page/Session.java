@@ -19,6 +19,10 @@ import tern.tla.trace.Behaviour;
 import tern.words.causality.Breach;
 import tern.words.codec.Names;
 import tern.words.correction.Corrections;
+import tern.words.play.Move;
+import tern.words.play.RuleBreach;
+import tern.words.play.Run;
+import tern.words.play.Setting;
 import tern.words.story.Beliefs;
 import tern.words.story.InFlight;
 import tern.words.waiting.WaitingReport;
@@ -157,7 +161,7 @@ final class Session {
   }
 
   /// Describes the violation after `at` steps, or returns null if there is none. The description
-  /// includes the cause only if no step so far has broken a [Rule], because causes can be traced
+  /// includes the cause only if no step so far has broken a rule, because causes can be traced
   /// only through steps that the kernel allows.
   private @Nullable Map<String, Object> ending(int at) {
     var breaches = Breach.in(model, run.state(Math.max(0, at - 1)), run.state(at));
@@ -226,7 +230,7 @@ final class Session {
   }
 
   /// Returns what each rank is waiting for in the state after `at` steps. The analysis normally
-  /// also uses those steps, to find out when each wait began. If one of them broke a [Rule], it
+  /// also uses those steps, to find out when each wait began. If one of them broke a rule, it
   /// uses only the state.
   List<Map<String, Object>> waits(int at) {
     var all = new ArrayList<Map<String, Object>>();

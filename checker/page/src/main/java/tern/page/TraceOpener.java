@@ -19,6 +19,7 @@ import tern.words.correction.StoredTrace;
 import tern.words.format.InForce;
 import tern.words.format.TraceFile;
 import tern.words.format.TraceFormat;
+import tern.words.play.Setting;
 import tern.words.story.Actions;
 import tern.words.why.Ending;
 import tern.words.why.TraceClaims;

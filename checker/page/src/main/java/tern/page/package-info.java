@@ -2,9 +2,7 @@
 /// compiled to JavaScript, and also runs on a JVM for the tests.
 ///
 /// ```text
-/// page ──Main──▶ Run ──▶ RunDescription ──▶ Json ──▶ page
-///                 │  Network, RuleViolations: the steps that break a rule
-///                 └──▶ Search: a shortest path from the current state to a situation
+/// page ──Main──▶ tern.words.play.Run ──▶ RunDescription ──▶ Json ──▶ page
 /// ```
 ///
 /// Internal: this package may change with any release.

@@ -17,6 +17,8 @@ import tern.checker.lesson.Lesson;
 import tern.checker.lesson.Task;
 import tern.kernel.Repair;
 import tern.page.build.Exercise;
+import tern.words.play.Search;
+import tern.words.play.Setting;
 
 /// Checks every goal, answer and step count of the lessons and exercises by a search on the kernel.
 final class LessonsTest {

@@ -1,4 +1,4 @@
-package tern.page;
+package tern.words.play;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -7,43 +7,43 @@ import tern.kernel.cluster.Cluster;
 
 /// A run of the protocol on the browser page: the steps that the user has taken, and the resulting
 /// states.
-final class Run {
+public final class Run {
   private final Setting setting;
   private final List<Cluster> states = new ArrayList<>();
   private final List<Move> moves = new ArrayList<>();
 
-  Run(Setting setting) {
+  public Run(Setting setting) {
     this.setting = setting;
     states.add(Cluster.initial(setting.model()));
   }
 
-  Setting setting() {
+  public Setting setting() {
     return setting;
   }
 
   /// Returns the steps taken, in order.
-  List<Move> moves() {
+  public List<Move> moves() {
     return Collections.unmodifiableList(moves);
   }
 
   /// Returns the state after the given number of steps.
-  Cluster state(int steps) {
+  public Cluster state(int steps) {
     return states.get(steps);
   }
 
-  Cluster last() {
+  public Cluster last() {
     return states.getLast();
   }
 
   /// Returns the steps that are possible after the given number of steps.
-  List<Move> next(int steps) {
+  public List<Move> next(int steps) {
     return setting.moves(state(steps));
   }
 
   /// Takes the step with this title, such as `ExportDir(r0, /a, r1)`. Spaces are ignored.
   ///
   /// @return whether the step was possible
-  boolean take(String title) {
+  public boolean take(String title) {
     var wanted = withoutSpaces(title);
     for (var move : next(moves.size())) {
       if (withoutSpaces(move.title()).equals(wanted)) {
@@ -60,7 +60,7 @@ final class Run {
   }
 
   /// Truncates the run to its first `steps` steps.
-  void back(int steps) {
+  public void back(int steps) {
     while (moves.size() > steps) {
       moves.removeLast();
       states.removeLast();

@@ -1,4 +1,4 @@
-package tern.page;
+package tern.words.play;
 
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
@@ -11,22 +11,22 @@ import tern.words.story.Actions;
 /// @param from the state to which the event is applied. If the step reorders or duplicates a
 ///   message, this state already includes that change to the channel.
 /// @param next the resulting state
-record Move(Event event, RuleBreach ruleBreach, Cluster from, Cluster next) {
+public record Move(Event event, RuleBreach ruleBreach, Cluster from, Cluster next) {
   private static final EventCodec EVENTS = new EventCodec();
 
   /// Returns the spec's action for this step's event.
-  Call call() {
+  public Call call() {
     return call(event);
   }
 
-  static Call call(Event event) {
+  public static Call call(Event event) {
     var call = EVENTS.encode(event);
     return Actions.call(call.name(), call.parameters());
   }
 
   /// Returns the step's title, such as `HandleExportCancel(r1, r0)`, with a suffix if the step
   /// breaks a rule.
-  String title() {
+  public String title() {
     return call() + ruleBreach.suffix();
   }
 }

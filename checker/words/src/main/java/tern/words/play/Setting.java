@@ -1,4 +1,4 @@
-package tern.page;
+package tern.words.play;
 
 import io.vavr.collection.TreeSet;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import tern.words.situation.Situation;
 import tern.words.situation.Vocabulary;
 
 /// The conditions of a run: a model with its enabled repairs, and the rules that are switched off.
-record Setting(Model model, Set<Rule> broken) {
+public record Setting(Model model, Set<Rule> broken) {
   private static final String ALL = "all";
 
   /// Parses the conditions of a run. Invalid input causes an exception whose message can be shown
@@ -27,7 +27,7 @@ record Setting(Model model, Set<Rule> broken) {
   /// @param repairs space-separated names, `all`, or `all -NAME ...`; if blank, the repairs in
   ///   `config` apply
   /// @param rules the space-separated rules that are switched off
-  static Setting of(String config, String repairs, String rules) {
+  public static Setting of(String config, String repairs, String rules) {
     var constants = ConstantLines.read(config);
     if (!repairs.isBlank()) {
       constants.put("Repairs", inForce(repairs));
@@ -58,7 +58,7 @@ record Setting(Model model, Set<Rule> broken) {
 
   /// Returns all steps that are possible in `cluster`, including those that break a switched-off
   /// rule.
-  List<Move> moves(Cluster cluster) {
+  public List<Move> moves(Cluster cluster) {
     var moves = new ArrayList<Move>();
     for (var step : cluster.steps(model)) {
       moves.add(new Move(step.event(), RuleBreach.NONE, cluster, step.next()));
@@ -72,7 +72,7 @@ record Setting(Model model, Set<Rule> broken) {
 
   /// Parses a state predicate in the language of `tern find`. An empty text matches any state with
   /// a violation.
-  Predicate<Cluster> situation(String text) {
+  public Predicate<Cluster> situation(String text) {
     return text.isBlank()
         ? cluster -> !Breach.in(model, cluster, cluster).isEmpty()
         : Situation.parse(text, Vocabulary.of(model)).in(model);

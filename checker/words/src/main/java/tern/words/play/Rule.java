@@ -1,4 +1,4 @@
-package tern.page;
+package tern.words.play;
 
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -6,7 +6,7 @@ import java.util.Set;
 
 /// An assumption of the protocol that the user of the browser page can switch off, to see what goes
 /// wrong without it. The kernel itself has no such switches.
-enum Rule {
+public enum Rule {
   /// Messages between two ranks arrive in the order in which they were sent.
   ORDER,
   /// No message is lost.

@@ -1,4 +1,4 @@
-package tern.page;
+package tern.words.play;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,18 +1,18 @@
-package tern.page;
+package tern.words.play;
 
 import java.util.Locale;
 
 /// The way in which a step breaks a [Rule], if it breaks one.
 ///
 /// @param place the position, from 1, of the step's message in its channel
-record RuleBreach(Kind kind, int place) {
+public record RuleBreach(Kind kind, int place) {
   /// The value for a step that breaks no rule.
-  static final RuleBreach NONE = new RuleBreach(Kind.NONE, 1);
+  public static final RuleBreach NONE = new RuleBreach(Kind.NONE, 1);
 
   /// The ways in which a step can break a rule. Each has one template for the step's label and one
   /// for its explanation. In a template, `@` stands for the text that the step would have if it
   /// broke no rule.
-  enum Kind {
+  public enum Kind {
     NONE("@", "@"),
     OVERTAKES("@, out of order", "This message has overtaken an earlier one. @"),
     LOST("@, lost", "The network loses the message, and nobody notices."),
@@ -32,18 +32,18 @@ record RuleBreach(Kind kind, int place) {
     }
   }
 
-  String label(String usual) {
+  public String label(String usual) {
     return kind.label.replace("@", usual);
   }
 
-  String sentence(String usual) {
+  public String sentence(String usual) {
     return kind.sentence.replace("@", usual);
   }
 
   /// Returns the suffix that is added to the title of a step that breaks a rule. For example,
   /// `~lost` marks a lost message, and `~2` a message that is received from the second position of
   /// its channel. The suffix is empty for a normal step.
-  String suffix() {
+  public String suffix() {
     return switch (kind) {
       case NONE -> "";
       case OVERTAKES -> "~" + place;

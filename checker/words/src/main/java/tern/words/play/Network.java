@@ -1,4 +1,4 @@
-package tern.page;
+package tern.words.play;
 
 import io.vavr.collection.Vector;
 import java.util.ArrayList;

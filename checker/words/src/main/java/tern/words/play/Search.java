@@ -1,4 +1,4 @@
-package tern.page;
+package tern.words.play;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import tern.kernel.cluster.Cluster;
 
 /// A breadth-first search for a shortest path from a state to any state that satisfies a goal.
-final class Search {
+public final class Search {
   /// The number of states that a search expands between two progress reports.
   private static final int INTERVAL = 250;
 
@@ -19,8 +19,8 @@ final class Search {
   /// @param path the steps that lead to the goal state; empty if none was reached
   /// @param states the number of distinct states that the search has seen
   /// @param complete whether the search has expanded every reachable state
-  record Result(boolean found, List<Move> path, int states, boolean complete) {
-    Result {
+  public record Result(boolean found, List<Move> path, int states, boolean complete) {
+    public Result {
       path = List.copyOf(path);
     }
   }
@@ -28,7 +28,7 @@ final class Search {
   /// A callback for the progress of a search. It receives the number of states expanded so far
   /// (`done`) and the number of distinct states seen (`found`).
   @FunctionalInterface
-  interface Progress {
+  public interface Progress {
     void update(int done, int found);
   }
 
@@ -42,7 +42,7 @@ final class Search {
   /// Searches from `start` for a state that satisfies `goal`.
   ///
   /// @param limit the maximum number of states to expand
-  static Result find(
+  public static Result find(
       Setting setting, Cluster start, Predicate<Cluster> goal, int limit, Progress progress) {
     return new Search().run(setting, start, goal, limit, progress);
   }
