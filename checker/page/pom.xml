@@ -110,6 +110,7 @@
               <arguments>
                 <argument>-XX:+UseParallelGC</argument>
                 <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-Dtern.home=${maven.multiModuleProjectDirectory}</argument>
                 <argument>-cp</argument>
                 <classpath/>
                 <argument>tern.page.build.PageBuild</argument>

@@ -161,8 +161,8 @@ final class Session {
   }
 
   /// Describes the violation after `at` steps, or returns null if there is none. The description
-  /// includes the cause only if no step so far has broken a rule, because causes can be traced
-  /// only through steps that the kernel allows.
+  /// includes the cause only if no step so far has broken a rule, because causes can be traced only
+  /// through steps that the kernel allows.
   private @Nullable Map<String, Object> ending(int at) {
     var breaches = Breach.in(model, run.state(Math.max(0, at - 1)), run.state(at));
     if (breaches.isEmpty()) {
@@ -230,8 +230,8 @@ final class Session {
   }
 
   /// Returns what each rank is waiting for in the state after `at` steps. The analysis normally
-  /// also uses those steps, to find out when each wait began. If one of them broke a rule, it
-  /// uses only the state.
+  /// also uses those steps, to find out when each wait began. If one of them broke a rule, it uses
+  /// only the state.
   List<Map<String, Object>> waits(int at) {
     var all = new ArrayList<Map<String, Object>>();
     var path = isReliable(at) ? path(at) : new Path<Cluster, Event>(run.state(at), List.of());

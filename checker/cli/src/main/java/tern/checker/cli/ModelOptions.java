@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -78,6 +79,11 @@ public final class ModelOptions {
         .filter(entry -> entry.size() == Manifest.Size.DEFAULT)
         .map(Manifest.Entry::name)
         .toList();
+  }
+
+  /// Returns the model with the given name or file path, with only `set` applied.
+  public static CephBinding with(String name, SortedMap<String, String> set) {
+    return new ModelOptions().chooseForSpec(name, new TraceHead(name, null, List.of(), set, null));
   }
 
   /// Returns the model with the given name or file path, with the options applied.

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.net.URLEncoder;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
@@ -17,6 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.ceph.CephBinding;
 import tern.checker.check.Units;
+import tern.checker.lesson.Course;
 import tern.checker.page.Browser;
 import tern.checker.page.CephPage;
 import tern.checker.page.PageFile;
@@ -24,6 +26,7 @@ import tern.checker.page.PageServer;
 import tern.checker.page.SavedTrace;
 import tern.checker.userclass.ClassBinding;
 import tern.harness.PageGraph;
+import tern.harness.Plain;
 import tern.tla.UserError;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -59,6 +62,15 @@ abstract class PageOptions extends BindingCommand {
   private @Nullable String goal;
 
   @Option(
+      names = "--lesson",
+      arity = "1..*",
+      paramLabel = "FILE",
+      description =
+          "Check the lessons in these Markdown files by search, and show them in this order. "
+              + "MODEL is the protocol of the tasks that name none (default: Tern's own lessons).")
+  private List<Path> lessons = new ArrayList<>();
+
+  @Option(
       names = "--port",
       paramLabel = "PORT",
       description = "Serve the page on PORT; 0 selects any free port (default: ${DEFAULT-VALUE}).")
@@ -76,6 +88,9 @@ abstract class PageOptions extends BindingCommand {
 
   /// Returns the page as one file, or null if the options ask only for Tern's own lessons.
   @Nullable String page() {
+    if (!lessons.isEmpty()) {
+      return course().page();
+    }
     if (name == null || name.endsWith(".json")) {
       refuse(
           option -> !option.matches("--output|--serve|--port"),
@@ -88,6 +103,25 @@ abstract class PageOptions extends BindingCommand {
         binding instanceof ClassBinding own
             ? data(own, titles)
             : data((CephBinding) binding, titles));
+  }
+
+  private Course course() {
+    refuse(
+        option -> option.matches("--steps|--goal"),
+        "%s cannot be combined with --lesson; a task has the settings begin and goal");
+    refuse(
+        option -> name == null && option.matches("--set|--protocol|--repair"),
+        "%s requires a model or a class before --lesson");
+    var course =
+        new Course(
+            name == null ? null : bind(models, name),
+            (model, set) -> isClass(model) ? load(model, set) : ModelOptions.with(model, set));
+    for (int i = 0; i < lessons.size(); i++) {
+      var lesson = course.add(lessons.get(i), String.valueOf(i + 1));
+      err().println(Plain.of(lessons.get(i) + ": checked by search: " + lesson.summary()));
+      err().flush();
+    }
+    return course;
   }
 
   private ObjectNode data(CephBinding binding, List<String> titles) {

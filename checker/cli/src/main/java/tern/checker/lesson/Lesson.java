@@ -1,14 +1,9 @@
 package tern.checker.lesson;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// A lesson in the form that the page reads. The texts are [Prose].
@@ -27,37 +22,19 @@ public record Lesson(
   /// The general idea that a lesson illustrates, such as a commit point.
   public record Concept(String name, List<Object> text) {}
 
-  /// Returns all lessons of the repository at `home`, in order.
-  public static List<Lesson> all(Path home) {
-    var all = new ArrayList<Lesson>();
-    try (var files = Files.list(home.resolve("checker/page/src/main/lessons"))) {
-      for (var path : files.filter(it -> it.toString().endsWith(".md")).sorted().toList()) {
-        var file = LessonFile.read(path);
-        var parts = new LinkedHashMap<String, Task>();
-        file.parts()
-            .forEach((key, it) ->
-                parts.put(
-                    key,
-                    it.task(
-                        it.get("model").value(),
-                        String.join(
-                            "\n", it.list("set").stream().map(Section.Entry::value).toList()),
-                        it.list("begin").stream().map(Section.Entry::value).toList(),
-                        it.get("steps").value().matches("\\d+")
-                            ? Integer.parseInt(it.get("steps").value())
-                            : Task.NEVER)));
-        all.add(
-            new Lesson(
-                file.id(),
-                String.valueOf(all.size() + 1),
-                file.title(),
-                file.idea(),
-                parts,
-                file.concept()));
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return all;
+  /// Returns the results of the searches, such as `Try it takes 7 steps, Predict is unreachable`.
+  public String summary() {
+    return parts.entrySet().stream()
+        .map(it ->
+            LessonFile.heading(it.getKey())
+                + (it.getValue().steps() == Task.NEVER
+                    ? " is unreachable"
+                    : " takes " + steps(it.getValue().steps())))
+        .collect(Collectors.joining(", "));
+  }
+
+  /// Returns a number of steps in words.
+  public static String steps(int count) {
+    return count + (count == 1 ? " step" : " steps");
   }
 }

@@ -86,6 +86,11 @@ record LessonFile(
         path, id(path), Prose.plain(top.removeFirst()), Prose.of(top), parts, concept);
   }
 
+  /// Returns the heading of the part with this key.
+  static String heading(String part) {
+    return HEADINGS.get(PARTS.indexOf(part));
+  }
+
   /// Splits the blocks before the title and before each section's heading.
   private static List<List<Node>> split(Path path, List<Node> blocks) {
     if (blocks.isEmpty()

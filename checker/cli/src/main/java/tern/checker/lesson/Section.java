@@ -5,10 +5,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import tern.tla.UserError;
 import tern.tla.config.Excerpt;
 import tern.tla.config.Nearest;
+import tern.words.situation.Situation;
 
 /// A task as a lesson file states it, before a search has checked it.
 ///
@@ -25,6 +27,15 @@ record Section(String place, List<Entry> entries, List<Object> text, List<Object
   record Entry(String place, String name, String value) {
     UserError error(String problem) {
       return new UserError(place + ": " + name + ": " + problem);
+    }
+
+    /// Returns the result of some work on this setting, and adds the place to its error.
+    <T> T attempt(Supplier<T> work) {
+      try {
+        return work.get();
+      } catch (UserError | Situation.BadSituation e) {
+        throw error(String.valueOf(e.getMessage()));
+      }
     }
   }
 
@@ -99,18 +110,55 @@ record Section(String place, List<Entry> entries, List<Object> text, List<Object
         .strip();
   }
 
-  /// Returns the task for the page.
-  Task task(String model, String set, List<String> begin, int steps) {
+  /// Checks the task by search, and returns it in the page's form.
+  ///
+  /// @param question whether the task is a prediction, whose goal may be unreachable
+  Task checked(Referee referee, boolean question) {
+    var answer = get("answer");
+    var steps = get("steps");
+    var said = answer.value().toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+    if (entry("answer").isPresent() && !(question && said.matches("yes|no"))) {
+      throw answer.error(question ? "expected yes or no" : "belongs only in ## Predict");
+    }
+    if (question && said.isEmpty() && steps.value().isEmpty()) {
+      throw new UserError(place + ": no answer; add - answer: yes or - answer: no");
+    }
+    var begin = referee.begin(this);
+    var way = referee.way(this, begin);
+    int length = way.map(List::size).orElse(Task.NEVER);
+    var fact =
+        way.map(it ->
+                "a shortest way to the goal has %s: %s"
+                    .formatted(Lesson.steps(length), String.join("; ", it)))
+            .orElse("no order of steps reaches the goal");
+    if (length == 0) {
+      throw get("goal")
+          .error("it holds before the first step; change the goal or the starting point");
+    }
+    if (way.isEmpty() && !question) {
+      throw get("goal")
+          .error(fact + "; check its values, set and begin, or ask for it in ## Predict");
+    }
+    if (said.equals(way.isEmpty() ? "yes" : "no")) {
+      throw answer.error("%s is wrong: %s".formatted(said, fact));
+    }
+    if (entry("steps").isPresent()
+        && !steps.value().equalsIgnoreCase(way.isEmpty() ? "never" : String.valueOf(length))) {
+      throw steps.error(
+          "expected %s, because %s".formatted(way.isEmpty() ? "never" : length, fact));
+    }
     var rule = entry("rule").stream().flatMap(it -> Prose.blocks(it.value()).stream());
+    var sentence = Prose.of(rule.flatMap(it -> Prose.children(it).stream()).toList());
+    var on = referee.setup();
     return new Task(
-        model,
-        set,
-        get("repairs").value(),
-        get("rules").value(),
-        Prose.of(rule.flatMap(it -> Prose.children(it).stream()).toList()),
+        on.model(),
+        on.set(),
+        on.repairs(),
+        on.rules(),
+        sentence,
         begin,
         get("goal").value(),
-        steps,
+        length,
         text,
         done);
   }

@@ -112,21 +112,25 @@ public record ClassBinding(
 
   /// Returns the error for a protocol that does not fit the page, with ways to make it smaller.
   public UserError tooLarge(PageGraph.TooLarge cause) {
+    return new UserError(
+        "%s, start later with --steps, or show only a counterexample with tern check %s --format html"
+            .formatted(tooLarge(cause, "--set"), arguments()),
+        cause);
+  }
+
+  /// Says that the protocol does not fit the page, and names the values that `option` can change.
+  public String tooLarge(PageGraph.TooLarge cause, String option) {
     var components =
         system instanceof Record ? system.getClass().getRecordComponents() : new RecordComponent[0];
     var values = Stream.of(components).map(it -> it.getName() + "=" + Components.read(it, system));
-    return new UserError(
-        "%s is too large for the page: %s; %s, start later with --steps, or show only a counterexample with tern check %s --format html"
-            .formatted(
-                name,
-                cause.getMessage(),
-                components.length == 0
-                    ? "make it smaller or bound it"
-                    : "choose smaller values with --set (it has "
-                        + String.join(", ", values.toList())
-                        + ")",
-                arguments()),
-        cause);
+    return "%s is too large for the page: %s; %s"
+        .formatted(
+            name,
+            cause.getMessage(),
+            components.length == 0
+                ? "make it smaller or bound it"
+                : "choose smaller values with %s (it has %s)"
+                    .formatted(option, String.join(", ", values.toList())));
   }
 
   /// Returns the initial state, or the first if there are several.

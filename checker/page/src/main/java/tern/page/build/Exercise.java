@@ -1,25 +1,39 @@
 package tern.page.build;
 
+import static java.util.Comparator.comparingDouble;
+import static java.util.Comparator.comparingInt;
+import static java.util.stream.Collectors.averagingInt;
+
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Witness;
+import tern.checker.lesson.Course;
+import tern.checker.lesson.Lesson;
 import tern.checker.lesson.Prose;
 import tern.checker.lesson.Task;
 import tern.checker.model.Manifest.Protocol;
-import tern.kernel.Repair;
+import tern.checker.model.ModelFile;
+import tern.tla.TextFiles;
+import tern.tla.UserError;
+import tern.words.play.Run;
+import tern.words.play.Search;
+import tern.words.play.Setting;
+import tools.jackson.databind.json.JsonMapper;
 
 /// An exercise in which the page's user reproduces a finding: a protocol defect that Tern has
 /// found. The exercise starts near the end of the defect's counterexample, and the user must find
 /// the remaining steps.
 ///
 /// @param id the name of the repair that fixes the defect
-/// @param title a description of the failure
+/// @param title a short title, from `exercises.json`, which also gives the `group`
+/// @param consequence a description of the failure
+/// @param level the difficulty, from 1 to 3
 /// @param seen the symptoms that an operator would see
 /// @param evidence the evidence on real Ceph, in a few words
 /// @param name the name of the finding, as the commands take it
@@ -28,6 +42,9 @@ import tern.kernel.Repair;
 public record Exercise(
     String id,
     String title,
+    String consequence,
+    String group,
+    int level,
     String seen,
     String evidence,
     String name,
@@ -36,30 +53,52 @@ public record Exercise(
   /// The maximum number of a counterexample's final steps that an exercise leaves to the user.
   private static final int LEFT = 5;
 
-  /// Returns one exercise for each repair, shortest first. If a repair fixes several findings
-  /// (known defects), the exercise uses the first of them.
+  /// The numbers of states below which an exercise has the level 1 and the level 2.
+  private static final int EASY = 30;
+
+  private static final int MODERATE = 100;
+
+  /// An exercise with its difficulty: the number of states that a search meets before the goal.
+  private record Rated(Exercise exercise, int states) {}
+
+  /// Returns one exercise for each repair. The groups are sorted by their mean level, and their
+  /// exercises by difficulty. If a repair fixes several findings, the exercise uses the first.
   public static List<Exercise> all(Path home) {
     var spec = home.resolve("spec");
-    var exercises = new LinkedHashMap<Repair, Exercise>();
     var findings = Findings.of(spec);
+    var witnesses = new HashMap<String, Witness>();
     Witness.all(spec, findings)
-        .forEach(it -> exercises.putIfAbsent(it.finding().repair(), of(it, findings)));
-    return exercises.values().stream()
-        .sorted(Comparator.comparingInt(it -> it.task().begin().size()))
-        .toList();
+        .forEach(it -> witnesses.putIfAbsent(it.finding().repair().toString(), it));
+    var file = home.resolve(PageData.LESSONS).resolve("exercises.json");
+    var groups = new ArrayList<List<Exercise>>();
+    for (var group : JsonMapper.shared().readTree(TextFiles.read(file)).properties()) {
+      var rated = new ArrayList<Rated>();
+      for (var title : group.getValue().properties()) {
+        var witness = witnesses.remove(title.getKey());
+        if (witness == null) {
+          throw new UserError(file + ": " + title.getKey() + " is no repair, or is listed twice");
+        }
+        rated.add(of(spec, witness, findings, group.getKey(), title.getValue().asString()));
+      }
+      groups.add(rated.stream().sorted(comparingInt(Rated::states)).map(Rated::exercise).toList());
+    }
+    if (!witnesses.isEmpty()) {
+      throw new UserError(file + ": add a title for " + String.join(", ", witnesses.keySet()));
+    }
+    groups.sort(comparingDouble(it -> it.stream().collect(averagingInt(Exercise::level))));
+    return groups.stream().flatMap(List::stream).toList();
   }
 
-  /// Returns the description of a finding (a known defect) for use as a title. The page does not
-  /// list the names of findings, so a reference to another finding is replaced by that finding's
-  /// description.
-  private static String title(Finding finding, Findings findings) {
-    var title = finding.consequence();
+  /// Returns the description of a finding (a known defect). The page does not list the names of
+  /// findings, so a reference to another finding is replaced by that finding's description.
+  private static String consequence(Finding finding, Findings findings) {
+    var text = finding.consequence();
     for (var other : findings.all()) {
-      title =
-          title.replace(
+      text =
+          text.replace(
               "As " + other.name() + ",", other.consequence() + " This finding is the same,");
     }
-    return title;
+    return text;
   }
 
   /// Returns the names of all findings, withdrawn ones included, that have the same repair.
@@ -82,33 +121,50 @@ public record Exercise(
     return aliases;
   }
 
-  private static Exercise of(Witness witness, Findings findings) {
+  private static Rated of(
+      Path spec, Witness witness, Findings findings, String group, String title) {
     var finding = witness.finding();
-    int left = Math.min(LEFT, witness.length());
     var begin =
         witness.behaviour().moves().stream()
-            .limit(witness.length() - left)
+            .limit(Math.max(0, witness.length() - LEFT))
             .map(move -> String.valueOf(move.call()))
             .toList();
+    var set = String.join("\n", finding.changes());
+    var repairs = finding.protocol() == Protocol.SEED ? "" : "all -" + finding.repair();
+    var constants = Course.constants(ModelFile.find(spec.resolve("models"), finding.model()));
+    var setting = Setting.of(constants + "\n" + set, repairs, "");
+    var run = new Run(setting);
+    boolean begun = begin.stream().allMatch(run::take);
+    var goal = setting.situation(finding.situation());
+    var result = Search.find(setting, run.last(), goal, Search.LIMIT, (_, _) -> {});
+    int steps = result.path().size();
+    if (!begun || steps == 0) {
+      throw new UserError("the page cannot solve the exercise for " + finding.name());
+    }
     var task =
         new Task(
             finding.model(),
-            String.join("\n", finding.changes()),
-            finding.protocol() == Protocol.SEED ? "" : "all -" + finding.repair(),
+            set,
+            repairs,
             "",
             List.of(),
             begin,
             finding.situation(),
-            left,
-            Prose.of("Reproduce this finding. It is at most " + left + " steps away."),
+            steps,
+            Prose.of("Reproduce this finding. It is " + Lesson.steps(steps) + " away."),
             Prose.of("The repair `" + finding.repair() + "`: " + finding.repair().sentence()));
-    return new Exercise(
-        finding.repair().toString(),
-        title(finding, findings),
-        finding.seen(),
-        finding.evidence().summary(),
-        finding.name(),
-        aliases(finding, findings),
-        task);
+    var exercise =
+        new Exercise(
+            finding.repair().toString(),
+            title,
+            consequence(finding, findings),
+            group,
+            result.states() < EASY ? 1 : result.states() < MODERATE ? 2 : 3,
+            finding.seen(),
+            finding.evidence().summary(),
+            finding.name(),
+            aliases(finding, findings),
+            task);
+    return new Rated(exercise, result.states());
   }
 }

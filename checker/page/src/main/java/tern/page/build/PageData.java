@@ -1,16 +1,23 @@
 package tern.page.build;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import tern.checker.cli.ModelOptions;
 import tern.checker.docs.ActionSources;
-import tern.checker.lesson.Lesson;
+import tern.checker.lesson.Course;
 import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Entry;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
-import tern.words.codec.ConstantLines;
-import tern.words.codec.ModelCodec;
+import tern.checker.userclass.ClassBinding;
+import tern.checker.userclass.ClassPath;
+import tern.checker.userclass.Examples;
 import tern.words.story.Actions;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -19,7 +26,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Collects the page's static data: lessons, models, findings, the source locations of actions, and
 /// the glossary.
-final class PageData {
+public final class PageData {
+  static final String LESSONS = "checker/page/src/main/lessons";
+
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
@@ -36,12 +45,37 @@ final class PageData {
   /// @param home the root of the repository
   static ObjectNode of(Path home) {
     var data = new PageData(home);
-    return JSON.objectNode()
+    return course(home)
+        .data()
         .set("models", data.models())
-        .set("lessons", MAPPER.valueToTree(Lesson.all(home)))
         .set("findings", MAPPER.valueToTree(Exercise.all(home)))
         .set("actions", data.actions())
         .set("glossary", Glossary.read(home.resolve("docs/glossary.md")));
+  }
+
+  /// Checks and returns the built-in lessons: the textbook's with letters, and Ceph's with numbers.
+  public static Course course(Path home) {
+    var course =
+        new Course(
+            null,
+            (name, set) ->
+                Examples.NAMES.contains(name)
+                    ? ClassBinding.load(name, new ClassPath("", List.of()), set)
+                    : ModelOptions.with(name, set));
+    add(course, home.resolve(LESSONS).resolve("textbook"), i -> Character.toString('A' + i));
+    add(course, home.resolve(LESSONS), i -> String.valueOf(i + 1));
+    return course;
+  }
+
+  private static void add(Course course, Path directory, IntFunction<String> label) {
+    try (var all = Files.list(directory)) {
+      var files = all.filter(it -> it.toString().endsWith(".md")).sorted().toList();
+      for (int i = 0; i < files.size(); i++) {
+        course.add(files.get(i), label.apply(i));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private ArrayNode models() {
@@ -54,7 +88,7 @@ final class PageData {
           .addObject()
           .put("name", entry.name())
           .put("purpose", entry.purpose())
-          .put("config", ConstantLines.write(file.config().constants(), ModelCodec.DEFAULTS))
+          .put("config", Course.constants(file))
           .set("repairs", repairs);
     }
     return models;

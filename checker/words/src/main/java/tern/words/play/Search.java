@@ -10,6 +10,9 @@ import tern.kernel.cluster.Cluster;
 
 /// A breadth-first search for a shortest path from a state to any state that satisfies a goal.
 public final class Search {
+  /// The most states that the page expands to find a hint, as in `tutor.js`.
+  public static final int LIMIT = 20_000;
+
   /// The number of states that a search expands between two progress reports.
   private static final int INTERVAL = 250;
 
