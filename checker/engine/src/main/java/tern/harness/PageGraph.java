@@ -34,7 +34,7 @@ import tern.harness.Walk.Parts;
 /// Internal: this class may change with any release.
 public final class PageGraph<S, N, M, E> {
   /// The most states of a graph.
-  public static final int MOST_STATES = 50_000;
+  public static final int MOST_STATES = 200_000;
 
   /// The most characters of a graph's JSON, before compression.
   private static final int MOST_TEXT = 20_000_000;

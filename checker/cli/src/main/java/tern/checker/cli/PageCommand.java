@@ -23,7 +23,7 @@ import tern.tla.OutputFile;
       "  tern page",
       "  tern page --output lessons.html",
       "  tern page two-phase-commit --set crashes=1",
-      "  tern page org.example.Lock --class-path target/classes --goal 'not Exclusive'",
+      "  tern page org.example.Lock --class-path target/classes --goal 'Exclusive fails'",
       "  tern page paxos --lesson first.md second.md",
       "  tern page my.cfg --protocol sound",
       "  tern page cancel --steps 'ExportDir(r0, /a, r1); PublishStopping(r1)'",
