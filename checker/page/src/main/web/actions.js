@@ -3,42 +3,43 @@
  * @import {Notice, Place, Setting} from 'tern/types.js'
  */
 import { START, write } from 'tern/address.js';
-import { data, model } from 'tern/data.js';
-import { exerciseOf, findingOf, lessonOf, sameRules } from 'tern/exercise.js';
-import { ask, catalogue } from 'tern/kernel.js';
+import { data, model, packedOf } from 'tern/data.js';
+import { exerciseOf, findingOf, lessonOf, partsOf, sameRules } from 'tern/exercise.js';
+import { graphOf, unpack } from 'tern/graph.js';
+import { catalogue } from 'tern/kernel.js';
 import { finish } from 'tern/progress.js';
-import { begin, follow, look, show, take } from 'tern/run.js';
+import { begin, follow, holds, look, show } from 'tern/run.js';
 import { changed, state } from 'tern/state.js';
 
-const WAYS_ON = [{ text: 'All lessons', href: '#' }, { text: 'Free play', href: '#lesson=free' }];
+/** @type {Place | null} the place that was asked for last, which may be waiting for its graph to be unpacked */
+let opening = null;
 
 /**
  * Opens a place: starts its run, takes its steps and shows the result.
  * @param {Place} asked
  * @param {Notice | null} [notice]
+ * @returns {void}
  */
 export function open(asked, notice = null) {
-  const steps = asked.steps;
-  state.place = { ...asked, steps: [], at: 0 };
-  Object.assign(state, { seen: null, guess: null, answer: null, plain: null, solved: false, notice });
-  moment();
-  const { place } = state;
-  if (place.view === 'start') return arrive();
-  const named = place.view === 'finding' && data.findings.find(f => Object.hasOwn(f.aliases, place.id));
-  if (named) return open({ ...asked, id: named.id }, named.aliases[place.id] ? { text: named.aliases[place.id] } : notice);
-  if ((place.view === 'lesson' && !lessonOf(place)) || (place.view === 'finding' && !findingOf(place))) {
-    return open(START, { text: `There is no ${place.view} “${place.id}” on this page. Choose one from the lists below.` });
+  opening = asked;
+  if (asked.view === 'start') return enter(asked, notice);
+  const named = asked.view === 'finding' && data.findings.find(f => Object.hasOwn(f.aliases, asked.id));
+  if (named) return open({ ...asked, id: named.id }, named.aliases[asked.id] ? { text: named.aliases[asked.id] } : notice);
+  const lesson = lessonOf(asked);
+  if (asked.view !== 'free' && !lesson && !findingOf(asked)) return refuse(`There is no ${asked.view} “${asked.id}” on this page.`);
+  if (lesson && !lesson.parts[asked.part]) return open({ ...asked, part: partsOf(lesson)[0] }, notice);
+  const own = asked.model !== '';
+  const exercise = asked.goal ? null : exerciseOf(asked);
+  const setting = own ? asked : exercise ?? { ...asked, ...firstModel() };
+  const packed = packedOf(setting);
+  if (packed && !graphOf(packed)) return void unpack(packed).then(() => opening === asked && open(asked, notice));
+  if (!packed && !model(setting.model) && !(data.models.length && /^Shape=/m.test(setting.set))) {
+    return refuse(`This address asks for the model “${setting.model}”${setting.set ? ` with ${setting.set.replaceAll('\n', ', ')}` : ''}, which does not exist here.`);
   }
-  const exercise = exerciseOf(place);
-  const own = place.model !== '';
-  /** @type {Setting} */
-  const setting = own ? place : exercise ?? { model: data.models[0]?.name ?? '', set: '', repairs: '', rules: '' };
-  if (own && !/^Shape=/m.test(place.set) && !model(place.model)) {
-    return open(START, { text: `This address asks for the model “${place.model}”, which does not exist here.`, links: WAYS_ON });
-  }
-  const wrong = begin(setting);
-  if (wrong) return open(START, { text: `This address cannot be opened: ${wrong}`, links: WAYS_ON });
-  const way = own ? steps : exercise?.begin ?? [];
+  enter(asked, notice);
+  const wrong = begin(setting) || (asked.goal && holds(asked.goal).problem);
+  if (wrong) return refuse(`This address cannot be opened: ${wrong}`);
+  const way = own ? asked.steps : exercise?.begin ?? [];
   const problem = follow(way);
   const former = problem && own ? formerRepairs(asked) : undefined;
   if (former) {
@@ -49,9 +50,25 @@ export function open(asked, notice = null) {
     state.notice = { text: `Step ${stopped + 1} of this address cannot be taken: ${way[stopped]}. The run ends before it.`, detail: problem };
   } else if (own) {
     show(asked.at);
-    place.loop = asked.loop;
+    state.place.loop = asked.loop;
   }
   return arrive();
+}
+
+/** Returns the model that free play starts with. */
+function firstModel() {
+  const { model: name, set } = data.graphs.find(it => it.whole && !data.models.length) ?? { model: data.models[0]?.name ?? '', set: '' };
+  return { model: name, set };
+}
+
+/** Shows the start screen with a notice. @param {string} text */
+const refuse = text => open(START, { text });
+
+/** Moves to a place, without a run yet. @param {Place} place @param {Notice | null} notice */
+export function enter(place, notice) {
+  Object.assign(state, { place: { ...place, steps: [], at: 0 }, seen: null, guess: null, answer: null, trace: null, solved: false, notice });
+  moment();
+  changed();
 }
 
 /**
@@ -61,7 +78,7 @@ export function open(asked, notice = null) {
  * @returns {string | undefined}
  */
 function formerRepairs(asked) {
-  if (!asked.repairs.startsWith('all')) return undefined;
+  if (!asked.repairs.startsWith('all') || packedOf(asked)) return undefined;
   const { repairs, formerCounts } = catalogue();
   const allows = (/** @type {string} */ enabled) => !begin({ ...asked, repairs: enabled }) && !follow(asked.steps);
   const former = formerCounts.map(count => [asked.repairs, ...repairs.slice(count).map(it => `-${it.name}`)].join(' ')).find(allows);
@@ -71,15 +88,13 @@ function formerRepairs(asked) {
 
 /** Clears the hint and the other UI state that applied only to the previous step. */
 function moment() {
-  Object.assign(state, { hint: false, replayed: null, before: null });
+  Object.assign(state, { hint: false, replayed: null });
 }
 
-/** Queries the kernel for the current state, checks the exercise, and redraws the page. */
-function arrive() {
-  if (state.place.model) {
-    look();
-    judge();
-  }
+/** Queries the engine for the current state, checks the exercise, and redraws the page. @param {boolean} [next] whether the run has moved on by one step */
+function arrive(next = false) {
+  look(next);
+  judge();
   changed();
 }
 
@@ -89,15 +104,16 @@ function judge() {
   const exercise = exerciseOf(place);
   state.solved = false;
   if (!exercise || exercise.part === 'predict' || place.at < place.steps.length || !sameRules(exercise, place)) return;
-  state.solved = ask('holds', exercise.goal).holds;
-  if (state.solved) finish(place.id, place.part);
+  state.solved = Boolean(holds(exercise.goal).holds);
+  if (state.solved && place.id) finish(place.id, place.part);
 }
 
 /** @param {string} step */
 export function choose(step) {
-  const before = state.seen;
-  const cuts = state.place.at < state.place.steps.length;
-  const problem = take(step);
+  const { at, steps } = state.place;
+  if (state.place.view === 'trace') return go(at + 1);
+  const cuts = at < steps.length;
+  const problem = follow([step]);
   if (problem) {
     state.notice = { text: 'This step cannot be taken here.', detail: problem };
     return changed();
@@ -106,8 +122,7 @@ export function choose(step) {
   moment();
   state.place.expect = '';
   state.notice = null;
-  state.before = before;
-  arrive();
+  arrive(true);
   const scene = state.seen?.scenes[state.place.at - 1];
   state.said = scene ? `${scene.at}: ${scene.reason}` : '';
 }
@@ -119,12 +134,13 @@ export function keep() {
 
 /** @param {number} at */
 export function go(at) {
-  if (at < 0 || at > state.place.steps.length) return;
+  if (at < 0 || at > state.place.steps.length || state.place.view === 'start') return;
+  const next = at === state.place.at + 1 && state.seen !== null;
   moment();
   state.place.expect = '';
   show(at);
-  arrive();
-  const scene = (state.plain?.steps ?? state.seen?.scenes ?? [])[at - 1];
+  arrive(next);
+  const scene = state.seen?.scenes[at - 1];
   state.said = scene ? `Step ${at} of ${state.place.steps.length}: ${scene.reason || scene.title}` : 'The beginning';
 }
 
@@ -140,16 +156,17 @@ export function restart() {
   state.said = 'Started again';
 }
 
-/** Takes the steps that a search has found. @param {string[]} steps */
-export function walk(steps) {
+/** Takes the steps that a search has found. @param {string[]} steps @param {number} [loop] the number of final steps that repeat forever */
+export function walk(steps, loop = -1) {
   keep();
   moment();
   follow(steps);
+  state.place.loop = loop;
   arrive();
 }
 
-/** Replays the reader's steps with all rules and repairs enabled, and reports the result. */
-export function replay() {
+/** Replays the reader's steps with all rules and repairs enabled, and reports the result. @param {string} remedy the words for the difference */
+export function replay(remedy) {
   const { place, seen } = state;
   const steps = place.steps;
   const back = { text: 'Back to your run', href: write(place) };
@@ -161,8 +178,8 @@ export function replay() {
   arrive();
   const label = seen?.scenes[stopped]?.label;
   const text = problem
-    ? `With all rules and repairs, your step ${stopped + 1} can no longer happen: ${label}.`
-    : state.seen?.ending ? 'Even with all rules and repairs, this goes wrong.' : 'With all rules and repairs, the same steps do no harm.';
+    ? `With ${remedy}, your step ${stopped + 1} can no longer happen: ${label}.`
+    : state.seen?.ending ? `Even with ${remedy}, this goes wrong.` : `With ${remedy}, the same steps do no harm.`;
   state.replayed = { text, links: [back] };
   state.said = text;
 }

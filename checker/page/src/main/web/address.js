@@ -1,12 +1,12 @@
 /**
  * Converts a `Place` to and from the URL fragment, which determines everything that the page shows:
  * `#lesson=crash&part=break&model=cancel&repairs=all+-X&rules=order&steps=ExportDir(r0,/a,r1);...&at=3`.
- * @import {Part, Place} from 'tern/types.js'
+ * @import {Lesson, Part, Place} from 'tern/types.js'
  */
 import { tight } from 'tern/words.js';
 
 /** @type {Place} */
-export const START = { view: 'start', id: '', part: 'try', model: '', set: '', repairs: '', rules: '', steps: [], at: 0, loop: -1, expect: '' };
+export const START = { view: 'start', id: '', part: 'try', model: '', set: '', repairs: '', rules: '', steps: [], at: 0, loop: -1, expect: '', goal: '', task: '', begin: [] };
 
 /** @type {Map<string, Part>} The parts of a lesson by their names in addresses. Old addresses use `ask` for `predict`. */
 const PARTS = new Map([['ask', 'predict'], ['predict', 'predict'], ['break', 'break']]);
@@ -14,10 +14,13 @@ const PARTS = new Map([['ask', 'predict'], ['predict', 'predict'], ['break', 'br
 /** Percent-encodes a text, but keeps `/`, `,` and `=` readable. @param {string} text */
 const coded = text => encodeURIComponent(text).replace(/%(2F|2C|3D)/g, decodeURIComponent).replace(/%20/g, '+');
 
+/** @param {string[]} steps */
+const list = steps => steps.map(tight).map(coded).join(';');
+
 /** @param {Place} place */
 export function write(place) {
   if (place.view === 'start') return '#';
-  if (place.view === 'plain') return `#trace=plain&at=${place.at}`;
+  if (place.view === 'trace') return `#trace=plain&at=${place.at}`;
   const words = {
     [place.view === 'finding' ? 'finding' : 'lesson']: place.view === 'free' ? 'free' : place.id,
     part: place.view === 'lesson' ? place.part : '',
@@ -25,7 +28,10 @@ export function write(place) {
     set: place.set.split('\n').map(coded).join(';'),
     repairs: coded(place.repairs),
     rules: coded(place.rules),
-    steps: place.steps.map(tight).map(coded).join(';'),
+    goal: coded(place.goal),
+    task: coded(place.task),
+    begin: place.goal && (list(place.begin) || ';'),
+    steps: list(place.steps),
     loop: place.loop < 0 ? '' : place.loop,
     expect: coded(tight(place.expect)),
     at: place.steps.length ? place.at : '',
@@ -35,7 +41,7 @@ export function write(place) {
 
 /**
  * @param {string} hash
- * @param {string[]} lessons the ids of the lessons, for addresses that give a lesson's number
+ * @param {Lesson[]} lessons the lessons, for addresses that give a lesson's number
  * @returns {Place}
  */
 export function read(hash, lessons) {
@@ -44,17 +50,19 @@ export function read(hash, lessons) {
     return [pair.slice(0, equals), pair.slice(equals + 1)];
   }));
   const word = (/** @type {string} */ name) => plain(words.get(name) ?? '');
+  const steps = (/** @type {string} */ name) => word(name).split(';').filter(Boolean).map(closed);
   const count = (/** @type {string} */ name, /** @type {number} */ otherwise) => (/^\d+$/.test(word(name)) ? Math.min(Number(word(name)), words.has('trace') ? Infinity : place.steps.length) : otherwise);
   const place = { ...START, part: PARTS.get(word('part')) ?? 'try', model: word('model') };
   const lesson = word('lesson');
-  if (words.has('trace')) place.view = 'plain';
+  if (words.has('trace')) place.view = 'trace';
   else if (words.has('finding')) Object.assign(place, { view: 'finding', id: word('finding'), part: 'break' });
   else if (lesson === 'free' || (!lesson && place.model)) place.view = 'free';
-  else if (lesson) Object.assign(place, { view: 'lesson', id: lessons[Number(lesson) - 1] ?? lesson });
+  else if (lesson) Object.assign(place, { view: 'lesson', id: lessons.find(it => Number(it.label) === Number(lesson))?.id ?? lesson });
   const repairs = word('repairs').split(' ');
   place.repairs = repairs.filter(r => r !== 'unordered').join(' ');
   place.rules = repairs.includes('unordered') ? 'order' : word('rules');
-  place.steps = word('steps').split(';').filter(Boolean).map(closed);
+  place.steps = steps('steps');
+  if (place.view === 'free' && word('goal')) Object.assign(place, { goal: word('goal'), task: word('task'), begin: steps(words.has('begin') ? 'begin' : 'steps') });
   place.set = (words.get('set') ?? '').split(';').map(plain).join('\n');
   place.at = count('at', place.steps.length);
   place.loop = count('loop', -1);

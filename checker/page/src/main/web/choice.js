@@ -18,7 +18,7 @@ export const hinted = offer => state.place.expect === offer.title || hintFor() =
  */
 export function pick(offer, event) {
   if (event.detail > 1) return;
-  if (!classroom.asks) return choose(offer.title);
+  if (!classroom.asks || state.place.view === 'trace') return choose(offer.title);
   state.place.expect = offer.title;
   classroom.votes = [];
   changed();

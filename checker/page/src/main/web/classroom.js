@@ -7,7 +7,9 @@ export const classroom = {
   /** @type {{at: number, text: string} | null} the result of the last vote, and the number of its step */
   outcome: null,
   large: false,
-  /** @type {string} the link that was copied, or is to be copied by hand */
-  link: '',
-  copied: false,
+  /** Whether the teacher's menu is open. */
+  open: false,
+  /** The result of the last action in the menu, and the text that it has copied. */
+  note: '',
+  copy: '',
 };

@@ -1,9 +1,9 @@
 /** @import {Data, Given, Model, Setting} from 'tern/types.js' */
 
 /** @type {Data} */
-const none = { lessons: [], models: [], findings: [], actions: [], glossary: [] };
+const none = { title: '', open: '', lessons: [], graphs: [], models: [], findings: [], actions: [], glossary: [] };
 
-/** The lessons, models, findings and glossary that the page was built with. */
+/** The lessons, graphs, models, findings and glossary that the page was built with. */
 export const data = { ...none, .../** @type {Data} */ (JSON.parse(text('data') || '{}')) };
 
 /** @type {Given | null} The trace that a command has embedded in the page, if any. */
@@ -19,6 +19,9 @@ function text(id) {
  * @returns {Model | undefined}
  */
 export const model = name => data.models.find(m => m.name === name);
+
+/** Returns the graph that was explored for a setting, if it names a Java class. @param {Setting} setting */
+export const packedOf = setting => data.graphs.find(it => !it.trace && it.model === setting.model && it.set === setting.set);
 
 /** Returns the constants of a setting's model, followed by the setting's overrides. @param {Setting} setting */
 export const configOf = ({ model: name, set }) => `${model(name)?.config ?? ''}\n${set}`;

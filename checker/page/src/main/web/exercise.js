@@ -1,11 +1,14 @@
 /**
- * Looks up the current exercise, which is a part of a lesson or a finding.
- * @import {Exercise, Part, Place, Setting} from 'tern/types.js'
+ * Looks up the current exercise, which is a part of a lesson, a finding, or the goal of a link.
+ * @import {Exercise, Lesson, Part, Place, Setting} from 'tern/types.js'
  */
 import { data } from 'tern/data.js';
 
 /** @type {Record<Part, string>} */
 export const PARTS = { try: 'Try it', predict: 'Predict', break: 'Break it' };
+
+/** @param {Lesson} lesson */
+export const partsOf = lesson => /** @type {Part[]} */ (Object.keys(PARTS)).filter(part => lesson.parts[part]);
 
 /** @param {Place} place */
 export const lessonOf = place => (place.view === 'lesson' ? data.lessons.find(l => l.id === place.id) : undefined);
@@ -18,26 +21,29 @@ export const findingOf = place => (place.view === 'finding' ? data.findings.find
  * @returns {Exercise | null}
  */
 export function exerciseOf(place) {
-  const task = lessonOf(place)?.parts[place.part] ?? findingOf(place)?.task;
-  return task ? { ...task, part: place.part } : null;
+  const { model, set, repairs, rules, goal, begin, part } = place;
+  if (goal) return { model, set, repairs, rules, goal, begin, part: 'try', steps: -1, rule: [], done: [], text: [place.task ? ['p', place.task] : ['p', 'Reach a state in which ', ['code', goal], '.']] };
+  const task = lessonOf(place)?.parts[part] ?? findingOf(place)?.task;
+  return task ? { ...task, part } : null;
 }
 
 /** Whether two settings have the same model, constants, repairs and rules. @param {Setting} a @param {Setting} b */
 export const sameRules = (a, b) => a.model === b.model && a.set === b.set && a.repairs === b.repairs && a.rules === b.rules;
 
-/** Returns the link to the exercise that follows this place. @param {Place} place @returns {{text: string, href: string}} */
+/** Returns the link to the exercise that follows this place. @param {Place} place @returns {{text: string, href: string} | undefined} */
 export function after(place) {
   const { lessons, findings } = data;
-  if (place.view === 'lesson' && place.part !== 'break') {
-    const part = place.part === 'try' ? 'predict' : 'break';
-    return { text: `Next: ${PARTS[part].toLowerCase()}`, href: `#lesson=${place.id}&part=${part}` };
+  const lesson = lessonOf(place);
+  if (!lesson) {
+    const finding = findings[findings.findIndex(f => f.id === place.id) + 1];
+    return place.goal ? undefined : finding ? { text: 'Next exercise', href: `#finding=${finding.id}` } : { text: 'Free play', href: '#lesson=free' };
   }
-  const lesson = lessons.findIndex(l => l.id === place.id) + 1;
-  if (place.view === 'lesson' && lesson < lessons.length) {
-    return { text: `Next: lesson ${lesson + 1}`, href: `#lesson=${lessons[lesson].id}` };
-  }
-  const finding = findings[place.view === 'finding' ? findings.findIndex(f => f.id === place.id) + 1 : 0];
-  return finding
-    ? { text: place.view === 'finding' ? 'Next finding' : 'Findings to reproduce', href: `#finding=${finding.id}` }
-    : { text: 'Free play', href: '#lesson=free' };
+  const part = partsOf(lesson)[partsOf(lesson).indexOf(place.part) + 1];
+  if (part) return { text: `Next: ${PARTS[part].toLowerCase()}`, href: linkTo(lesson, part) };
+  const next = lessons[lessons.indexOf(lesson) + 1];
+  if (next) return { text: `Next: lesson ${next.label}`, href: linkTo(next) };
+  return findings.length ? { text: 'Next: the exercises', href: `#finding=${findings[0].id}` } : { text: 'All lessons', href: '#' };
 }
+
+/** @param {Lesson} lesson @param {Part} [part] */
+export const linkTo = (lesson, part) => `#lesson=${encodeURIComponent(lesson.id)}${part ? `&part=${part}` : ''}`;

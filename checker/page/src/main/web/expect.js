@@ -1,5 +1,5 @@
 /**
- * The vote "What do you expect?": the class predicts the outcome of a step, and then the kernel takes the step.
+ * The vote "What do you expect?": the class predicts the outcome of a step, and then the page takes the step.
  * @import {Look, Offer, Scene} from 'tern/types.js'
  */
 import { html, nothing } from 'lit-html';
@@ -17,6 +17,9 @@ const OUTCOMES = [
   () => 'Something breaks',
 ];
 
+/** @param {string} name */
+const subject = name => capital(node(name || 'the system'));
+
 /** @param {Scene} scene @param {Look} seen */
 function outcome(scene, seen) {
   if (seen.ending || scene.fate === 'DIED') return 3;
@@ -30,7 +33,7 @@ export function expect(seen) {
   if (!place.expect) return told();
   const offer = seen.offers.find(o => tight(o.title) === tight(place.expect));
   if (!offer) return nothing;
-  const who = capital(node(offer.at));
+  const who = subject(offer.at);
   return html`<section class="expect" aria-label="What do you expect?"><h3>What do you expect?</h3><p>${question(seen, offer)}</p>
     <ul>${OUTCOMES.map((text, i) => html`<li><button type="button" class="act" data-key="vote${i}" @click=${() => vote(i)}>${text(who)}<span class="votes">${classroom.votes[i] || ''}</span></button></li>`)}</ul>
     <div class="row"><button type="button" class="go" data-key="reveal" @click=${() => reveal(offer)}>Show what happens</button>
@@ -40,7 +43,7 @@ export function expect(seen) {
 /** @param {Look} seen @param {Offer} offer */
 function question(seen, offer) {
   const letter = seen.letters[offer.letter ?? -1];
-  return letter ? html`${line(letter.to, false)} gets “${letter.says}” from ${line(node(letter.from), false)}.` : html`${line(node(offer.at), false)}: ${offer.label}.`;
+  return letter ? html`${line(letter.to, false)} gets ${letter.says} from ${line(node(letter.from), false)}.` : html`${line(node(offer.at), false)}: ${offer.label}.`;
 }
 
 /** @param {number} i */
@@ -58,7 +61,7 @@ function reveal(offer) {
   if (!seen || !scene) return;
   const right = outcome(scene, seen);
   const all = votes.reduce((sum, n) => sum + (n || 0), 0);
-  const text = OUTCOMES[right](capital(node(scene.at)));
+  const text = OUTCOMES[right](subject(scene.at));
   classroom.outcome = { at: place.at, text: all ? `${text}. ${votes[right] || 0} of ${all} expected it.` : `${text}.` };
   classroom.votes = [];
 }

@@ -1,10 +1,14 @@
-/** The search form: finds a shortest path to a situation in the language of `tern find`, and completes words as they are typed. */
+/**
+ * The search form: finds a shortest path to one of a graph's goals, or in Ceph's models to a situation in the language of
+ * `tern find`, whose words it completes as they are typed.
+ */
 import { html, nothing } from 'lit-html';
 import { restart, walk } from 'tern/actions.js';
+import { currentGraph, goalChoice } from 'tern/goals.js';
 import { ask } from 'tern/kernel.js';
 import { search } from 'tern/search.js';
 import { changed, state } from 'tern/state.js';
-import { plural } from 'tern/words.js';
+import { covered, plural } from 'tern/words.js';
 
 const LIMIT = 300000;
 const EXAMPLES = ['any aborted', 'r0 exporting /a is WARNING', 'r0 owns /a and r1 owns /a'];
@@ -20,21 +24,29 @@ const query = {
   /** @type {ReturnType<typeof search> | null} */
   job: null,
   note: '',
+  /** The place that the note is about. */
+  place: state.place,
 };
 
 export const finder = () => html`<form class="find" @submit=${submit}>
   <label for="situation">Find the shortest path to</label>
-  <div class="combo"><input id="situation" data-key="situation" role="combobox" aria-autocomplete="list" aria-controls="words" aria-expanded=${query.words.length > 0}
-      aria-activedescendant=${query.chosen >= 0 ? `word${query.chosen}` : nothing} autocomplete="off" autocapitalize="off" spellcheck="false"
-      placeholder="anything that goes wrong" .value=${query.text} @input=${typed} @keydown=${keys} @blur=${shut}>
-    <ul id="words" role="listbox" aria-label="Completions" ?hidden=${!query.words.length}>${query.words.map((word, i) => html`<li id="word${i}" role="option" aria-selected=${i === query.chosen}
-      @mousedown=${(/** @type {Event} */ e) => { e.preventDefault(); complete(i); }}>${word}</li>`)}</ul></div>
-  <p class="quiet">For example: ${EXAMPLES.map((text, i) => html`${i ? ', ' : ''}<button type="button" class="example" data-key="example${i}" @click=${() => { query.text = text; changed(); }}><code>${text}</code></button>`)}</p>
+  ${currentGraph() ? goalChoice('situation', 'any violation') : situation()}
   <div class="row">${query.job
     ? html`<button type="button" class="act" data-key="find" @click=${stop}>Stop</button>`
     : html`<button class="go" data-key="find">Find</button>${state.place.at ? html`<button type="button" class="act" data-key="here" @click=${() => find(true)}>Find from here</button>` : nothing}`}</div>
   ${query.job ? html`<p class="verdict" role="status">Trying every order of events … ${query.states.toLocaleString('en')} states</p>` : nothing}
-  ${query.note ? html`<p class="verdict" role="status">${query.note}</p>` : nothing}</form>`;
+  ${query.note && query.place === state.place ? html`<p class="verdict" role="status">${query.note}</p>` : nothing}</form>${liveness()}`;
+
+/** Renders the verdict on each liveness property of a graph, with a button that shows its counterexample. */
+const liveness = () => currentGraph()?.properties.filter(it => it.verdict).map(({ name, counterexample: it }) => html`<p class="quiet">${name} ${it ? 'can be put off forever.' : 'holds in every fair run.'}
+  ${it ? html`<button type="button" class="link" data-key="lasso ${name}" @click=${() => { restart(); walk(it.steps, it.loop); }}>Show me</button>` : nothing}</p>`);
+
+const situation = () => html`<div class="combo"><input id="situation" data-key="situation" role="combobox" aria-autocomplete="list" aria-controls="words" aria-expanded=${query.words.length > 0}
+      aria-activedescendant=${query.chosen >= 0 ? `word${query.chosen}` : nothing} autocomplete="off" autocapitalize="off" spellcheck="false"
+      placeholder="anything that goes wrong" .value=${query.text} @input=${typed} @keydown=${keys} @blur=${shut}>
+    <ul id="words" role="listbox" aria-label="Completions" ?hidden=${!query.words.length}>${query.words.map((word, i) => html`<li id="word${i}" role="option" aria-selected=${i === query.chosen}
+      @mousedown=${(/** @type {Event} */ e) => { e.preventDefault(); complete(i); }}>${word}</li>`)}</ul></div>
+  <p class="quiet">For example: ${EXAMPLES.map((text, i) => html`${i ? ', ' : ''}<button type="button" class="link" data-key="example${i}" @click=${() => { query.text = text; changed(); }}><code>${text}</code></button>`)}</p>`;
 
 /** @param {Event} event */
 function typed(event) {
@@ -78,18 +90,19 @@ function submit(event) {
 async function find(here) {
   const { place } = state;
   const steps = here ? place.steps.slice(0, place.at) : [];
-  const job = search({ ...place, steps, situation: query.text.trim().replace(/^(a )?crash(es)?$/i, 'any aborted'), limit: LIMIT }, states => {
+  const text = /** @type {HTMLInputElement} */ (document.getElementById('situation')).value.trim();
+  const job = search({ ...place, steps, situation: currentGraph() ? text : text.replace(/^(a )?crash(es)?$/i, 'any aborted'), limit: LIMIT }, states => {
     query.states = states;
     changed();
   });
-  Object.assign(query, { job, states: 0, note: '', words: [] });
+  Object.assign(query, { job, place, states: 0, note: '', words: [] });
   changed();
   const answer = await job.answer;
   if (query.job !== job) return;
   query.job = null;
   if (!answer) query.note = 'Stopped.';
   else if (answer.problem) query.note = `${answer.problem} Your run is still here.`;
-  else if (!answer.found) query.note = answer.complete ? `This never happens in this model: the search checked all ${plural(answer.states, 'reachable state')}. Try another model, or switch off a rule.` : `Not found among the first ${plural(answer.states, 'state')}.`;
+  else if (!answer.found) query.note = answer.complete ? `This never happens ${here ? 'from here' : 'in this model'}: ${covered(answer)}.${currentGraph() ? '' : ' Try another model, or switch off a rule.'}` : `Not found among ${currentGraph() ? 'this page’s' : 'the first'} ${plural(answer.states, 'state')}.`;
   else if (state.place !== place) query.note = '';
   else {
     query.note = answer.way.length ? `${plural(answer.way.length, 'step')}, and there is no shorter path.` : 'This is already true.';

@@ -1,11 +1,17 @@
-/** The panel for free play, with the choice of model, repairs and rules, and the search form. */
+/**
+ * The panel for free play, with the choice of model, repairs and rules, and the search form.
+ * @import {Packed} from 'tern/packed.js'
+ * @import {Setting} from 'tern/types.js'
+ */
 import { html, nothing } from 'lit-html';
-import { change } from 'tern/actions.js';
-import { data, model } from 'tern/data.js';
+import { change, keep, open } from 'tern/actions.js';
+import { START } from 'tern/address.js';
+import { data, model, packedOf } from 'tern/data.js';
 import { finder } from 'tern/finder.js';
+import { graphOf } from 'tern/graph.js';
 import { catalogue } from 'tern/kernel.js';
-import { line } from 'tern/prose.js';
 import { state } from 'tern/state.js';
+import { plural } from 'tern/words.js';
 
 /** The rules that can be switched off, with their labels. */
 const RULES = {
@@ -26,25 +32,63 @@ const FIRST = new Map([
   ['drain', 'A server has to leave'],
 ]);
 
+/** The graphs that free play offers. */
+const GRAPHS = data.graphs.filter(it => it.whole && !it.trace);
+
+export const hasFreePlay = () => GRAPHS.length + data.models.length > 0;
+
+/** @param {string} value @param {string} text @param {string} current */
+const option = (value, text, current) => html`<option value=${value} .selected=${value === current}>${text}</option>`;
+
+/** @param {Event} event */
+const chosen = event => /** @type {HTMLSelectElement} */ (event.target).value;
+
+/** The settings that the lists were last rendered for. The lists are long, so a step does not render them again. */
+let rendered = { key: '', lists: html`` };
+
 export function free() {
+  const { model: name, set, repairs, rules } = state.place;
+  const key = [name, set, repairs, rules].join('|');
+  if (key !== rendered.key) rendered = { key, lists: html`${protocols()}${packedOf(state.place) ? nothing : variants()}` };
+  return html`<h2 tabindex="-1">Free play</h2>${rendered.lists}${finder()}`;
+}
+
+/** @param {Setting | Packed} it */
+const named = it => (it.set ? `${it.model} (${it.set.replaceAll('\n', ', ')})` : it.model);
+
+function protocols() {
+  const { place } = state;
+  const graph = graphOf(packedOf(place));
+  const current = graph ? named(place) : place.model;
+  const about = graph ? `This page holds ${plural(graph.states.length, 'state')} of ${current}.` : model(place.model)?.purpose ?? '';
+  const group = (/** @type {string} */ label, /** @type {string[][]} */ all) => (all.length ? html`<optgroup label=${label}>${all.map(([value, text]) => option(value, text, current))}</optgroup>` : nothing);
+  return html`${GRAPHS.length + data.models.length > 1 ? html`<label>Model<select data-key="model" @change=${choose}>
+      ${model(current) || GRAPHS.some(it => named(it) === current) ? nothing : option(current, current, current)}
+      ${group(data.title || 'From the textbook', GRAPHS.map(it => [named(it), named(it)]))}
+      ${group('Ceph: good first models', [...FIRST].filter(([it]) => model(it)))}
+      ${group('Ceph: all other models', data.models.filter(it => !FIRST.has(it.name)).map(it => [it.name, `${it.name}: ${it.purpose.replace(/^(.{60}\S*).+/, '$1 …')}`]))}</select></label>` : nothing}
+    <p class="quiet">${about} ${graph ? nothing : html`<code>${place.set}</code>`}</p>`;
+}
+
+/** @param {Event} event */
+function choose(event) {
+  const graph = GRAPHS.find(it => named(it) === chosen(event));
+  if (!graph) return change({ model: chosen(event), set: '' });
+  keep();
+  return open({ ...START, view: 'free', model: graph.model, set: graph.set });
+}
+
+/** Renders the choice of repairs and rules for a model of Ceph. */
+function variants() {
   const { place } = state;
   const { repairs } = catalogue();
-  const option = (/** @type {string} */ value, /** @type {string} */ text, /** @type {string} */ current) => html`<option value=${value} .selected=${value === current}>${text}</option>`;
   const known = ['', 'all', ...repairs.map(r => `all -${r.name}`)].includes(place.repairs);
-  const chosen = (/** @type {Event} */ e) => /** @type {HTMLSelectElement} */ (e.target).value;
-  return html`<h2 tabindex="-1">Free play</h2>
-    <label>Model<select data-key="model" @change=${(/** @type {Event} */ e) => change({ model: chosen(e), set: '' })}>
-      ${model(place.model) ? nothing : option(place.model, place.model, place.model)}
-      <optgroup label="Good first models">${[...FIRST].map(([name, text]) => option(name, text, place.model))}</optgroup>
-      <optgroup label="All other models">${data.models.filter(m => !FIRST.has(m.name)).map(m => option(m.name, m.name, place.model))}</optgroup></select></label>
-    <p class="quiet">${line(model(place.model)?.purpose ?? '')} <code>${place.set}</code></p>
-    <label>Protocol<select data-key="protocol" @change=${(/** @type {Event} */ e) => change({ repairs: chosen(e) })}>
+  return html`<label>Protocol<select data-key="protocol" @change=${(/** @type {Event} */ e) => change({ repairs: chosen(e) })}>
       ${option('', 'modelled on Ceph 14.2.9', place.repairs)}${option('all', 'with every repair', place.repairs)}
       ${known ? nothing : option(place.repairs, `with ${place.repairs}`, place.repairs)}
       <optgroup label="With every repair except">${repairs.map(r => option(`all -${r.name}`, `${r.name}: ${r.sentence}`, place.repairs))}</optgroup></select></label>
     <fieldset><legend>Rules in force</legend>${Object.entries(RULES).map(([rule, text]) => html`<label class="check"><input type="checkbox" data-key=${rule}
-      .checked=${!place.rules.split(' ').includes(rule)} @change=${() => toggle(rule)}> ${text}</label>`)}</fieldset>
-    ${finder()}`;
+      .checked=${!place.rules.split(' ').includes(rule)} @change=${() => toggle(rule)}> ${text}</label>`)}</fieldset>`;
 }
 
 /** @param {string} rule */

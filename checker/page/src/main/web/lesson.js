@@ -1,31 +1,48 @@
 /**
- * Renders the left panel: a lesson's introduction with links to its parts, or the description of a finding.
- * @import {Lesson, Part} from 'tern/types.js'
+ * Renders the left panel: a lesson's introduction with links to its parts, or the description of a finding or a trace.
+ * @import {Finding, Lesson} from 'tern/types.js'
  */
 import { html, nothing } from 'lit-html';
+import { write } from 'tern/address.js';
 import { data, model } from 'tern/data.js';
-import { PARTS, findingOf, lessonOf } from 'tern/exercise.js';
+import { PARTS, findingOf, lessonOf, linkTo, partsOf } from 'tern/exercise.js';
 import { isDone } from 'tern/progress.js';
 import { line, prose } from 'tern/prose.js';
-import { state } from 'tern/state.js';
+import { changed, state } from 'tern/state.js';
+import { LEVELS } from 'tern/words.js';
+
+/** The heading whose introduction the reader has unfolded. Only a narrow screen folds it. */
+let unfolded = '';
 
 export function lesson() {
-  const { place } = state;
-  const it = lessonOf(place);
-  return it ? taught(it) : finding();
+  const { place, trace } = state;
+  const [taught, found] = [lessonOf(place), findingOf(place)];
+  if (taught) return html`${introduction(`Lesson ${taught.label}`, taught.title, prose(taught.idea), place.part !== partsOf(taught)[0])}${parts(taught)}`;
+  if (found) return finding(found);
+  if (trace) return introduction('A trace', trace.name, [trace.headline, ...trace.lines].filter(Boolean).map(text => html`<p class="verbatim">${text}</p>`));
+  return introduction('An exercise', place.model, html`<p>Click a message to deliver it, or a button to let a node act, until you have reached the goal.</p>
+    <p><a href=${write({ ...place, goal: '', task: '' })}>Play freely from here</a></p>`);
+}
+
+/** @param {string} kind @param {string} title @param {unknown} text @param {boolean} [read] whether an earlier part has shown the text */
+function introduction(kind, title, text, read = false) {
+  const open = unfolded === title;
+  const toggle = () => {
+    unfolded = open ? '' : title;
+    changed();
+  };
+  return html`<div class="heading"><p class="quiet">${kind}</p><h2 tabindex="-1">${title}</h2></div>
+    <div class="idea ${open ? '' : 'folded'} ${read ? 'read' : ''}"><div>${text}</div><button type="button" class="fold" data-key="fold" aria-expanded=${open} @click=${toggle}>${open ? 'Less' : read ? 'Intro' : 'Read on'}</button></div>`;
 }
 
 /** @param {Lesson} it */
-const taught = it => html`<p class="quiet">Lesson ${data.lessons.indexOf(it) + 1} of ${data.lessons.length} · <a href="#">All lessons</a></p>
-  <h2 tabindex="-1">${it.title}</h2><div class="idea">${prose(it.idea)}</div>
-  <nav class="parts" aria-label="Parts of the lesson">${/** @type {Part[]} */ (Object.keys(PARTS)).map(part => html`<a href="#lesson=${it.id}&part=${part}" data-key="p${part}" aria-current=${part === state.place.part ? 'step' : nothing}>
-    ${PARTS[part]}${isDone(it.id, part) ? html` <span aria-hidden="true">✓</span><span class="unseen"> done</span>` : nothing}</a>`)}</nav>`;
+const parts = it => html`<nav class="parts" aria-label="Parts of the lesson">${partsOf(it).map(part => html`<a href=${linkTo(it, part)} data-key="p${part}" aria-current=${part === state.place.part ? 'step' : nothing}>
+  ${PARTS[part]}${isDone(it.id, part) ? html` <span aria-hidden="true">✓</span><span class="unseen"> done</span>` : nothing}</a>`)}</nav>`;
 
-function finding() {
-  const it = findingOf(state.place);
-  if (!it) return nothing;
-  return html`<p class="quiet">Exercise ${data.findings.indexOf(it) + 1} of ${data.findings.length}: a finding in the model of Ceph 14.2.9</p>
-    <h2 tabindex="-1">${line(it.title)}</h2><div class="idea">${prose(`**On real Ceph:** ${it.evidence}. The command \`tern findings ${it.name}\` has the details.\n\n**An operator would see:** ${it.seen}`)}
-      <p class="quiet">${line(model(it.task.model)?.purpose ?? '')}</p></div>
-    <p><a href="#lesson=free&model=${it.task.model}">Play freely with these servers</a></p>`;
-}
+/** @param {Finding} it */
+const finding = it => introduction(`Exercise ${data.findings.indexOf(it) + 1} of ${data.findings.length} · ${LEVELS[it.level - 1]}`, it.title, html`
+  <p><b>In the model of Ceph 14.2.9:</b> ${line(it.consequence)}</p>
+  <p><b>On real Ceph:</b> ${it.evidence}. The command <code>tern findings ${it.name}</code> has the details.</p>
+  <p><b>An operator would see:</b> ${line(it.seen)}</p>
+  <p class="quiet">${line(model(it.task.model)?.purpose ?? '')}</p>
+  <p><a href="#lesson=free&model=${it.task.model}">Play freely with these servers</a></p>`);

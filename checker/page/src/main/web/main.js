@@ -6,6 +6,7 @@ import { data } from 'tern/data.js';
 import { soFar, task } from 'tern/hint.js';
 import { isThere } from 'tern/kernel.js';
 import { explain } from 'tern/meaning.js';
+import { animate } from 'tern/motion.js';
 import { page } from 'tern/page.js';
 import { onChange, state } from 'tern/state.js';
 import { listen, openGiven, reopen } from 'tern/trace.js';
@@ -16,9 +17,12 @@ const said = /** @type {HTMLElement} */ (document.getElementById('said'));
 let shown = '';
 /** @type {Element | null | undefined} */
 let followed;
+/** @type {Element | null} */
+let announced = null;
 
 function draw() {
   const key = focused();
+  animate(root);
   render(page(), root);
   refocus(key);
   follow();
@@ -39,7 +43,7 @@ const focused = () => /** @type {HTMLElement | null} */ (document.activeElement)
 /** Restores the focus after a redraw, or moves it to the next available control if its element is gone. @param {string | undefined} key */
 function refocus(key) {
   if (key === undefined || focused() === key) return;
-  const next = root.querySelector(`[data-key="${CSS.escape(key)}"]:not(:disabled)`) ?? root.querySelector('#task .go, #stage [data-take], #stage .icon:enabled, h2');
+  const next = root.querySelector(`[data-key="${CSS.escape(key)}"]:not(:disabled)`) ?? root.querySelector('#task .go') ?? root.querySelector('#stage [data-take], #stage .icon:enabled') ?? root.querySelector('h2');
   /** @type {HTMLElement | null} */ (next)?.focus({ preventScroll: true });
 }
 
@@ -63,9 +67,15 @@ function keys(event) {
 }
 
 function openAddress() {
-  const place = read(location.hash, data.lessons.map(l => l.id));
-  if (place.view === 'plain') reopen(place.at);
+  const place = read(location.hash, data.lessons);
+  if (place.view === 'trace') reopen(place.at);
+  else if (place.view === 'start' && !data.lessons.length) openDefault();
   else open(place);
+}
+
+/** Opens the trace or the address that the page was built for, or else its lessons or its free play. */
+async function openDefault() {
+  if (!await openGiven()) open(read(data.open || (data.lessons.length ? '' : '#lesson=free'), data.lessons));
 }
 
 /** Handles the "Skip to the content" link without changing the address. @param {Event} event */
@@ -74,24 +84,31 @@ function skip(event) {
   /** @type {HTMLElement | null} */ (root.querySelector('#stage') ?? root.querySelector('main h2'))?.focus();
 }
 
-/** Scrolls the history to the step shown, if the history has its own scrolling column. */
+/** Scrolls the history to the step shown, if the history scrolls by itself, and scrolls a new verdict or hint into view. */
 function follow() {
-  const column = root.querySelector('#history');
-  const row = column?.querySelector('[aria-current]');
-  if (column && column.scrollHeight > column.clientHeight && row !== followed) row?.scrollIntoView({ block: 'nearest' });
+  const run = root.querySelector('.run');
+  const row = run?.querySelector('[aria-current]');
+  if (run && row && row !== followed) run.scrollTop = offset(row, run) - run.clientHeight * 0.7;
   followed = row;
+  const news = root.querySelector('.moves .hint') ?? root.querySelector('.talk :is(.verdict, .ending, .expect)');
+  if (news !== announced) news?.scrollIntoView({ block: 'nearest' });
+  announced = news;
 }
+
+/** Returns the distance from the top of a scrolling element's content to a descendant. @param {Element} inner @param {Element} outer */
+const offset = (inner, outer) => inner.getBoundingClientRect().top - outer.getBoundingClientRect().top + outer.scrollTop;
 
 function begin() {
   document.querySelector('.skip')?.addEventListener('click', skip);
   root.replaceChildren();
   onChange(draw);
   explain();
-  listen();
+  if (isThere()) listen();
   addEventListener('hashchange', openAddress);
   document.addEventListener('keydown', keys);
-  if (location.hash.length > 1 || !openGiven()) openAddress();
+  if (location.hash.length > 1) openAddress();
+  else openDefault();
 }
 
-if (isThere()) begin();
+if (isThere() || !data.models.length) begin();
 else root.textContent = 'Tern’s kernel could not be loaded, so this page cannot show anything. Reload the page, or rebuild it with “checker/tern page”.';

@@ -4,12 +4,11 @@
  */
 import { html, nothing } from 'lit-html';
 import { restart, walk } from 'tern/actions.js';
-import { after } from 'tern/exercise.js';
+import { conclusion } from 'tern/conclusion.js';
 import { finish } from 'tern/progress.js';
-import { prose } from 'tern/prose.js';
 import { search } from 'tern/search.js';
 import { changed, state } from 'tern/state.js';
-import { plural } from 'tern/words.js';
+import { covered, plural } from 'tern/words.js';
 
 let states = 0;
 /** @type {ReturnType<typeof search> | null} */
@@ -48,10 +47,8 @@ function verdict(exercise) {
   const { answer, guess: yes, place } = state;
   if (!answer) return nothing;
   if (answer.problem || (!answer.found && !answer.complete)) return html`<p class="verdict" role="status">${answer.problem ?? 'There are too many states for the browser to check.'}</p>`;
-  const next = after(place);
   const length = answer.way.length;
   return html`<div class="verdict ${answer.found === yes ? 'good' : 'other'}" role="status"><p><b>${answer.found === yes ? 'Right.' : 'Wrong.'}</b>
-      ${answer.found ? `This can happen, after ${plural(length, 'step')}.` : `This never happens in this model: the search checked all ${plural(answer.states, 'reachable state')}.`}</p>${prose(exercise.done)}
-    <div class="row">${answer.found && place.steps.length < exercise.begin.length + length ? html`<button type="button" class="act" data-key="way" @click=${() => { restart(); walk(answer.way); }}>Show me</button>` : nothing}
-    <a class="go" data-key="next" href=${next.href}>${next.text}</a></div></div>`;
+      ${answer.found ? `This can happen, after ${plural(length, 'step')}.` : `This never happens ${exercise.begin.length ? 'from here' : 'in this model'}: ${covered(answer)}.`}</p>
+    ${conclusion(exercise, answer.found && place.steps.length < exercise.begin.length + length ? html`<button type="button" class="act" data-key="way" @click=${() => { restart(); walk(answer.way); }}>Show me</button>` : nothing)}</div>`;
 }

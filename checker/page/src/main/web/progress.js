@@ -1,5 +1,7 @@
 /** Records the completed exercises in the browser's local storage. */
-const KEY = 'tern.done';
+import { data } from 'tern/data.js';
+
+const KEY = data.title ? `tern.done ${data.title}` : 'tern.done';
 
 /** @type {Set<string>} */
 let done = new Set();

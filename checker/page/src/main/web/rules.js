@@ -46,7 +46,7 @@ const law = ({ name, sentence, holds }) => html`<li class=${holds ? '' : 'broken
 /** @param {Look} seen @param {Rule[]} all */
 function code(seen, all) {
   const { at } = state.place;
-  const refused = seen.ranks.flatMap(r => list(ask('whyNot', r.name, at)));
+  const refused = seen.nodes.flatMap(it => (it.rank ? list(ask('whyNot', it.name, at)) : []));
   return html`<h4>Invariants</h4><ul>${all.map(law)}</ul>
     <h4>Disabled actions, and the guard that each one needs</h4><ul>${refused.map(r => html`<li><code>${r.title}</code> ${r.guard}</li>`)}</ul>
     <h4>The state, as the spec writes it</h4><pre tabindex="0" role="region" aria-label="The state as JSON">${JSON.stringify(ask('state', at), null, 1)}</pre>`;

@@ -1,55 +1,53 @@
 /**
- * The run that the reader builds. The kernel holds the same steps; `place.at` says which state is shown.
- * @import {Setting} from 'tern/types.js'
+ * The run that the reader builds. An engine holds the same steps; `place.at` says which state is shown.
+ * @import {Engine, Setting} from 'tern/types.js'
  */
-import { configOf, model } from 'tern/data.js';
-import { ask } from 'tern/kernel.js';
+import { ceph } from 'tern/ceph.js';
+import { packedOf } from 'tern/data.js';
+import { graphOf } from 'tern/graph.js';
 import { state } from 'tern/state.js';
+import { Walker } from 'tern/walker.js';
+
+/** @type {Engine} */
+let engine;
 
 /**
- * Starts a new run with these settings.
+ * Starts a new run with these settings. If they name a graph, it must have been unpacked.
  * @param {Setting} setting
  * @returns {string} an error message, or an empty string on success
  */
 export function begin(setting) {
-  const { model: name, repairs, rules, set } = setting;
-  const remedies = Object.entries(model(name)?.repairs ?? {}).map(([property, repair]) => `${property}=${repair}`);
-  Object.assign(state.place, { model: name, repairs, rules, set, steps: [], at: 0, loop: -1 });
-  state.before = null;
-  return ask('begin', configOf(setting), repairs, rules, remedies.join(' ')).problem ?? '';
-}
-
-/**
- * Takes a step from the state shown, and discards any later steps of the run.
- * @param {string} title
- * @returns {string} an error message, or an empty string on success
- */
-export function take(title) {
-  const { place } = state;
-  const later = place.steps.slice(place.at);
-  if (later.length) ask('back', place.at);
-  const { problem } = ask('take', title);
-  if (problem) {
-    later.forEach(step => ask('take', step));
-    return problem;
-  }
-  place.steps = [...place.steps.slice(0, place.at), title];
-  place.at++;
-  place.loop = -1;
+  const { model, repairs, rules, set } = setting;
+  const graph = graphOf(packedOf(setting));
+  const started = graph ? new Walker(graph) : ceph(setting);
+  Object.assign(state.place, { model, repairs, rules, set });
+  if (typeof started === 'string') return started;
+  use(started);
   return '';
 }
 
+/** Starts a new run on an engine. @param {Engine} started */
+export function use(started) {
+  engine = started;
+  Object.assign(state.place, { steps: [], at: 0, loop: -1 });
+}
+
 /**
- * Takes these steps in order, and stops at the first that is not possible.
+ * Takes steps from the state shown, and stops at the first that is not possible. Any step taken discards the later
+ * steps of the run.
  * @param {string[]} steps
  * @returns {string} the error message for that step, or an empty string if all were taken
  */
 export function follow(steps) {
-  for (const step of steps) {
-    const problem = take(step);
-    if (problem) return problem;
-  }
-  return '';
+  const { place } = state;
+  const later = place.steps.slice(place.at);
+  if (later.length) engine.back(place.at);
+  let problem = '';
+  let taken = 0;
+  while (taken < steps.length && !(problem = engine.take(steps[taken]))) taken++;
+  if (taken) Object.assign(place, { steps: place.steps.slice(0, place.at).concat(steps.slice(0, taken)), at: place.at + taken, loop: -1 });
+  else later.forEach(step => engine.take(step));
+  return problem;
 }
 
 /** @param {number} at */
@@ -57,6 +55,15 @@ export function show(at) {
   state.place.at = Math.max(0, Math.min(at, state.place.steps.length));
 }
 
-export function look() {
-  state.seen = ask('look', state.place.at);
+/** Updates the views of the state shown and of the state before it. @param {boolean} next whether the state shown follows the one that was shown last */
+export function look(next) {
+  const { at } = state.place;
+  state.before = next ? state.seen : at ? engine.look(at - 1) : null;
+  state.seen = engine.look(at);
 }
+
+/** Evaluates a predicate at the end of the run. @param {string} goal */
+export const holds = goal => engine.holds(goal);
+
+/** Whether the run shown is executed by Ceph's kernel. */
+export const isCeph = () => Boolean(state.seen?.nodes[0]?.rank);

@@ -1,9 +1,11 @@
 /**
- * Runs searches in a web worker, one at a time. The worker is reused, because a new one is slow until it has warmed up.
+ * Runs searches. An explored graph is searched at once. Ceph's kernel searches in a web worker, one question at a time;
+ * the worker is reused, because a new one is slow until it has warmed up.
  * @import {Found, Question} from 'tern/types.js'
  */
 
-import { configOf } from 'tern/data.js';
+import { configOf, packedOf } from 'tern/data.js';
+import { graphOf, shortest } from 'tern/graph.js';
 
 /**
  * @typedef {object} Job
@@ -24,6 +26,8 @@ let jobs = [];
  * @returns {{answer: Promise<Found | null>, stop: (patience?: number) => void}} the answer is null if the search was stopped
  */
 export function search(question, progress = () => {}) {
+  const graph = graphOf(packedOf(question));
+  if (graph) return { answer: Promise.resolve(shortest(graph, question.steps, question.situation)), stop: () => {} };
   /** @type {Job} */
   let job;
   const answer = new Promise((/** @type {Job['done']} */ done) => {

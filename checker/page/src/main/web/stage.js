@@ -1,40 +1,42 @@
 /**
- * Renders the current state: the servers, the messages in flight, the monitor and the clients.
- * @import {Look} from 'tern/types.js'
+ * Renders the current state: the truth of each property, and a card for each node.
+ * @import {Look, Node} from 'tern/types.js'
  */
 import { html, nothing } from 'lit-html';
-import { mail } from 'tern/mail.js';
-import { offers } from 'tern/offers.js';
-import { chip } from 'tern/prose.js';
-import { rules } from 'tern/rules.js';
-import { server } from 'tern/server.js';
+import { chip, colour } from 'tern/prose.js';
+import { isCeph } from 'tern/run.js';
 import { state } from 'tern/state.js';
-import { more } from 'tern/step.js';
+import { server, writers } from 'tern/tree.js';
 
 /** @param {Look} seen */
-export const stage = seen => html`
-  ${truth(seen)}
-  <div class="ranks n${seen.ranks.length}">${seen.ranks.map((r, i) => server(seen, r, state.before?.ranks[i]))}</div>
-  ${mail(seen)}
-  <div class="others">${['monitor', ...seen.clients].map(name => other(seen, name))}</div>
-  ${seen.offers.length || seen.ending ? nothing : html`<p class="quiet">Nothing more can happen here.</p>`}
-  ${more(seen)}${rules(seen)}`;
+export const stage = seen => html`<div class="state">${isCeph() ? writers(seen) : properties(seen)}
+  ${seen.shared.map((it, i) => html`<section class="shared" aria-label=${it.name}><b>${it.name}</b>${it.fields.length ? nothing : 'nothing yet'}${fields(it, state.before?.shared[i])}</section>`)}
+  <div class="nodes">${seen.nodes.map(it => card(seen, it, state.before?.nodes.find(old => old.name === it.name)))}</div></div>`;
 
-/** Renders the servers that may change each directory: its live owners, unless it is frozen there. Two such servers are a safety violation. @param {Look} seen */
-function truth(seen) {
-  return html`<p class="truth"><span>Who may change it now</span>${seen.ranks[0]?.dirs.map(({ dir }) => {
-    const alive = seen.ranks.filter(r => !r.died && r.state !== 'halted');
-    const own = alive.filter(r => r.dirs.some(d => d.dir === dir && d.auth));
-    const free = own.filter(r => r.dirs.some(d => d.dir === dir && (d.freeze !== 'frozen' || state.place.rules.includes('freeze'))));
-    return html`<span><code>${dir}</code> ${free.length ? free.map(r => chip(r.name)) : html`<b>nobody</b>${own.length ? html`, it is <b class="ice">frozen</b>` : nothing}`}</span>`;
-  })}</p>`;
+/** @param {Look} seen */
+const properties = seen => (seen.properties.length ? html`<ul class="truth" aria-label="Properties">${seen.properties.map(({ name, kind, value }) => {
+  const [style, sign, text] = kind === 'always' || kind === 'noDeadlock'
+    ? (value ? ['holds', '✓', 'holds'] : ['broken', '✗', 'is violated'])
+    : (value ? ['met', '●', 'true here'] : ['open', '○', 'false here']);
+  return html`<li class=${style} title="${name}: ${kind}"><span aria-hidden="true">${sign}</span> ${name} <small>${text}</small></li>`;
+})}</ul>` : nothing);
+
+/** Returns the name of a node's group, which is its own name without the number. @param {Node} node */
+const group = node => node.name.replace(/\s*\d+$/, '');
+
+/** @param {Look} seen @param {Node} node @param {Node | undefined} old the node before the last step */
+function card(seen, node, old) {
+  const peers = seen.nodes.filter(it => group(it) === group(node)).length;
+  return html`<article class="node ${colour(node.name)} of${Math.min(peers, 5)} ${node.down ? 'down' : ''}" data-node=${node.name} aria-label=${node.name}>
+    <header>${chip(node.name)}<span class=${old && old.status !== node.status ? 'new' : ''}>${node.status}</span></header>
+    ${node.rank ? server(node.rank, old?.rank) : fields(node, old)}</article>`;
 }
 
-/** @param {Look} seen @param {string} name the monitor or a client */
-function other(seen, name) {
-  const here = seen.offers.filter(o => o.at === name);
-  const monitor = name === 'monitor';
-  if (!monitor && !here.length) return nothing;
-  return html`<section class="other" aria-label=${monitor ? 'Monitor' : `Client ${name}`}><h3>${monitor ? 'Monitor' : `Client ${name}`}</h3>
-    ${monitor ? html`<span class="quiet">${seen.map}</span>` : nothing}${offers(here)}</section>`;
+/** Renders the fields of a node, and marks those that the last step changed. @param {Node} node @param {Node | undefined} old */
+function fields(node, old) {
+  const before = new Map(old?.fields);
+  return html`<dl class="fields">${node.fields.map(([name, text]) => {
+    const isNew = old && before.get(name) !== text;
+    return html`<div class=${isNew ? 'new' : ''} title=${isNew && before.has(name) ? `Before this step: ${before.get(name)}` : nothing}><dt>${name}</dt><dd>${text}${isNew ? html`<span class="unseen"> (changed)</span>` : nothing}</dd></div>`;
+  })}</dl>`;
 }

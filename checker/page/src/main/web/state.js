@@ -1,6 +1,6 @@
 /**
  * The state of the page. `place` is stored in the address; the other fields are transient.
- * @import {Found, Look, Notice, Place, Plain} from 'tern/types.js'
+ * @import {Found, Look, Notice, Place} from 'tern/types.js'
  */
 import { START } from 'tern/address.js';
 
@@ -11,7 +11,7 @@ let due = false;
 export const state = {
   /** @type {Place} */
   place: START,
-  /** @type {Look | null} the kernel's view of the state after `place.at` steps */
+  /** @type {Look | null} the view of the state after `place.at` steps */
   seen: null,
   /** @type {Look | null} the view before the last step, for highlighting changes */
   before: null,
@@ -27,8 +27,8 @@ export const state = {
   replayed: null,
   /** @type {Notice | null} */
   notice: null,
-  /** @type {Plain | null} */
-  plain: null,
+  /** @type {{name: string, headline: string, lines: string[]} | null} the description of the trace that is shown */
+  trace: null,
   /** The text for screen readers to announce. */
   said: '',
 };

@@ -1,25 +1,17 @@
 /**
- * Renders the latest step, the buttons that move through the run, and any violation.
+ * Renders the latest step, and any violation.
  * @import {Look, Scene} from 'tern/types.js'
  */
 import { html, nothing } from 'lit-html';
-import { go } from 'tern/actions.js';
 import { circle } from 'tern/circle.js';
 import { data } from 'tern/data.js';
+import { exerciseOf } from 'tern/exercise.js';
 import { task } from 'tern/hint.js';
 import { ask } from 'tern/kernel.js';
 import { line } from 'tern/prose.js';
+import { isCeph } from 'tern/run.js';
 import { state } from 'tern/state.js';
 import { capital, node } from 'tern/words.js';
-
-/** Renders the description of the step shown, with the buttons for one step back and forward. @param {unknown} text */
-export function bar(text) {
-  const { at, steps } = state.place;
-  return html`<div class="bar">
-    <button type="button" class="icon" data-key="back" ?disabled=${!at} aria-label="One step back" @click=${() => go(at - 1)}>◀</button>
-    <button type="button" class="icon" data-key="on" ?disabled=${at === steps.length} aria-label="One step forward" @click=${() => go(at + 1)}>▶</button>
-    <div class="scene">${text}${forEver()}</div></div>`;
-}
 
 function forEver() {
   const { loop, steps: { length } } = state.place;
@@ -30,21 +22,25 @@ function forEver() {
 /** @param {Look} seen */
 export function step(seen) {
   const scene = seen.scenes[state.place.at - 1];
-  return bar(scene ? told(scene, seen.scenes.length) : html`<p>The beginning. You choose what happens next.</p>`);
+  const advice = state.place.view === 'trace' ? 'Press Play, or step forward.' : 'Click a message to deliver it, or a button to let a node act.';
+  return html`<div class="scene ${state.place.at === exerciseOf(state.place)?.begin.length ? 'prepared' : ''}">${scene ? told(scene, seen.scenes.length) : html`<p><span class="quiet">The beginning</span> ${advice}</p>`}${forEver()}</div>`;
 }
 
-/** Renders the details of the latest step: its changes, and its location in the code. @param {Look} seen */
+/** Renders the details of the latest step: its name, its changes, and its location in the code. @param {Look} seen */
 export function more(seen) {
   const scene = seen.scenes[state.place.at - 1];
   if (!scene) return nothing;
-  return html`<details class="more"><summary>This step in Ceph’s terms</summary><p class="quiet">${line(scene.exactly ?? '')}</p>
-    <ul>${[...scene.changes, ...scene.sent].map(c => html`<li>${line(c, false)}</li>`)}</ul>${code(scene)}</details>`;
+  return html`<details class="more"><summary>This step ${isCeph() ? 'in Ceph’s terms' : 'in detail'}</summary><p class="quiet">${line(scene.exactly ?? '')}</p>
+    <ul>${[...scene.changes, ...scene.sent].map(c => html`<li>${line(c, false)}</li>`)}</ul>${isCeph() ? code(scene) : html`<dl><dt>Name</dt><dd><code>${scene.title}</code></dd></dl>`}</details>`;
 }
 
 /** @param {Scene} scene @param {number} count */
-const told = (scene, count) => html`<p><span class="quiet">Step ${scene.n}${scene.n < count ? ` of ${count}` : ''}</span>
-    ${line(capital(scene.arrival ? `from ${node(scene.arrival.from)} to ${scene.at}` : `at ${node(scene.at)}`))}: ${line(scene.label, false)}${scene.label.endsWith('”') ? '' : '.'}
-    <span class="reason">${line(scene.reason)}</span></p>`;
+function told(scene, count) {
+  const where = scene.arrival ? `from ${node(scene.arrival.from)} to ${scene.at}` : scene.at && `at ${node(scene.at)}`;
+  return html`<p><span class="quiet">Step ${scene.n}${scene.n < count ? ` of ${count}` : ''}</span>
+    ${where ? html`${line(capital(where))}: ` : nothing}${line(scene.label, false)}${scene.label.endsWith('”') ? '' : '.'}
+    <span class="reason">${line(scene.reason ?? scene.changes.join('; '))}</span></p>`;
+}
 
 /** Renders the location of a step's action in the spec, in Tern's kernel and in Ceph. @param {Scene} scene */
 function code(scene) {
@@ -56,13 +52,15 @@ function code(scene) {
 }
 
 /**
- * Renders the violation in the state shown, if any. It is hidden while an unsolved exercise can continue, because a
- * switched-off rule violates bookkeeping invariants several steps before it does visible harm.
+ * Renders the violation in the state shown, if any. In Ceph's model it is hidden while an unsolved exercise can continue,
+ * because a switched-off rule violates bookkeeping invariants several steps before it does visible harm.
  * @param {Look} seen
  */
 export function ending(seen) {
-  if (!seen.ending || (task() && !state.solved && seen.offers.length)) return nothing;
+  if (!seen.ending) return nothing;
   const { headline, lines, violated, plainly } = seen.ending;
+  if (!isCeph()) return html`<div class="ending" role="alert">${[headline, ...lines].map(text => html`<h3>${text}</h3>`)}</div>`;
+  if (task() && !state.solved && seen.offers.length) return nothing;
   const dead = seen.scenes[state.place.at - 1]?.fate === 'DIED' ? seen.scenes[state.place.at - 1].at : '';
   const stuck = violated.includes('RestInv');
   const waits = stuck ? ask('waits', state.place.at) : [];

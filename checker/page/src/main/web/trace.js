@@ -1,13 +1,18 @@
 /**
  * Opens a trace that was dropped, pasted, chosen as a file, or embedded in the page by a command.
- * @import {Trace} from 'tern/types.js'
+ * @import {Packed} from 'tern/packed.js'
+ * @import {Engine, Trace} from 'tern/types.js'
  */
 import { html } from 'lit-html';
-import { go, keep, open } from 'tern/actions.js';
+import { enter, go, keep, open } from 'tern/actions.js';
 import { START } from 'tern/address.js';
 import { data, given } from 'tern/data.js';
+import { graphOf, stepsOf, unpack } from 'tern/graph.js';
 import { ask } from 'tern/kernel.js';
+import { recording } from 'tern/recording.js';
+import { follow, use } from 'tern/run.js';
 import { changed, state } from 'tern/state.js';
+import { Walker } from 'tern/walker.js';
 
 const LARGEST = 20e6;
 
@@ -23,29 +28,45 @@ function readTrace(name, text, constants = '') {
 /** @param {string} name @param {string} text */
 const openTrace = (name, text) => show(name, readTrace(name, text));
 
-/** @param {string} name @param {Trace & {problem?: string}} trace @param {string[]} [more] */
-function show(name, trace, more = []) {
+/** @param {string} name @param {Trace & {problem?: string}} trace @param {string[]} [more] @param {string} [goal] */
+function show(name, trace, more = [], goal = '') {
   if (trace.problem) return refuse(`${name} cannot be opened. Correct the file, or choose another one.`, trace.problem);
   const { model = '', set = '', repairs = '', steps = [], loop = -1, plain, headline } = trace;
   const notice = headline ? { text: headline, more } : null;
   if (state.place.view !== 'start') keep();
   if (!plain) {
-    open({ ...START, view: 'free', model, set, repairs, steps, at: steps.length, loop }, notice);
+    open({ ...START, view: 'free', model, set, repairs, steps, at: steps.length, loop, goal, begin: steps }, notice);
     if (state.seen?.ending?.headline === headline && more.every(text => state.seen?.ending?.lines.includes(text))) state.notice = null;
     return changed();
   }
   last = { name, trace };
-  open(START, notice ?? { text: `This is ${name}.` });
-  state.plain = plain;
-  state.place = { ...START, view: 'plain', steps: plain.steps.map(s => s.title), at: plain.steps.length, loop };
-  return changed();
+  return view({ name, headline: headline ?? '', lines: more }, recording(plain), plain.steps.map(s => s.title), loop);
 }
 
-/** Shows the last plain trace again, after `at` steps. @param {number} at */
-export function reopen(at) {
+/** Shows the end of a trace from which the reader cannot branch. @param {NonNullable<typeof state.trace>} about @param {Engine} engine @param {string[]} steps @param {number} loop */
+function view(about, engine, steps, loop) {
+  enter({ ...START, view: 'trace' }, null);
+  use(engine);
+  follow(steps);
+  state.place.loop = loop;
+  state.trace = about;
+  go(steps.length);
+}
+
+/** Shows a counterexample of a Java class. @param {Packed} packed */
+async function viewChain(packed) {
+  const { headline = '', lines = [], loop = -1 } = packed.trace ?? {};
+  const graph = graphOf(packed) ?? await unpack(packed);
+  const steps = [];
+  for (let [step] = stepsOf(graph, 0); step && steps.length < graph.states.length; [step] = stepsOf(graph, step.to)) steps.push(step.action.title);
+  view({ name: packed.model, headline, lines }, new Walker(graph), steps, loop);
+}
+
+/** Shows the last trace again, after `at` steps. @param {number} at */
+export async function reopen(at) {
   state.place = { ...START };
   if (last) show(last.name, last.trace);
-  else if (!openGiven()) open(START, { text: 'This address refers to a trace that was dropped onto the page. Drop it here again.' });
+  else if (!await openGiven()) open(START, { text: 'This address refers to a trace that was dropped onto the page. Drop it here again.' });
   go(at);
 }
 
@@ -97,10 +118,12 @@ export function listen() {
   });
 }
 
-/** Opens the trace that a command has embedded in the page. @returns {boolean} whether there is one */
-export function openGiven() {
-  if (!given) return false;
-  const trace = given.trace ?? readTrace(given.name, given.text ?? '', given.constants);
-  show(given.name, { ...trace, headline: given.headline || trace.headline }, given.lines);
+/** Opens the trace that a command has embedded in the page. @returns {Promise<boolean>} whether there is one */
+export async function openGiven() {
+  const chain = data.graphs.find(it => it.trace);
+  if (chain) await viewChain(chain);
+  if (!given) return Boolean(chain);
+  const trace = readTrace(given.name, given.text, given.constants);
+  show(given.name, { ...trace, headline: given.headline || trace.headline }, given.lines, given.goal);
   return true;
 }

@@ -9,7 +9,8 @@ import { tight } from 'tern/words.js';
 
 /** @typedef {{way: string[]} | {never: true} | {problem: string}} Distance */
 
-const LIMIT = 20000;
+/** The most states that the kernel expands for a hint. */
+export const LIMIT = 20000;
 
 /** @type {Map<string, Distance>} */
 const known = new Map();

@@ -1,4 +1,5 @@
 /** The types of the kernel's results, of the page's static data, and of the page's state. */
+import type { Claim, Packed } from 'tern/packed.js';
 
 export interface Arrival { from: string; name: string; says: string; about: string; sentIn: number; fate?: 'lost' | 'duplicated' }
 
@@ -24,18 +25,57 @@ export interface Rank {
   exports: Migration[]; imports: Migration[]; waiting: string[]; durable: string[]; journal: string[];
 }
 
-export interface Letter { id: number; from: string; to: string; name: string; says: string; about: string; sentIn: number }
+/** A message in flight. `says` is its text for the reader; in Ceph's protocol, `name` and `about` are its type and subject. */
+export interface Letter {
+  id: number; from: string; to: string; name: string; says: string; about: string; sentIn: number;
+  /** Whether the message has been delivered before, on a network that keeps every message. */
+  delivered?: boolean;
+  /** The export attempt that the message belongs to, if there can be several. */
+  attempt?: string;
+}
 
 /** A step that can be taken. */
 export interface Offer {
-  title: string; action: string; label: string; reason: string; at: string;
+  title: string; label: string; reason: string; at: string;
   letter?: number | null; kind: 'protocol' | 'world' | 'failure';
+  /** The button's text, if the step treats its message in a faulty way. */
+  mishap?: string;
+  /** A remark on the delivery of the message. */
+  note?: string;
+  /** Whether the step leaves the state as it is. */
+  idle?: boolean;
 }
 
 export interface Ending { headline: string; lines: string[]; violated: string[]; plainly: string }
 
+/** A participant of the protocol. A rank of Ceph is drawn from `rank`, and any other node from its fields. */
+export interface Node {
+  name: string; status: string; down: boolean; fields: [name: string, text: string][]; rank?: Rank;
+  /** Whether the node has no colour of its own, like Ceph's monitor. */
+  neutral?: boolean;
+}
+
+/** All steps of the run, and one of its states. */
 export interface Look {
-  scenes: Scene[]; ranks: Rank[]; clients: string[]; map: string; letters: Letter[]; offers: Offer[]; ending?: Ending | null;
+  scenes: Scene[]; nodes: Node[]; letters: Letter[]; offers: Offer[]; ending?: Ending | null;
+  /** Values that belong to no node. */
+  shared: Node[];
+  properties: (Claim & { value: boolean })[];
+  /** Whether the protocol may have more steps here than the page knows. */
+  partial?: boolean;
+  /** Whether the state is outside the protocol's bound. */
+  cut?: boolean;
+}
+
+/** Executes one run of a protocol: with Ceph's kernel, on an explored graph, or along a recorded trace. */
+export interface Engine {
+  /** Appends a step to the run. Returns an error message, or an empty string on success. */
+  take(title: string): string;
+  /** Truncates the run. */
+  back(steps: number): void;
+  look(at: number): Look;
+  /** Evaluates a predicate at the end of the run. */
+  holds(goal: string): { holds?: boolean; problem?: string };
 }
 
 export interface Repair { name: string; sentence: string; ceph: string }
@@ -55,7 +95,7 @@ export interface Wait {
 /** A disabled action, and the guard that fails. */
 export interface Refusal { title: string; guard: string }
 
-export interface Found { found: boolean; way: string[]; states: number; complete?: boolean; ms: number; problem?: string }
+export interface Found { found: boolean; way: string[]; states: number; complete?: boolean; bounded?: boolean; ms?: number; problem?: string }
 
 /** A trace of a protocol that the kernel does not know. */
 export interface Plain { nodes: string[]; steps: Scene[]; initial?: unknown }
@@ -64,8 +104,8 @@ export interface Trace {
   model?: string; set?: string; repairs?: string; steps?: string[]; loop?: number; headline?: string; plain?: Plain;
 }
 
-/** A trace that a command has embedded in the page, as text or already parsed, with a description of its ending. */
-export interface Given { name: string; headline: string; lines: string[]; text?: string; constants?: string; trace?: Trace }
+/** A trace that a command has embedded in the page, with a description of its ending. */
+export interface Given { name: string; headline: string; lines: string[]; text: string; constants?: string; goal?: string }
 
 /** The functions of the kernel, with the answers parsed. */
 export interface Answers {
@@ -74,7 +114,7 @@ export interface Answers {
   begin(config: string, repairs: string, rules: string, remedies: string): object;
   take(title: string): object;
   back(steps: number): object;
-  look(at: number): Look;
+  look(at: number): Pick<Look, 'scenes' | 'letters' | 'ending'> & { ranks: Rank[]; clients: string[]; map: string; offers: (Offer & { action: string })[] };
   invariants(at: number): Rule[];
   whyNot(rank: string, at: number): Refusal[];
   waits(at: number): Wait[];
@@ -88,16 +128,26 @@ export interface Answers {
 /** A model, the constants that differ from it (`NAME=VALUE` on a line each), the enabled repairs, and the rules that are switched off. */
 export interface Setting { model: string; set: string; repairs: string; rules: string }
 
-/** A task of a lesson or an exercise; see `tern.page.build.Task`. */
-export interface Task extends Setting { rule: string; begin: string[]; goal: string; steps: number; text: string; done: string }
-export interface Lesson { id: string; title: string; idea: string; parts: Record<Part, Task> }
+/** Markdown as a tree: a text, or a tag followed by its children. A link has its address first, and a fenced block its caption last. */
+export type Prose = string | Markup;
+export interface Markup extends Array<Prose> { 0: string }
+
+/** A task of a lesson or an exercise. `steps` is the length of a shortest path from `begin` to the goal, or -1. */
+export interface Task extends Setting { rule: Prose[]; begin: string[]; goal: string; steps: number; text: Prose[]; done: Prose[] }
+export interface Lesson {
+  id: string; label: string; title: string; idea: Prose[];
+  parts: Partial<Record<Part, Task>>; concept?: { name: string; text: Prose[] };
+}
 export interface Model {
   name: string; purpose: string; config: string;
   /** The repair that removes each violation, by the name of the property. */
   repairs: Record<string, string>;
 }
 export interface Finding {
-  id: string; title: string; task: Task;
+  id: string; title: string; consequence: string; task: Task;
+  group: string;
+  /** The difficulty, from 1 to 3. */
+  level: number;
   /** The name of the finding, as the commands take it. */
   name: string;
   /** The evidence on real Ceph, in a few words. */
@@ -110,10 +160,16 @@ export interface Finding {
 /** The location of an action in the spec, in the kernel, and in Ceph. */
 export interface Source { name: string; module: string; method: string; ceph: string }
 export interface Term { word: string; meaning: string }
-export interface Data { lessons: Lesson[]; models: Model[]; findings: Finding[]; actions: Source[]; glossary: Term[] }
+export interface Data {
+  /** The name of the protocol; empty in the built-in course. */
+  title: string;
+  /** The address to open if the page is given none. */
+  open: string;
+  lessons: Lesson[]; graphs: Packed[]; models: Model[]; findings: Finding[]; actions: Source[]; glossary: Term[];
+}
 
 export type Part = 'try' | 'predict' | 'break';
-export type View = 'start' | 'lesson' | 'finding' | 'free' | 'plain';
+export type View = 'start' | 'lesson' | 'finding' | 'free' | 'trace';
 
 /** The part of the page's state that is stored in its address. */
 export interface Place extends Setting {
@@ -128,6 +184,12 @@ export interface Place extends Setting {
   loop: number;
   /** The step on whose outcome the class is voting, or an empty string. */
   expect: string;
+  /** The goal that a link sets in free play, or an empty string. */
+  goal: string;
+  /** The wording of that goal. */
+  task: string;
+  /** The steps that the link has prepared. */
+  begin: string[];
 }
 
 /** A task, with the part of the lesson that it belongs to. */

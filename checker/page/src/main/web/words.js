@@ -3,11 +3,17 @@
 /** @param {number} n @param {string} word */
 export const plural = (n, word) => `${n.toLocaleString('en')} ${word}${n === 1 ? '' : 's'}`;
 
+/** Says what a search covered that found nothing. @param {import('tern/types.js').Found} answer */
+export const covered = answer => `the search checked all ${plural(answer.states, 'reachable state')}${answer.bounded ? ' within the protocol’s bound' : ''}`;
+
 /** Capitalises a text, unless it begins with a name such as r0. @param {string} text */
 export const capital = text => text.replace(/^.(?!\d)/, first => first.toUpperCase());
 
 /** Returns a step's title without spaces, as it appears in addresses. @param {string} [step] */
 export const tight = (step = '') => step.replace(/\s/g, '');
+
+/** The difficulties of the exercises. */
+export const LEVELS = ['easy', 'medium', 'hard'];
 
 /** @type {Record<string, string>} */
 const STATES = {
@@ -57,5 +63,5 @@ export const doing = (kind, phase) => (kind === 'export' ? EXPORT : IMPORT)[phas
 /** Parses a server's view of a directory's authority into server names: `(0,1)` gives r0 and r1. @param {string} owner @returns {string[]} */
 export const owners = owner => [...new Set(owner.replace(/[()\s]/g, '').split(','))].map(r => (/^\d+$/.test(r) ? 'r' + r : r));
 
-/** @param {string} name the name of a server, a client or the monitor */
+/** @param {string} name the name of a node */
 export const node = name => (name === 'monitor' ? 'the monitor' : name);

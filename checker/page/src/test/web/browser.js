@@ -9,7 +9,7 @@ export const launch = () => chromium.launch({
 
 /** Opens an address in a new tab, and passes the tab to `use`. */
 export async function visit(browser, address, use, options = {}) {
-  const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, ...options });
+  const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce', ...options });
   const own = ['data:', 'blob:', address.split(/#|live\.html$/)[0]];
   const faults = [];
   page.setDefaultTimeout(60000);
@@ -33,13 +33,19 @@ export const says = (page, selector, words) => page.locator(selector, { hasText:
 
 export const click = (page, selector) => page.locator(selector).first().click();
 
+/** Runs in the page, and estimates the number of presses of Tab that lead to a control; negative for Shift+Tab. */
+function tabsTo(target) {
+  const stops = [...document.querySelectorAll('a[href], button:enabled, select, input, summary, [tabindex="0"], :focus')].filter(it => it.checkVisibility());
+  return stops.indexOf(target) - stops.indexOf(document.activeElement);
+}
+
 /** Reaches a control with Tab alone, and presses Enter. */
 export async function type(page, selector) {
   const target = await page.waitForSelector(selector);
-  for (let i = 0; i < 100; i++) {
-    const way = await target.evaluate(it => it.compareDocumentPosition(document.activeElement));
-    await page.keyboard.press(way === 0 ? 'Enter' : way & 4 ? 'Shift+Tab' : 'Tab');
-    if (way === 0) return;
+  for (let attempt = 0; attempt < 10; attempt++) {
+    const tabs = await target.evaluate(tabsTo);
+    if (!tabs) return page.keyboard.press('Enter');
+    for (let i = 0; i < Math.abs(tabs); i++) await page.keyboard.press(tabs < 0 ? 'Shift+Tab' : 'Tab');
   }
-  assert.fail(`the keyboard does not reach ${selector}`);
+  return assert.fail(`the keyboard does not reach ${selector}`);
 }

@@ -46,13 +46,55 @@ test('so do the lines of the other commands', async () => {
   ]) await visit(browser, hinted(words), page => says(page, 'main', seen));
 });
 
-test('a protocol in Java has a plain view', async () => {
+test('a counterexample of a class shows its states and the violation', async () => {
   const address = hinted(`explore tern.examples.LeaseLock --set clients=2 --set lease=2 --class-path "${home('checker/examples/target/classes')}"`);
   await visit(browser, address, async page => {
+    await says(page, '.truth .broken', 'is violated');
+    await says(page, '.lanes', 'client 2');
     await click(page, key('h2'));
     await page.reload();
     await says(page, '.scene', 'Step 2 of');
+    assert.equal(await page.locator('.broken, .ending').count(), 0);
   });
+});
+
+test('a served class with a lesson: branch, find a violation, and solve the lesson', { timeout: 300000 }, async () => {
+  writeFileSync(join(cwd, 'mine.md'), '# <i>Mine</i>\n\n## Break it\n\n- goal: Consistent fails\n\nUse <img src=x> *now*.\n\n> Well done.\n');
+  const server = spawn(env.TERN, 'serve two-phase-commit --set commitsOnMajority=true --lesson mine.md --port 0'.split(' '), { cwd, env });
+  try {
+    let printed = '';
+    while (!/http\S+\n/.test(printed)) printed += await once(server.stdout, 'data');
+    await visit(browser, /http\S+/.exec(printed)[0], async page => {
+      assert.equal(await page.evaluate(() => typeof ternKernel), 'undefined');
+      await click(page, key('free'));
+      await page.getByRole('button', { name: 'Refuse' }).first().click();
+      await says(page, '[data-node="manager1"] .new', 'ABORTED');
+      await click(page, key('back'));
+      await page.getByRole('button', { name: 'Prepare' }).first().click();
+      await says(page, '[aria-label="At coordinator"] .letter', /manager1.*Prepared/s);
+      await click(page, key('here'));
+      await says(page, '.truth .broken', 'Consistent');
+      await click(page, key('l0'));
+      await says(page, '#lesson h2', '<i>Mine</i>');
+      await says(page, '#task', 'Use <img src=x> now.');
+      while (!await page.locator('#task.solved').count()) for (const it of [key('hint'), '.hint']) await click(page, it);
+      await says(page, '#task', 'Well done.');
+    });
+  } finally {
+    server.kill();
+  }
+});
+
+test('--goal sets an exercise, for a model of Ceph and for a class', async () => {
+  for (const [words, hint] of [
+    [`cancel --steps 'ExportDir(r0, /a, r1)' --goal 'r1 aborted'`, '6 steps to go'],
+    [`two-phase-commit --steps 'manager1: Prepare' --goal 'coordinator.phase = "COMMITTED"'`, '6 steps to go'],
+  ]) {
+    await visit(browser, opened(`page ${words}`), async page => {
+      await click(page, key('hint'));
+      await says(page, '.advice', hint);
+    });
+  }
 });
 
 test('a model of your own goes into the page and its address, whatever its name', async () => {

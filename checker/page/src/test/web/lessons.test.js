@@ -12,7 +12,7 @@ async function solve(page, use, task) {
   let strayed = false;
   for (let left = task.steps; left > 0; left--) {
     await use(page, key('hint'));
-    await says(page, '#task .verdict', new RegExp(`^${left} steps? to go`));
+    await says(page, '.advice', new RegExp(`^${left} steps? to go`));
     const [right, wrong] = await page.evaluate(() => ['.hint', ':not(.hint)'].map(it => [...document.querySelectorAll(`[data-take]${it}`)].pop()?.dataset.take));
     if (wrong && !strayed && left > 1) {
       strayed = true;
@@ -41,9 +41,10 @@ for (const [name, use] of [['clicks', click], ['keyboard', type]]) {
       for (const [part, task] of Object.entries(lesson.parts)) {
         await page.waitForURL(new RegExp(`lesson=${lesson.id}&part=${part}&model`));
         await (part === 'predict' ? predict : solve)(page, use, task);
-        if (part === 'break') {
+        if (part === 'break') await says(page, '.concept', lesson.concept.name);
+        if (part === 'break' && data.models.some(it => it.name === task.model)) {
           await use(page, key('again'));
-          await says(page, '#task', /With all rules and repairs, /);
+          await says(page, '#task', task.rule.length ? 'With the rule in force, ' : 'With Tern’s repairs, ');
         }
         await use(page, key('next'));
       }
@@ -60,6 +61,67 @@ test('a dead end is told unasked, with the step to blame', () => visit(browser, 
   await click(page, key('undo'));
   await page.waitForSelector(step('ExportDir(r0, /a, r1)'));
 }));
+
+test('a dead end is found in a graph, too', () => visit(browser, `${FILE}#lesson=two-phase-commit`, async page => {
+  await page.getByRole('button', { name: 'Refuse' }).first().click();
+  await says(page, '#task', 'Step 1 made the goal unreachable');
+}));
+
+test('a server that is still reading its journal may change nothing', () => visit(browser, `${FILE}#model=exporter-recovers&steps=Halt(r0);PublishFailed(r0);PublishReplay(r0)`, async page => {
+  await says(page, '[data-node=r0]', 'reads its journal');
+  assert.equal(await page.locator('[data-node=r0] .folder.owned').count(), 2);
+  assert.equal(await page.locator('.truth .who').count(), 0);
+}));
+
+test('the last lesson shows the crash of real Ceph beside the steps of the reader', () => visit(browser, `${FILE}#lesson=real&part=break`, async page => {
+  const task = data.lessons.at(-1).parts.break;
+  await solve(page, click, task);
+  await says(page, '.beside pre', 'FAILED');
+  assert.equal(await page.locator('.beside li').count(), task.steps);
+}));
+
+test('Play takes the steps of the protocol, and moves the messages', () => visit(browser, `${FILE}#model=handover&set=MaxPins=0;MaxLocks=0`, async page => {
+  await page.clock.install();
+  await click(page, key('play'));
+  await page.waitForSelector('.flying', { state: 'attached' });
+  await click(page, key('play'));
+  const paused = page.url();
+  await page.clock.runFor(5000);
+  assert.equal(page.url(), paused);
+  await page.selectOption(key('speed'), '3');
+  await click(page, key('play'));
+  await page.clock.runFor(10000);
+  await says(page, '.truth', /\/a\s+r1/);
+  await says(page, key('play'), 'Play');
+}, { reducedMotion: 'no-preference' }));
+
+test('nothing moves for a reader who prefers reduced motion', () => visit(browser, `${FILE}#model=handover`, async page => {
+  await page.evaluate(() => (Element.prototype.animate = () => console.error('an animation')));
+  await click(page, step('ExportDir(r0, /a, r1)'));
+  await click(page, '.letter');
+  await says(page, '.scene', 'Step 2');
+}));
+
+for (const [address, first, enter] of [
+  ['model=cancel', step('ExportDir(r0, /a, r1)'), page => page.fill('#goal', 'r1 aborted')],
+  ['lesson=two-phase-commit', '.offer.protocol', page => page.selectOption('#goal', 'AllCommitted holds')],
+]) {
+  test(`a teacher sets an exercise with a link, from #${address}`, () => visit(browser, `${FILE}#${address}`, async page => {
+    await click(page, first);
+    await click(page, key('menu'));
+    await enter(page);
+    await page.fill('#wording', 'Do <b>this</b> & that; 100%');
+    await click(page, key('exercise'));
+    await says(page, '.sheet', 'steps away');
+    const steps = Number(/(\d+) steps away/.exec(await page.textContent('.sheet'))[1]);
+    await visit(browser, await page.inputValue('.sheet [readonly]'), async student => {
+      await says(student, '#task', 'Do <b>this</b> & that; 100%');
+      await solve(student, click, { steps });
+      await student.reload();
+      await says(student, '#task.solved', `Done in ${steps} steps`);
+    });
+  }));
+}
 
 test('a double click takes one step', () => visit(browser, `${FILE}#lesson=free`, async page => {
   await page.dblclick(step('ExportDir(r0, /a, r1)'));

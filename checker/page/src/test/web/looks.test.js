@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import test, { after } from 'node:test';
 import axe from 'axe-core';
 import { click, key, launch, step, visit } from './browser.js';
-import { FILE } from './built.js';
+import { FILE, data } from './built.js';
 
 const browser = await launch();
 after(() => browser.close());
@@ -13,14 +13,40 @@ const CRASH = 'model=cancel&rules=order+loss&steps=ExportDir(r0,/a,r1);RemoteWai
 for (const [width, colorScheme] of [[320, 'light'], [390, 'dark'], [800, 'light'], [1280, 'dark'], [1920, 'light']]) {
   test(`${width} pixels, ${colorScheme}: axe finds nothing serious, nothing scrolls sideways`, () => visit(browser, FILE, async page => {
     await page.evaluate(axe.source);
-    for (const address of ['', 'lesson=bystanders&part=break', 'lesson=journal', CRASH]) {
+    for (const address of ['', 'lesson=paxos&part=break', 'lesson=abd-register', 'lesson=bystanders&part=break', 'lesson=journal', CRASH]) {
       await page.goto(`${FILE}#${address}`);
-      if (address === CRASH) for (const fold of ['.more', '.rules', '.code']) await page.locator(`${fold} > summary`).press('Enter');
+      await page.waitForURL(/#$|model=/);
+      if (address.startsWith('lesson')) await click(page, '[data-take]');
+      if (address === CRASH) for (const fold of ['.more', '.rules', '.code', '.menu']) await page.locator(`${fold} > summary`).press('Enter');
       const { violations } = await page.evaluate(() => window.axe.run({ resultTypes: ['violations'] }));
       assert.deepEqual(violations.filter(it => /serious|critical/.test(it.impact)).map(it => `${address} ${it.id} ${it.nodes[0].target}`), []);
       assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width, address);
     }
   }, { viewport: { width, height: 800 }, colorScheme }));
+}
+
+/** Runs in the page, and returns the parts of a lesson that are cut off or covered. */
+function hidden() {
+  const isSeen = element => {
+    const { left, right, top, bottom } = element.getBoundingClientRect();
+    return [top + 2, bottom - 2].every(y => element.contains(document.elementFromPoint((left + right) / 2, y)));
+  };
+  const parts = [...document.querySelectorAll('#task, .node, .shared, .controls'), document.querySelector('[data-take]')];
+  return parts.filter(it => scrollY || document.querySelector('#stage').scrollTop || !isSeen(it)).map(it => it.className);
+}
+
+for (const [width, height] of [[1366, 768], [390, 844]]) {
+  test(`${width} × ${height}: each lesson shows its task, its state and its first move without scrolling`, () => visit(browser, FILE, async page => {
+    const faults = [];
+    for (const lesson of data.lessons) {
+      for (const part of Object.keys(lesson.parts)) {
+        await page.goto(`${FILE}#lesson=${lesson.id}&part=${part}`);
+        await page.waitForURL(/model=/);
+        faults.push(...(await page.evaluate(hidden)).map(it => `${lesson.id} ${part}: ${it}`));
+      }
+    }
+    assert.deepEqual(faults, []);
+  }, { viewport: { width, height } }));
 }
 
 test('on a phone, the verdict is in sight of the last click', () => visit(browser, `${FILE}#lesson=freeze`, async page => {

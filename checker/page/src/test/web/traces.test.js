@@ -52,10 +52,20 @@ test('an old address opens, and a wrong one says what is wrong', () => visit(bro
     ['model=stopping-recovers&set=MaxEpochs=1&steps=PublishStopping(r1);HandleMdsMap(r1,1);ShutdownTrimDirfrag(r1,/);ShutdownPass(r1);PublishEpoch;PublishStopped(r1)', 'correction of the model, newest-map'],
     ['model=cancel&repairs=Nothing', 'no repair “Nothing”'],
     ['model=cancel&set=MaxPinz=1', 'no such constant'],
+    ['model=paxos&set=acceptors=9', '“paxos” with acceptors=9, which does not exist'],
+    ['model=cancel&goal=r0+flies', 'This address cannot be opened'],
     ['trace=plain&at=2', 'Drop it here again'],
   ]) {
     await page.goto(`${FILE}#${address}`);
     await says(page, '[role=alert]', words);
+  }
+}));
+
+test('the numbers and names of Ceph’s lessons open the lessons that they opened in the released versions', () => visit(browser, FILE, async page => {
+  const released = ['copy', 'ask', 'freeze', 'owners', 'bystanders', 'journal', 'deadlock', 'late', 'leaving', 'crash', 'real'];
+  for (const [i, id] of released.entries()) {
+    await page.goto(`${FILE}#lesson=${i + 1}&part=ask`);
+    await page.waitForURL(new RegExp(`#lesson=${id}&part=predict&model=`));
   }
 }));
 
@@ -66,7 +76,8 @@ test('a dropped trace opens, and a damaged one leaves the run alone', () => visi
   await says(page, '.notice', 'trace:2: the value that starts here is not valid JSON');
   assert.match(page.url(), /at=3$/);
   await drop(page, '{"states": [{"x": 1}, {"x": "<b>"}], "loop": 0}');
-  await says(page, '.changes', 'x: "<b>" → 1');
+  await says(page, '.scene', 'x: "<b>" → 1');
+  await says(page, '.shared .new', /x\s*1/);
   await says(page, '.scene', 'Steps 1 to 2 repeat forever');
   await page.goBack();
   await says(page, '.scene', 'Give up handing over /a');

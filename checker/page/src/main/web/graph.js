@@ -1,0 +1,85 @@
+/**
+ * Unpacks and searches the explored graphs that the page carries.
+ * @import {Facts, Graph, Packed} from 'tern/packed.js'
+ * @import {Found} from 'tern/types.js'
+ */
+import { tight } from 'tern/words.js';
+
+/** @type {Map<Packed | undefined, Graph>} */
+const unpacked = new Map();
+
+/** Returns a graph, if it has been unpacked. @param {Packed | undefined} packed */
+export const graphOf = packed => unpacked.get(packed);
+
+/** @param {Packed} packed */
+export async function unpack(packed) {
+  const text = atob(packed.packed);
+  const bytes = new Uint8Array(text.length);
+  for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i);
+  /** @type {Graph} */
+  const graph = await new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).json();
+  unpacked.set(packed, graph);
+  return graph;
+}
+
+/** @param {Graph} graph @param {number} state */
+export const factsOf = (graph, state) => graph.facts[graph.states[state][0]];
+
+/** Returns the steps of a state, each with its action and its target. @param {Graph} graph @param {number} state */
+export function stepsOf(graph, state) {
+  const row = graph.states[state];
+  const steps = [];
+  for (let i = 1; i < row.length; i += 2) steps.push({ action: graph.actions[row[i]], to: state + row[i + 1] });
+  return steps;
+}
+
+/** @param {Graph} graph @param {number} state @param {string} title */
+export const stepOf = (graph, state, title) => stepsOf(graph, state).find(step => tight(step.action.title) === tight(title));
+
+/**
+ * Returns the test for a goal: one of the graph's predicates, `PROPERTY holds` or `PROPERTY fails`. An empty goal stands
+ * for any violation.
+ * @param {Graph} graph
+ * @param {string} goal
+ * @returns {((facts: Facts) => boolean) | undefined}
+ */
+export function testOf(graph, goal) {
+  if (!goal) return facts => facts.violated.length > 0;
+  const known = graph.goals.findIndex(it => it.trim() === goal.trim());
+  if (known >= 0) return facts => facts.goals[known];
+  const [, name, truth] = /^(.*) (holds|fails)$/.exec(goal) ?? [];
+  const property = graph.properties.findIndex(it => it.name === name);
+  return property < 0 ? undefined : facts => facts.properties[property] === (truth === 'holds');
+}
+
+/** @param {string} goal */
+export const unknownGoal = goal => `This page was not built with the goal “${goal}”. Add it with tern page --goal.`;
+
+/**
+ * Searches breadth first for a goal, from the state after some steps.
+ * @param {Graph} graph
+ * @param {string[]} steps
+ * @param {string} goal
+ * @returns {Found}
+ */
+export function shortest(graph, steps, goal) {
+  const test = testOf(graph, goal);
+  if (!test) return { found: false, way: [], states: 0, problem: unknownGoal(goal) };
+  const start = steps.reduce((state, title) => stepOf(graph, state, title)?.to ?? state, 0);
+  /** @type {Map<number, {from: number, title: string} | null>} A map is iterated in the order of insertion, so it is also the queue. */
+  const reached = new Map([[start, null]]);
+  let complete = true;
+  let bounded = false;
+  for (const state of reached.keys()) {
+    const facts = factsOf(graph, state);
+    if (test(facts)) {
+      const way = [];
+      for (let step = reached.get(state); step; step = reached.get(step.from)) way.push(step.title);
+      return { found: true, way: way.reverse(), states: reached.size };
+    }
+    complete &&= !facts.partial;
+    bounded ||= facts.cut === true;
+    for (const { action, to } of stepsOf(graph, state)) if (!reached.has(to)) reached.set(to, { from: state, title: action.title });
+  }
+  return { found: false, way: [], states: reached.size, complete, bounded };
+}

@@ -1,0 +1,64 @@
+/** The explored graph of a protocol that is written as a Java class. */
+
+/** A compressed graph, with the class and the components that it was explored for. */
+export interface Packed {
+  model: string; set: string;
+  /** Present if the graph is a single trace. `loop` is as in `Place`. */
+  trace?: { headline: string; lines: string[]; loop: number };
+  /** Whether the graph has every reachable state. */
+  whole: boolean;
+  /** The graph as JSON, compressed with gzip and encoded in Base64. */
+  packed: string;
+}
+
+/** A graph does not store the content of its states. The page derives it by applying the actions of a run. */
+export interface Graph {
+  /** A shared node holds values that belong to no node of the protocol, such as budgets. */
+  nodes: { name: string; shared?: true }[];
+  letters: { from: number; to: number; text: string }[];
+  actions: Action[];
+  /** The action that creates state 0 from nothing. */
+  start: number;
+  properties: Claim[];
+  /** The predicates that were evaluated in every state. */
+  goals: string[];
+  facts: Facts[];
+  /** For each state: the index of its facts, and then for each step its action and the offset of its target. */
+  states: number[][];
+}
+
+export interface Action {
+  /** The name of the step in addresses and lessons; unique among the steps of a state. */
+  title: string;
+  label: string;
+  /** The acting node, or -1. */
+  at: number;
+  kind: 'protocol' | 'world' | 'failure';
+  /** The message that the step receives, loses or duplicates. */
+  letter?: number;
+  fate?: 'lost' | 'duplicated';
+  /** The changed fields; null removes one. The field with the empty name says why the node is down. */
+  sets: [node: number, field: string, text: string | null][];
+  removes: number[];
+  adds: number[];
+}
+
+/** A property of the protocol. A liveness property may come with a counterexample from the initial state. */
+export interface Claim {
+  name: string;
+  kind: 'always' | 'sometimes' | 'eventually' | 'leadsTo' | 'noDeadlock';
+  counterexample?: { steps: string[]; loop: number };
+  verdict?: 'holds' | 'violated';
+}
+
+/** The truth of each property and goal in a state. */
+export interface Facts {
+  properties: boolean[];
+  goals: boolean[];
+  /** A sentence for each violation. */
+  violated: string[];
+  /** Whether the graph lacks some of the state's steps. */
+  partial?: true;
+  /** Whether the state is outside the protocol's bound, so that its steps were not explored. */
+  cut?: true;
+}
