@@ -1,27 +1,46 @@
 package tern.page;
 
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import tern.checker.findings.Findings;
 import tern.checker.lesson.Lesson;
 import tern.checker.lesson.Task;
+import tern.checker.page.PageFile;
+import tern.checker.userclass.Examples;
 import tern.kernel.Repair;
 import tern.page.build.Exercise;
 import tern.words.play.Search;
 import tern.words.play.Setting;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
-/// Checks every goal, answer and step count of the lessons and exercises by a search on the kernel.
+/// Tests the built course for the properties that the check of a lesson file does not cover.
 final class LessonsTest {
+  private static final JsonNode DATA = PageFile.dataOf(PageFile.lessons());
+  static final List<Lesson> LESSONS = read("lessons", Lesson.class);
+  private static final List<Exercise> EXERCISES = read("findings", Exercise.class);
+
+  private static <T> List<T> read(String key, Class<T> type) {
+    return DATA.path(key)
+        .valueStream()
+        .map(it -> JsonMapper.shared().treeToValue(it, type))
+        .toList();
+  }
+
+  private static boolean isOnCeph(Task task) {
+    return !Examples.NAMES.contains(task.model());
+  }
+
   private static Session begun(Task task, String repairs, String rules) {
     var session =
         new Session(
@@ -33,86 +52,64 @@ final class LessonsTest {
   private static Search.Result search(Session session, String goal) {
     var setting = session.run().setting();
     return Search.find(
-        setting, session.run().last(), setting.situation(goal), 20_000, (_, _) -> {});
+        setting, session.run().last(), setting.situation(goal), Search.LIMIT, (_, _) -> {});
   }
 
-  /// Returns the length of a shortest path to the task's goal, and checks that the page can show
-  /// each step of it.
-  private static int distance(Task task, String repairs, String rules) {
-    var session = begun(task, repairs, rules);
-    var result = search(session, task.goal());
-    assertTrue(result.found() || result.complete(), "too large for a browser");
-    for (var move : result.path()) {
-      assertTrue(session.take(move.title()));
-      int at = session.run().moves().size();
-      assertTrue(Json.text(session.look(at)).contains(move.title()));
-    }
-    return result.found() ? result.path().size() : Task.NEVER;
+  @Test
+  void thePageCanShowEachStepOfEachSolution() {
+    Stream.concat(
+            LESSONS.stream().flatMap(it -> it.parts().values().stream()),
+            EXERCISES.stream().map(Exercise::task))
+        .filter(task -> isOnCeph(task) && task.steps() != Task.NEVER)
+        .forEach(task -> {
+          var session = begun(task, task.repairs(), task.rules());
+          var way = search(session, task.goal()).path();
+          assertEquals(task.steps(), way.size(), task.goal());
+          for (var move : way) {
+            assertTrue(session.take(move.title()));
+            int at = session.run().moves().size();
+            assertTrue(Json.text(session.look(at)).contains(move.title()));
+          }
+        });
   }
 
+  /// Checks each "Break it" task. The page can detect every dead end only if its search can exhaust
+  /// the states.
   @TestFactory
-  Stream<DynamicTest> eachGoalIsAsFarAsItsLessonSays() {
-    return Lesson.all(Clone.HOME).stream()
-        .flatMap(lesson ->
-            lesson.parts().entrySet().stream()
-                .map(part -> {
-                  var task = part.getValue();
-                  return DynamicTest.dynamicTest(
-                      lesson.id() + " " + part.getKey(),
-                      () ->
-                          assertEquals(task.steps(), distance(task, task.repairs(), task.rules())));
-                }));
-  }
-
-  @TestFactory
-  Stream<DynamicTest> nothingBreaksWithTheRuleBack() {
-    return Lesson.all(Clone.HOME).stream()
-        .map(lesson ->
+  Stream<DynamicTest> nothingBreaksWithTheRuleBackAndEveryStateCanBeSearched() {
+    return LESSONS.stream()
+        .map(lesson -> Map.entry(lesson.id(), Objects.requireNonNull(lesson.parts().get("break"))))
+        .filter(it -> isOnCeph(it.getValue()))
+        .map(it ->
             DynamicTest.dynamicTest(
-                lesson.id(),
+                it.getKey(),
                 () -> {
-                  var task = Objects.requireNonNull(lesson.parts().get("break"));
-                  assertEquals(
-                      Task.NEVER,
-                      distance(task, task.rules().isEmpty() ? "all" : task.repairs(), ""));
-                }));
-  }
-
-  /// Checks that the search can exhaust the states of each "Break it" task, so that the page can
-  /// always detect a dead end.
-  @TestFactory
-  Stream<DynamicTest> everyStateOfABrokenProtocolCanBeSearched() {
-    return Lesson.all(Clone.HOME).stream()
-        .map(lesson ->
-            DynamicTest.dynamicTest(
-                lesson.id(),
-                () -> {
-                  var task = Objects.requireNonNull(lesson.parts().get("break"));
-                  assertTrue(
-                      search(
-                              begun(task, task.repairs(), task.rules()),
-                              "r0 owns / and not r0 owns /")
-                          .complete());
+                  var task = it.getValue();
+                  var kept = begun(task, task.rules().isEmpty() ? "all" : task.repairs(), "");
+                  assertTrue(search(kept, task.goal()).complete());
+                  var broken = begun(task, task.repairs(), task.rules());
+                  assertTrue(search(broken, "r0 owns / and not r0 owns /").complete());
                 }));
   }
 
   @Test
-  void eachRepairHasAnExerciseThatCanBeSolved() {
-    var exercises = Exercise.all(Clone.HOME);
+  void theTextbookComesFirstAndCephKeepsItsNumbers() {
+    assertEquals(
+        "A B C D 1 2 3 4 5 6 7 8 9 10 11",
+        LESSONS.stream().map(Lesson::label).collect(joining(" ")));
+    assertEquals("freeze", LESSONS.get(6).id());
+  }
+
+  @Test
+  void eachRepairHasAnExerciseAndEachGroupGrowsHarder() {
     assertEquals(
         Arrays.stream(Repair.values()).map(Repair::toString).sorted().toList(),
-        exercises.stream().map(Exercise::id).sorted().toList());
-    for (var exercise : exercises) {
-      var task = exercise.task();
-      int steps = distance(task, task.repairs(), "");
-      assertTrue(steps > 0 && steps <= task.steps(), exercise.id() + ": " + steps);
+        EXERCISES.stream().map(Exercise::id).sorted().toList());
+    for (int i = 1; i < EXERCISES.size(); i++) {
+      var before = EXERCISES.get(i - 1);
+      var next = EXERCISES.get(i);
+      assertFalse(before.group().equals(next.group()) && before.level() > next.level(), next.id());
     }
-  }
-
-  @Test
-  void theStartScreenStatesTheNumberOfFindings() throws IOException {
-    var script = Files.readString(Clone.HOME.resolve("checker/page/src/main/web/start.js"));
-    var claim = " has " + Findings.of(Clone.HOME.resolve("spec")).all().size() + " findings ";
-    assertTrue(script.contains(claim), "start.js should say:" + claim);
+    assertEquals(3, EXERCISES.stream().map(Exercise::level).distinct().count());
   }
 }

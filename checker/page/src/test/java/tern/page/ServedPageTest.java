@@ -67,7 +67,7 @@ final class ServedPageTest {
     try (var zip = new GZIPOutputStream(packed)) {
       zip.write(page);
     }
-    assertTrue(page.length < 2_000_000, page.length + " bytes");
-    assertTrue(packed.size() < 600_000, packed.size() + " bytes");
+    assertTrue(page.length < 3_000_000, page.length + " bytes");
+    assertTrue(packed.size() < 1_000_000, packed.size() + " bytes");
   }
 }

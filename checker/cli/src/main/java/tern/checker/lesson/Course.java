@@ -133,8 +133,7 @@ public final class Course {
       return PageFile.of(data);
     }
     var page = PageFile.lessons();
-    var all =
-        JsonMapper.shared().readTree(page.split("id=\"data\">", 2)[1].split("<", 2)[0]).asObject();
+    var all = PageFile.dataOf(page);
     var known = all.withArrayProperty("models");
     models.forEach((name, file) -> {
       known.removeIf(it ->

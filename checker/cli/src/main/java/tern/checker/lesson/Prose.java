@@ -1,9 +1,9 @@
 package tern.checker.lesson;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.commonmark.node.BlockQuote;
@@ -33,14 +33,16 @@ public final class Prose {
   private static final Parser PARSER =
       Parser.builder()
           .enabledBlockTypes(
-              Set.of(
-                  Heading.class,
-                  BlockQuote.class,
-                  ListBlock.class,
-                  FencedCodeBlock.class,
-                  ThematicBreak.class))
+              new LinkedHashSet<>( // in order of precedence: `---` under a text makes it a heading
+                  List.of(
+                      BlockQuote.class,
+                      Heading.class,
+                      FencedCodeBlock.class,
+                      ThematicBreak.class,
+                      ListBlock.class)))
           .includeSourceSpans(IncludeSourceSpans.BLOCKS)
           .maxOpenBlockParsers(20)
+          .maxInlineNesting(20)
           .build();
 
   private Prose() {}

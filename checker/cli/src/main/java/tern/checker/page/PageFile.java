@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import tern.checker.bind.TraceView;
 import tern.tla.TextFiles;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.util.RawValue;
@@ -42,10 +43,20 @@ public final class PageFile {
     return data;
   }
 
+  /// Returns the data that a page carries.
+  public static ObjectNode dataOf(String page) {
+    int start = page.indexOf(open("data")) + open("data").length();
+    return JsonMapper.shared().readTree(page.substring(start, page.indexOf('<', start))).asObject();
+  }
+
+  private static String open(String id) {
+    return "<script type=\"application/json\" id=\"%s\">".formatted(id);
+  }
+
   /// Returns `page` with `json` as the content of the JSON `script` element that has the given
   /// `id`.
   public static String with(String page, String id, String json) {
-    var open = "<script type=\"application/json\" id=\"%s\">".formatted(id);
+    var open = open(id);
     // Escaping `<` is enough to keep the JSON from closing the script element.
     var text = open + json.replace("<", "\\u003c") + "</script>";
     return page.replaceFirst(open + "[^<]*</script>", Matcher.quoteReplacement(text));
