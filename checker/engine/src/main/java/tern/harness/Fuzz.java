@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -40,9 +41,8 @@ import tern.harness.Property.Kind;
 public final class Fuzz<S, E> {
   private static final long EVENTS = 100_000;
 
-  /// A factory that takes a list of invariants, and returns a replayer that checks them on the
-  /// protocol.
-  private final Function<List<Property<S>>, Replayer<S, E>> protocol;
+  /// A factory that takes a list of invariants and all properties, and returns a replayer that checks the invariants on the protocol.
+  private final BiFunction<List<Property<S>>, List<Property<S>>, Replayer<S, E>> protocol;
 
   private List<Property<S>> properties;
   private @Nullable CalmPhase<S> calm;
@@ -57,7 +57,7 @@ public final class Fuzz<S, E> {
   private boolean bounded;
   private LongConsumer progress = unused -> {};
 
-  private Fuzz(Function<List<Property<S>>, Replayer<S, E>> protocol, List<Property<S>> properties) {
+  private Fuzz(BiFunction<List<Property<S>>, List<Property<S>>, Replayer<S, E>> protocol, List<Property<S>> properties) {
     this.protocol = protocol;
     this.properties = properties;
   }
@@ -71,7 +71,7 @@ public final class Fuzz<S, E> {
     Purity.require(protocol);
     var fuzz =
         new Fuzz<S, E>(
-            invariants -> Replayer.of(protocol, invariants), Check.all(protocol, List.of()));
+            (invariants, all) -> Replayer.of(protocol, invariants, all), Check.all(protocol, List.of()));
     fuzz.bounded = !Bounded.of(protocol).isEmpty();
     return fuzz;
   }
@@ -79,7 +79,7 @@ public final class Fuzz<S, E> {
   /// Creates a fuzzer for a mutable system whose states cannot be copied. `start` must return a
   /// fresh instance in the initial state on each call.
   public static <S extends Simulation> Fuzz<S, String> of(Supplier<S> start) {
-    return new Fuzz<>(invariants -> Replayer.of(start, invariants), List.of());
+    return new Fuzz<>((invariants, all) -> Replayer.of(start, invariants), List.of());
   }
 
   /// Creates a fuzzer for real code that runs in a [Simulator]. For each walk, `start` adds the
@@ -87,8 +87,8 @@ public final class Fuzz<S, E> {
   /// [AutoCloseable], it is closed when its walk ends.
   public static <S> Fuzz<S, SimulatedStep> simulate(Function<Simulator, S> start) {
     var calm = new CalmPhase<S>();
-    Function<List<Property<S>>, Replayer<S, SimulatedStep>> replayers =
-        invariants -> {
+    BiFunction<List<Property<S>>, List<Property<S>>, Replayer<S, SimulatedStep>> replayers =
+        (invariants, all) -> {
           var subject = new SimulatorSubject<>(start, invariants, calm.copy());
           return new Replayer<>(subject, subject::run);
         };
@@ -329,6 +329,6 @@ public final class Fuzz<S, E> {
     var goals =
         ofKind(Kind.SOMETIMES).map(it -> Property.always(it.name(), ofGoal.apply(it.test())));
     var safety = Stream.concat(ofKind(Kind.ALWAYS), ofKind(Kind.NO_DEADLOCK));
-    return protocol.apply(Stream.concat(safety, goals).toList());
+    return protocol.apply(Stream.concat(safety, goals).toList(), properties);
   }
 }

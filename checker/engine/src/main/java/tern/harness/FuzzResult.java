@@ -49,7 +49,8 @@ public record FuzzResult<S, E>(
   /// @throws AssertionError with a diagram of each violation and the random seed
   public FuzzResult<S, E> requireHolds() {
     if (!holds()) {
-      throw new AssertionError("\n" + this);
+      var commands = violations.values().stream().map(Schedule::save).collect(Collectors.joining());
+      throw new AssertionError(("\n" + this + "\n" + commands).stripTrailing());
     }
     return this;
   }

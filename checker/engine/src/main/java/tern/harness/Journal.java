@@ -3,20 +3,27 @@ package tern.harness;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
 import tern.harness.Happening.Fate;
+import tern.harness.Scene.Letter;
 
-/// Records the steps of a [Simulator] during a replay, and draws them as a sequence diagram.
+/// Records the steps of a [Simulator] during a replay, and draws them as a sequence diagram or for the browser page.
 final class Journal {
   /// The number of steps of the calm phase that are drawn after the last one that matters.
   private static final int CALM_STEPS = 20;
 
   private final List<Entry> entries = new ArrayList<>();
   private final Map<SimulatedNode, @Nullable Object> views = new HashMap<>();
-  private Entry current = new Entry("", 0);
+  private final Entry start = new Entry("", 0);
+  private final Map<Integer, @Nullable Object> initial = new HashMap<>();
+  private Entry current = start;
 
   /// The number of steps to draw, if there are as many.
   private int drawn = Integer.MAX_VALUE;
@@ -31,6 +38,17 @@ final class Journal {
     Happening.@Nullable Received received;
     Fate fate = Fate.DELIVERED;
 
+    /// The kind of the step on the page; null unless a node takes the step.
+    @Nullable String kind;
+
+    final List<Letter> adds = new ArrayList<>();
+    final List<Letter> losses = new ArrayList<>();
+
+    /// The node's view after the step, if it is up and the step has ended.
+    @Nullable Object view;
+
+    boolean down;
+
     Entry(String name, int node) {
       this.name = name;
       this.node = node;
@@ -40,10 +58,17 @@ final class Journal {
   /// Records the initial views of the nodes.
   void start(List<SimulatedNode> nodes) {
     nodes.forEach(node -> views.put(node, safely(node.view)));
+    nodes.forEach(node -> initial.put(node.index, views.get(node)));
   }
 
   void begin(EnabledStep step) {
     begin(step.name(), step.node().index);
+    current.kind =
+        switch (step.kind()) {
+          case PLAIN -> "protocol";
+          case TIMER -> "world";
+          case FAULT -> "failure";
+        };
     var budget = step.budget();
     if (budget != null) {
       note("uses one of the %s (%d left)".formatted(budget, budget.left()));
@@ -64,6 +89,7 @@ final class Journal {
   Happening.Received sent(SimulatedNode from, SimulatedNode to, Supplier<String> message) {
     var text = String.valueOf(safely(message));
     current.sent.add("sends " + text + " to " + to);
+    current.adds.add(new Letter(from.index, to.index, Scene.brief(text)));
     return new Happening.Received(from.index, text, entries.size());
   }
 
@@ -72,13 +98,24 @@ final class Journal {
     current.fate = fate;
   }
 
+  /// Records that the current step discards a message in flight.
+  void lost(Happening.Received message, SimulatedNode to) {
+    current.losses.add(letter(message, to.index));
+  }
+
+  private static Letter letter(Happening.Received message, int to) {
+    return new Letter(message.from(), to, Scene.brief(message.message()));
+  }
+
   /// Records how the current step has changed the view of its node.
   void end(SimulatedNode node) {
     if (node.isUp()) {
       var view = safely(node.view);
       current.changes.addAll(Differences.between(views.getOrDefault(node, view), view));
       views.put(node, view);
+      current.view = view;
     }
+    current.down = !node.isUp();
   }
 
   /// Calls a user's function that only diagrams need, so that its failure changes no verdict.
@@ -116,5 +153,41 @@ final class Journal {
             : "... %s not shown, ending with %s\n"
                 .formatted(Check.steps(more), Plain.of(current.name)))
         + conclusion;
+  }
+
+  /// Returns all steps as JSON for the browser page.
+  String page(List<SimulatedNode> nodes, List<String> ending) {
+    var cards = new ArrayList<Map<String, String>>();
+    nodes.forEach(node -> cards.add(card(initial.get(node.index))));
+    var letters = new ArrayList<>(start.adds);
+    var first = new Scene(List.copyOf(cards), List.copyOf(letters));
+    var scene = first;
+    var actions = new ArrayList<Scene.Action>();
+    for (var it : entries) {
+      var letter = it.received == null ? null : letter(it.received, it.node);
+      if (letter != null && it.fate == Fate.DUPLICATED) {
+        letters.add(letter);
+      } else {
+        letters.remove(letter);
+      }
+      it.losses.forEach(letters::remove);
+      letters.addAll(it.adds);
+      if (it.down) {
+        cards.set(it.node, Map.of("", "crashed"));
+      } else if (it.view != null) {
+        cards.set(it.node, card(it.view));
+      }
+      var next = new Scene(List.copyOf(cards), List.copyOf(letters));
+      var fate = it.fate == Fate.DELIVERED ? null : it.fate.name().toLowerCase(Locale.ROOT);
+      int at = it.kind == null ? -1 : it.node;
+      actions.add(scene.to(next, Scene.Caption.of(it.name, at, Objects.requireNonNullElse(it.kind, "world"), letter, fate), it.fate != Fate.DUPLICATED));
+      scene = next;
+    }
+    var lines = Stream.concat(ending.stream(), conclusion.lines()).toList();
+    return PageTrace.json(nodes.stream().map(SimulatedNode::name).toList(), first, actions, lines);
+  }
+
+  private static Map<String, String> card(@Nullable Object view) {
+    return view == null || view.equals("") ? Map.of() : Cards.of(view, false, Optional.empty());
   }
 }

@@ -3,6 +3,7 @@ package tern.harness;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,9 @@ import tern.harness.Walk.Parts;
 public final class PageTrace {
   /// The version of the format of a saved trace.
   public static final int VERSION = 1;
+
+  /// The beginning of a line that names a violation.
+  private static final String MARK = "✗ ";
 
   private PageTrace() {}
 
@@ -103,8 +107,38 @@ public final class PageTrace {
       json.state(requireNonNull(stop.facts));
     }
     var claims = properties.stream().map(it -> Claim.of(it, null, null)).toList();
-    var headline = conclusion.stream().findFirst().orElse("");
-    var ending = new PageJson.Ending(headline, conclusion.stream().skip(1).toList(), repeated);
-    return PageJson.packed(model, set, ending, false, json.graph(claims, List.of()));
+    return packed(model, set, json.graph(claims, List.of()), repeated, conclusion);
+  }
+
+  /// Returns a trace that was recorded as scenes, and whose properties are unknown.
+  static String json(
+      List<String> nodes, Scene initial, List<Scene.Action> steps, List<String> conclusion) {
+    var json = new PageJson(nodes.stream().map(it -> new PageJson.Node(Scene.brief(it), false)).toList(), initial);
+    var violated = conclusion.stream().filter(it -> it.startsWith(MARK)).map(it -> it.substring(MARK.length()));
+    for (int i = 0; i < steps.size(); i++) {
+      json.state(new Facts(List.of(), List.of(), List.of(), true, false));
+      json.step(steps.get(i), i + 1);
+    }
+    json.state(new Facts(List.of(), List.of(), violated.toList(), true, false));
+    return packed("Simulation", "", json.graph(List.of(), List.of()), -1, conclusion);
+  }
+
+  private static String packed(
+      String model, String set, String graph, int repeated, List<String> conclusion) {
+    var lines = new ArrayList<>(conclusion);
+    lines.sort(Comparator.comparing(it -> !it.startsWith(MARK)));
+    var ending = new PageJson.Ending(lines.isEmpty() ? "" : lines.removeFirst(), lines, repeated);
+    return PageJson.packed(model, set, ending, false, graph);
+  }
+
+  /// Saves the trace of a failed test, and returns a line with the command that opens it.
+  public static <S, E> String save(
+      NodeSystem<S, ?, ?, E> protocol,
+      List<Property<S>> properties,
+      Path<S, E> path,
+      int repeated,
+      List<String> conclusion) {
+    var name = Scenes.name(protocol);
+    return TraceFiles.save(name, () -> json(protocol, properties, name, "", path, repeated, conclusion));
   }
 }

@@ -37,7 +37,8 @@ final class Replayer<S, E> {
   /// The result of a replay.
   ///
   /// @param length the number of steps, apart from the choice of an initial state
-  record Run<S, E>(int length, List<E> events, List<S> states, Supplier<String> diagram) {
+  /// @param save saves the trace with a conclusion, and returns the command that opens it
+  record Run<S, E>(int length, List<E> events, List<S> states, Supplier<String> diagram, Function<List<String>, String> save) {
     Run {
       events = List.copyOf(events);
       states = List.copyOf(states);
@@ -55,20 +56,21 @@ final class Replayer<S, E> {
     return new Replayer<>(simulated, simulated::run);
   }
 
+  /// Returns a replayer that checks `invariants`, and saves traces with the truth of `shown`.
   static <S, N, M, E> Replayer<S, E> of(
-      NodeSystem<S, N, M, E> system, List<Property<S>> invariants) {
+      NodeSystem<S, N, M, E> system, List<Property<S>> invariants, List<Property<S>> shown) {
     var questions = invariants.stream().map(Check::<S, N>question).toList();
     var texts = new StableText<>(system);
     if (Machines.applyTo(system, questions)) {
       var walker = MachineWalker.of(system, questions, StableText.outline(), texts);
-      return of(system, walker, walker::path);
+      return of(system, shown, walker, walker::path);
     }
     var walker = Walker.sorting(system, questions, StableText.outline(), texts);
-    return of(system, walker, walker::path);
+    return of(system, shown, walker, walker::path);
   }
 
   private static <S, E> Replayer<S, E> of(
-      NodeSystem<S, ?, ?, E> system, Subject walker, Function<List<String>, Path<S, E>> pathOf) {
+      NodeSystem<S, ?, ?, E> system, List<Property<S>> shown, Subject walker, Function<List<String>, Path<S, E>> pathOf) {
     int choices = Channels.starts(system).size() > 1 ? 1 : 0;
     return new Replayer<>(
         walker,
@@ -80,7 +82,8 @@ final class Replayer<S, E> {
               Math.max(0, steps.size() - choices),
               path.steps().stream().map(Step::event).toList(),
               states.toList(),
-              () -> Walk.along(system, path).diagram(-1, Paper.PLAIN));
+              () -> Walk.along(system, path).diagram(-1, Paper.PLAIN),
+ conclusion -> PageTrace.save(system, shown, path, -1, conclusion));
         });
   }
 
@@ -148,7 +151,7 @@ final class Replayer<S, E> {
   static <S, E> Schedule<S, E> asSeen(List<String> steps, List<Hit> seen, String why) {
     return new Schedule<>(
         steps,
-        new Run<>(steps.size(), List.of(), List.of(), () -> Schedule.numbered(steps)),
+        new Run<>(steps.size(), List.of(), List.of(), () -> Schedule.numbered(steps), unused -> ""),
         seen.stream().map(Hit::name).toList(),
         seen.stream().map(it -> line(it.exception())).collect(joining()) + why + "\n");
   }

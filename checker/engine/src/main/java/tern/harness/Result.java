@@ -3,6 +3,7 @@ package tern.harness;
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
+import java.util.function.Supplier;
 import tern.checker.engine.StateGraph;
 
 /// The result of a [Check].
@@ -20,6 +21,7 @@ import tern.checker.engine.StateGraph;
 ///   [Fairness] that matches no step
 /// @param symmetrySample the number of states on whose steps the symmetry was tested; 0 without
 ///   [symmetry reduction][Check#symmetry()]
+/// @param traces saves the counterexamples, and returns the commands that open them; internal
 public record Result<S, E>(
     StateGraph<S, E> graph,
     int properties,
@@ -27,7 +29,20 @@ public record Result<S, E>(
     List<String> undecided,
     String fairness,
     List<String> warnings,
-    int symmetrySample) {
+    int symmetrySample,
+    Supplier<String> traces) {
+
+  /// Creates a result whose counterexamples are not saved.
+  public Result(
+      StateGraph<S, E> graph,
+      int properties,
+      List<Violation<S, E>> violations,
+      List<String> undecided,
+      String fairness,
+      List<String> warnings,
+      int symmetrySample) {
+    this(graph, properties, violations, undecided, fairness, warnings, symmetrySample, String::new);
+  }
 
   /// Creates a result without warnings or symmetry reduction.
   public Result(
@@ -68,12 +83,12 @@ public record Result<S, E>(
   }
 
   /// Returns this result if every property holds. Intended for tests. Prints any warnings on
-  /// standard error, as a test that passes shows nothing else.
+  /// standard error, as a test that passes shows nothing else. Saves each counterexample for `tern page`.
   ///
   /// @throws AssertionError with a diagram of each violation, or if there was no property to check
   public Result<S, E> requireHolds() {
     if (!holds() || properties == 0) {
-      var error = new AssertionError("\n" + this);
+      var error = new AssertionError(("\n" + this + "\n" + traces.get()).stripTrailing());
       graph.caught().forEach(it -> error.addSuppressed(it.thrown().exception()));
       throw error;
     }

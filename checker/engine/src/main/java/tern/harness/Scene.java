@@ -33,7 +33,11 @@ record Scene(List<Map<String, String>> cards, List<Letter> letters) {
       @Nullable Letter letter,
       @Nullable String fate) {
     static Caption of(String title) {
-      return new Caption(title, title, -1, "world", null, null);
+      return of(title, -1, "world", null, null);
+    }
+
+    static Caption of(String name, int at, String kind, @Nullable Letter letter, @Nullable String fate) {
+      return new Caption(Plain.of(name).replace(';', ','), brief(name), at, kind, letter, fate);
     }
   }
 

@@ -55,7 +55,7 @@ final class Scenes<S, N, M, E> {
     this.alone = count == 1;
     for (int i = 0; i < count; i++) {
       int node = i;
-      var name = alone && system.name(0).equals("n0") ? Guard.name(protocol) : system.name(node);
+      var name = alone && system.name(0).equals("n0") ? name(protocol) : system.name(node);
       boolean shared =
           system.isHiddenInDiagrams(node)
               && system.links().stream().noneMatch(it -> it.from() == node || it.to() == node);
@@ -69,6 +69,10 @@ final class Scenes<S, N, M, E> {
     if (!budgets.isEmpty()) {
       nodes.add(new PageJson.Node("budgets left", true));
     }
+  }
+
+  static String name(NodeSystem<?, ?, ?, ?> protocol) {
+    return protocol instanceof Unreliable<?, ?, ?, ?> it ? name(it.wrapped()) : Guard.name(protocol);
   }
 
   /// Returns a title without white space, which is the form in which titles are compared.

@@ -60,11 +60,23 @@ public final class Schedule<S, E> {
 
   /// Checks that the last state has no violation. Intended for tests.
   ///
-  /// @throws AssertionError with the schedule's diagram
+  /// @throws AssertionError with the schedule's diagram, and the command that opens it in a browser
   public void requireHolds() {
     if (!holds()) {
-      throw new AssertionError("\n" + this);
+      throw new AssertionError("\n" + this + save());
     }
+  }
+
+  /// Saves the trace, and returns a line with the command that opens it.
+  String save() {
+    return run.save().apply(conclusion().lines().toList());
+  }
+
+  private String conclusion() {
+    return Plain.of(remarks, "\n\t")
+        + violated().stream()
+            .map(name -> "✗ %s, after %s\n".formatted(Plain.of(name), Check.steps(run.length())))
+            .collect(joining());
   }
 
   /// Returns a numbered line for each step.
@@ -78,10 +90,7 @@ public final class Schedule<S, E> {
   @Override
   public String toString() {
     return run.diagram().get()
-        + Plain.of(remarks, "\n\t")
-        + violated().stream()
-            .map(name -> "✗ %s, after %s\n".formatted(Plain.of(name), Check.steps(run.length())))
-            .collect(joining())
+        + conclusion()
         + steps.stream().map(Plain::literal).collect(joining(", ", "Again: .replay(", ")\n"));
   }
 

@@ -1,5 +1,6 @@
 package tern.harness;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,9 @@ import tern.checker.engine.Subject;
 final class Simulated<S extends Simulation> extends MutableSubject<S> {
   private final Supplier<S> start;
   private final Map<String, Choice> choices = new HashMap<>();
+
+  /// The last outline of the simulation.
+  private String shown = "";
 
   Simulated(Supplier<S> start, List<Property<S>> invariants) {
     super(invariants);
@@ -45,7 +49,8 @@ final class Simulated<S extends Simulation> extends MutableSubject<S> {
 
   @Override
   long summarise(S current) {
-    return current.outline().hashCode();
+    shown = current.outline();
+    return shown.hashCode();
   }
 
   @Override
@@ -56,9 +61,22 @@ final class Simulated<S extends Simulation> extends MutableSubject<S> {
   /// Replays the named steps on a fresh simulation.
   Replayer.Run<S, String> run(List<String> steps) {
     reset();
+    var outlines = new ArrayList<>(List.of(shown));
     for (int i = 0; i < steps.size(); i++) {
       take(require(steps, i));
+      outlines.add(shown);
     }
-    return new Replayer.Run<>(steps.size(), steps, states(), () -> Schedule.numbered(steps));
+    return new Replayer.Run<>(
+        steps.size(), steps, states(), () -> Schedule.numbered(steps),
+        conclusion -> TraceFiles.save("Simulation", () -> page(steps, outlines, conclusion)));
+  }
+
+  private static String page(List<String> steps, List<String> outlines, List<String> conclusion) {
+    var scenes = outlines.stream().map(it -> new Scene(List.of(Map.of("outline", Scene.brief(it))), List.of())).toList();
+    var actions = new ArrayList<Scene.Action>();
+    for (int i = 0; i < steps.size(); i++) {
+      actions.add(scenes.get(i).to(scenes.get(i + 1), Scene.Caption.of(steps.get(i), 0, "protocol", null, null), false));
+    }
+    return PageTrace.json(List.of("Simulation"), scenes.getFirst(), actions, conclusion);
   }
 }

@@ -175,12 +175,12 @@ public final class SimulatedNetwork<M> {
         channel.add(at, packet);
       }
       case REORDER -> {
-        note("delays", packet);
+        note(packet, false);
         channel.add(channel.remove(at));
       }
       case RESET -> {
         for (var broken : List.of(channel, channel(packet.to, packet.from))) {
-          broken.forEach(it -> note("loses", it));
+          broken.forEach(it -> note(it, true));
           broken.clear();
         }
       }
@@ -193,10 +193,13 @@ public final class SimulatedNetwork<M> {
     }
   }
 
-  private void note(String verb, Packet<M> packet) {
+  private void note(Packet<M> packet, boolean lost) {
     if (simulator.journal != null) {
       var shown = packet.shown.getFirst();
-      simulator.journal.note("%s %s from %s".formatted(verb, shown.message(), packet.from));
+      simulator.journal.note("%s %s from %s".formatted(lost ? "loses" : "delays", shown.message(), packet.from));
+      if (lost) {
+        simulator.journal.lost(shown, packet.to);
+      }
     }
   }
 }

@@ -211,7 +211,8 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
       }
       var recorded = journal;
       var nodes = simulator.nodes;
-      return new Replayer.Run<>(steps.size(), events, states(), () -> recorded.diagram(nodes));
+      return new Replayer.Run<>(steps.size(), events, states(), () -> recorded.diagram(nodes),
+ conclusion -> TraceFiles.save("Simulation", () -> recorded.page(nodes, conclusion)));
     } finally {
       journal = null;
     }

@@ -1,9 +1,12 @@
 package tern.harness;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
@@ -24,6 +27,9 @@ final class Verdicts<S, E> {
   private final Paper paper;
   private final List<Violation<S, E>> violations = new ArrayList<>();
   private final List<String> undecided = new ArrayList<>();
+
+  /// For each counterexample, a function that saves it with the truth of the given properties.
+  private final List<Function<List<Property<S>>, String>> traces = new ArrayList<>();
 
   /// The names of the properties that have thrown, and an empty string if the protocol has.
   private final Set<String> threw = new HashSet<>();
@@ -78,7 +84,8 @@ final class Verdicts<S, E> {
         undecided,
         eventually.fairness(),
         eventually.warnings(),
-        symmetrySample);
+        symmetrySample,
+        () -> traces.stream().map(it -> it.apply(properties)).collect(joining()));
   }
 
   /// Adds the violation for an exception. Its name includes the place in the code only if an
@@ -154,7 +161,9 @@ final class Verdicts<S, E> {
       String name, String what, Path<S, E> path, List<Step<S, E>> cycle, int repeated) {
     var steps = new ArrayList<>(path.steps());
     steps.addAll(cycle);
-    var diagram = Walk.along(system, new Path<>(path.initial(), steps)).diagram(repeated, paper);
+    var whole = new Path<>(path.initial(), steps);
+    var diagram = Walk.along(system, whole).diagram(repeated, paper);
+    traces.add(shown -> PageTrace.save(system, shown, whole, repeated, List.of(line(what))));
     violations.add(new Violation<>(name, line(what), path, cycle, diagram + line(what) + "\n"));
   }
 

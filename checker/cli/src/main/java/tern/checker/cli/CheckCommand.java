@@ -65,6 +65,7 @@ import tern.tla.trace.TraceHead;
       "  tern check --all --time 30m             every model, for at most 30 minutes",
       "  tern check --all --shard 3/16 --fresh   part 3 of 16, ignoring the cache",
       "  tern check --junit-xml tern.xml         also write a JUnit XML report",
+      "  tern check paxos --set skipsFirstPhase=true --format html",
     })
 final class CheckCommand extends BindingCommand {
 
@@ -145,6 +146,7 @@ final class CheckCommand extends BindingCommand {
   @Mixin private TimeOption time = new TimeOption();
   @Mixin private TlcOption tlc = new TlcOption();
   @Mixin private SpecOption module = new SpecOption();
+  @Mixin private FormatOptions formats = new FormatOptions();
 
   @Override
   boolean run() {
@@ -161,6 +163,7 @@ final class CheckCommand extends BindingCommand {
       return check(symmetry.applyTo(load(models.getFirst(), set.over(Map.of()))));
     }
     refuseClassOptions();
+    formats.checkClassOnly(this);
     if (!models.isEmpty()) {
       ignore("--all", "only the named models are checked");
     }
@@ -179,6 +182,7 @@ final class CheckCommand extends BindingCommand {
   }
 
   private boolean check(ClassBinding binding) {
+    formats.check(json);
     ignore("--fresh", "TLC's results for a class are never cached");
     if (kernelOnly) {
       SpecOption.NAMES.forEach(option -> ignore(option, "--kernel-only skips TLC"));
@@ -193,7 +197,7 @@ final class CheckCommand extends BindingCommand {
     if (junitXml != null) {
       OutputFile.write(junitXml, check.junitXml());
     }
-    return print(check.result(), new FormatOptions());
+    return print(check.result(), formats);
   }
 
   private List<Report> json(List<Case> cases, Deadline deadline) {

@@ -34,12 +34,17 @@ final class ConformCommand extends BindingCommand {
   @Mixin private TimeOption time = new TimeOption();
   @Mixin private TlcOption tlc = new TlcOption();
   @Mixin private SpecOption module = new SpecOption();
+  @Mixin private FormatOptions formats = new FormatOptions();
 
   @Override
   boolean run() {
+    if (!isClass(name)) {
+      formats.checkClassOnly(this);
+    }
+    formats.check(json);
     var result =
         bind(models.withTlc(), name)
             .conform(tlc.jar(), time.limits(Limits.NONE).time(), module.file, module.options());
-    return print(result, new FormatOptions());
+    return print(result, formats);
   }
 }

@@ -114,6 +114,13 @@ final class FormatOptions {
     ignoreWidth("no diagram is printed; " + advice);
   }
 
+  /// Rejects these options in a command that has a single trace only for a class.
+  void checkClassOnly(Subcommand owner) {
+    owner.refuse(
+        option -> option.matches("--format|--output|--width"),
+        "%s applies only to a class here; for a trace of a model, use tern explore or tern find");
+  }
+
   private void ignoreWidth(String reason) {
     if (!widthNoted && command != null && command.userObject() instanceof Subcommand owner) {
       widthNoted = true;

@@ -21,6 +21,8 @@ import tern.checker.fuzz.Trial;
 import tern.checker.fuzz.TrialReport;
 import tern.checker.large.Size;
 import tern.checker.model.ModelFile;
+import tern.checker.page.Browser;
+import tern.checker.page.PageFile;
 import tern.tla.OutputFile;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
@@ -163,10 +165,23 @@ final class FuzzCommand extends BindingCommand {
     for (var name : new LinkedHashSet<>(names)) {
       runs.add(new FuzzRun(scaled(bind(models, name)), situation, options.faults(), scale, this));
     }
+    if (options.wantsPage() && !options.faults().isEmpty() && !isClass(names.getFirst())) {
+      throw new UserError("the page cannot show network faults of a model; remove --format or --network");
+    }
     var _ = options.output();
     boolean found = false;
+    var out = out();
+    if (options.wantsPage()) {
+      refuse("--json"::equals, "%s cannot be combined with --format");
+      OutputFile.checkAny(options.page());
+      spec.commandLine().setOut(options.page() == null ? err() : out); // the page may go there
+    }
     while (!runs.isEmpty() && !(found && options.untilFirst())) {
-      found |= runs.remove().run(plan, log);
+      var run = runs.remove();
+      found |= run.run(plan, log);
+      if (options.wantsPage()) {
+        run.first().ifPresent(it -> Browser.deliver(PageFile.of(it), options.page(), out));
+      }
     }
     return found;
   }

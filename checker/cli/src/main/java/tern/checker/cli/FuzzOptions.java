@@ -19,6 +19,7 @@ import tern.harness.Fault;
 import tern.tla.OutputFile;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
+import tern.words.format.TraceFormat;
 
 /// The options of `tern fuzz` that apply both to Ceph's models and to a user's class.
 final class FuzzOptions {
@@ -117,6 +118,14 @@ final class FuzzOptions {
               + "never replaced (default: print the diagram).")
   private @Nullable Path output;
 
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      description =
+          "With 'html': stop at the first violation, and show it as an interactive "
+                  + "page. --output then names the page's file (default: terminal).")
+  private TraceFormat format = TraceFormat.TERMINAL;
+
   private @Nullable ViolationFiles files;
 
   /// Returns the fuzzing plan for one model.
@@ -144,7 +153,20 @@ final class FuzzOptions {
   }
 
   boolean untilFirst() {
-    return until == Until.FIRST;
+    return until == Until.FIRST || format == TraceFormat.HTML;
+  }
+
+  /// Whether the first violation is wanted as a page. Throws a [UserError] for any other format.
+  boolean wantsPage() {
+    if (format != TraceFormat.TERMINAL && format != TraceFormat.HTML) {
+      throw new UserError("--format must be terminal or html; for %s, save the trace with --output DIR and pass it to tern explain".formatted(format));
+    }
+    return format == TraceFormat.HTML;
+  }
+
+  /// Returns the file for that page, if one is named.
+  @Nullable Path page() {
+    return output;
   }
 
   List<Fault> faults() {
@@ -174,7 +196,7 @@ final class FuzzOptions {
 
   /// Returns the `--output` directory, if given. The first call creates it if it is missing.
   Optional<ViolationFiles> output() {
-    if (files == null && output != null) {
+    if (files == null && output != null && !wantsPage()) {
       files = new ViolationFiles(directory(output));
       OutputFile.check(output.resolve("violation.txt"));
     }

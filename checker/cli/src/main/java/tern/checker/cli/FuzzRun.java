@@ -26,6 +26,7 @@ import tern.checker.engine.fuzz.Plan;
 import tern.checker.fuzz.FaultyTarget;
 import tern.checker.page.BuiltPage;
 import tern.checker.page.PageFile;
+import tern.checker.page.PageHint;
 import tern.harness.Fault;
 import tern.harness.Plain;
 import tern.tla.OutputFile;
@@ -115,7 +116,15 @@ final class FuzzRun {
       OutputFile.write(log, target.log(campaign.longest(), log));
     }
     writePages(report);
+    if (found && options.output().isEmpty() && !options.wantsPage() && !command.json && !(binding instanceof CephBinding)) {
+      PageHint.again(command.spec, "--random-seed " + plan.seed());
+    }
     return found;
+  }
+
+  /// Returns the trace of a violation that the run has found, if any.
+  Optional<TraceView> first() {
+    return traces.values().stream().findFirst();
   }
 
   private void showNewNotes(Campaign campaign, FuzzReport report) {
@@ -174,7 +183,7 @@ final class FuzzRun {
           if (writesTests && !Files.exists(test)) {
             attempt(test, () -> target.writeTest(test, found.name(), found.schedule()), report);
           }
-          if (!text.suffix().equals(StepsFile.SUFFIX)) {
+          if (!(trace instanceof CephTrace && text.suffix().equals(StepsFile.SUFFIX))) {
             withoutPage.add(found);
           }
         });

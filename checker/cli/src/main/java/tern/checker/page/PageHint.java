@@ -14,6 +14,11 @@ public final class PageHint {
 
   /// Prints a hint that suggests running the current command again with `--format html`.
   public static void again(CommandSpec command) {
+    again(command, "");
+  }
+
+  /// Like [#again(CommandSpec)], and adds `option` with its value unless the command has it.
+  public static void again(CommandSpec command, String option) {
     var words = new ArrayList<String>();
     var given = command.root().commandLine().getParseResult().expandedArgs().iterator();
     while (given.hasNext()) {
@@ -25,7 +30,8 @@ public final class PageHint {
       }
     }
     int end = words.contains("--") ? words.indexOf("--") : words.size();
-    words.add(end, "--format html");
+    boolean adds = !option.isEmpty() && !command.commandLine().getParseResult().hasMatchedOption(option.split(" ", 2)[0]);
+    words.add(end, (adds ? option + " " : "") + "--format html");
     print(String.join(" ", words), command.commandLine().getOut());
   }
 

@@ -71,14 +71,13 @@ public final class ClassCheck {
   }
 
   /// Returns the combined result of checking the class's properties and of comparing the class with
-  /// its TLA+ spec. Counterexamples appear only in the result's text and JSON; the result carries
-  /// no trace object.
+  /// its TLA+ spec.
   public CommandResult result() {
     return new CommandResult(
         () -> explored.holds().getAsBoolean() && !comparisonFails(),
         paper -> explored.text().apply(paper) + comparison(),
         this::json,
-        Optional::empty,
+        () -> explored.counterexample().get().or(() -> compared == null ? Optional.empty() : compared.counterexample().get()),
         "");
   }
 

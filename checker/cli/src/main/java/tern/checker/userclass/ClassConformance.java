@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.checker.bind.CommandResult;
+import tern.checker.bind.TraceView;
 import tern.checker.check.ScopeJson;
 import tern.checker.conform.ComparisonOptions;
 import tern.checker.conform.ComparisonResult;
@@ -62,8 +63,16 @@ final class ClassConformance {
         () -> result.outcome() instanceof Outcome.Equal,
         _ -> result.text(binding.name() + " and " + module.name()) + "\n",
         () -> json(result),
-        Optional::empty,
+        () -> trace(result),
         "");
+  }
+
+  /// Returns the class's steps to the state in which the graphs differ.
+  @SuppressWarnings("unchecked") // the path is one of the class
+  private Optional<TraceView> trace(ComparisonResult result) {
+    var lines = result.text(binding.name() + " and " + module.name()).lines().toList();
+    return Optional.ofNullable((tern.checker.engine.Path<Object, Object>) result.approach())
+        .map(path -> new ClassTrace(binding, path, -1, true, lines));
   }
 
   private ComparisonResult compare(TlcJar tlc, Limits limits) {

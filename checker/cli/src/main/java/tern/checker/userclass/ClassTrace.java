@@ -91,7 +91,7 @@ record ClassTrace(
       lines.add("end");
     }
     if (!conclusion.isEmpty()) {
-      lines.add("Note over n" + nodes.firstKey() + ": " + escaped(conclusion));
+      lines.add("Note over n" + nodes.firstKey() + ": " + escaped(conclusion.stream().filter(it -> !it.startsWith("Again: .replay(")).toList()));
     }
     return String.join("\n    ", lines) + "\n";
   }

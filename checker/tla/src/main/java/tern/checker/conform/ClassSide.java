@@ -15,6 +15,7 @@ import tern.checker.engine.Bounded;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.OnDemand;
+import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Expansion;
@@ -217,5 +218,9 @@ final class ClassSide<S, E> implements GraphListener, Leeway {
   /// Returns the initial state that leads to the mismatch, if the protocol has several.
   @Nullable Value start() {
     return conformance == null ? null : conformance.start();
+  }
+
+  @Nullable Path<S, E> approach() {
+    return conformance == null ? null : conformance.approach();
   }
 }

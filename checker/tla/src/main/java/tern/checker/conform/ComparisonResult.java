@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Path;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
 import tern.harness.Plain;
@@ -19,13 +20,15 @@ import tern.harness.Plain;
 /// @param hints the likely causes of the difference
 /// @param actions the names that the spec's steps can have
 /// @param violation the spec's violation of a property in its configuration; null if TLC found none
+/// @param approach the protocol's path to the state in which the graphs differ, or null
 public record ComparisonResult(
     Outcome graphs,
     @Nullable Value start,
     List<String> hints,
     Set<String> actions,
     Mismatch.@Nullable Violation violation,
-    ComparisonScope scope) {
+    ComparisonScope scope,
+    @Nullable Path<?, ?> approach) {
 
   /// Returns the outcome of comparing the graphs, or the violation if the graphs show no
   /// difference.

@@ -14,6 +14,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Path;
 import tern.checker.engine.StateGraph;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Behaviour;
@@ -45,6 +46,7 @@ public final class Conformance<S, E> implements GraphListener {
   private int done;
   private @Nullable Mismatch mismatch;
   private @Nullable Value start;
+  private @Nullable Path<S, E> approach;
   private Unmatched unmatched = new Unmatched(List.of(), List.of(), false);
 
   /// The steps that only the spec allows, and those that only the kernel allows, in one state.
@@ -145,6 +147,7 @@ public final class Conformance<S, E> implements GraphListener {
   /// Returns the actions that lead to a mismatch, and remembers their initial state.
   private List<ActionCall> path(int number) {
     start = kernel.start(number);
+    approach = graph.path(number);
     return kernel.path(number);
   }
 
@@ -229,6 +232,11 @@ public final class Conformance<S, E> implements GraphListener {
   /// Returns the initial state that leads to the mismatch; null unless the kernel has several.
   @Nullable Value start() {
     return graph.starts() > 1 ? start : null;
+  }
+
+  /// Returns the kernel's path to the state of the mismatch, if there is one.
+  @Nullable Path<S, E> approach() {
+    return approach;
   }
 
   /// Returns the number of the kernel's steps that have been compared, for each event.

@@ -9,6 +9,7 @@ import tern.checker.conform.ClassTranslation.Mapping;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.tlc.TlcJar;
+import tern.harness.PageTrace;
 import tern.harness.Property;
 
 /// Checks that a protocol written in Java and its TLA+ spec have the same state graph for the given
@@ -128,7 +129,7 @@ public final class SameGraph<S, E> {
     var sides = name + " and " + module.getFileName();
     return switch (result.outcome()) {
       case Outcome.Equal(var certificate) -> certificate;
-      case Outcome.Different unused -> throw new AssertionError(result.text(sides));
+      case Outcome.Different unused -> throw new AssertionError(result.text(sides) + save(result, comparison.properties, sides));
       default ->
           throw new IllegalStateException(
               "%s fill the heap after %,d equal states: %s"
@@ -140,6 +141,14 @@ public final class SameGraph<S, E> {
   /// The result is [Outcome.Unfinished] if the states fill the heap.
   public Outcome run() {
     return run(comparison()).outcome();
+  }
+
+  /// Saves the steps that lead to a difference, and returns a line on how to open them.
+  @SuppressWarnings("unchecked") // the path is one of this protocol
+  private String save(ComparisonResult result, List<Property<S>> properties, String sides) {
+    var path = (tern.checker.engine.Path<S, E>) result.approach();
+    var lines = result.text(sides).lines().toList();
+    return path == null ? "" : ("\n" + PageTrace.save(protocol, properties, path, -1, lines)).stripTrailing();
   }
 
   private SpecComparison<S, E> comparison() {

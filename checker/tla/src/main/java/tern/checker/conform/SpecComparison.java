@@ -36,7 +36,7 @@ public final class SpecComparison<S, E> {
   private final List<Path> library;
   private final Mapping<S, E> mapping;
   private final List<Property<S>> required;
-  private final List<Property<S>> properties;
+  final List<Property<S>> properties;
   private final ConfigFile config;
 
   /// Reads the spec's configuration, and tests that the protocol is pure. States and events are
@@ -138,7 +138,8 @@ public final class SpecComparison<S, E> {
           graphs instanceof Outcome.Different it ? side.hints(it.mismatch()) : List.of(),
           side.outline().actions(),
           violation,
-          scope);
+          scope,
+          side.approach());
     } catch (TlcException e) {
       throw Hints.explained(e);
     }

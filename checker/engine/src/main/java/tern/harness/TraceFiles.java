@@ -1,0 +1,41 @@
+package tern.harness;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Writes the traces of failed tests, as files that `tern page` opens.
+final class TraceFiles {
+  /// The system property that names the directory. If it is empty, no trace is written.
+  static final String DIRECTORY = "tern.traces";
+
+  private TraceFiles() {}
+
+  /// Writes a trace, and returns a line for the test's message. A failure is only mentioned in that
+  /// line, as it must not hide the failure of the test.
+  static String save(String name, Supplier<String> trace) {
+    if ("".equals(System.getProperty(DIRECTORY))) {
+      return "";
+    }
+    try {
+      var text = "{\"ternPage\":%s,\"graph\":%s}\n".formatted(PageTrace.VERSION, trace.get());
+      var stem = name.replaceAll("\\W+", "-") + "-%08x".formatted(text.hashCode());
+      var file = Plain.of(Files.writeString(place(stem), text).toAbsolutePath().toString());
+      var word = file.matches("[\\w/.:-]+") ? file : "'" + file.replace("'", "'\\''") + "'";
+      return "To step through the trace in a browser: tern page " + word + "\n";
+    } catch (IOException | RuntimeException | VirtualMachineError | AssertionError e) {
+      return "The trace was not saved for tern page: " + OneLine.of(e.toString()) + "\n";
+    }
+  }
+
+  /// Returns a file in the output directory of Maven or Gradle, or else a temporary one.
+  private static Path place(String stem) throws IOException {
+    var built = Stream.of(Path.of("target", "tern"), Path.of("build", "tern")).filter(it -> Files.isDirectory(it.getName(0)));
+    var directory = Stream.concat(Stream.ofNullable(System.getProperty(DIRECTORY)).map(Path::of), built).findFirst();
+    return directory.isEmpty()
+        ? Files.createTempFile("tern-" + stem, ".json")
+        : Files.createDirectories(directory.get()).resolve(stem + ".json");
+  }
+}
