@@ -31,6 +31,8 @@ final class Containers {
       case CharSequence unused -> value;
       case Path unused -> value;
       case Iterable<?> iterable -> ofIterable(iterable);
+      case Enum<?> unused -> value;
+      case Number unused -> value;
       default -> is(value, "Tuple") ? components(value) : value;
     };
   }

@@ -41,7 +41,8 @@ import tern.harness.Property.Kind;
 public final class Fuzz<S, E> {
   private static final long EVENTS = 100_000;
 
-  /// A factory that takes a list of invariants and all properties, and returns a replayer that checks the invariants on the protocol.
+  /// A factory that takes a list of invariants and all properties, and returns a replayer that
+  /// checks the invariants on the protocol.
   private final BiFunction<List<Property<S>>, List<Property<S>>, Replayer<S, E>> protocol;
 
   private List<Property<S>> properties;
@@ -57,7 +58,9 @@ public final class Fuzz<S, E> {
   private boolean bounded;
   private LongConsumer progress = unused -> {};
 
-  private Fuzz(BiFunction<List<Property<S>>, List<Property<S>>, Replayer<S, E>> protocol, List<Property<S>> properties) {
+  private Fuzz(
+      BiFunction<List<Property<S>>, List<Property<S>>, Replayer<S, E>> protocol,
+      List<Property<S>> properties) {
     this.protocol = protocol;
     this.properties = properties;
   }
@@ -71,7 +74,8 @@ public final class Fuzz<S, E> {
     Purity.require(protocol);
     var fuzz =
         new Fuzz<S, E>(
-            (invariants, all) -> Replayer.of(protocol, invariants, all), Check.all(protocol, List.of()));
+            (invariants, all) -> Replayer.of(protocol, invariants, all),
+            Check.all(protocol, List.of()));
     fuzz.bounded = !Bounded.of(protocol).isEmpty();
     return fuzz;
   }

@@ -14,7 +14,8 @@ import tern.checker.engine.Subject;
 import tern.harness.Happening.Fate;
 import tern.harness.Scene.Letter;
 
-/// Records the steps of a [Simulator] during a replay, and draws them as a sequence diagram or for the browser page.
+/// Records the steps of a [Simulator] during a replay, and draws them as a sequence diagram or for
+/// the browser page.
 final class Journal {
   /// The number of steps of the calm phase that are drawn after the last one that matters.
   private static final int CALM_STEPS = 20;
@@ -180,7 +181,12 @@ final class Journal {
       var next = new Scene(List.copyOf(cards), List.copyOf(letters));
       var fate = it.fate == Fate.DELIVERED ? null : it.fate.name().toLowerCase(Locale.ROOT);
       int at = it.kind == null ? -1 : it.node;
-      actions.add(scene.to(next, Scene.Caption.of(it.name, at, Objects.requireNonNullElse(it.kind, "world"), letter, fate), it.fate != Fate.DUPLICATED));
+      actions.add(
+          scene.to(
+              next,
+              Scene.Caption.of(
+                  it.name, at, Objects.requireNonNullElse(it.kind, "world"), letter, fate),
+              it.fate != Fate.DUPLICATED));
       scene = next;
     }
     var lines = Stream.concat(ending.stream(), conclusion.lines()).toList();

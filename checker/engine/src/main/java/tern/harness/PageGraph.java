@@ -39,6 +39,7 @@ public final class PageGraph<S, N, M, E> {
   /// The most characters of a graph's JSON, before compression.
   private static final int MOST_TEXT = 20_000_000;
 
+  private static final int MOST_GROWING_STEPS = 500;
   private static final Duration MOST_TIME = Duration.ofSeconds(30);
 
   private final NodeSystem<S, N, M, E> protocol;
@@ -183,20 +184,31 @@ public final class PageGraph<S, N, M, E> {
     var at = start.equals(root) ? null : start.parts;
     var system =
         at == null ? scenes.system : Guard.from(protocol, at.nodes(), at.links(), at.budget());
-    var limits = new Limits(MOST_STATES, MOST_TIME, Runtime.getRuntime().maxMemory());
-    var graph =
-        new Explorer(Runtime.getRuntime().availableProcessors())
-            .catching()
-            .explore(system, Check.questions(scenes.properties), limits, ExploreProgress.NONE);
-    if (graph.size() > MOST_STATES) {
-      throw tooManyStates();
+    var explorer = new Explorer(Runtime.getRuntime().availableProcessors()).catching();
+    for (int most : List.of(MOST_STATES / 100, MOST_STATES / 10, MOST_STATES)) {
+      var limits = new Limits(most, MOST_TIME, Runtime.getRuntime().maxMemory());
+      var graph =
+          explorer.explore(
+              system, Check.questions(scenes.properties), limits, ExploreProgress.NONE);
+      if (graph.complete() && graph.size() <= MOST_STATES) {
+        return graph;
+      }
+      if (graph.size() <= most) {
+        throw new TooLarge(
+            "its first %,d states have used up the memory or %d seconds"
+                .formatted(graph.size(), MOST_TIME.toSeconds()));
+      }
+      // States that grow with each step would take quadratic time to reach the limit.
+      var texts = new StableText<>(system);
+      int growth =
+          texts.contents(graph.state(graph.size() - 1)).length()
+              - texts.contents(graph.state(0)).length();
+      if (graph.depth() > MOST_GROWING_STEPS && growth > graph.depth()) {
+        throw new TooLarge(
+            "its states keep growing for more than %d steps".formatted(MOST_GROWING_STEPS));
+      }
     }
-    if (!graph.complete()) {
-      throw new TooLarge(
-          "its first %,d states have used up the memory or %d seconds"
-              .formatted(graph.size(), MOST_TIME.toSeconds()));
-    }
-    return graph;
+    throw tooManyStates();
   }
 
   private static TooLarge tooManyStates() {

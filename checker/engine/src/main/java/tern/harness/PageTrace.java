@@ -113,8 +113,13 @@ public final class PageTrace {
   /// Returns a trace that was recorded as scenes, and whose properties are unknown.
   static String json(
       List<String> nodes, Scene initial, List<Scene.Action> steps, List<String> conclusion) {
-    var json = new PageJson(nodes.stream().map(it -> new PageJson.Node(Scene.brief(it), false)).toList(), initial);
-    var violated = conclusion.stream().filter(it -> it.startsWith(MARK)).map(it -> it.substring(MARK.length()));
+    var json =
+        new PageJson(
+            nodes.stream().map(it -> new PageJson.Node(Scene.brief(it), false)).toList(), initial);
+    var violated =
+        conclusion.stream()
+            .filter(it -> it.startsWith(MARK))
+            .map(it -> it.substring(MARK.length()));
     for (int i = 0; i < steps.size(); i++) {
       json.state(new Facts(List.of(), List.of(), List.of(), true, false));
       json.step(steps.get(i), i + 1);
@@ -139,6 +144,7 @@ public final class PageTrace {
       int repeated,
       List<String> conclusion) {
     var name = Scenes.name(protocol);
-    return TraceFiles.save(name, () -> json(protocol, properties, name, "", path, repeated, conclusion));
+    return TraceFiles.save(
+        name, () -> json(protocol, properties, name, "", path, repeated, conclusion));
   }
 }

@@ -38,7 +38,12 @@ final class Replayer<S, E> {
   ///
   /// @param length the number of steps, apart from the choice of an initial state
   /// @param save saves the trace with a conclusion, and returns the command that opens it
-  record Run<S, E>(int length, List<E> events, List<S> states, Supplier<String> diagram, Function<List<String>, String> save) {
+  record Run<S, E>(
+      int length,
+      List<E> events,
+      List<S> states,
+      Supplier<String> diagram,
+      Function<List<String>, String> save) {
     Run {
       events = List.copyOf(events);
       states = List.copyOf(states);
@@ -70,7 +75,10 @@ final class Replayer<S, E> {
   }
 
   private static <S, E> Replayer<S, E> of(
-      NodeSystem<S, ?, ?, E> system, List<Property<S>> shown, Subject walker, Function<List<String>, Path<S, E>> pathOf) {
+      NodeSystem<S, ?, ?, E> system,
+      List<Property<S>> shown,
+      Subject walker,
+      Function<List<String>, Path<S, E>> pathOf) {
     int choices = Channels.starts(system).size() > 1 ? 1 : 0;
     return new Replayer<>(
         walker,
@@ -83,7 +91,7 @@ final class Replayer<S, E> {
               path.steps().stream().map(Step::event).toList(),
               states.toList(),
               () -> Walk.along(system, path).diagram(-1, Paper.PLAIN),
- conclusion -> PageTrace.save(system, shown, path, -1, conclusion));
+              conclusion -> PageTrace.save(system, shown, path, -1, conclusion));
         });
   }
 

@@ -83,7 +83,8 @@ public record Result<S, E>(
   }
 
   /// Returns this result if every property holds. Intended for tests. Prints any warnings on
-  /// standard error, as a test that passes shows nothing else. Saves each counterexample for `tern page`.
+  /// standard error, as a test that passes shows nothing else. Saves each counterexample for `tern
+  /// page`.
   ///
   /// @throws AssertionError with a diagram of each violation, or if there was no property to check
   public Result<S, E> requireHolds() {

@@ -36,7 +36,8 @@ record Scene(List<Map<String, String>> cards, List<Letter> letters) {
       return of(title, -1, "world", null, null);
     }
 
-    static Caption of(String name, int at, String kind, @Nullable Letter letter, @Nullable String fate) {
+    static Caption of(
+        String name, int at, String kind, @Nullable Letter letter, @Nullable String fate) {
       return new Caption(Plain.of(name).replace(';', ','), brief(name), at, kind, letter, fate);
     }
   }

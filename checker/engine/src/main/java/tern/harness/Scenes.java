@@ -72,7 +72,9 @@ final class Scenes<S, N, M, E> {
   }
 
   static String name(NodeSystem<?, ?, ?, ?> protocol) {
-    return protocol instanceof Unreliable<?, ?, ?, ?> it ? name(it.wrapped()) : Guard.name(protocol);
+    return protocol instanceof Unreliable<?, ?, ?, ?> it
+        ? name(it.wrapped())
+        : Guard.name(protocol);
   }
 
   /// Returns a title without white space, which is the form in which titles are compared.

@@ -67,15 +67,27 @@ final class Simulated<S extends Simulation> extends MutableSubject<S> {
       outlines.add(shown);
     }
     return new Replayer.Run<>(
-        steps.size(), steps, states(), () -> Schedule.numbered(steps),
+        steps.size(),
+        steps,
+        states(),
+        () -> Schedule.numbered(steps),
         conclusion -> TraceFiles.save("Simulation", () -> page(steps, outlines, conclusion)));
   }
 
   private static String page(List<String> steps, List<String> outlines, List<String> conclusion) {
-    var scenes = outlines.stream().map(it -> new Scene(List.of(Map.of("outline", Scene.brief(it))), List.of())).toList();
+    var scenes =
+        outlines.stream()
+            .map(it -> new Scene(List.of(Map.of("outline", Scene.brief(it))), List.of()))
+            .toList();
     var actions = new ArrayList<Scene.Action>();
     for (int i = 0; i < steps.size(); i++) {
-      actions.add(scenes.get(i).to(scenes.get(i + 1), Scene.Caption.of(steps.get(i), 0, "protocol", null, null), false));
+      actions.add(
+          scenes
+              .get(i)
+              .to(
+                  scenes.get(i + 1),
+                  Scene.Caption.of(steps.get(i), 0, "protocol", null, null),
+                  false));
     }
     return PageTrace.json(List.of("Simulation"), scenes.getFirst(), actions, conclusion);
   }

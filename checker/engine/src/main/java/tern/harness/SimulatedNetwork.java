@@ -196,7 +196,8 @@ public final class SimulatedNetwork<M> {
   private void note(Packet<M> packet, boolean lost) {
     if (simulator.journal != null) {
       var shown = packet.shown.getFirst();
-      simulator.journal.note("%s %s from %s".formatted(lost ? "loses" : "delays", shown.message(), packet.from));
+      simulator.journal.note(
+          "%s %s from %s".formatted(lost ? "loses" : "delays", shown.message(), packet.from));
       if (lost) {
         simulator.journal.lost(shown, packet.to);
       }

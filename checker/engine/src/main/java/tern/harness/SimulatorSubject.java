@@ -211,8 +211,12 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
       }
       var recorded = journal;
       var nodes = simulator.nodes;
-      return new Replayer.Run<>(steps.size(), events, states(), () -> recorded.diagram(nodes),
- conclusion -> TraceFiles.save("Simulation", () -> recorded.page(nodes, conclusion)));
+      return new Replayer.Run<>(
+          steps.size(),
+          events,
+          states(),
+          () -> recorded.diagram(nodes),
+          conclusion -> TraceFiles.save("Simulation", () -> recorded.page(nodes, conclusion)));
     } finally {
       journal = null;
     }

@@ -32,8 +32,12 @@ final class TraceFiles {
 
   /// Returns a file in the output directory of Maven or Gradle, or else a temporary one.
   private static Path place(String stem) throws IOException {
-    var built = Stream.of(Path.of("target", "tern"), Path.of("build", "tern")).filter(it -> Files.isDirectory(it.getName(0)));
-    var directory = Stream.concat(Stream.ofNullable(System.getProperty(DIRECTORY)).map(Path::of), built).findFirst();
+    var built =
+        Stream.of(Path.of("target", "tern"), Path.of("build", "tern"))
+            .filter(it -> Files.isDirectory(it.getName(0)));
+    var directory =
+        Stream.concat(Stream.ofNullable(System.getProperty(DIRECTORY)).map(Path::of), built)
+            .findFirst();
     return directory.isEmpty()
         ? Files.createTempFile("tern-" + stem, ".json")
         : Files.createDirectories(directory.get()).resolve(stem + ".json");

@@ -182,7 +182,9 @@ class CheckTest {
   void anAssertionErrorShowsTheDiagram() {
     var result = Check.of(new Lamp(), always("Dark", nodes -> !nodes.get(1))).run();
     var error = assertThrows(AssertionError.class, result::requireHolds);
-    assertEquals("\n" + result, error.getMessage());
+    assertEquals(
+        "\n" + result + "\nTo step through the trace in a browser: tern page FILE",
+        String.valueOf(error.getMessage()).replaceFirst("(?<=tern page ).*Lamp-.*", "FILE"));
   }
 
   @Test

@@ -52,6 +52,22 @@ final class ServedPageTest {
   }
 
   @Test
+  void aSingleFileMayRunOnlyItsOwnScripts() throws IOException {
+    var page = "<style>a</style><script type=\"application/json\">b</script><script>a</script>";
+    var hash = "'sha256-ypeBEsobvcr6wjGzmiPcTaeG7/gUfE5yuYB3ha/uSLs='";
+    try (var server = PageServer.start(0, page)) {
+      var answer = answer(server, "GET /", "Host: HERE");
+      assertTrue(answer.endsWith(page), answer);
+      assertTrue(
+          answer.contains(
+              "script-src data: %1$s; style-src %1$s; worker-src blob:;".formatted(hash)),
+          answer);
+      assertEquals("403", status(server, "GET /", "Host: example.org"));
+      assertEquals("404", status(server, "GET /main.js", "Host: HERE"));
+    }
+  }
+
+  @Test
   void aPortInUseIsBadInput() {
     try (var server = PageServer.start(0)) {
       int port = server.address().getPort();

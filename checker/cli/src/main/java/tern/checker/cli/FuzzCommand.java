@@ -166,7 +166,8 @@ final class FuzzCommand extends BindingCommand {
       runs.add(new FuzzRun(scaled(bind(models, name)), situation, options.faults(), scale, this));
     }
     if (options.wantsPage() && !options.faults().isEmpty() && !isClass(names.getFirst())) {
-      throw new UserError("the page cannot show network faults of a model; remove --format or --network");
+      throw new UserError(
+          "the page cannot show network faults of a model; remove --format or --network");
     }
     var _ = options.output();
     boolean found = false;

@@ -123,7 +123,7 @@ final class FuzzOptions {
       paramLabel = "FORMAT",
       description =
           "With 'html': stop at the first violation, and show it as an interactive "
-                  + "page. --output then names the page's file (default: terminal).")
+              + "page. --output then names the page's file (default: terminal).")
   private TraceFormat format = TraceFormat.TERMINAL;
 
   private @Nullable ViolationFiles files;
@@ -159,7 +159,9 @@ final class FuzzOptions {
   /// Whether the first violation is wanted as a page. Throws a [UserError] for any other format.
   boolean wantsPage() {
     if (format != TraceFormat.TERMINAL && format != TraceFormat.HTML) {
-      throw new UserError("--format must be terminal or html; for %s, save the trace with --output DIR and pass it to tern explain".formatted(format));
+      throw new UserError(
+          "--format must be terminal or html; for %s, save the trace with --output DIR and pass it to tern explain"
+              .formatted(format));
     }
     return format == TraceFormat.HTML;
   }

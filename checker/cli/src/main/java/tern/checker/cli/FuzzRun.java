@@ -116,7 +116,11 @@ final class FuzzRun {
       OutputFile.write(log, target.log(campaign.longest(), log));
     }
     writePages(report);
-    if (found && options.output().isEmpty() && !options.wantsPage() && !command.json && !(binding instanceof CephBinding)) {
+    if (found
+        && options.output().isEmpty()
+        && !options.wantsPage()
+        && !command.json
+        && !(binding instanceof CephBinding)) {
       PageHint.again(command.spec, "--random-seed " + plan.seed());
     }
     return found;

@@ -30,7 +30,9 @@ public final class PageHint {
       }
     }
     int end = words.contains("--") ? words.indexOf("--") : words.size();
-    boolean adds = !option.isEmpty() && !command.commandLine().getParseResult().hasMatchedOption(option.split(" ", 2)[0]);
+    boolean adds =
+        !option.isEmpty()
+            && !command.commandLine().getParseResult().hasMatchedOption(option.split(" ", 2)[0]);
     words.add(end, (adds ? option + " " : "") + "--format html");
     print(String.join(" ", words), command.commandLine().getOut());
   }

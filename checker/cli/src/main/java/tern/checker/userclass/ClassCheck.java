@@ -77,7 +77,11 @@ public final class ClassCheck {
         () -> explored.holds().getAsBoolean() && !comparisonFails(),
         paper -> explored.text().apply(paper) + comparison(),
         this::json,
-        () -> explored.counterexample().get().or(() -> compared == null ? Optional.empty() : compared.counterexample().get()),
+        () ->
+            explored
+                .counterexample()
+                .get()
+                .or(() -> compared == null ? Optional.empty() : compared.counterexample().get()),
         "");
   }
 

@@ -91,7 +91,7 @@ record ClassTrace(
       lines.add("end");
     }
     if (!conclusion.isEmpty()) {
-      lines.add("Note over n" + nodes.firstKey() + ": " + escaped(conclusion.stream().filter(it -> !it.startsWith("Again: .replay(")).toList()));
+      lines.add("Note over n" + nodes.firstKey() + ": " + escaped(conclusion));
     }
     return String.join("\n    ", lines) + "\n";
   }
@@ -124,6 +124,6 @@ record ClassTrace(
             binding.settings(),
             path,
             repeated,
-            conclusion));
+            conclusion.stream().filter(it -> !it.startsWith("Again: .replay(")).toList()));
   }
 }

@@ -129,7 +129,8 @@ public final class SameGraph<S, E> {
     var sides = name + " and " + module.getFileName();
     return switch (result.outcome()) {
       case Outcome.Equal(var certificate) -> certificate;
-      case Outcome.Different unused -> throw new AssertionError(result.text(sides) + save(result, comparison.properties, sides));
+      case Outcome.Different unused ->
+          throw new AssertionError(result.text(sides) + save(result, comparison.properties, sides));
       default ->
           throw new IllegalStateException(
               "%s fill the heap after %,d equal states: %s"
@@ -148,7 +149,9 @@ public final class SameGraph<S, E> {
   private String save(ComparisonResult result, List<Property<S>> properties, String sides) {
     var path = (tern.checker.engine.Path<S, E>) result.approach();
     var lines = result.text(sides).lines().toList();
-    return path == null ? "" : ("\n" + PageTrace.save(protocol, properties, path, -1, lines)).stripTrailing();
+    return path == null
+        ? ""
+        : ("\n" + PageTrace.save(protocol, properties, path, -1, lines)).stripTrailing();
   }
 
   private SpecComparison<S, E> comparison() {

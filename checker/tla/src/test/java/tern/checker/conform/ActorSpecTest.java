@@ -132,6 +132,7 @@ final class ActorSpecTest {
               • heard[1]: FALSE → TRUE
         """;
     assertTrue(message.contains(story), message);
+    assertTrue(message.matches("(?s).*\nTo step through .*: tern page .*Poll-.*"), message);
   }
 
   @Test

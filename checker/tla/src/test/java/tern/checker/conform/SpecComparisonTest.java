@@ -91,7 +91,7 @@ final class SpecComparisonTest {
     var error = assertThrows(AssertionError.class, () -> SameGraph.require(count, module));
     var message = error.getMessage() + "\n";
     assertTrue(message.contains(VERSION + "\n"), message);
-    return message.replace(VERSION + "\n", "");
+    return message.replace(VERSION + "\n", "").replaceFirst("To step through the trace.*\n", "");
   }
 
   private static String refusal(Count count, Path module) {
