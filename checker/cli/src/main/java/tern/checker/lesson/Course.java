@@ -12,6 +12,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import tern.checker.bind.Binding;
 import tern.checker.ceph.CephBinding;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.model.ModelFile;
 import tern.checker.model.ModelPath;
 import tern.checker.page.PageFile;
@@ -103,11 +104,16 @@ public final class Course {
   private Binding<?, ?, ?> load(String name, SortedMap<String, String> set, Section task) {
     try {
       return loader.apply(name, set);
-    } catch (UserError e) {
-      if (task.entry("model").isPresent()) { // an error that needs no setting is the model's
-        task.get("model").attempt(() -> loader.apply(name, new TreeMap<>()));
+    } catch (UserError | InvalidProtocolException e) {
+      var problem = String.valueOf(e.getMessage());
+      try {
+        var _ = loader.apply(name, new TreeMap<>());
+      } catch (UserError | InvalidProtocolException plain) {
+        if (problem.equals(plain.getMessage())) { // the settings are not the cause
+          throw task.get("model").error(problem);
+        }
       }
-      throw task.get("set").error(String.valueOf(e.getMessage()));
+      throw task.get("set").error(problem);
     }
   }
 

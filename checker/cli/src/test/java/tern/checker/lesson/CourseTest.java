@@ -198,7 +198,8 @@ final class CourseTest {
           manager.manager1 | manger.manager1 | 16: goal: no variable manger, did you mean manager?
           '"ABORTED"' | 3 | 16: goal: "PREPARED" and 3 cannot be compared
           1: Prepare | 1: Prepare\\n- begin: Nap | 16: begin: step 2, Nap, is not enabled; enabled steps:
-          managers=3 | mangers=3 | 25: set:
+          managers=3 | mangers=3 | 25: set: two-phase-commit has no component mangers
+      managers=3 | managers=-1 | 25: set: the group manager has -1 actors
           managers=3 | managers=3\\n- model: paxo | 26: model: no model paxo; did you mean the example paxos?
           - rule: | - rules: | 26: rules: applies only to a model of Ceph
           """)
