@@ -178,30 +178,30 @@ final class CourseTest {
       quoteCharacter = '\'',
       textBlock =
           """
-          '# Waiting' | Waiting | 1: a lesson begins with its title
-          '## Predict' | ## Perdict | 13: no section Perdict, did you mean Predict?
-          '## Predict' | ## Try it | 13: a second section Try it
-          ': atomic commitment' | '' | 33: name the concept
-          - answer | - anwser | 17: no setting anwser, did you mean answer?
-          - answer: | - answer | 17: expected NAME: VALUE, not answer yes
-          answer: yes | goal: TRUE | 17: goal: given twice
-          '- goal: AllCommitted holds' | '' | 5: no goal
-          Get both managers to commit. | '' | 5: no task
-          '- answer: yes' | '' | 13: no answer
-          answer: yes | answer: maybe | 17: answer: expected yes or no
-          answer: yes | answer: no | 17: answer: no is wrong: a shortest way to the goal has 2 steps: coordinator: Abort;
-          manager.manager1 = "ABORTED" | Consistent fails | 17: answer: yes is wrong: no order of steps
-          answer: yes | steps: never | 17: steps: expected 2, because
-          Committed holds | Committed holds\\n- answer: yes | 8: answer: belongs only in ## Predict
-          AllCommitted holds | Consistent fails | 7: goal: no order of steps reaches the goal
-          AllCommitted holds | Consistent holds | 7: goal: it holds before the first step
-          manager.manager1 | manger.manager1 | 16: goal: no variable manger, did you mean manager?
-          '"ABORTED"' | 3 | 16: goal: "PREPARED" and 3 cannot be compared
-          1: Prepare | 1: Prepare\\n- begin: Nap | 16: begin: step 2, Nap, is not enabled; enabled steps:
-          managers=3 | mangers=3 | 25: set: two-phase-commit has no component mangers
-      managers=3 | managers=-1 | 25: set: the group manager has -1 actors
-          managers=3 | managers=3\\n- model: paxo | 26: model: no model paxo; did you mean the example paxos?
-          - rule: | - rules: | 26: rules: applies only to a model of Ceph
+              '# Waiting' | Waiting | 1: a lesson begins with its title
+              '## Predict' | ## Perdict | 13: no section Perdict, did you mean Predict?
+              '## Predict' | ## Try it | 13: a second section Try it
+              ': atomic commitment' | '' | 33: name the concept
+              - answer | - anwser | 17: no setting anwser, did you mean answer?
+              - answer: | - answer | 17: expected NAME: VALUE, not answer yes
+              answer: yes | goal: TRUE | 17: goal: given twice
+              '- goal: AllCommitted holds' | '' | 5: no goal
+              Get both managers to commit. | '' | 5: no task
+              '- answer: yes' | '' | 13: no answer
+              answer: yes | answer: maybe | 17: answer: expected yes or no
+              answer: yes | answer: no | 17: answer: no is wrong: a shortest way to the goal has 2 steps: coordinator: Abort;
+              manager.manager1 = "ABORTED" | Consistent fails | 17: answer: yes is wrong: no order of steps
+              answer: yes | steps: never | 17: steps: expected 2, because
+              Committed holds | Committed holds\\n- answer: yes | 8: answer: belongs only in ## Predict
+              AllCommitted holds | Consistent fails | 7: goal: no order of steps reaches the goal
+              AllCommitted holds | Consistent holds | 7: goal: it holds before the first step
+              manager.manager1 | manger.manager1 | 16: goal: no variable manger, did you mean manager?
+              '"ABORTED"' | 3 | 16: goal: "PREPARED" and 3 cannot be compared
+              1: Prepare | 1: Prepare\\n- begin: Nap | 16: begin: step 2, Nap, is not enabled; enabled steps:
+              managers=3 | mangers=3 | 25: set: two-phase-commit has no component mangers
+          managers=3 | managers=-1 | 25: set: the group manager has -1 actors
+              managers=3 | managers=3\\n- model: paxo | 26: model: no model paxo; did you mean the example paxos?
+              - rule: | - rules: | 26: rules: applies only to a model of Ceph
           """)
   void anErrorNamesItsLine(String old, String changed, String error) throws IOException {
     assertError(EXAMPLE, old, changed, error);
