@@ -133,7 +133,7 @@ final class PageGraphTest {
   @Test
   void theOrderOfStepsAndInitialStatesDoesNotMatter() {
     var texts = new ArrayList<String>();
-    for (var order : List.of(List.of(1, 2, 3), List.of(3, 1, 2))) {
+    for (var order : List.of(List.of(1, 2, 3), List.of(3, 2, 1))) {
       Function<Integer, List<Step<Integer, String>>> next =
           _ -> order.stream().map(it -> new Step<>(it == 3 ? "G o;" : "Go,", it)).toList();
       var graph = whole(new Machine<>(order, next, List.of(), List.of()));
