@@ -66,7 +66,7 @@ const refuse = text => open(START, { text });
 
 /** Moves to a place, without a run yet. @param {Place} place @param {Notice | null} notice */
 export function enter(place, notice) {
-  Object.assign(state, { place: { ...place, steps: [], at: 0 }, seen: null, guess: null, answer: null, trace: null, solved: false, notice });
+  Object.assign(state, { place: { ...place, steps: [], at: 0 }, seen: null, guess: null, answer: null, trace: null, solved: false, solution: null, notice });
   moment();
   changed();
 }
@@ -103,9 +103,11 @@ function judge() {
   const { place } = state;
   const exercise = exerciseOf(place);
   state.solved = false;
-  if (!exercise || exercise.part === 'predict' || place.at < place.steps.length || !sameRules(exercise, place)) return;
-  state.solved = Boolean(holds(exercise.goal).holds);
-  if (state.solved && place.id) finish(place.id, place.part);
+  if (!exercise || exercise.part === 'predict' || !sameRules(exercise, place)) return;
+  state.solved = state.solution?.every((step, i) => i < place.at && step === place.steps[i]) ?? false;
+  if (state.solved || place.at < place.steps.length || !holds(exercise.goal).holds) return;
+  Object.assign(state, { solved: true, solution: place.steps });
+  if (place.id) finish(place.id, place.part);
 }
 
 /** @param {string} step */
@@ -149,11 +151,12 @@ export function restart() {
   const { place } = state;
   const exercise = exerciseOf(place);
   if (place.steps.length) keep();
-  moment();
-  begin(exercise ?? place);
-  if (exercise) follow(exercise.begin);
-  arrive();
   state.said = 'Started again';
+  if (exercise && !sameRules(exercise, place)) return open({ ...START, view: place.view, id: place.id, part: place.part });
+  moment();
+  begin(place);
+  if (exercise) follow(exercise.begin);
+  return arrive();
 }
 
 /** Takes the steps that a search has found. @param {string[]} steps @param {number} [loop] the number of final steps that repeat forever */

@@ -50,7 +50,7 @@ function body() {
   const isFree = place.view === 'free' && !place.goal;
   return html`<section id="lesson" class="panel ${isFree ? 'settings' : ''}" aria-label=${isFree ? 'Free play' : 'Lesson'}>${isFree ? free() : lesson()}</section>
     <section id="stage" class="panel ${arrangement(seen.nodes.length)}" .style=${`--nodes: ${seen.nodes.length}`} aria-label="The protocol" tabindex="-1">
-      <div class="talk">${task()}${expect(seen)}${ending(seen)}${step(seen)}</div>${stage(seen)}<div class="dock ${state.solved || state.answer || !seen.offers.length ? '' : 'sticky'}">${moves(seen)}${controls()}</div></section>
+      <div class="talk">${task()}${expect(seen)}${ending(seen)}${step(seen)}</div>${stage(seen)}<div class="dock ${state.solution?.length === place.at || state.answer || !seen.offers.length ? '' : 'sticky'}">${moves(seen)}${controls()}</div></section>
     <section id="history" class="panel" aria-label="What has happened"><h2>What has happened</h2>
       ${seen.scenes.length ? diagram(seen, place.at, go) : html`<p class="quiet">Nothing yet.</p>`}
       <div class="details">${more(seen)}${isCeph() ? rules(seen) : nothing}</div></section>`;

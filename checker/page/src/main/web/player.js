@@ -32,7 +32,7 @@ function next(first) {
   const { place, seen } = state;
   if (place.at < place.steps.length) return () => go(place.at + 1);
   if (place.view === 'trace') return first && place.at ? () => go(0) : undefined;
-  if (!seen || (!first && (state.solved || (seen.ending && !task())))) return undefined;
+  if (!seen || (!first && (state.solution?.length === place.at || (seen.ending && !task())))) return undefined;
   const of = (/** @type {string} */ kind) => seen.offers.filter(it => it.kind === kind && !it.idle);
   const offers = of('protocol').length || !first ? of('protocol') : of('world');
   return offers.length ? () => choose(offers[Math.floor(Math.random() * offers.length)].title) : undefined;

@@ -15,8 +15,10 @@ export const state = {
   seen: null,
   /** @type {Look | null} the view before the last step, for highlighting changes */
   before: null,
-  /** Whether the goal of the exercise is reached at the end of the run. */
+  /** Whether the run has reached the goal of the exercise, in the state shown or before it. */
   solved: false,
+  /** @type {string[] | null} the steps with which the goal was reached */
+  solution: null,
   /** Whether the reader has asked for a hint here. */
   hint: false,
   /** @type {boolean | null} the reader's prediction of whether the goal is reachable */

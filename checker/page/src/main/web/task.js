@@ -66,7 +66,7 @@ function closed(exercise) {
 function solved(exercise) {
   const { place } = state;
   const kept = exercise.begin.every((step, i) => tight(step) === tight(place.steps[i]));
-  const taken = place.steps.length - (kept ? exercise.begin.length : 0);
+  const taken = (state.solution?.length ?? 0) - (kept ? exercise.begin.length : 0);
   const best = distance(exercise, exercise.begin);
   const least = kept && best && 'way' in best ? best.way.length : undefined;
   const compared = least === undefined ? '.' : taken > least ? `; ${least} ${least === 1 ? 'is' : 'are'} enough.` : '. There is no shorter path.';
@@ -80,5 +80,6 @@ function solved(exercise) {
 const skip = way => (way.length < 8 ? nothing
   : html`<button type="button" class="link" data-key="skip" @click=${() => walk(way.slice(0, -3))}>Take the next ${way.length - 3} steps for me</button>`);
 
-const replayed = () => html`${state.replayed ? html`<div class="verdict good" role="status"><p>${line(state.replayed.text, false)}</p></div>` : nothing}
+const replayed = () => html`${state.replayed ? html`<div class="verdict good" role="status"><p>${line(state.replayed.text, false)}</p></div>`
+  : html`<p class="verdict">This run has other settings than the task. Restart to do the task.</p>`}
   <div class="row">${onward()}${links(state.replayed?.links)}</div>`;

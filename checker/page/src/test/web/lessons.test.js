@@ -62,6 +62,15 @@ test('a dead end is told unasked, with the step to blame', () => visit(browser, 
   await page.waitForSelector(step('ExportDir(r0, /a, r1)'));
 }));
 
+test('a task stays solved while the run goes on, but not in a branch before its goal', () => visit(browser, `${FILE}#lesson=raft-election`, async page => {
+  await solve(page, click, data.lessons.find(it => it.id === 'raft-election').parts.try);
+  await click(page, '.letter[data-take]');
+  await says(page, '#task.solved', 'Done in 3 steps');
+  for (const it of [key('h1'), '.offer']) await click(page, it);
+  await says(page, '.scene', 'Step 2');
+  assert.equal(await page.locator('#task.solved').count(), 0);
+}));
+
 test('a dead end is found in a graph, too', () => visit(browser, `${FILE}#lesson=two-phase-commit`, async page => {
   await page.getByRole('button', { name: 'Refuse' }).first().click();
   await says(page, '#task', 'Step 1 made the goal unreachable');
