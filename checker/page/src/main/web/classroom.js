@@ -9,7 +9,8 @@ export const classroom = {
   large: false,
   /** Whether the teacher's menu is open. */
   open: false,
-  /** The result of the last action in the menu, and the text that it has copied. */
+  /** The result of the last action in the menu, the text that it has copied, and the address at which it was taken. */
   note: '',
   copy: '',
+  address: '',
 };

@@ -23,10 +23,13 @@ export function moves(seen) {
   })}${others.length ? html`<div class="row">${others.map(step)}</div>` : nothing}${remark(seen)}</section>`;
 }
 
-/** Returns the style of the line from a message's sender, which spans the columns between sender and receiver. @param {string[]} names @param {Letter} letter */
+/**
+ * Returns the style of the line from a message's sender, which spans the columns between sender and receiver on the sender's own track.
+ * @param {string[]} names @param {Letter} letter
+ */
 function wire(names, letter) {
   const offset = names.includes(letter.from) ? names.indexOf(letter.from) - names.indexOf(letter.to) : 0;
-  return `--span: ${Math.abs(offset)}; --side: ${offset < 0 ? 1 : -1}`;
+  return `--span: ${Math.abs(offset)}; --side: ${offset < 0 ? 1 : -1}; --track: ${Math.max(0, names.indexOf(letter.from))}`;
 }
 
 /** @param {Look} seen */

@@ -16,7 +16,7 @@ export const stage = seen => html`<div class="state">${isCeph() ? writers(seen) 
 /** @param {Look} seen */
 const properties = seen => (seen.properties.length ? html`<ul class="truth" aria-label="Properties">${seen.properties.map(({ name, kind, value }) => {
   const [style, sign, text] = kind === 'always' || kind === 'noDeadlock'
-    ? (value ? ['holds', '✓', 'holds'] : ['broken', '✗', 'is violated'])
+    ? (value ? ['holds', '✓', 'holds'] : ['broken', '✗', 'does not hold'])
     : (value ? ['met', '●', 'true here'] : ['open', '○', 'false here']);
   return html`<li class=${style} title="${name}: ${kind}"><span aria-hidden="true">${sign}</span> ${name} <small>${text}</small></li>`;
 })}</ul>` : nothing);

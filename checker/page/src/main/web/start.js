@@ -23,7 +23,7 @@ export function start() {
       ${title ? nothing : html`<p>The course leads from four textbook protocols to a model of Ceph, a distributed file system, and ends with a crash that real Ceph has, too.</p>`}
       ${open ? html`<p class="row"><a class="go big" data-key="begin" href=${linkTo(open)}>${lessons.some(done) ? 'Continue' : 'Start'}: ${open.title}</a></p>`
         : findings.length ? html`<p class="row"><a class="go big" href="#finding=${findings[0].id}">Continue: the exercises</a></p>` : nothing}</div>
-      ${crossing()}</section>
+      ${title ? nothing : crossing()}</section>
     ${list('From the textbook', lessons.filter(isTextbook))}
     ${list(title ? 'The lessons' : 'A real system: how Ceph’s servers hand over a directory', lessons.filter(l => !isTextbook(l)))}
     ${findings.length ? exercises() : nothing}

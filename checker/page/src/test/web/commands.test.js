@@ -49,7 +49,7 @@ test('so do the lines of the other commands', async () => {
 test('a counterexample of a class shows its states and the violation', async () => {
   const address = hinted(`explore tern.examples.LeaseLock --set clients=2 --set lease=2 --class-path "${home('checker/examples/target/classes')}"`);
   await visit(browser, address, async page => {
-    await says(page, '.truth .broken', 'is violated');
+    await says(page, '.truth .broken', 'does not hold');
     await says(page, '.lanes', 'client 2');
     await click(page, key('h2'));
     await page.reload();

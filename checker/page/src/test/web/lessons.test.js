@@ -113,7 +113,7 @@ test('nothing moves for a reader who prefers reduced motion', () => visit(browse
 
 for (const [address, first, enter] of [
   ['model=cancel', step('ExportDir(r0, /a, r1)'), page => page.fill('#goal', 'r1 aborted')],
-  ['lesson=two-phase-commit', '.offer.protocol', page => page.selectOption('#goal', 'AllCommitted holds')],
+  ['lesson=two-phase-commit', step('manager1: Prepare'), page => page.selectOption('#goal', 'AllCommitted holds')],
 ]) {
   test(`a teacher sets an exercise with a link, from #${address}`, () => visit(browser, `${FILE}#${address}`, async page => {
     await click(page, first);
