@@ -32,6 +32,8 @@ export function open(asked, notice = null) {
   const exercise = asked.goal ? null : exerciseOf(asked);
   const setting = own ? asked : exercise ?? { ...asked, ...firstModel() };
   const packed = packedOf(setting);
+  const variant = own && !packed && !asked.set && data.graphs.find(it => it.whole && it.model === asked.model);
+  if (variant) return open({ ...asked, set: variant.set }, notice);
   if (packed && !graphOf(packed)) return void unpack(packed).then(() => opening === asked && open(asked, notice));
   if (!packed && !model(setting.model) && !(data.models.length && /^Shape=/m.test(setting.set))) {
     return refuse(`This address asks for the model “${setting.model}”${setting.set ? ` with ${setting.set.replaceAll('\n', ', ')}` : ''}, which does not exist here.`);

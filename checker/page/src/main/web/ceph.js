@@ -41,7 +41,7 @@ function look(at, manyAttempts) {
 
 /** @param {Rank} rank @returns {Node} */
 const server = rank => ({
-  name: rank.name, rank, fields: [], down: Boolean(rank.died) || rank.state === 'halted',
+  name: rank.name, rank, ordered: true, fields: [], down: Boolean(rank.died) || rank.state === 'halted',
   status: rank.died ? 'has crashed' : standing(rank.state) + (rank.instance > 1 ? ', restarted' : ''),
 });
 

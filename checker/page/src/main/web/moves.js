@@ -65,6 +65,6 @@ function message(seen, letter) {
 function waiting(seen, letter) {
   const receiver = seen.nodes.find(it => it.name === letter.to);
   if (seen.partial || !seen.offers.length || receiver?.down) return '';
-  if (!receiver?.rank) return 'not now';
-  return seen.letters.find(it => it.from === letter.from && it.to === letter.to) === letter ? held(letter, state.place.at) : 'queued';
+  if (receiver?.ordered && seen.letters.find(it => it.from === letter.from && it.to === letter.to) !== letter) return 'waits its turn';
+  return receiver?.rank ? held(letter, state.place.at) : 'not wanted now';
 }

@@ -13,8 +13,8 @@ export interface Packed {
 
 /** A graph does not store the content of its states. The page derives it by applying the actions of a run. */
 export interface Graph {
-  /** A shared node holds values that belong to no node of the protocol, such as budgets. */
-  nodes: { name: string; shared?: true }[];
+  /** A shared node holds values that belong to no node of the protocol, such as budgets. An ordered node has FIFO channels. */
+  nodes: { name: string; shared?: true; ordered?: true }[];
   letters: { from: number; to: number; text: string }[];
   actions: Action[];
   /** The action that creates state 0 from nothing. */

@@ -64,7 +64,7 @@ export function ending(seen) {
   const dead = seen.scenes[state.place.at - 1]?.fate === 'DIED' ? seen.scenes[state.place.at - 1].at : '';
   const stuck = violated.includes('RestInv');
   const waits = stuck ? ask('waits', state.place.at) : [];
-  const title = dead ? `${dead} crashed. ${state.place.view === 'lesson' ? 'It reached a case that its code treats as impossible.' : plainly}` : stuck ? 'Stuck forever: no server can make progress, but the work is not finished.' : `A property is violated: ${plainly || violated[0]}`;
+  const title = dead ? `${dead} crashed. ${state.place.view === 'lesson' ? 'It reached a case that its code treats as impossible.' : plainly}` : stuck ? 'Stuck forever: no server can make progress, but the work is not finished.' : `A property is violated: ${(state.place.view !== 'lesson' && plainly) || violated[0]}`;
   return html`<div class="ending" role="alert"><h3>${title}</h3>
     ${Array.isArray(waits) ? circle(waits) : nothing}
     <details class="whole" ?open=${state.place.view === 'free'}><summary>The checker’s report</summary>${[headline, ...lines].map(l => html`<p>${line(l, false)}</p>`)}</details></div>`;

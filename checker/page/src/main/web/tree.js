@@ -16,7 +16,7 @@ const folder = (kind, names) => html`<svg class="folder ${kind}" viewBox="0 0 28
 /** @param {Rank} rank @param {Rank | undefined} old the server's state before the last step */
 export const server = (rank, old) => html`${rank.state === 'halted' ? html`<p class="quiet">Its memory is lost, but its journal survives.</p>` : html`
     ${tree(rank, old, '')}
-    <ul class="work">${rank.exports.map(e => html`<li title=${e.phase}>${line(`gives ${e.dir} to ${e.peer}: ${doing('export', e.phase)}`, false)}</li>`)}
+    <ul class="work">${rank.exports.map(e => html`<li title=${e.phase}>${line(`gives ${e.dir} to ${e.peer}: ${e.phase === 'FREEZING' && rank.dirs.some(it => it.dir === e.dir && it.freeze === 'frozen') ? 'has frozen it' : doing('export', e.phase)}`, false)}</li>`)}
       ${rank.imports.map(i => html`<li title=${i.phase}>${line(`takes ${i.dir} from ${i.peer}: ${doing('import', i.phase)}`, false)}</li>`)}
       ${rank.waiting.map(text => html`<li>${text}</li>`)}</ul>`}
   <p class="journal ${old && `${old.durable}|${old.journal}` !== `${rank.durable}|${rank.journal}` ? 'new' : ''}"><b>Journal:</b>

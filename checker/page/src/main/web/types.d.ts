@@ -53,6 +53,8 @@ export interface Node {
   name: string; status: string; down: boolean; fields: [name: string, text: string][]; rank?: Rank;
   /** Whether the node has no colour of its own, like Ceph's monitor. */
   neutral?: boolean;
+  /** Whether the node receives each sender's messages in order. */
+  ordered?: boolean;
 }
 
 /** All steps of the run, and one of its states. */

@@ -81,7 +81,7 @@ export class Walker {
     const facts = factsOf(graph, state);
     const world = at === this.actions.length ? this.end : new World(graph, this.actions.slice(0, at));
     /** @type {Node[]} */
-    const nodes = world.fields.map((fields, i) => ({ name: this.name(i), status: fields.get('') ?? '', down: fields.has(''), fields: [...fields].filter(([name]) => name) }));
+    const nodes = world.fields.map((fields, i) => ({ name: this.name(i), status: fields.get('') ?? '', down: fields.has(''), ordered: graph.nodes[i].ordered, fields: [...fields].filter(([name]) => name) }));
     return {
       scenes: this.scenes,
       nodes: nodes.filter((_, i) => !graph.nodes[i].shared),

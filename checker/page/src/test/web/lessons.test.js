@@ -76,7 +76,7 @@ test('a dead end is found in a graph, too', () => visit(browser, `${FILE}#lesson
   await says(page, '#task', 'Step 1 made the goal unreachable');
 }));
 
-test('a server that is still reading its journal may change nothing', () => visit(browser, `${FILE}#model=exporter-recovers&steps=Halt(r0);PublishFailed(r0);PublishReplay(r0)`, async page => {
+test('a server that is still reading its journal may change nothing', () => visit(browser, `${FILE}#model=exporter-recovers&steps=Halt(r0);PublishFailed(r0);PublishReplay(r0);BootStart(r0,1)`, async page => {
   await says(page, '[data-node=r0]', 'reads its journal');
   assert.equal(await page.locator('[data-node=r0] .folder.owned').count(), 2);
   assert.equal(await page.locator('.truth .who').count(), 0);

@@ -17,7 +17,7 @@ import tern.harness.Scene.Action;
 import tern.harness.Scene.Letter;
 
 /// Writes a graph in the form that the browser page reads: the types `Graph` and `Packed` of its
-/// `types.d.ts`. A record becomes an object, without the components that are null or false.
+/// `packed.d.ts`. A record becomes an object, without the components that are null or false.
 final class PageJson {
   private final Map<Letter, Integer> letters = new LinkedHashMap<>();
   private final Map<Action, Integer> actions = new LinkedHashMap<>();
@@ -26,7 +26,9 @@ final class PageJson {
   private final List<Node> nodes;
 
   /// A node, or a card of values that belong to no node.
-  record Node(String name, boolean shared) {}
+  ///
+  /// @param ordered whether the node receives each sender's messages in the order of sending
+  record Node(String name, boolean shared, boolean ordered) {}
 
   /// The truth of each property and goal in a state, and a sentence for each violation.
   ///

@@ -115,7 +115,8 @@ public final class PageTrace {
       List<String> nodes, Scene initial, List<Scene.Action> steps, List<String> conclusion) {
     var json =
         new PageJson(
-            nodes.stream().map(it -> new PageJson.Node(Scene.brief(it), false)).toList(), initial);
+            nodes.stream().map(it -> new PageJson.Node(Scene.brief(it), false, false)).toList(),
+            initial);
     var violated =
         conclusion.stream()
             .filter(it -> it.startsWith(MARK))

@@ -59,7 +59,9 @@ final class Scenes<S, N, M, E> {
       boolean shared =
           system.isHiddenInDiagrams(node)
               && system.links().stream().noneMatch(it -> it.from() == node || it.to() == node);
-      nodes.add(new PageJson.Node(Scene.brief(name), shared));
+      boolean ordered =
+          system.links().stream().allMatch(it -> it.to() != node || it.kind() == Link.Kind.FIFO);
+      nodes.add(new PageJson.Node(Scene.brief(name), shared, ordered && !alone && !shared));
     }
     for (int i = 0; i < system.purse().size(); i++) {
       if (system.purse().get(i) > 0 && !system.budgetName(i).isEmpty()) {
@@ -67,7 +69,7 @@ final class Scenes<S, N, M, E> {
       }
     }
     if (!budgets.isEmpty()) {
-      nodes.add(new PageJson.Node("budgets left", true));
+      nodes.add(new PageJson.Node("budgets left", true, false));
     }
   }
 

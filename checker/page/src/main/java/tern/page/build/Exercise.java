@@ -151,7 +151,7 @@ public record Exercise(
             begin,
             finding.situation(),
             steps,
-            Prose.of("Reproduce this finding. It is " + Lesson.steps(steps) + " away."),
+            Prose.of("%s. The shortest way has %s.".formatted(aim(finding), Lesson.steps(steps))),
             Prose.of("The repair `" + finding.repair() + "`: " + finding.repair().sentence()));
     var exercise =
         new Exercise(
@@ -166,5 +166,16 @@ public record Exercise(
             aliases(finding, findings),
             task);
     return new Rated(exercise, result.states());
+  }
+
+  /// Returns the goal of a finding's exercise as an instruction.
+  private static String aim(Finding finding) {
+    var goal = finding.situation();
+    if (goal.contains("aborted")) {
+      return "Make a server crash in the way that this finding describes";
+    }
+    return goal.equals("RestInv fails")
+        ? "Get the servers stuck forever"
+        : "Reach a state in which `" + goal + "`";
   }
 }

@@ -119,7 +119,7 @@ public final class Labels {
           new ActionLabel(
               "Read the answer",
               "The importer has found the directory. The exporter releases its locks, so that the subtree can freeze.",
-              "If {r} is still waiting for this yes, it drops its own pins, so that the directory can freeze.",
+              "If {r} is still waiting for this yes, it drops the pin that it kept for it, and the freeze can go on.",
               "The importer has declined. The exporter unfreezes the subtree and drops the export.",
               "If {r} is still waiting for this answer, it gives up.");
       case Event.ExportFrozen _ ->
@@ -313,9 +313,9 @@ public final class Labels {
           new ActionLabel(
               "Read the monitor's news",
               "The rank reads a new MDS map, handles any ranks that are down, and wakes the waiters for a map.",
-              "Only now does {r} know this. It starts no handover with a server that is leaving or dead.",
+              "Only now does {r} know this. A server acts on the last update that it has read.",
               "The rank reads a new MDS map in which a rank is down, and cancels the migrations that it still can.",
-              "Only now does {r} know this. It starts no handover with a server that is leaving or dead.");
+              "Only now does {r} know this. A server acts on the last update that it has read.");
       case Event.BootStart _ ->
           action(
               "Start up",
