@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
@@ -268,6 +270,17 @@ public final class PageGraph<S, N, M, E> {
       way.add(edge.title());
     }
     return last.getKey().satisfies(test) ? Optional.of(way.reversed()) : Optional.empty();
+  }
+
+  /// Returns the states found so far, and then, lazily, those nearest to the initial states.
+  public Stream<S> sample() {
+    var limits = new Limits(open.contains(root) ? 1 : MOST_STATES / 10, MOST_TIME);
+    var first =
+        Stream.of(new Explorer(1).catching())
+            .map(it -> it.explore(scenes.system, List.of(), limits, ExploreProgress.NONE));
+    return Stream.concat(
+        vertices.values().stream().map(it -> scenes.state(requireNonNull(it.parts))),
+        first.flatMap(it -> IntStream.range(0, it.size()).mapToObj(it::state)));
   }
 
   /// Returns the number of states within the protocol's bound that the starting points reach.

@@ -3,7 +3,6 @@ package tern.harness;
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
-import java.util.function.Supplier;
 import tern.checker.engine.StateGraph;
 
 /// The result of a [Check].
@@ -21,7 +20,6 @@ import tern.checker.engine.StateGraph;
 ///   [Fairness] that matches no step
 /// @param symmetrySample the number of states on whose steps the symmetry was tested; 0 without
 ///   [symmetry reduction][Check#symmetry()]
-/// @param traces saves the counterexamples, and returns the commands that open them; internal
 public record Result<S, E>(
     StateGraph<S, E> graph,
     int properties,
@@ -29,20 +27,7 @@ public record Result<S, E>(
     List<String> undecided,
     String fairness,
     List<String> warnings,
-    int symmetrySample,
-    Supplier<String> traces) {
-
-  /// Creates a result whose counterexamples are not saved.
-  public Result(
-      StateGraph<S, E> graph,
-      int properties,
-      List<Violation<S, E>> violations,
-      List<String> undecided,
-      String fairness,
-      List<String> warnings,
-      int symmetrySample) {
-    this(graph, properties, violations, undecided, fairness, warnings, symmetrySample, String::new);
-  }
+    int symmetrySample) {
 
   /// Creates a result without warnings or symmetry reduction.
   public Result(
@@ -61,7 +46,7 @@ public record Result<S, E>(
 
   public Result {
     undecided = List.copyOf(undecided);
-    violations = List.copyOf(violations);
+    violations = violations instanceof Verdicts.Traced ? violations : List.copyOf(violations);
     warnings = List.copyOf(warnings);
   }
 
@@ -89,7 +74,8 @@ public record Result<S, E>(
   /// @throws AssertionError with a diagram of each violation, or if there was no property to check
   public Result<S, E> requireHolds() {
     if (!holds() || properties == 0) {
-      var error = new AssertionError(("\n" + this + "\n" + traces.get()).stripTrailing());
+      var commands = violations instanceof Verdicts.Traced<?> it ? it.save.get() : "";
+      var error = new AssertionError(("\n" + this + "\n" + commands).stripTrailing());
       graph.caught().forEach(it -> error.addSuppressed(it.thrown().exception()));
       throw error;
     }

@@ -2,11 +2,13 @@ package tern.harness;
 
 import static java.util.stream.Collectors.joining;
 
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
@@ -77,15 +79,38 @@ final class Verdicts<S, E> {
     while (question < graph.questions().size()) {
       addQuestion(question++);
     }
+    Supplier<String> save =
+        () -> traces.stream().map(it -> it.apply(properties)).collect(joining());
     return new Result<>(
         graph,
         checked,
-        violations,
+        new Traced<>(violations, save),
         undecided,
         eventually.fairness(),
         eventually.warnings(),
-        symmetrySample,
-        () -> traces.stream().map(it -> it.apply(properties)).collect(joining()));
+        symmetrySample);
+  }
+
+  /// A list of violations that can save their traces. A component of [Result] for this purpose
+  /// would break record patterns and equality.
+  static final class Traced<V> extends AbstractList<V> {
+    private final List<V> violations;
+    final Supplier<String> save;
+
+    Traced(List<V> violations, Supplier<String> save) {
+      this.violations = List.copyOf(violations);
+      this.save = save;
+    }
+
+    @Override
+    public V get(int index) {
+      return violations.get(index);
+    }
+
+    @Override
+    public int size() {
+      return violations.size();
+    }
   }
 
   /// Adds the violation for an exception. Its name includes the place in the code only if an

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import tern.checker.lesson.Section.Entry;
 import tern.checker.userclass.ClassBinding;
+import tern.checker.userclass.Spelling;
 import tern.harness.PageGraph;
 import tern.tla.UserError;
 
@@ -39,6 +40,10 @@ record ClassReferee(ClassBinding binding, PageGraph<Object, ?, ?, ?> graph, Stri
   public Optional<List<String>> way(Section task, List<String> begin) {
     var goal = task.get("goal");
     var test = goal.attempt(() -> binding.situation(goal.value()));
+    var mistake = Spelling.mistake(goal.value(), binding.system(), graph.sample());
+    if (mistake.isPresent()) {
+      throw goal.error(mistake.get());
+    }
     graph.goal(goal.value(), state -> goal.attempt(() -> test.test(state)));
     return graph.way(begin, goal.value());
   }

@@ -3,6 +3,7 @@ package tern.checker.lesson;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -22,15 +23,19 @@ public record Lesson(
   /// The general idea that a lesson illustrates, such as a commit point.
   public record Concept(String name, List<Object> text) {}
 
-  /// Returns the results of the searches, such as `Try it takes 7 steps, Predict is unreachable`.
+  /// Returns the results of the searches, such as `Try it takes 7 steps; Predict's answer is
+  /// confirmed (no)`.
   public String summary() {
-    return parts.entrySet().stream()
-        .map(it ->
-            LessonFile.heading(it.getKey())
-                + (it.getValue().steps() == Task.NEVER
-                    ? " is unreachable"
-                    : " takes " + steps(it.getValue().steps())))
-        .collect(Collectors.joining(", "));
+    return parts.keySet().stream().map(this::summary).collect(Collectors.joining("; "));
+  }
+
+  private String summary(String part) {
+    int length = Objects.requireNonNull(parts.get(part)).steps();
+    var answer = length == Task.NEVER ? "no" : "yes, after " + steps(length);
+    return LessonFile.heading(part)
+        + (part.equals("predict")
+            ? "'s answer is confirmed (" + answer + ")"
+            : " takes " + steps(length));
   }
 
   /// Returns a number of steps in words.

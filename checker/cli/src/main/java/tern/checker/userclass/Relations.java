@@ -11,6 +11,8 @@ import tern.checker.value.Str;
 import tern.checker.value.Tuple;
 import tern.checker.value.Value;
 import tern.tla.UserError;
+import tern.tla.config.Excerpt;
+import tern.tla.config.Nearest;
 
 /// Evaluates TLA+ operators on values. An operand of the wrong type is an error, as in TLC. A
 /// number that TLA+ does not have, such as 0.5, is a string that holds its text.
@@ -99,6 +101,14 @@ final class Relations {
               Optional.of(tuple.at(index.number()));
           default -> Optional.<Value>empty();
         };
+    if (found.isEmpty()
+        && function instanceof Fn fn
+        && fn.isRecord()
+        && key instanceof Str(var name)) {
+      var fields = fn.keys().stream().map(it -> ((Str) it).text()).toList();
+      throw new UserError(
+          "no field " + Excerpt.of(name) + Nearest.hint(name, fields, "tern page shows"));
+    }
     return found.orElseThrow(
         () -> new UserError("no key, index or field %s in %s".formatted(key, function)));
   }

@@ -10,11 +10,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DayOfWeek;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import javax.tools.ToolProvider;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,11 +34,46 @@ import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Reads and checks lessons. Most are variations of the example in the manual.
+/// Reads and checks lessons. Most are variations of one example.
 final class CourseTest {
-  private static final String MANUAL =
-      TextFiles.read(Installation.home().resolve("docs/reference/lessons.md"));
-  private static final String EXAMPLE = MANUAL.split("```markdown\n", 2)[1].split("```", 2)[0];
+  private static final String EXAMPLE =
+      """
+      # Waiting for the coordinator
+
+      Two managers vote on a transaction, and the coordinator decides.
+
+      ## Try it
+
+      - goal: AllCommitted holds
+
+      Get both managers to commit.
+
+      > The coordinator needed both votes.
+
+      ## Predict
+
+      - begin: manager1: Prepare
+      - goal: manager.manager1 = "ABORTED"
+      - answer: yes
+
+      manager1 has voted yes. Can it still abort?
+
+      > A vote is a promise to obey the coordinator, who may decide either way.
+
+      ## Break it
+
+      - set: commitsOnMajority=true; managers=3
+      - rule: The coordinator waits for every vote.
+      - goal: Consistent fails
+
+      Make one manager commit and another abort.
+
+      > A manager that refuses has aborted already, so one missing vote is enough.
+
+      ## Concept: atomic commitment
+
+      Either all participants commit, or none does.
+      """;
   private static final String CEPH =
       """
       # Order
@@ -120,12 +159,94 @@ final class CourseTest {
         .toList();
   }
 
+  private static String manual(String page) {
+    return TextFiles.read(Installation.home().resolve("docs").resolve(page));
+  }
+
+  private Path fileOfTheManual(String name) throws IOException {
+    return file(
+        name, manual("teaching.md").split("`" + name + "`:\n\n```\\w+\n", 2)[1].split("```", 2)[0]);
+  }
+
   @Test
   void theManualsExampleGivesTheManualsOutput() throws IOException {
+    var source = fileOfTheManual("Payment.java").toString();
+    var classes = directory.resolve("classes").toString();
+    var libraries = System.getProperty("java.class.path");
+    assertEquals(
+        0,
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, null, null, "-proc:none", "-cp", libraries, "-d", classes, source));
+    var path = ClassPath.parse(classes);
+    var course =
+        new Course(
+            ClassBinding.load("Payment", path, new TreeMap<>()),
+            (name, set) -> ClassBinding.load(name, path, set));
+    var summary = course.add(fileOfTheManual("twice.md"), "1").summary();
+    assertTrue(
+        manual("reference/lessons.md").contains("twice.md: checked by search: " + summary + "\n"),
+        summary);
+    assertEquals(List.of(" true", "remembers=false true"), graphs(course));
+  }
+
+  public record Ballot(String choice, Optional<DayOfWeek> day) {}
+
+  /// Chooses one of two strings, and never a day.
+  public record Vote() implements StateMachine<Ballot, String> {
+    @Override
+    public Ballot initial() {
+      return new Ballot("x", Optional.empty());
+    }
+
+    @Override
+    public List<Step<Ballot, String>> steps(Ballot at) {
+      return switch (at.choice()) {
+        case "x" -> List.of(to("left"), to("right"));
+        case "left" -> List.of(to("plan1"));
+        case "right" -> List.of(to("plan2"));
+        default -> List.of();
+      };
+    }
+
+    private static Step<Ballot, String> to(String choice) {
+      return new Step<>(choice, new Ballot(choice, Optional.empty()));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          choice = "plan2" |
+          choice = "undecided" |
+          choice = "y" |
+          day = {"TUESDAY"} |
+          choice = "lfet" | no value "lfet", did you mean "left"?
+          day = {"TUSDAY"} | no value "TUSDAY", did you mean "TUESDAY"?
+          "friday" \\in day | no value "friday", did you mean "FRIDAY"?
+          """)
+  void onlyAMisspeltStringIsRefused(String goal, @Nullable String error) throws IOException {
+    var course = new Course(load(Vote.class.getName(), new TreeMap<>()), CourseTest::load);
+    var file =
+        file(
+            "a.md",
+            "# Vote\n## Predict\n- begin: left\n- answer: no\n- goal: " + goal + "\n\nCan it?");
+    if (error == null) {
+      assertEquals("Predict's answer is confirmed (no)", course.add(file, "1").summary());
+    } else {
+      assertEquals("a.md:5: goal: " + error, error(course, file));
+    }
+  }
+
+  @Test
+  void aLessonKeepsItsPartsAndHasAGraphForEachSetting() throws IOException {
     var course = course();
     var lesson = course.add(file("2-blocking.md", EXAMPLE), "1");
     assertEquals("blocking", lesson.id());
-    assertTrue(MANUAL.contains("checked by search: " + lesson.summary() + "\n"), lesson.summary());
+    assertEquals(
+        "Try it takes 7 steps; Predict's answer is confirmed (yes, after 2 steps); Break it takes 7 steps",
+        lesson.summary());
     assertEquals(
         List.of("managers=2 true", "commitsOnMajority=true\nmanagers=3 true"), graphs(course));
     assertEquals(List.of("The coordinator waits for every vote."), part(lesson, "break").rule());
@@ -196,6 +317,10 @@ final class CourseTest {
               AllCommitted holds | Consistent fails | 7: goal: no order of steps reaches the goal
               AllCommitted holds | Consistent holds | 7: goal: it holds before the first step
               manager.manager1 | manger.manager1 | 16: goal: no variable manger, did you mean manager?
+              ABORTED | ABORTD | 16: goal: no value "ABORTD", did you mean "ABORTED"?
+              '"ABORTED"' | '"manger2"' | 16: goal: no value "manger2", did you mean "manager2"?
+              manager.manager1 | manager.manger1 | 16: goal: no field manger1, did you mean manager1
+              manager.manager1 | manager.first | 16: goal: no field first; valid names: manager1, manager2
               '"ABORTED"' | 3 | 16: goal: "PREPARED" and 3 cannot be compared
               1: Prepare | 1: Prepare\\n- begin: Nap | 16: begin: step 2, Nap, is not enabled; enabled steps:
               managers=3 | mangers=3 | 25: set: two-phase-commit has no component mangers
