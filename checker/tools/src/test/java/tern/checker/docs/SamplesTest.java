@@ -162,9 +162,12 @@ final class SamplesTest {
     var unknown = new ArrayList<String>();
     int commands = 0;
     for (var page : Page.all()) {
+      var files = page.blocks().stream().flatMap(block -> block.fileName().stream()).toList();
       for (var command : ShownCommand.on(page)) {
         commands++;
-        command.unknownWords().forEach(word -> unknown.add(page + ": " + word + " in " + command));
+        command.unknownWords().stream()
+            .filter(word -> !files.contains(word + ".java"))
+            .forEach(word -> unknown.add(page + ": " + word + " in " + command));
       }
     }
     assertEquals(List.of(), unknown);
