@@ -1,9 +1,14 @@
 /** @import {Answers} from 'tern/types.js' */
 
-/** @returns {Record<string, (...args: (string | number)[]) => string> | undefined} */
-const kernel = () => /** @type {any} */ (globalThis).ternKernel;
+const source = document.getElementById('kernel');
 
-export const isThere = () => kernel() !== undefined;
+/** Returns the kernel. The single file holds it as text, and runs it only when it is first needed. @returns {Record<string, (...args: (string | number)[]) => string> | undefined} */
+function kernel() {
+  if (!('ternKernel' in globalThis) && source?.textContent) document.head.append(Object.assign(document.createElement('script'), { text: source.textContent }));
+  return /** @type {any} */ (globalThis).ternKernel;
+}
+
+export const isThere = () => 'ternKernel' in globalThis || Boolean(source?.firstChild);
 
 /**
  * Calls a function of the compiled kernel and parses its result. If the call fails, `problem` holds a one-sentence message.

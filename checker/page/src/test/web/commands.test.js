@@ -65,7 +65,7 @@ test('a served class with a lesson: branch, find a violation, and solve the less
     let printed = '';
     while (!/http\S+\n/.test(printed)) printed += await once(server.stdout, 'data');
     await visit(browser, /http\S+/.exec(printed)[0], async page => {
-      assert.equal(await page.evaluate(() => typeof ternKernel), 'undefined');
+      assert.equal(await page.evaluate(() => document.getElementById('kernel')), null);
       await click(page, key('free'));
       await page.getByRole('button', { name: 'Refuse' }).first().click();
       await says(page, '[data-node="manager1"] .new', 'ABORTED');
@@ -109,8 +109,8 @@ test('a model of your own goes into the page and its address, whatever its name'
   tern('page cancel --steps "Halt(r0)"', /^tern: --steps: step 1, Halt\(r0\), is not enabled; .*\n$/);
 });
 
-test('the served page searches under its security policy', { timeout: 300000 }, async () => {
-  const server = spawn(env.TERN, ['serve', '--port', '0'], { env });
+for (const words of ['serve', 'serve cancel']) test(`tern ${words}: the page searches under its security policy`, { timeout: 300000 }, async () => {
+  const server = spawn(env.TERN, [...words.split(' '), '--port', '0'], { env });
   try {
     const [address] = /http\S+/.exec(await once(server.stdout, 'data'));
     await visit(browser, `${address}#model=cancel`, async page => {

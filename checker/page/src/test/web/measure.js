@@ -20,6 +20,15 @@ async function timeClick(button) {
   return performance.now() - begin;
 }
 
+/** Runs in the page, and returns the milliseconds that it takes to open a model of Ceph. */
+async function timeOpening() {
+  const begin = performance.now();
+  location.hash = '#model=cancel';
+  await new Promise(done => addEventListener('hashchange', done));
+  document.body.getBoundingClientRect();
+  return performance.now() - begin;
+}
+
 /** Runs in the page, and returns the milliseconds that the worker needs to search all states of `cancel`. */
 async function timeSearch() {
   const { search } = await import('tern/search.js');
@@ -30,7 +39,7 @@ async function timeSearch() {
 const sample = (browser, file, record) => visit(browser, file, async page => {
   await page.waitForSelector(key('begin'));
   record('first button', await page.evaluate(() => performance.getEntriesByType('navigation')[0].domContentLoadedEventEnd));
-  await page.goto(`${file}#model=cancel`);
+  record('first model of Ceph', await page.evaluate(timeOpening));
   for (const title of CRASH) record(title === CRASH.at(-1) ? 'step that aborts' : 'step', await page.locator(step(title)).evaluate(timeClick));
   await page.evaluate(timeSearch);
   record('warm search', await page.evaluate(timeSearch));

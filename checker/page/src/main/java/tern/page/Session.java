@@ -77,7 +77,7 @@ final class Session {
   /// Returns everything that the page shows: all steps of the run, and the state after `at` of
   /// them.
   Map<String, Object> look(int at) {
-    var state = description.state(at);
+    var state = run.state(at);
     return object(
         "scenes", description.scenes(),
         "ranks", Beliefs.in(state, List.copyOf(names.dirs())).stream().map(Session::rank).toList(),

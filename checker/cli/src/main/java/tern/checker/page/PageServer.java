@@ -35,8 +35,9 @@ public final class PageServer implements AutoCloseable {
   /// Matches a script or style element, with its attributes and its text.
   private static final Pattern INLINE = Pattern.compile("(?s)<(script|style)([^>]*)>(.*?)</\\1>");
 
-  /// Matches the attributes of a script element that the browser does not run from its text.
-  private static final Pattern INERT = Pattern.compile("src=|application/json|text/plain");
+  /// Matches the attributes of a script element whose text is never run in the page. The kernel's
+  /// text is run on first use.
+  private static final Pattern INERT = Pattern.compile("src=|application/json|id=\"worker\"");
 
   private final Map<String, String> files;
   private final @Nullable Supplier<String> live;

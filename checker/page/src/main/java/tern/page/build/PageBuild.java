@@ -112,7 +112,12 @@ public final class PageBuild {
     }
     var worker = "<script type=\"text/plain\" id=\"worker\">";
     page =
-        element(page, KERNEL, "<script id=\"kernel\">", kernel, "</script>" + worker + "</script>");
+        element(
+            page,
+            KERNEL,
+            "<script type=\"text/plain\" id=\"kernel\">",
+            kernel,
+            "</script>" + worker + "</script>");
     return element(page, worker + "</script>", worker, read("worker.js"), "</script>");
   }
 

@@ -2,7 +2,9 @@ package tern.words.play;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import tern.kernel.cluster.Cluster;
 
 /// A run of the protocol on the browser page: the steps that the user has taken, and the resulting
@@ -11,6 +13,10 @@ public final class Run {
   private final Setting setting;
   private final List<Cluster> states = new ArrayList<>();
   private final List<Move> moves = new ArrayList<>();
+
+  /// The possible steps of each state for which they were needed. The page lists a state's steps
+  /// before it takes one.
+  private final Map<Integer, List<Move>> possible = new HashMap<>();
 
   public Run(Setting setting) {
     this.setting = setting;
@@ -37,7 +43,7 @@ public final class Run {
 
   /// Returns the steps that are possible after the given number of steps.
   public List<Move> next(int steps) {
-    return setting.moves(state(steps));
+    return possible.computeIfAbsent(steps, it -> List.copyOf(setting.moves(state(it))));
   }
 
   /// Takes the step with this title, such as `ExportDir(r0, /a, r1)`. Spaces are ignored.
@@ -62,6 +68,7 @@ public final class Run {
   /// Truncates the run to its first `steps` steps.
   public void back(int steps) {
     while (moves.size() > steps) {
+      possible.remove(moves.size());
       moves.removeLast();
       states.removeLast();
     }

@@ -4,11 +4,10 @@ import io.vavr.collection.Vector;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import tern.checker.value.Value;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
+import tern.kernel.cluster.Cluster;
 import tern.kernel.journal.Replay;
-import tern.words.codec.ClusterCodec;
 
 /// The state of one rank, as the browser page shows it.
 ///
@@ -58,16 +57,14 @@ public record Beliefs(
   /// A migration that the rank takes part in.
   public record Migration(String dir, Node peer, String phase) {}
 
-  private static final ClusterCodec CLUSTERS = new ClusterCodec();
-
   /// Returns the state of every rank, with its view of the given directories.
-  public static List<Beliefs> in(Value state, List<String> dirs) {
-    return CLUSTERS.decode(state).mds().values().map(mds -> of(mds, dirs)).toJavaList();
+  public static List<Beliefs> in(Cluster state, List<String> dirs) {
+    return state.mds().values().map(mds -> of(mds, dirs)).toJavaList();
   }
 
   /// Describes the monitor's current MDS map in everyday words.
-  public static String map(Value state) {
-    return Labels.of(CLUSTERS.decode(state).monitor().map()).says();
+  public static String map(Cluster state) {
+    return Labels.of(state.monitor().map()).says();
   }
 
   private static Beliefs of(Mds mds, List<String> dirs) {
