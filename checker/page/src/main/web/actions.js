@@ -3,6 +3,7 @@
  * @import {Notice, Place, Setting} from 'tern/types.js'
  */
 import { START, write } from 'tern/address.js';
+import { classroom } from 'tern/classroom.js';
 import { data, model, packedOf } from 'tern/data.js';
 import { exerciseOf, findingOf, lessonOf, partsOf, sameRules } from 'tern/exercise.js';
 import { graphOf, unpack } from 'tern/graph.js';
@@ -34,15 +35,18 @@ export function open(asked, notice = null) {
   const packed = packedOf(setting);
   const variant = own && !packed && !asked.set && data.graphs.find(it => it.whole && it.model === asked.model);
   if (variant) return open({ ...asked, set: variant.set }, notice);
-  if (packed && !graphOf(packed)) return void unpack(packed).then(() => opening === asked && open(asked, notice));
+  if (packed && !graphOf(packed)) return void unpack(packed).then(() => opening === asked && open(asked, notice), damaged);
   if (!packed && !model(setting.model) && !(data.models.length && /^Shape=/m.test(setting.set))) {
     return refuse(`This address asks for the model “${setting.model}”${setting.set ? ` with ${setting.set.replaceAll('\n', ', ')}` : ''}, which does not exist here.`);
   }
   enter(asked, notice);
+  const updated = { ...asked, set: exercise?.set ?? '' };
+  // An earlier version of the task may have had other constants.
+  if (own && exercise && !packed && asked.set !== updated.set && sameRules(updated, exercise) && allows(updated)) return open(updated, notice);
   const wrong = begin(setting) || (asked.goal && holds(asked.goal).problem);
   if (wrong) return refuse(`This address cannot be opened: ${wrong}`);
   const way = own ? asked.steps : exercise?.begin ?? [];
-  const problem = follow(way);
+  const problem = own && exerciseOf(asked) ? followJudging(way) : follow(way);
   const former = problem && own ? formerRepairs(asked) : undefined;
   if (former) {
     return open({ ...asked, repairs: former }, { text: 'These steps need the repairs of an earlier version of Tern, so the newer repairs are switched off.' });
@@ -56,6 +60,23 @@ export function open(asked, notice = null) {
   }
   return arrive();
 }
+
+/** Begins the run of a place, and returns whether all its steps are possible. @param {Place} place */
+const allows = place => !begin(place) && !follow(place.steps);
+
+/** Takes steps as `follow` does, and notes if they pass the goal of the exercise. @param {string[]} steps */
+function followJudging(steps) {
+  const prepared = exerciseOf(state.place)?.begin.length ?? 0;
+  for (const step of steps) {
+    const problem = follow([step]);
+    if (problem) return problem;
+    if (state.place.at > prepared) judge();
+  }
+  return '';
+}
+
+/** Reports a graph that cannot be unpacked. */
+export const damaged = () => refuse('The states of this protocol cannot be read. The file is damaged, or this browser is too old.');
 
 /** Returns the model that free play starts with. */
 function firstModel() {
@@ -82,15 +103,15 @@ export function enter(place, notice) {
 function formerRepairs(asked) {
   if (!asked.repairs.startsWith('all') || packedOf(asked)) return undefined;
   const { repairs, formerCounts } = catalogue();
-  const allows = (/** @type {string} */ enabled) => !begin({ ...asked, repairs: enabled }) && !follow(asked.steps);
-  const former = formerCounts.map(count => [asked.repairs, ...repairs.slice(count).map(it => `-${it.name}`)].join(' ')).find(allows);
-  if (!former) allows(asked.repairs);
+  const former = formerCounts.map(count => [asked.repairs, ...repairs.slice(count).map(it => `-${it.name}`)].join(' ')).find(it => allows({ ...asked, repairs: it }));
+  if (!former) allows(asked);
   return former;
 }
 
 /** Clears the hint and the other UI state that applied only to the previous step. */
 function moment() {
   Object.assign(state, { hint: false, replayed: null });
+  classroom.outcome = null;
 }
 
 /** Queries the engine for the current state, checks the exercise, and redraws the page. @param {boolean} [next] whether the run has moved on by one step */
@@ -194,12 +215,10 @@ export function replay(remedy) {
  * @param {Partial<Setting>} other
  */
 export function change(other) {
-  const { place } = state;
-  const steps = other.model ? [] : place.steps;
-  if (place.steps.length) keep();
-  moment();
-  state.notice = null;
-  const problem = begin({ ...place, ...other }) || follow(steps);
-  if (problem) state.notice = { text: `With these settings, your step ${place.steps.length + 1} can no longer happen. The run ends before it.`, detail: problem };
+  const steps = other.model ? [] : state.place.steps;
+  if (state.place.steps.length) keep();
+  enter({ ...state.place, ...other }, null);
+  const problem = begin(state.place) || follow(steps);
+  if (problem) state.notice = { text: `With these settings, your step ${state.place.steps.length + 1} can no longer happen. The run ends before it.`, detail: problem };
   arrive();
 }

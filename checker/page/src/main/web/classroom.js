@@ -4,7 +4,7 @@ export const classroom = {
   asks: false,
   /** @type {number[]} the number of votes for each outcome */
   votes: [],
-  /** @type {{at: number, text: string} | null} the result of the last vote, and the number of its step */
+  /** @type {string | null} the result of the vote on the step shown */
   outcome: null,
   large: false,
   /** Whether the teacher's menu is open. */

@@ -62,7 +62,7 @@ function reveal(offer) {
   const right = outcome(scene, seen);
   const all = votes.reduce((sum, n) => sum + (n || 0), 0);
   const text = OUTCOMES[right](subject(scene.at));
-  classroom.outcome = { at: place.at, text: all ? `${text}. ${votes[right] || 0} of ${all} expected it.` : `${text}.` };
+  classroom.outcome = all ? `${text}. ${votes[right] || 0} of ${all} expected it.` : `${text}.`;
   classroom.votes = [];
 }
 
@@ -72,4 +72,4 @@ function dismiss() {
 }
 
 /** Renders the result of the last vote while its step is shown. */
-const told = () => (classroom.outcome?.at === state.place.at ? html`<p class="verdict" role="status"><b>${classroom.outcome.text}</b></p>` : nothing);
+const told = () => (classroom.outcome ? html`<p class="verdict" role="status"><b>${classroom.outcome}</b></p>` : nothing);

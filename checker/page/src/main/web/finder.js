@@ -4,6 +4,7 @@
  */
 import { html, nothing } from 'lit-html';
 import { restart, walk } from 'tern/actions.js';
+import { write } from 'tern/address.js';
 import { currentGraph, goalChoice } from 'tern/goals.js';
 import { ask } from 'tern/kernel.js';
 import { search } from 'tern/search.js';
@@ -38,7 +39,7 @@ export const finder = () => html`<form class="find" @submit=${submit}>
   ${query.note && query.place === state.place ? html`<p class="verdict" role="status">${query.note}</p>` : nothing}</form>${liveness()}`;
 
 /** Renders the verdict on each liveness property of a graph, with a button that shows its counterexample. */
-const liveness = () => currentGraph()?.properties.filter(it => it.verdict).map(({ name, counterexample: it }) => html`<p class="quiet">${name} ${it ? 'can be put off forever.' : 'holds in every fair run.'}
+const liveness = () => currentGraph()?.properties.filter(it => it.verdict).map(({ name, counterexample: it }) => html`<p class="quiet">${name} ${it ? 'can be put off forever.' : `holds in every fair run${currentGraph()?.facts.some(facts => facts.cut) ? ' within the protocol’s bound' : ''}.`}
   ${it ? html`<button type="button" class="link" data-key="lasso ${name}" @click=${() => { restart(); walk(it.steps, it.loop); }}>Show me</button>` : nothing}</p>`);
 
 const situation = () => html`<div class="combo"><input id="situation" data-key="situation" role="combobox" aria-autocomplete="list" aria-controls="words" aria-expanded=${query.words.length > 0}
@@ -89,6 +90,7 @@ function submit(event) {
 /** Runs the search; the run changes only if a path is found. @param {boolean} here whether to start from the state shown, not the initial state */
 async function find(here) {
   const { place } = state;
+  const address = write(place);
   const steps = here ? place.steps.slice(0, place.at) : [];
   const text = /** @type {HTMLInputElement} */ (document.getElementById('situation')).value.trim();
   const job = search({ ...place, steps, situation: currentGraph() ? text : text.replace(/^(a )?crash(es)?$/i, 'any aborted'), limit: LIMIT }, states => {
@@ -103,9 +105,9 @@ async function find(here) {
   if (!answer) query.note = 'Stopped.';
   else if (answer.problem) query.note = `${answer.problem} Your run is still here.`;
   else if (!answer.found) query.note = answer.complete ? `This never happens ${here ? 'from here' : 'in this model'}: ${covered(answer)}.${currentGraph() ? '' : ' Try another model, or switch off a rule.'}` : `Not found among ${currentGraph() ? 'this page’s' : 'the first'} ${plural(answer.states, 'state')}.`;
-  else if (state.place !== place) query.note = '';
+  else if (write(state.place) !== address) query.note = 'The run has changed during the search. Search again.';
   else {
-    query.note = answer.way.length ? `${plural(answer.way.length, 'step')}, and there is no shorter path.` : 'This is already true.';
+    query.note = answer.way.length ? `${plural(answer.way.length, 'step')}${currentGraph() && !answer.complete ? '. A shorter path may lead through states that this page does not hold.' : ', and there is no shorter path.'}` : 'This is already true.';
     if (!here) restart();
     walk(answer.way);
   }

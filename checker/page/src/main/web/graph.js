@@ -56,7 +56,8 @@ export function testOf(graph, goal) {
 export const unknownGoal = goal => `This page was not built with the goal “${goal}”. Add it with tern page --goal.`;
 
 /**
- * Searches breadth first for a goal, from the state after some steps.
+ * Searches breadth first for a goal, from the state after some steps. The result is `complete` unless the search has
+ * passed a state whose steps the graph lacks.
  * @param {Graph} graph
  * @param {string[]} steps
  * @param {string} goal
@@ -69,17 +70,17 @@ export function shortest(graph, steps, goal) {
   /** @type {Map<number, {from: number, title: string} | null>} A map is iterated in the order of insertion, so it is also the queue. */
   const reached = new Map([[start, null]]);
   let complete = true;
-  let bounded = false;
+  let beyond = 0;
   for (const state of reached.keys()) {
     const facts = factsOf(graph, state);
     if (test(facts)) {
       const way = [];
       for (let step = reached.get(state); step; step = reached.get(step.from)) way.push(step.title);
-      return { found: true, way: way.reverse(), states: reached.size };
+      return { found: true, way: way.reverse(), states: reached.size, complete };
     }
     complete &&= !facts.partial;
-    bounded ||= facts.cut === true;
+    if (facts.cut) beyond++;
     for (const { action, to } of stepsOf(graph, state)) if (!reached.has(to)) reached.set(to, { from: state, title: action.title });
   }
-  return { found: false, way: [], states: reached.size, complete, bounded };
+  return { found: false, way: [], states: reached.size - beyond, complete, bounded: beyond > 0 };
 }

@@ -30,8 +30,8 @@ function draw() {
   const hash = write(place);
   if ((location.hash || '#') !== hash) history.replaceState(null, '', hash);
   if (said.textContent !== state.said) said.textContent = state.said;
-  const where = `${place.view} ${place.id} ${place.part}`;
-  if (where !== shown) arrived(shown.startsWith(`${place.view} ${place.id} `));
+  const where = `${place.view} ${place.id || place.goal} ${place.part}`;
+  if (where !== shown) arrived(place.view === 'lesson' && shown.startsWith(`lesson ${place.id} `));
   shown = where;
   const exercise = task();
   if (exercise) watch(exercise, state.solved ? exercise.begin : soFar());

@@ -4,7 +4,7 @@
  * @import {Engine, Trace} from 'tern/types.js'
  */
 import { html } from 'lit-html';
-import { enter, go, keep, open } from 'tern/actions.js';
+import { damaged, enter, go, keep, open } from 'tern/actions.js';
 import { START } from 'tern/address.js';
 import { data, given } from 'tern/data.js';
 import { graphOf, stepsOf, unpack } from 'tern/graph.js';
@@ -121,7 +121,7 @@ export function listen() {
 /** Opens the trace that a command has embedded in the page. @returns {Promise<boolean>} whether there is one */
 export async function openGiven() {
   const chain = data.graphs.find(it => it.trace);
-  if (chain) await viewChain(chain);
+  if (chain) await viewChain(chain).catch(damaged);
   if (!given) return Boolean(chain);
   const trace = readTrace(given.name, given.text, given.constants);
   show(given.name, { ...trace, headline: given.headline || trace.headline }, given.lines, given.goal);

@@ -109,7 +109,8 @@ export class Walker {
   /** Describes a step that is about to be applied to the end of the run. @param {Action} action @param {number} n @returns {Scene} */
   scene(action, n) {
     const { title, label, at, letter, fate } = action;
-    const changes = action.sets.filter(([node]) => !this.graph.nodes[node].shared).map(([node, field, text]) =>
+    const own = action.sets.filter(([node]) => !this.graph.nodes[node].shared);
+    const changes = (own.length ? own : action.sets).map(([node, field, text]) =>
       `${node === at ? '' : `${this.name(node)}: `}${field ? `${field} is now ${text ?? 'empty'}` : text ?? 'is up again'}`);
     /** @type {Map<string, string[]>} */
     const receivers = new Map();

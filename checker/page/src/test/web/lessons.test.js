@@ -65,6 +65,7 @@ test('a dead end is told unasked, with the step to blame', () => visit(browser, 
 test('a task stays solved while the run goes on, but not in a branch before its goal', () => visit(browser, `${FILE}#lesson=raft-election`, async page => {
   await solve(page, click, data.lessons.find(it => it.id === 'raft-election').parts.try);
   await click(page, '.letter[data-take]');
+  await page.reload();
   await says(page, '#task.solved', 'Done in 3 steps');
   for (const it of [key('h1'), '.offer']) await click(page, it);
   await says(page, '.scene', 'Step 2');

@@ -69,6 +69,21 @@ test('the numbers and names of Ceph’s lessons open the lessons that they opene
   }
 }));
 
+test('an address of a task whose constants have changed since opens that task with the same steps', () => visit(browser, `${FILE}#lesson=copy&part=try&model=cancel&set=MaxLocks=0;MaxStops=0;MaxWaiters=0&repairs=all&steps=ExportDir(r0,/a,r1)&at=1`, async page => {
+  await page.waitForURL(/MaxPins=2.*at=1$/);
+  await says(page, '.scene', 'Step 1');
+}));
+
+test('a search claims no more than it has covered', () => visit(browser, `${FILE}#model=abd-register&set=skipsWriteBack=true`, async page => {
+  await click(page, key('find'));
+  await says(page, '.find', 'A shorter path may lead');
+  await page.selectOption(key('model'), 'handover');
+  await click(page, key('find'));
+  await says(page, '.find', 'never happens');
+  await page.uncheck(key('order'));
+  assert.equal(await page.locator('.find .verdict').count(), 0);
+}));
+
 test('a dropped trace opens, and a damaged one leaves the run alone', () => visit(browser, FILE, async page => {
   await drop(page, Buffer.from('\uFEFF' + text('checker/cli/src/test/resources/released/cancel.tlc.txt'), 'utf16le'));
   await says(page, '.scene', 'Give up handing over /a');
