@@ -30,7 +30,7 @@ export function write(place) {
     rules: coded(place.rules),
     goal: coded(place.goal),
     task: coded(place.task),
-    begin: place.goal && (list(place.begin) || ';'),
+    begin: place.goal && list(place.begin) !== list(place.steps) ? list(place.begin) || ';' : '',
     steps: list(place.steps),
     loop: place.loop < 0 ? '' : place.loop,
     expect: coded(tight(place.expect)),

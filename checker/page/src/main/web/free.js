@@ -1,8 +1,4 @@
-/**
- * The panel for free play, with the choice of model, repairs and rules, and the search form.
- * @import {Packed} from 'tern/packed.js'
- * @import {Setting} from 'tern/types.js'
- */
+/** The panel for free play, with the choice of model, repairs and rules, and the search form. */
 import { html, nothing } from 'lit-html';
 import { change, keep, open } from 'tern/actions.js';
 import { START } from 'tern/address.js';
@@ -11,7 +7,7 @@ import { finder } from 'tern/finder.js';
 import { graphOf } from 'tern/graph.js';
 import { catalogue } from 'tern/kernel.js';
 import { state } from 'tern/state.js';
-import { plural } from 'tern/words.js';
+import { named, plural } from 'tern/words.js';
 
 /** The rules that can be switched off, with their labels. */
 const RULES = {
@@ -52,9 +48,6 @@ export function free() {
   if (key !== rendered.key) rendered = { key, lists: html`${protocols()}${packedOf(state.place) ? nothing : variants()}` };
   return html`<h2 tabindex="-1">Free play</h2>${rendered.lists}${finder()}`;
 }
-
-/** @param {Setting | Packed} it */
-const named = it => (it.set ? `${it.model} (${it.set.replaceAll('\n', ', ')})` : it.model);
 
 function protocols() {
   const { place } = state;

@@ -9,7 +9,7 @@ import { PARTS, findingOf, lessonOf, linkTo, partsOf } from 'tern/exercise.js';
 import { isDone } from 'tern/progress.js';
 import { line, prose } from 'tern/prose.js';
 import { changed, state } from 'tern/state.js';
-import { LEVELS } from 'tern/words.js';
+import { LEVELS, named } from 'tern/words.js';
 
 /** The heading whose introduction the reader has unfolded. Only a narrow screen folds it. */
 let unfolded = '';
@@ -20,7 +20,7 @@ export function lesson() {
   if (taught) return html`${introduction(`Lesson ${taught.label}`, taught.title, prose(taught.idea), place.part !== partsOf(taught)[0])}${parts(taught)}`;
   if (found) return finding(found);
   if (trace) return introduction('A trace', trace.name, [trace.headline, ...trace.lines].filter(Boolean).map(text => html`<p class="verbatim">${text}</p>`));
-  return introduction('An exercise', place.model, html`<p>Click a message to deliver it, or a button to let a node act, until you have reached the goal.</p>
+  return introduction('An exercise', named(place), html`<p>Click a message to deliver it, or a button to let a node act, until you have reached the goal.</p>
     <p><a href=${write({ ...place, goal: '', task: '' })}>Play freely from here</a></p>`);
 }
 

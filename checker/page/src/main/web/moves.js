@@ -66,6 +66,7 @@ function waiting(seen, letter) {
   const receiver = seen.nodes.find(it => it.name === letter.to);
   if (seen.partial || !seen.offers.length || receiver?.down) return '';
   if (!receiver?.rank && seen.letters.some(it => it.id < letter.id && it.from === letter.from && it.to === letter.to && it.says === letter.says)) return 'a second copy';
-  if (receiver?.ordered && seen.letters.find(it => it.from === letter.from && it.to === letter.to) !== letter) return 'waits its turn';
+  const first = seen.letters.find(it => it.from === letter.from && it.to === letter.to);
+  if (receiver?.ordered && first !== letter) return receiver.rank ? 'waits its turn' : `must follow ${first?.says}`;
   return receiver?.rank ? held(letter, state.place.at) : 'not wanted now';
 }

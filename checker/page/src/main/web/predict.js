@@ -26,7 +26,7 @@ export function predict(exercise) {
 /** @param {Exercise} exercise @param {boolean} yes */
 async function guess(exercise, yes) {
   state.guess = yes;
-  if (state.answer) return changed();
+  if (state.answer) return mark();
   const { place } = state;
   job?.stop();
   states = 0;
@@ -38,7 +38,12 @@ async function guess(exercise, yes) {
   const answer = await own.answer;
   if (!answer || state.place !== place) return;
   state.answer = answer;
-  finish(place.id, place.part);
+  mark();
+}
+
+/** Records the prediction as done if it is right. */
+function mark() {
+  if (state.answer?.found === state.guess) finish(state.place.id, state.place.part);
   changed();
 }
 

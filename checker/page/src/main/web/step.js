@@ -39,7 +39,7 @@ function told(scene, count) {
   const where = scene.arrival ? `from ${node(scene.arrival.from)} to ${scene.at}` : scene.at && `at ${node(scene.at)}`;
   return html`<p><span class="quiet">Step ${scene.n}${scene.n < count ? ` of ${count}` : ''}</span>
     ${where ? html`${line(capital(where))}: ` : nothing}${line(scene.label, false)}${scene.label.endsWith('”') ? '' : '.'}
-    <span class="reason">${line(scene.reason ?? scene.changes.join('; '))}</span></p>`;
+    <span class="reason">${line(scene.fate === 'DIED' ? `${scene.at} crashes in this step.` : scene.reason ?? scene.changes.join('; '))}</span></p>`;
 }
 
 /** Renders the location of a step's action in the spec, in Tern's kernel and in Ceph. @param {Scene} scene */
@@ -53,18 +53,21 @@ function code(scene) {
 
 /**
  * Renders the violation in the state shown, if any. In Ceph's model it is hidden while an unsolved exercise can continue,
- * because a switched-off rule violates bookkeeping invariants several steps before it does visible harm.
+ * because a switched-off rule violates bookkeeping invariants several steps before it does visible harm. A lesson's
+ * conclusion takes the place of a violated property.
  * @param {Look} seen
  */
 export function ending(seen) {
   if (!seen.ending) return nothing;
   const { headline, lines, violated, plainly } = seen.ending;
-  if (!isCeph()) return html`<div class="ending" role="alert">${[headline, ...lines].map(text => html`<h3>${text}</h3>`)}</div>`;
+  const concluded = state.place.view === 'lesson' && state.solution?.length === state.place.at;
+  if (!isCeph()) return concluded ? nothing : html`<div class="ending" role="alert">${[headline, ...lines].map(text => html`<h3>${text}</h3>`)}</div>`;
   if (task() && !state.solved && seen.offers.length) return nothing;
   const dead = seen.scenes[state.place.at - 1]?.fate === 'DIED' ? seen.scenes[state.place.at - 1].at : '';
   const stuck = violated.includes('RestInv');
+  if (concluded && !dead && !stuck) return nothing;
   const waits = stuck ? ask('waits', state.place.at) : [];
-  const title = dead ? `${dead} crashed. ${state.place.view === 'lesson' ? 'It reached a case that its code treats as impossible.' : plainly}` : stuck ? 'Stuck forever: no server can make progress, but the work is not finished.' : `A property is violated: ${(state.place.view !== 'lesson' && plainly) || violated[0]}`;
+  const title = dead ? `${dead} crashed. ${state.place.view === 'lesson' ? 'It reached a case that its code treats as impossible.' : plainly}` : stuck ? 'Stuck forever: no server can make progress, but the work is not finished.' : `A property is violated: ${plainly || violated[0]}`;
   return html`<div class="ending" role="alert"><h3>${title}</h3>
     ${Array.isArray(waits) ? circle(waits) : nothing}
     <details class="whole" ?open=${state.place.view === 'free'}><summary>The checker’s report</summary>${[headline, ...lines].map(l => html`<p>${line(l, false)}</p>`)}</details></div>`;

@@ -13,6 +13,7 @@ import { recording } from 'tern/recording.js';
 import { follow, use } from 'tern/run.js';
 import { changed, state } from 'tern/state.js';
 import { Walker } from 'tern/walker.js';
+import { named } from 'tern/words.js';
 
 const LARGEST = 20e6;
 
@@ -59,7 +60,7 @@ async function viewChain(packed) {
   const graph = graphOf(packed) ?? await unpack(packed);
   const steps = [];
   for (let [step] = stepsOf(graph, 0); step && steps.length < graph.states.length; [step] = stepsOf(graph, step.to)) steps.push(step.action.title);
-  view({ name: packed.model, headline, lines }, new Walker(graph), steps, loop);
+  view({ name: named(packed), headline, lines }, new Walker(graph), steps, loop);
 }
 
 /** Shows the last trace again, after `at` steps. @param {number} at */

@@ -3,6 +3,9 @@
 /** @param {number} n @param {string} word */
 export const plural = (n, word) => `${n.toLocaleString('en')} ${word}${n === 1 ? '' : 's'}`;
 
+/** Returns the name of a model with its changed constants. @param {{model: string, set: string}} it */
+export const named = it => (it.set ? `${it.model} (${it.set.replaceAll('\n', ', ')})` : it.model);
+
 /** Says what a search covered that found nothing. @param {import('tern/types.js').Found} answer */
 export const covered = answer => `the search checked all ${plural(answer.states, 'reachable state')}${answer.bounded ? ' within the protocol’s bound' : ''}`;
 

@@ -50,7 +50,8 @@ test('a counterexample of a class shows its states and the violation', async () 
   const address = hinted(`explore tern.examples.LeaseLock --set clients=2 --set lease=2 --class-path "${home('checker/examples/target/classes')}"`);
   await visit(browser, address, async page => {
     await says(page, '.truth .broken', 'does not hold');
-    await says(page, '.lanes', 'client 2');
+    await says(page, '#lesson', 'lease=2');
+    await says(page, '.fields', 'client[');
     await click(page, key('h2'));
     await page.reload();
     await says(page, '.scene', 'Step 2 of');
@@ -73,6 +74,7 @@ test('a served class with a lesson: branch, find a violation, and solve the less
       await page.getByRole('button', { name: 'Prepare' }).first().click();
       await says(page, '[aria-label="At coordinator"] .letter', /manager1.*Prepared/s);
       await click(page, key('here'));
+      await says(page, '.lanes', 'coordinator');
       await says(page, '.truth .broken', 'Consistent');
       await click(page, key('l0'));
       await says(page, '#lesson h2', '<i>Mine</i>');

@@ -129,7 +129,7 @@ public record ClassBinding(
             cause.getMessage(),
             components.length == 0
                 ? "make it smaller or bound it"
-                : "choose smaller values with %s (it has %s)"
+                : "limit any counter or retry that has no bound, choose smaller values with %s (it has %s)"
                     .formatted(option, String.join(", ", values.toList())));
   }
 

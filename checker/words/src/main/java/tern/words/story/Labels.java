@@ -198,7 +198,7 @@ public final class Labels {
           action(
               "Take over",
               "The exporter has finished, so the importer takes over. The exporter's last message ends the import.",
-              "With the last message from {p}, {r} lets clients into the directory.");
+              "{p} has let go. Unless it is told to wait for one more message, {r} lets clients in.");
       case Event.JournalSafe _ ->
           action(
               "Finish writing to the journal",
