@@ -28,9 +28,19 @@ Export(t, d, entry) == [t EXCEPT !.mds.exports = Put(@, d, entry)]
 LOCAL LockSet(m, d) == (Path[d] \ {Root}) \cup Bounds(m, d)
 Blocked(m, d) == LockSet(m, d) \cap DOMAIN m.locked
 
+(* The locked inodes that need an auth pin. Reef pins only the inode of d, *)
+(* and tries the other locks without pins.                                 *)
+LOCAL MustPin(m, d) == IF Reef THEN {d} ELSE LockSet(m, d)
+
 (* The dirfrags that the export's request must auth-pin locally: the       *)
-(* parents of the locked inodes, if this rank owns them.                   *)
-LOCAL PinSet(m, d) == {p \in {Parent[x] : x \in LockSet(m, d)} : m.cache[p].auth}
+(* parents of those inodes, if this rank owns them.                        *)
+LOCAL PinSet(m, d) == {p \in {Parent[x] : x \in MustPin(m, d)} : m.cache[p].auth}
+
+(* The first busy lock that Reef tries without a pin. It tries the bounds, *)
+(* and then the ancestors from d upwards.                                  *)
+LOCAL FirstTried(m, d) ==
+    LET busy == Blocked(m, d)
+    IN IF busy \subseteq Path[d] THEN CHOOSE x \in busy : busy \subseteq Path[x] ELSE First(busy \ Path[d])
 
 LOCAL Dispatch(d, tid, count) ==
     [kind |-> "DispatchExportDir", dir |-> d, tid |-> tid, count |-> count]
@@ -89,13 +99,14 @@ LOCAL WaitUnpinned(t, d, on, where, context) ==
 (* Takes the auth pins, without waiting for any, and then the locks        *)
 (* (Locker::acquire_locks). A lock on another rank's inode needs an auth   *)
 (* pin at that rank, unless this rank can grant the lock itself. The       *)
-(* request waits while the authority of that inode is ambiguous.           *)
+(* request waits while the authority of that inode is ambiguous. If a lock *)
+(* that needs no pin is busy, the request drops its local pins and waits.  *)
 LOCAL AcquireLocks(t, d) ==
     LET m == t.mds
         e == m.exports[d]
         missing == PinSet(m, d) \ e.pins
         held == [AuthPinAll(t, missing) EXCEPT !.mds.exports[d].pins = @ \cup missing]
-        busy == Blocked(m, d)
+        busy == Blocked(m, d) \cap MustPin(m, d)
         wanted == {x \in busy : ~IsInodeAuth(m, x)} \ PinnedAfar(e.remote)
         unclear == {x \in wanted : IsAmbiguous(InodeAuthority(m, x))}
     IN IF \E p \in missing : ~CanAuthPin(m, p) THEN ExportTryCancel(t, d, TRUE)
@@ -103,6 +114,7 @@ LOCAL AcquireLocks(t, d) ==
        THEN WaitUnpinned(t, d, "SingleAuth", SubtreeRoot(m, Parent[First(unclear)]), Dispatch(d, e.tid, 0))
        ELSE IF wanted # {} THEN AskOwners(held, d, wanted)
        ELSE IF busy # {} THEN WaitFor(held, "Lock", {First(busy)}, Dispatch(d, e.tid, 0))
+       ELSE IF Blocked(m, d) # {} THEN WaitUnpinned(held, d, "Lock", FirstTried(m, d), Dispatch(d, e.tid, 0))
        ELSE Locked(held, d)
 
 (* Waits for the next map, because the importer is not yet an export       *)
@@ -112,15 +124,19 @@ LOCAL AwaitTarget(t, d, count) ==
     IN IF count > 3 THEN ExportTryCancel(t, d, TRUE)
        ELSE WaitUnpinned(t, d, "Map", d, Dispatch(d, e.tid, count + 1))
 
+(* Reef cancels an export that cannot start before it waits for the export *)
+(* target or for the commit of d. Nautilus waits first.                    *)
 DispatchExport(t, c) ==
     LET m == t.mds
         d == c.dir
+        cannotStart == m.exports[d].remote.aborted \/ m.cache[d].freeze # NoDir
     IN IF ~(d \in DOMAIN m.exports) THEN KillAborted(t, c.tid)
        ELSE IF m.exports[d].tid # c.tid THEN KillAborted(t, c.tid)
        ELSE IF m.exports[d].state # "LOCKING" THEN Check(t, FALSE, "DispatchExportDirState")
+       ELSE IF Reef /\ cannotStart THEN ExportTryCancel(t, d, TRUE)
        ELSE IF m.exports[d].peer \notin m.map.targets[m.rank] THEN AwaitTarget(t, d, c.count)
        ELSE IF d \in m.uncommitted THEN WaitFor(t, "Created", {d}, Dispatch(d, c.tid, 1))
-       ELSE IF m.exports[d].remote.aborted \/ m.cache[d].freeze # NoDir THEN ExportTryCancel(t, d, TRUE)
+       ELSE IF cannotStart THEN ExportTryCancel(t, d, TRUE)
        ELSE AcquireLocks(t, d)
 
 (***************************************************************************)
@@ -170,8 +186,9 @@ HandleExportAuthPinAck(r, p) == /\ Receive(r, p, "MMDSExportAuthPinAck", HandleA
 
 ---------------------------------------------------------------------------
 (* The reasons for which export_dir silently refuses an export. A stopping *)
-(* rank ignores export pins.                                               *)
-LOCAL PinnedElsewhere(m, d, dest) == State(m) # "stopping" /\ ExportPin(d) \notin {NoRank, dest}
+(* rank ignores export pins, and Reef ignores them for an empty dirfrag.   *)
+LOCAL PinnedElsewhere(m, d, dest) ==
+    State(m) # "stopping" /\ ExportPin(d) \notin {NoRank, dest} /\ ~(Reef /\ IsEmpty(m, d))
 LOCAL ServesNobody(m) == State(m) \notin Serving
 LOCAL TakesNothing(m, dest) == m.map.state[dest] # "active"
 LOCAL IsSystem(d) == d = Root

@@ -43,7 +43,8 @@ MaxSnapshots == 0   \* snapshots, each announced to all ranks
 KillExportAt == 0   \* the kill point at which an exporter dies: mds_kill_export_at; 0 for none
 KillImportAt == 0   \* the kill point at which an importer dies: mds_kill_import_at; 0 for none
 
-Repairs == {}       \* the enabled repairs; {} models Ceph Nautilus
+Reef == FALSE       \* whether ranks and clients behave as in Ceph Reef, where it differs from Nautilus
+Repairs == {}       \* the enabled repairs; {} models Ceph as it was released
 
 VARIABLES
     mds,       \* mds[r]: the state of rank r

@@ -8,7 +8,7 @@ import tern.kernel.session.Client;
 
 /// The constants of a model that a rank needs in order to take a step.
 ///
-/// TLA+: `Tree`, `FirstMap`, `Limits`, `Armed`, `Repairs`.
+/// TLA+: `Tree`, `FirstMap`, `Limits`, `Armed`, `Repairs`, `Reef`.
 ///
 /// @param tree the directory tree
 /// @param exports the migrations that the balancer may ask for
@@ -21,6 +21,7 @@ import tern.kernel.session.Client;
 /// @param firstMap the MDS map of the initial state
 /// @param kills the kill points at which a rank crashes
 /// @param repairs the enabled repairs
+/// @param reef whether ranks and clients behave as in Ceph Reef, where it differs from Nautilus
 public record Rules(
     @With Tree tree,
     @With TreeSet<Wish> exports,
@@ -32,7 +33,26 @@ public record Rules(
     Settings settings,
     MdsMap firstMap,
     TreeSet<KillPoint> kills,
-    @With TreeSet<Repair> repairs) {
+    @With TreeSet<Repair> repairs,
+    @With boolean reef) {
+  /// Creates the rules of a model of Ceph Nautilus.
+  public Rules(
+      Tree tree,
+      TreeSet<Wish> exports,
+      TreeSet<Dir> caps,
+      TreeSet<Client> clients,
+      TreeMap<Dir, Integer> sizes,
+      TreeSet<Integer> limits,
+      TreeSet<Request> requests,
+      Settings settings,
+      MdsMap firstMap,
+      TreeSet<KillPoint> kills,
+      TreeSet<Repair> repairs) {
+    this(
+        tree, exports, caps, clients, sizes, limits, requests, settings, firstMap, kills, repairs,
+        false);
+  }
+
   /// An export that the balancer may ask for. TLA+: `<<from, dir, to>>` of `Tree.exports`.
   public record Wish(Rank from, Dir dir, Rank to) implements Comparable<Wish> {
     @Override

@@ -21,7 +21,7 @@ public record Model(Shape shape, Budget bounds, Rules rules) {
     return of(shape, TreeSet.empty(), bounds, repairs);
   }
 
-  /// Creates a model, and derives its [Rules].
+  /// Creates a model of Ceph Nautilus, and derives its [Rules].
   public static Model of(
       Shape shape, TreeSet<KillPoint> kills, Budget bounds, TreeSet<Repair> repairs) {
     var rules =
@@ -42,17 +42,27 @@ public record Model(Shape shape, Budget bounds, Rules rules) {
 
   /// Returns a copy whose bounds are `other`.
   public Model within(Budget other) {
-    return of(shape, kills(), other, repairs());
+    return of(shape, kills(), other, repairs()).withReef(reef());
   }
 
   /// Returns a copy in which exactly the repairs in `other` are enabled.
   public Model repairedBy(TreeSet<Repair> other) {
-    return of(shape, kills(), bounds, other);
+    return of(shape, kills(), bounds, other).withReef(reef());
   }
 
   /// Returns a copy in which exactly the kill points in `other` are enabled.
   public Model killingAt(TreeSet<KillPoint> other) {
-    return of(shape, other, bounds, repairs());
+    return of(shape, other, bounds, repairs()).withReef(reef());
+  }
+
+  /// Returns a copy that models Ceph Reef if `reef` is true, and otherwise Ceph Nautilus.
+  public Model withReef(boolean reef) {
+    return new Model(shape, bounds, rules.withReef(reef));
+  }
+
+  /// Whether this is a model of Ceph Reef. TLA+: `Reef`.
+  public boolean reef() {
+    return rules.reef();
   }
 
   /// Returns the kill points at which a rank crashes. TLA+: `KillExportAt`, `KillImportAt`.

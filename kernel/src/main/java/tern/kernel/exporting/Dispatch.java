@@ -103,18 +103,23 @@ public final class Dispatch {
         : next;
   }
 
+  /// Dispatches a current export. If the export cannot start, Reef cancels it at once, whereas
+  /// Nautilus first waits for the export target and for the commit of the directory. TLA+:
+  /// `DispatchExport`.
   private static Step look(Step t, Context.DispatchExportDir c, Export.Locking e) {
     var m = t.mds();
     var d = c.dir();
+    boolean cannotStart = e.remote().aborted() || m.dirfrag(d).inFreeze();
+    if (cannotStart && t.rules().reef()) {
+      return Cancel.exportTryCancel(t, d, true);
+    }
     if (!m.map().targetsOf(m.rank()).contains(e.peer())) {
       return awaitTarget(t, d, e, c.count());
     }
     if (m.uncommitted().contains(d)) {
       return t.waitFor(On.Created, TreeSet.of(d), again(d, e, 1));
     }
-    return e.remote().aborted() || m.dirfrag(d).inFreeze()
-        ? Cancel.exportTryCancel(t, d, true)
-        : acquireLocks(t, d, e);
+    return cannotStart ? Cancel.exportTryCancel(t, d, true) : acquireLocks(t, d, e);
   }
 
   /// Suspends an export until the next MDS map, because the current map does not list the importer
@@ -138,8 +143,9 @@ public final class Dispatch {
   /// Acquires an export's auth pins and then its locks. The export is cancelled if an auth pin at
   /// this rank is not available. If client requests hold some of the locks, the export waits for
   /// the first of them. If such a lock is on a replica of an inode, the export first waits for that
-  /// inode to have a single authority, and asks that authority for an auth pin. TLA+:
-  /// `AcquireLocks`. Ceph: `Locker::acquire_locks`.
+  /// inode to have a single authority, and asks that authority for an auth pin. If a lock that
+  /// needs no pin is busy, the export drops its local pins and waits. TLA+: `AcquireLocks`. Ceph:
+  /// `Locker::acquire_locks`.
   private static Step acquireLocks(Step t, Dir d, Export.Locking e) {
     var missing = Locks.pinSet(t, d).diff(e.pins());
     if (missing.exists(p -> !canAuthPin(t.mds(), p))) {
@@ -163,9 +169,13 @@ public final class Dispatch {
           (x, remote) -> x.with(m -> m.withExport(d, pinned.withRemote(remote))));
     }
     var busy = Locks.blocked(t, d);
-    return busy.isEmpty()
-        ? locked(held, d, pinned)
-        : held.waitFor(On.Lock, TreeSet.of(busy.head()), again(d, e, 0));
+    if (busy.isEmpty()) {
+      return locked(held, d, pinned);
+    }
+    var awaited = Locks.mustPin(t, d, busy);
+    return awaited.isEmpty()
+        ? waitUnpinned(held, d, pinned, On.Lock, Locks.firstTried(t, d, busy), again(d, e, 0))
+        : held.waitFor(On.Lock, TreeSet.of(awaited.head()), again(d, e, 0));
   }
 
   /// Decides whether to export a subtree whole or in parts, once the export holds all its locks,

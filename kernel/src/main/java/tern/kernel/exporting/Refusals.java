@@ -26,10 +26,14 @@ public final class Refusals {
   }
 
   /// Whether the administrator has pinned `d` to a rank other than `dest`. A stopping rank ignores
-  /// such pins. TLA+: `PinnedElsewhere`. Ceph: `CInode::is_exportable`.
+  /// such pins, and Reef ignores them for an empty dirfrag. TLA+: `PinnedElsewhere`. Ceph:
+  /// `CInode::is_exportable`.
   private static boolean pinnedElsewhere(Rules rules, Mds m, Dir d, Rank dest) {
     var pin = rules.exportPin(d);
-    return m.state() != State.STOPPING && !pin.equals(Rank.NONE) && !pin.equals(dest);
+    return m.state() != State.STOPPING
+        && !pin.equals(Rank.NONE)
+        && !pin.equals(dest)
+        && !(rules.reef() && m.dirfrag(d).isEmpty());
   }
 
   /// Whether this rank is neither active nor stopping, and so cannot export. TLA+: `ServesNobody`.

@@ -22,17 +22,19 @@ public final class CorpusKeys {
   private CorpusKeys() {}
 
   /// Returns a model's constants as each release of Tern would have written them. The list begins
-  /// with `constants` itself, and continues from the newest release to the oldest.
+  /// with this release, and continues to the oldest. Only a model of Reef has the constant `Reef`
+  /// in its keys.
   public static List<SortedMap<String, Value>> of(Map<String, Value> constants) {
     var keys = new ArrayList<SortedMap<String, Value>>();
     for (var repairs : repairSets(constants.getOrDefault(REPAIRS, Value.set()))) {
       var key = new TreeMap<>(constants);
       key.put(REPAIRS, repairs);
+      key.remove(ModelCodec.REEF, Value.of(false));
       keys.add(new TreeMap<>(key));
       // Releases add new bounds at the end, so remove them from the end. An earlier release can
       // have run this model only if the bounds that it lacked have their default values.
       for (var bound : ModelCodec.DEFAULTS.reversed().entrySet()) {
-        if (bound.getKey().equals(REPAIRS)) {
+        if (bound.getKey().equals(REPAIRS) || bound.getKey().equals(ModelCodec.REEF)) {
           continue;
         }
         if (!key.remove(bound.getKey(), bound.getValue())) {

@@ -59,6 +59,6 @@ final class SmallReproducer {
     var shape =
         Shape.plain(ranks, dirs, all.owner().filterKeys(dirs::containsKey), all.holds(), wishes)
             .withClients(all.clients().filterValues(it -> it.caps().forAll(dirs::containsKey)));
-    return Model.of(shape, large.kills(), budget, large.repairs());
+    return Model.of(shape, large.kills(), budget, large.repairs()).withReef(large.reef());
   }
 }

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tern.checker.value.Bool;
 import tern.checker.value.Fn;
 import tern.checker.value.Int;
 import tern.checker.value.SetOf;
@@ -29,9 +30,12 @@ import tern.tla.config.Excerpt;
 import tern.tla.config.Nearest;
 
 /// Builds a kernel [Model] from the constants of a TLC configuration. Only the constant `Shape` is
-/// required. The optional constants are `KillExportAt`, `KillImportAt`, `Repairs`, and the bounds
-/// named `Max...`, of which there is one for each component of [Budget].
+/// required. The optional constants are `KillExportAt`, `KillImportAt`, `Reef`, `Repairs`, and the
+/// bounds named `Max...`, of which there is one for each component of [Budget].
 public final class ModelCodec {
+  /// The name of the constant that selects Ceph Reef instead of Nautilus.
+  public static final String REEF = "Reef";
+
   private static final String SHAPE = "Shape";
   private static final String KILL_EXPORT_AT = "KillExportAt";
   private static final String KILL_IMPORT_AT = "KillImportAt";
@@ -54,6 +58,7 @@ public final class ModelCodec {
     for (var component : Anatomy.parts(Budget.class).components()) {
       defaults.put(bound(component.name()), Value.of(0));
     }
+    defaults.put(REEF, Value.of(false));
     defaults.put(REPAIRS, Value.set());
     return ReadOnly.sequenced(defaults);
   }
@@ -75,7 +80,16 @@ public final class ModelCodec {
       var name = bound(component.name());
       bounds.put(component.name(), count(name, take(rest, name)));
     }
-    return Model.of(shape, kills, budget(bounds), repairs(repairs));
+    return Model.of(shape, kills, budget(bounds), repairs(repairs))
+        .withReef(reef(take(rest, REEF)));
+  }
+
+  private static boolean reef(Value value) {
+    if (value instanceof Bool) {
+      return value.equals(Value.of(true));
+    }
+    throw new CodecException("expected TRUE or FALSE, not " + Excerpt.of(value.toString()))
+        .under(REEF);
   }
 
   /// Rejects unknown constants. This check comes first, so that a misspelt name is reported as such
