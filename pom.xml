@@ -81,6 +81,12 @@
         <artifactId>jackson-databind</artifactId>
         <version>3.2.4</version>
       </dependency>
+      <!-- Logs compressed with xz, which the JDK cannot read; by the format's authors, with no dependencies. -->
+      <dependency>
+        <groupId>org.tukaani</groupId>
+        <artifactId>xz</artifactId>
+        <version>1.12</version>
+      </dependency>
       <!-- TLC and SANY; the only TLA+ tools on Maven Central. -->
       <dependency>
         <groupId>de.hhu.stups</groupId>

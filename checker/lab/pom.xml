@@ -20,5 +20,10 @@
       <artifactId>ceph</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- Reads compressed logs. -->
+    <dependency>
+      <groupId>org.tukaani</groupId>
+      <artifactId>xz</artifactId>
+    </dependency>
   </dependencies>
 </project>

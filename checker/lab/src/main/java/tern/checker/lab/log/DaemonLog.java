@@ -1,0 +1,157 @@
+package tern.checker.lab.log;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// The log of one daemon: its rotated files, read once from the oldest to the newest. The methods
+/// that describe the log cover the lines read so far.
+public final class DaemonLog implements AutoCloseable {
+  private static final Pattern VERSION = Pattern.compile("ceph version (\\d+\\.\\d+\\S*)");
+
+  private final List<LogFile> files;
+  private final Deque<LogFile> unread;
+  private final LogLine line = new LogLine();
+  private final byte[] buffer = new byte[1 << 16];
+  private final long[] recent = new long[1 << 14]; // a dump has 10,000 lines by default
+  private final Map<Long, Integer> repeatable = new HashMap<>();
+  private String block = "";
+  private int position;
+  private long number;
+  private long count;
+  private long last;
+  private String version = "";
+  private int debugMds = -1;
+  private boolean debugMs;
+  final List<String> notes = new ArrayList<>();
+  long shift;
+
+  DaemonLog(List<LogFile> files) {
+    this.files = files;
+    this.unread = new ArrayDeque<>(files);
+  }
+
+  /// Returns the next line that `filter` accepts, or null at the end. Skips the lines of a dump of
+  /// recent events that the log has already had.
+  public @Nullable LogEntry next(Predicate<LogLine> filter) {
+    while (advance()) {
+      if (!isRepeated() && filter.test(line)) {
+        var file = unread.getFirst().name;
+        return new LogEntry(
+            this, file, number, line.micros + shift, line.thread(), line.rank, line.text());
+      }
+    }
+    return null;
+  }
+
+  private boolean advance() {
+    int end = block.indexOf('\n', position);
+    while (end < 0) {
+      if (unread.isEmpty()) {
+        return false;
+      } else if (fill()) {
+        end = block.indexOf('\n');
+      } else if (block.isEmpty()) {
+        unread.removeFirst().close();
+        number = 0;
+      } else {
+        end = block.length();
+      }
+    }
+    line.parse(block, position, end);
+    position = Math.min(end + 1, block.length());
+    number++;
+    last = Math.max(last, line.micros);
+    if (line.isFromMds()) {
+      debugMds = Math.max(debugMds, line.dumped ? 0 : line.level());
+    } else if (line.startsWith("-- ")) {
+      debugMs |= !line.dumped && line.level() == 1;
+    } else if (line.startsWith("ceph version ") || line.startsWith(" ceph version ")) {
+      version =
+          VERSION.matcher(line.text()).results().map(it -> it.group(1)).findAny().orElse(version);
+    }
+    return true;
+  }
+
+  /// Appends more of the file to the unread part of the block, and returns false at its end. Keeps
+  /// only the start of a line that is longer than the buffer.
+  private boolean fill() {
+    block = block.substring(position, Math.min(block.length(), position + buffer.length));
+    position = 0;
+    var file = unread.getFirst();
+    try {
+      int length = file.read(buffer);
+      block = block.concat(new String(buffer, 0, Math.max(length, 0), ISO_8859_1));
+      return length >= 0;
+    } catch (IOException _) {
+      notes.add("%s is cut off or damaged after line %d".formatted(file.name, number));
+      file.close();
+      block = "";
+      return false;
+    }
+  }
+
+  private boolean isRepeated() {
+    long print = line.fingerprint();
+    if (line.dumped && repeatable.merge(print, -1, Integer::sum) >= 0) {
+      return true;
+    } else if (line.startsWith("--- begin dump")) {
+      repeatable.clear();
+      for (long earlier : recent) {
+        repeatable.merge(earlier, 1, Integer::sum);
+      }
+    } else if (line.dumped) {
+      repeatable.remove(print);
+    }
+    recent[(int) (count++ % recent.length)] = print;
+    return false;
+  }
+
+  /// Returns the name of the newest file.
+  public String name() {
+    return files.getLast().name;
+  }
+
+  /// Returns the last version of Ceph that the log names, such as `18.2.7`, or an empty string.
+  public String version() {
+    return version;
+  }
+
+  /// Returns the highest level of a metadata server's line, which is at most the setting
+  /// `debug_mds`; or -1 if the log has no such line.
+  public int debugMds() {
+    return debugMds;
+  }
+
+  /// Returns true if the log has the lines of `debug_ms 1`.
+  public boolean debugMs() {
+    return debugMs;
+  }
+
+  /// Returns the latest time in the log, as in [LogEntry].
+  public long end() {
+    return last + shift;
+  }
+
+  boolean isZoned() {
+    return line.zoned;
+  }
+
+  List<LogFile> files() {
+    return files;
+  }
+
+  @Override
+  public void close() {
+    files.forEach(LogFile::close);
+  }
+}

@@ -1,0 +1,88 @@
+package tern.checker.lab.log;
+
+import java.io.BufferedInputStream;
+import java.io.FileInputStream;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.function.LongConsumer;
+import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
+import org.tukaani.xz.XZInputStream;
+import tern.tla.UserError;
+
+/// A file, or standard input, that may be compressed with gzip or xz. It is opened at the first
+/// read.
+public final class LogFile implements AutoCloseable {
+  /// The first bytes of zstd, bzip2, zip, lz4 and UTF-16.
+  private static final String UNREADABLE = "(28b52ffd|425a68|504b0304|04224d18|fffe|feff).*";
+
+  final Path path;
+  final String name;
+  private final LongConsumer progress;
+  private @Nullable InputStream in;
+  private boolean closed;
+
+  /// Creates a file that tells `progress` the size of each read. The path `-` is standard input.
+  public LogFile(Path path, LongConsumer progress) {
+    this.path = path;
+    this.name = isStandardInput() ? "standard input" : path.toString();
+    this.progress = progress;
+    if (!isStandardInput() && !Files.isReadable(path)) {
+      throw new UserError(name + (Files.exists(path) ? ": permission denied" : ": no such file"));
+    }
+  }
+
+  private boolean isStandardInput() {
+    return path.toString().equals("-");
+  }
+
+  /// Returns the uncompressed content.
+  public InputStream content() throws IOException {
+    if (in == null) {
+      var raw =
+          new BufferedInputStream(
+              new FilterInputStream(isStandardInput() ? System.in : new FileInputStream(name)) {
+                @Override
+                public int read(byte[] bytes, int from, int most) throws IOException {
+                  int length = super.read(bytes, from, most);
+                  progress.accept(Math.max(length, 0));
+                  return length;
+                }
+              });
+      in = raw;
+      raw.mark(4);
+      var magic = HexFormat.of().formatHex(raw.readNBytes(4));
+      raw.reset();
+      if (magic.matches(UNREADABLE)) {
+        throw new UserError(name + " is not UTF-8 text, gzip or xz; unpack or convert it first");
+      } else if (magic.startsWith("1f8b")) {
+        in = new GZIPInputStream(raw, 1 << 13);
+      } else if (magic.equals("fd377a58")) {
+        in = new XZInputStream(raw);
+      }
+    }
+    return in;
+  }
+
+  /// Reads a block. It is small for xz, which loses the whole block if the file ends within it.
+  int read(byte[] buffer) throws IOException {
+    return closed
+        ? -1
+        : content().read(buffer, 0, in instanceof XZInputStream ? 4096 : buffer.length);
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    try (var _ = in) {
+      in = null;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

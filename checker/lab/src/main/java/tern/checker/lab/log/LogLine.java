@@ -1,0 +1,203 @@
+package tern.checker.lab.log;
+
+import static java.lang.Integer.parseInt;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.regex.Pattern;
+
+/// The line that a [DaemonLog] is reading, which a filter can inspect before any string is made.
+/// Ceph writes `TIME THREAD LEVEL TEXT`; a container, the journal or a tracker may add a prefix.
+public final class LogLine {
+  private static final int LONGEST_PREFIX = 300;
+  private static final String MONTHS = "JanFebMarAprMayJunJulAugSepOctNovDec";
+  private static final Pattern PREFIX =
+      Pattern.compile(
+          "(?:\u00ef\u00bb\u00bf)?(?:> ?)*+(?:(?:([A-Z][a-z]{2}) +(\\d\\d?) ([\\d:.]{8,})"
+              + "|(\\d{4}-\\S{15,})) (?:std\\w+ [FP]|\\S+ \\S+:) )?(?:debug )?");
+
+  // The block holds one character for each byte of the file, and so allows the JDK's fast searches.
+  private String block = "";
+  private int at;
+  private int text;
+  private int end;
+  private int part;
+  private int message;
+  private int level;
+  private int date;
+  private long day;
+  private String thread = "";
+  long micros;
+  int rank = -1;
+  boolean zoned;
+  boolean dumped;
+
+  /// Moves to the line from `start` to `stop` of `lines`.
+  void parse(String lines, int start, int stop) {
+    block = lines;
+    end = stop > start && lines.charAt(stop - 1) == '\r' ? stop - 1 : stop;
+    int head = start;
+    int last = Math.min(end, start + LONGEST_PREFIX);
+    while (head < last && !readHeader(head)) {
+      head++;
+    }
+    if (head == last) {
+      readPrefix(start);
+    } else {
+      at = head - (head - 4 > start && block.startsWith("&gt; ", head - 5) ? 6 : 3);
+      dumped = at >= start && isDigit() && ">&".indexOf(block.charAt(at + 1)) >= 0;
+    }
+    at = text + "mds.".length();
+    part = -1;
+    if (isFromMds() && isDigit()) {
+      int number = number(9);
+      if (skip('.')) {
+        rank = number;
+        part = at;
+      }
+    }
+    int space = part < 0 ? -1 : block.indexOf(' ', part, end);
+    for (message = space < 0 ? text : space; message < end && block.charAt(message) == ' '; ) {
+      message++;
+    }
+  }
+
+  private boolean readHeader(int start) {
+    long time = readTime(start);
+    int first = at + 1;
+    if (time < 0 || !skip(' ')) {
+      return false;
+    }
+    while (at < end && Character.digit(block.charAt(at), 16) >= 0) {
+      at++;
+    }
+    int last = at;
+    if (last - first < 8 || !skip(' ')) {
+      return false;
+    }
+    skip(' ');
+    if (last - first != thread.length() || !block.startsWith(thread, first)) {
+      thread = block.substring(first, last);
+    }
+    level = skip('-') ? -number(2) : number(2);
+    skip(' ');
+    text = at;
+    micros = time;
+    return true;
+  }
+
+  /// Reads a time such as `2020-04-03 12:54:55.892` or `2023-01-02T18:38:32.319+0800`, or returns
+  /// -1.
+  private long readTime(int start) {
+    at = start;
+    if (start + 19 > end || block.charAt(at + 4) != '-' || block.charAt(at + 13) != ':') {
+      return -1;
+    }
+    int year = field(4);
+    int month = field(2);
+    int dayOfMonth = field(2);
+    long seconds = field(2) * 3600L + field(2) * 60L + number(2);
+    if (at != start + 19 || month < 1 || month > 12) {
+      return -1;
+    } else if (date != (year * 100 + month) * 100 + dayOfMonth) {
+      date = (year * 100 + month) * 100 + dayOfMonth;
+      day = LocalDate.of(year, month, 1).toEpochDay() + dayOfMonth - 1;
+    }
+    long fraction = 0;
+    for (int unit = skip('.') ? 100_000 : 0; isDigit(); unit /= 10) {
+      fraction += (long) unit * number(1);
+    }
+    int sign = skip('+') ? 1 : skip('-') ? -1 : 0;
+    zoned = sign != 0 || skip('Z');
+    if (sign != 0) {
+      seconds -= sign * 3600L * number(2);
+      skip(':');
+      seconds -= sign * 60L * number(2);
+    }
+    return (day * 86_400 + seconds) * 1_000_000 + fraction;
+  }
+
+  /// Reads a line without Ceph's header. Takes the journal's time if the log has no other. The
+  /// journal omits the year, so its date is taken to lie in the last twelve months.
+  private void readPrefix(int start) {
+    var prefix = PREFIX.matcher(block).region(start, end);
+    text = prefix.lookingAt() ? prefix.end() : start;
+    level = 0;
+    dumped = false;
+    if (thread.isEmpty() && prefix.group(4) != null) {
+      micros = Math.max(0, readTime(prefix.start(4)));
+    } else if (thread.isEmpty() && prefix.group(1) != null) {
+      int month = MONTHS.indexOf(prefix.group(1)) / 3 + 1;
+      var tomorrow = LocalDate.now(ZoneOffset.UTC).plusDays(1);
+      int year = tomorrow.getYear() - (month > tomorrow.getMonthValue() ? 1 : 0);
+      var time = new LogLine();
+      time.block =
+          "%d-%02d-%02d %s".formatted(year, month, parseInt(prefix.group(2)), prefix.group(3));
+      time.end = time.block.length();
+      micros = Math.max(0, time.readTime(0));
+    }
+  }
+
+  private int field(int digits) {
+    int number = number(digits);
+    at++;
+    return number;
+  }
+
+  private int number(int digits) {
+    int number = 0;
+    for (int i = 0; i < digits && isDigit(); i++) {
+      number = number * 10 + block.charAt(at++) - '0';
+    }
+    return number;
+  }
+
+  private boolean isDigit() {
+    return at < end && block.charAt(at) >= '0' && block.charAt(at) <= '9';
+  }
+
+  private boolean skip(char expected) {
+    boolean found = at < end && block.charAt(at) == expected;
+    at += found ? 1 : 0;
+    return found;
+  }
+
+  /// Returns the debug level of the line, or 0 if it has none.
+  public int level() {
+    return level;
+  }
+
+  /// Returns true if the text begins with `mds.RANK.` and then `prefix`, such as `mig`.
+  public boolean isFrom(String prefix) {
+    return part >= 0 && block.startsWith(prefix, part);
+  }
+
+  /// Returns true if the text begins with `prefix`, apart from a first word `mds.RANK.PART`.
+  public boolean startsWith(String prefix) {
+    return block.startsWith(prefix, message);
+  }
+
+  /// Returns true if the text contains `ascii`.
+  public boolean contains(String ascii) {
+    return block.indexOf(ascii, text, end) >= 0;
+  }
+
+  boolean isFromMds() {
+    return block.startsWith("mds.", text);
+  }
+
+  /// Returns a hash that is the same for a line and its copy in a dump of recent events.
+  long fingerprint() {
+    return (micros * 31 + level) * 1_000_003 + end - text;
+  }
+
+  String thread() {
+    return thread;
+  }
+
+  String text() {
+    return new String(block.substring(text, end).getBytes(ISO_8859_1), UTF_8);
+  }
+}

@@ -1,0 +1,175 @@
+package tern.checker.lab.log;
+
+import static java.util.Comparator.comparingLong;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.function.Consumer;
+import java.util.function.DoubleConsumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tern.tla.UserError;
+
+/// The logs of one or more daemons, which can be read once.
+public final class Logs implements AutoCloseable {
+  private static final Pattern ROTATED =
+      Pattern.compile(
+          "(?s)(.*?)(?:(?<=\\.log)(?:\\.(\\d{1,4})|[-.](\\d[-\\d]{7,11})))?(?:\\.[gx]z)?");
+  private static final String NEW_MAP = " Updating MDS map to version ";
+  private static final long MINUTE = 60_000_000;
+  private static final int LINES_TO_ALIGN = 20_000;
+
+  private final List<DaemonLog> daemons = new ArrayList<>();
+  private long size;
+  private long done;
+
+  /// Finds the logs in `paths`, which are files, directories or `-` for standard input.
+  ///
+  /// @param progress is told the fraction that has been read, if the size is known
+  public Logs(List<Path> paths, DoubleConsumer progress) {
+    var seen = new HashSet<Path>();
+    var rotations = new LinkedHashMap<String, List<LogFile>>();
+    for (var path : paths.stream().flatMap(Logs::expand).toList()) {
+      var whole = path.toAbsolutePath().normalize();
+      if (seen.add(whole)) {
+        size += path.toFile().length();
+        rotations
+            .computeIfAbsent(
+                ROTATED.matcher(whole.toString()).replaceFirst("$1"), _ -> new ArrayList<>())
+            .add(
+                new LogFile(
+                    path,
+                    bytes -> {
+                      done += bytes;
+                      if (done <= size) {
+                        progress.accept((double) done / size);
+                      }
+                    }));
+      }
+    }
+    for (var files : rotations.values()) {
+      files.sort(comparingLong(Logs::rotation));
+      daemons.add(new DaemonLog(files));
+    }
+    if (daemons.size() > 1) {
+      alignTimeZones();
+    }
+  }
+
+  /// Returns the path of a file, or a directory's logs: only those of metadata servers, if the
+  /// names tell them apart.
+  private static Stream<Path> expand(Path path) {
+    if (!Files.isDirectory(path)) {
+      return Stream.of(path);
+    }
+    try (var list = Files.list(path)) {
+      var logs =
+          list.filter(it -> Files.isRegularFile(it) && isNamed(it, ".log")).sorted().toList();
+      if (logs.isEmpty()) {
+        throw new UserError(path + " has no file named *.log*; name the log files themselves");
+      }
+      var servers = logs.stream().filter(it -> isNamed(it, "mds")).toList();
+      return (servers.isEmpty() ? logs : servers).stream();
+    } catch (IOException e) {
+      throw new UserError("cannot list the directory " + path, e);
+    }
+  }
+
+  private static boolean isNamed(Path file, String part) {
+    return String.valueOf(file.getFileName()).contains(part);
+  }
+
+  /// Orders a daemon's files by age: `x.log.2.gz` or `x.log-20240101` comes before `x.log`.
+  private static long rotation(LogFile file) {
+    var name = ROTATED.matcher(file.name);
+    return name.matches() && name.group(2) != null
+        ? -1 - Long.parseLong(name.group(2))
+        : name.group(3) != null ? Long.parseLong(name.group(3).replace("-", "")) : Long.MAX_VALUE;
+  }
+
+  /// Shifts each log whose times name no zone, as before Octopus, if it receives an MDS map a
+  /// multiple of 15 minutes earlier or later than another log. Looks only at the start of each log.
+  private void alignTimeZones() {
+    var known = new HashMap<String, Long>();
+    var local = new LinkedHashMap<DaemonLog, Map<String, Long>>();
+    for (var log : daemons) {
+      var oldest = log.files().getFirst().path;
+      if (Files.isRegularFile(oldest)) {
+        try (var start = new DaemonLog(List.of(new LogFile(oldest, _ -> {})))) {
+          var maps = mapTimes(start);
+          (start.isZoned() ? known : local.computeIfAbsent(log, _ -> new HashMap<>())).putAll(maps);
+        }
+      }
+    }
+    local.forEach((log, maps) -> {
+      maps.forEach((epoch, time) -> {
+        long gap = known.getOrDefault(epoch, time) - time;
+        long shift = Math.round(gap / (15.0 * MINUTE)) * 15 * MINUTE;
+        if (known.containsKey(epoch)
+            && Math.abs(gap - shift) < MINUTE
+            && Math.abs(shift) <= 26 * 60 * MINUTE) {
+          log.shift = shift;
+        }
+      });
+      maps.forEach((epoch, time) -> known.putIfAbsent(epoch, time + log.shift));
+      if (log.shift != 0) {
+        log.notes.add(
+            "%s seems to be in another time zone; its times are shifted by %+d minutes"
+                .formatted(log.name(), log.shift / MINUTE));
+      }
+    });
+  }
+
+  private static Map<String, Long> mapTimes(DaemonLog log) {
+    var times = new HashMap<String, Long>();
+    int[] lines = {0};
+    Predicate<LogLine> filter =
+        it -> ++lines[0] > LINES_TO_ALIGN || (it.level() <= 1 && it.contains(NEW_MAP));
+    for (var it = log.next(filter);
+        it != null && lines[0] <= LINES_TO_ALIGN;
+        it = log.next(filter)) {
+      times.put(it.text().replaceFirst(".*" + NEW_MAP + "(\\d+).*", "$1"), it.micros());
+    }
+    return times;
+  }
+
+  /// Passes the lines that `filter` accepts to `reader`, merged by time. Each log keeps its own
+  /// order, and `filter` sees a line only after `reader` has had the earlier lines of that log.
+  public void read(Predicate<LogLine> filter, Consumer<LogEntry> reader) {
+    var heads =
+        new PriorityQueue<>(comparingLong(LogEntry::micros).thenComparing(it -> it.log().name()));
+    daemons.forEach(log -> Stream.ofNullable(log.next(filter)).forEach(heads::add));
+    while (!heads.isEmpty()) {
+      var entry = heads.remove();
+      reader.accept(entry);
+      var next = entry.log().next(filter);
+      if (next != null) {
+        heads.add(next);
+      }
+    }
+  }
+
+  /// Returns the log of each daemon.
+  public List<DaemonLog> daemons() {
+    return daemons;
+  }
+
+  /// Returns a line for each file that was cut off, and for each log whose times were shifted.
+  public List<String> notes() {
+    return daemons.stream().flatMap(log -> log.notes.stream()).toList();
+  }
+
+  @Override
+  public void close() {
+    daemons.forEach(DaemonLog::close);
+  }
+}
