@@ -10,7 +10,7 @@ import tern.tla.UserError;
       "Installs real Ceph, and reproduces the findings on it.",
       "Exit code: 0 success; 1 a finding was not confirmed; 2 bad input or environment.",
     },
-    subcommands = {CephInstallCommand.class, CephReproduceCommand.class},
+    subcommands = {CephInstallCommand.class, CephReproduceCommand.class, CephRecordCommand.class},
     synopsisSubcommandLabel = "COMMAND",
     commandListHeading = "",
     footer = {"  tern ceph install reef", "  tern ceph reproduce alone-in-doubt --release reef"})

@@ -3,20 +3,17 @@ package tern.checker.cli;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.check.Units;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
-import tern.checker.findings.Release;
 import tern.checker.lab.Batch;
 import tern.checker.lab.Lab;
 import tern.checker.lab.Reproduction;
-import tern.checker.lab.host.CephRoot;
-import tern.checker.lab.host.Installer;
 import tern.checker.lab.host.Programs;
 import tern.checker.lab.plans.Plan;
 import tern.checker.lab.plans.Plans;
@@ -51,21 +48,7 @@ final class CephReproduceCommand extends Subcommand {
   @Option(names = "--all", description = "Reproduce every finding that has a plan (default: off).")
   private boolean all;
 
-  @Option(
-      names = "--release",
-      paramLabel = "RELEASE",
-      converter = CephInstallCommand.ReleaseName.class,
-      description =
-          "Use the installed RELEASE: ${COMPLETION-CANDIDATES} (default: the oldest installed one).")
-  private @Nullable Release release;
-
-  @Option(
-      names = "--ceph-root",
-      paramLabel = "DIR",
-      description =
-          "Use the Ceph in the root file system DIR, such as an unpacked container image (default:"
-              + " an installed release).")
-  private @Nullable Path cephRoot;
+  @Mixin private CephRootOptions ceph = new CephRootOptions();
 
   @Option(
       names = "--jobs",
@@ -89,7 +72,7 @@ final class CephReproduceCommand extends Subcommand {
     Units.within("--jobs", jobs, 1, MAX_JOBS);
     var findings = Findings.of(ModelOptions.spec());
     var plans = plans(findings);
-    var lab = new Lab(root(), Programs.onPath());
+    var lab = new Lab(ceph.root(), Programs.onPath());
     var results = new Batch(lab::run, jobs, Optional.ofNullable(output)).run(plans, new Printer());
     if (!json && results.size() > 1) {
       long confirmed = results.stream().filter(Reproduction::isConfirmed).count();
@@ -115,20 +98,6 @@ final class CephReproduceCommand extends Subcommand {
         .distinct()
         .map(name -> Plans.of(name).orElseThrow(() -> new UserError(noPlan(name))))
         .toList();
-  }
-
-  private CephRoot root() {
-    if (cephRoot != null) {
-      refuse("--release"::equals, "--ceph-root cannot be combined with %s");
-      return CephRoot.at(cephRoot);
-    }
-    var installer = Installer.forUser();
-    return installer.root(
-        Optional.ofNullable(release)
-            .or(() -> Stream.of(Release.values()).filter(installer::has).findFirst())
-            .orElseThrow(() ->
-                new UserError(
-                    "no Ceph is installed: run tern ceph install reef, or use --ceph-root DIR")));
   }
 
   private void reportMissingPlans(Findings findings) {

@@ -43,7 +43,8 @@ public record Batch(Runner runner, int jobs, Optional<Path> output) {
   /// Returns the results in the order of the plans. Throws the first error of any run at once, and
   /// begins no run after it.
   public List<Reproduction> run(List<Plan> plans, Listener listener) {
-    output.ifPresent(directory -> prepare(directory, plans));
+    output.ifPresent(
+        it -> prepare(it, plans.stream().map(plan -> it.resolve(plan.finding())).toList()));
     var pool = Executors.newFixedThreadPool(jobs, Thread.ofPlatform().daemon().factory());
     try {
       var finished = new ExecutorCompletionService<Job>(pool);
@@ -97,13 +98,12 @@ public record Batch(Runner runner, int jobs, Optional<Path> output) {
     }
   }
 
-  /// Creates the output directory, and checks that no run would overwrite earlier logs.
-  private static void prepare(Path directory, List<Plan> plans) {
-    for (var plan : plans) {
-      if (Files.exists(directory.resolve(plan.finding()), NOFOLLOW_LINKS)) {
+  /// Creates the output directory, and checks that the directories of the runs do not exist yet.
+  public static void prepare(Path directory, List<Path> runs) {
+    for (var run : runs) {
+      if (Files.exists(run, NOFOLLOW_LINKS)) {
         throw new UserError(
-            "%s already exists: delete it, or name another directory with --output"
-                .formatted(directory.resolve(plan.finding())));
+            "%s already exists: delete it, or name another directory with --output".formatted(run));
       }
     }
     try {

@@ -18,6 +18,7 @@ import tern.checker.lab.host.CephRoot;
 import tern.checker.lab.host.Programs;
 import tern.checker.lab.plans.Plan;
 import tern.checker.lab.plans.Plans;
+import tern.checker.lab.plans.Scenarios;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tools.jackson.databind.json.JsonMapper;
@@ -31,14 +32,14 @@ final class Driver {
 
   private Driver() {}
 
-  /// Takes the root, the finding, `run` or [#CONTROL], and optionally a directory for the logs.
+  /// Takes the root, the name of the plan, `run` or [#CONTROL], and any directory for the logs.
   static void main(String[] args) {
     Thread.ofPlatform().daemon().start(Driver::haltWithParent);
     try {
       var output = args.length > 3 ? Optional.of(Path.of(args[3])) : Optional.<Path>empty();
       var sandbox = Sandbox.enter(new CephRoot(Path.of(args[0])), Programs.onPath());
       try {
-        var plan = Plans.of(args[1]).orElseThrow();
+        var plan = Plans.of(args[1]).orElseGet(() -> Scenarios.named(args[1]));
         report("run", new Driver().run(sandbox, plan, args[2].equals(CONTROL)));
       } finally {
         output.ifPresent(Driver::keepLogs);

@@ -172,6 +172,15 @@ public final class Cluster {
     return new Mds(name, this);
   }
 
+  /// Returns the daemon that holds a rank, or throws [Blocked].
+  public Mds holder(int rank) {
+    var holder = monitor().holders().get(rank);
+    if (holder == null) {
+      throw new Blocked("no daemon holds rank " + rank);
+    }
+    return mds(holder.name());
+  }
+
   /// Returns a client. One that [#start] has not mounted is started now, and is not mounted.
   public Client client(String name) {
     return clients.computeIfAbsent(name, _ -> new Client(name, processes, waiter, this::step));
@@ -201,11 +210,7 @@ public final class Cluster {
 
   /// Kills the daemon of a rank, fails the rank, and starts a standby for it.
   public Mds replace(int rank) {
-    var holder = monitor().holders().get(rank);
-    if (holder == null) {
-      throw new Blocked("no daemon holds rank " + rank);
-    }
-    kill(holder.name());
+    kill(holder(rank).name());
     fail(rank);
     return standby();
   }

@@ -1,5 +1,6 @@
 package tern.checker.lab.cluster;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -90,6 +91,19 @@ public final class Mds {
     return subtree(path)
         .filter(it -> it.path("is_auth").asBoolean() && it.path("auth_second").asInt() < 0)
         .isPresent();
+  }
+
+  /// Whether this daemon answers, and is an authority of the subtree that contains a directory.
+  public boolean serves(String path) {
+    var subtrees = cluster.send("mds." + name, "get subtrees", Map.of());
+    return subtrees.error().isEmpty()
+        && subtrees
+            .value()
+            .valueStream()
+            .filter(it -> (path + "/").startsWith(it.at("/dir/path").asString("") + "/"))
+            .max(Comparator.comparing(it -> it.at("/dir/path").asString("")))
+            .filter(it -> it.path("is_auth").asBoolean())
+            .isPresent();
   }
 
   /// Returns the entry of `session ls` for a client.

@@ -59,6 +59,15 @@ class Client:
     def quota(self, path):
         self.fs.setxattr(path, "ceph.quota.max_files", b"1000", 0)
 
+    def pin(self, path, rank):
+        self.fs.setxattr(path, "ceph.dir.pin", str(rank).encode(), 0)
+
+    def chmod(self, path):
+        self.fs.chmod(path, 0o775)
+
+    def unlink(self, path):
+        self.fs.unlink(path)
+
     def sync(self):
         self.fs.sync_fs()
 

@@ -1,0 +1,45 @@
+package tern.checker.cli;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import tern.checker.findings.Release;
+import tern.checker.lab.host.CephRoot;
+import tern.checker.lab.host.Installer;
+import tern.tla.UserError;
+
+/// The options that choose the Ceph of a throw-away cluster.
+final class CephRootOptions {
+  @Option(
+      names = "--release",
+      paramLabel = "RELEASE",
+      converter = CephInstallCommand.ReleaseName.class,
+      description =
+          "Use the installed RELEASE: ${COMPLETION-CANDIDATES} (default: the oldest installed one).")
+  private @Nullable Release release;
+
+  @Option(
+      names = "--ceph-root",
+      paramLabel = "DIR",
+      description =
+          "Use the Ceph in the root file system DIR, such as an unpacked container image (default:"
+              + " an installed release).")
+  private @Nullable Path cephRoot;
+
+  CephRoot root() {
+    if (cephRoot != null && release != null) {
+      throw new UserError("--ceph-root cannot be combined with --release");
+    } else if (cephRoot != null) {
+      return CephRoot.at(cephRoot);
+    }
+    var installer = Installer.forUser();
+    return installer.root(
+        Optional.ofNullable(release)
+            .or(() -> Stream.of(Release.values()).filter(installer::has).findFirst())
+            .orElseThrow(() ->
+                new UserError(
+                    "no Ceph is installed: run tern ceph install reef, or use --ceph-root DIR")));
+  }
+}
