@@ -88,7 +88,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
 
   @Override
   public String protocol() {
-    return InForce.of(model.repairs()).word();
+    return InForce.of(model).word();
   }
 
   @Override
@@ -286,10 +286,10 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
   /// Returns the header for an explained trace. It lists every repair in force, including those
   /// that the model file sets.
   private TraceHead traceHead() {
-    var inForce = InForce.of(model.repairs());
-    var protocol = inForce.isAll() ? Protocol.SOUND : Protocol.SEED;
+    var inForce = InForce.of(model);
+    var protocol = Protocol.of(inForce);
     var repairs =
-        inForce.isAll()
+        protocol == Protocol.SOUND
             ? List.<String>of()
             : inForce.repairs().stream().map(Repair::toString).toList();
     return new TraceHead(head.model(), protocol.toString(), repairs, head.set(), head.violates());
@@ -341,7 +341,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
         ? Optional.empty()
         : manifest()
             .entry(name())
-            .map(entry -> entry.protocols().get(isSound() ? Protocol.SOUND : Protocol.SEED));
+            .map(entry -> entry.protocols().get(Protocol.of(InForce.of(model))));
   }
 
   /// Returns a copy of this model in which every budget (a limit on the number of events of one

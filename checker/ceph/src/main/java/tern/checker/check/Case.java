@@ -11,7 +11,7 @@ import tern.tla.config.Config;
 /// The unit of work of `tern check`: one model under one protocol variant.
 ///
 /// @param model the model's name
-/// @param protocol `seed` (unrepaired), `sound` (fully repaired), or `seed` with some repairs
+/// @param protocol `seed`, `sound` or `reef`, with any repairs that are added
 /// @param words the command-line arguments that select this case
 /// @param sound whether every property is expected to hold
 /// @param spec the directory of the spec

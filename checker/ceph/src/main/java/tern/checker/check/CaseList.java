@@ -2,7 +2,6 @@ package tern.checker.check;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +13,6 @@ import tern.checker.model.Manifest.Entry;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.Manifest.Size;
 import tern.checker.model.ModelFile;
-import tern.checker.model.Repairs;
 import tern.kernel.Repair;
 import tern.tla.FilesInUse;
 import tern.tla.UserError;
@@ -32,7 +30,8 @@ public final class CaseList {
   ///
   /// @param models model names or files; empty to select the manifest's models
   /// @param all whether to select all of the manifest's models instead of its default set
-  /// @param protocol the protocol; null for every protocol that the manifest lists for a model
+  /// @param protocol the protocol; null for `seed` and `sound`, and with `all` also for `reef`
+  ///   where the manifest lists it
   /// @param repairs the repairs to add to the protocol
   /// @param set overrides of constants, each as `NAME=VALUE`
   public record Wanted(
@@ -93,9 +92,11 @@ public final class CaseList {
     if (!wanted.repairs().isEmpty()) {
       return List.of(Protocol.SEED);
     }
-    return Arrays.stream(Protocol.values())
-        .filter(protocol -> entry == null || entry.protocols().containsKey(protocol))
-        .toList();
+    boolean everything = wanted.all() && wanted.models().isEmpty();
+    return (everything ? List.of(Protocol.values()) : Protocol.USUAL)
+        .stream()
+            .filter(protocol -> entry == null || entry.protocols().containsKey(protocol))
+            .toList();
   }
 
   /// Creates the case that checks a model under a protocol.
@@ -105,23 +106,24 @@ public final class CaseList {
   private Case make(
       String name, String label, ModelFile file, @Nullable Entry entry, Protocol protocol) {
     var repairs = wanted.repairs().stream().map(Repair::toString).toList();
-    var config = file.changed(wanted.set(), protocol == Protocol.SOUND ? Repairs.NAMES : repairs);
+    var config = file.changed(wanted.set(), protocol, repairs);
     var set = new TreeMap<String, String>();
     wanted.set().forEach(change -> TraceHead.addChange(set, change));
     var word = name.startsWith("-") ? "./" + name : name;
     var model = file.model(config);
     boolean changed = !wanted.set().isEmpty() || !wanted.repairs().isEmpty();
+    var expected = changed || entry == null ? null : entry.protocols().get(protocol);
     return new Case(
         label,
-        InForce.of(model.repairs()).word(),
+        InForce.of(model).word(),
         new TraceHead(word, protocol.toString(), repairs, set, null).words(),
         protocol == Protocol.SOUND,
         spec,
         config,
         model,
-        changed || entry == null ? List.of() : entry.reaches(),
+        entry == null || expected == null ? List.of() : entry.reaches(),
         entry != null && entry.size() == Size.LARGE,
         file.properties(),
-        changed || entry == null ? null : entry.protocols().get(protocol));
+        expected);
   }
 }

@@ -22,7 +22,7 @@ public record KillPins(
   public static final KillPins NONE = new KillPins(Optional.empty(), new TreeMap<>());
 
   /// Reads the expected results for `protocol` from a file such as `spec/killpoints.json`. Throws a
-  /// [tern.tla.UserError] if the file is invalid.
+  /// [tern.tla.UserError] if the file is invalid. Reef must give the results of Nautilus.
   public static KillPins read(Path file, String protocol) {
     var fields = LocatedJson.read(file).object("unreached", "complaints");
     var under =
@@ -35,7 +35,12 @@ public record KillPins(
       }
     }
     var complaints = new TreeMap<Pair, List<String>>();
-    for (var cell : under.get(protocol).array()) {
+    for (var cell :
+        under
+            .get(
+                (Protocol.of(protocol) == Protocol.SOUND ? Protocol.SOUND : Protocol.SEED)
+                    .toString())
+            .array()) {
       var of = cell.object("exporter", "importer", "what");
       complaints.put(
           new Pair(of.get("exporter").count(), of.get("importer").count()),

@@ -16,6 +16,7 @@ import tern.kernel.invariant.Property;
 import tern.tla.UserError;
 import tern.tla.config.Nearest;
 import tern.words.codec.EventCodec;
+import tern.words.format.InForce;
 
 /// The expected results of each model, from `spec/models/manifest.json`. The file is maintained by
 /// hand and Tern never writes it: a changed number must be investigated, not overwritten.
@@ -31,7 +32,12 @@ public record Manifest(List<Entry> models) {
     /// Ceph Nautilus, including its bugs.
     SEED,
     /// Ceph Nautilus with all repairs.
-    SOUND;
+    SOUND,
+    /// Ceph Reef, including its bugs.
+    REEF;
+
+    /// The protocols under which every model is checked unless the user names one.
+    public static final List<Protocol> USUAL = List.of(SEED, SOUND);
 
     /// Replaces a protocol's alias at the start of `text` with its name: `nautilus` becomes `seed`,
     /// and `repaired` becomes `sound`.
@@ -45,7 +51,14 @@ public record Manifest(List<Entry> models) {
       return Arrays.stream(values())
           .filter(protocol -> protocol.name().equalsIgnoreCase(withoutAlias(word)))
           .findFirst()
-          .orElseThrow(() -> new UserError("no protocol " + word + "; valid names: seed, sound"));
+          .orElseThrow(
+              () -> new UserError("no protocol " + word + "; valid names: seed, sound, reef"));
+    }
+
+    /// Returns the protocol by which a trace's header names these repairs. The header lists the
+    /// repairs unless the protocol is `sound`.
+    public static Protocol of(InForce repairs) {
+      return repairs.reef() ? REEF : repairs.isAll() ? SOUND : SEED;
     }
 
     /// Returns this protocol's name, as written in `manifest.json` and on the command line.
@@ -143,7 +156,7 @@ public record Manifest(List<Entry> models) {
 
   private static Entry entry(LocatedJson json, Set<String> names) {
     LocatedJson.Fields fields =
-        json.object("name", "theme", "purpose", "set", "reaches", "seed", "sound");
+        json.object("name", "theme", "purpose", "set", "reaches", "seed", "sound", "reef");
     Map<Protocol, Expected> protocols = new EnumMap<>(Protocol.class);
     for (Protocol protocol : Protocol.values()) {
       if (fields.has(protocol.toString())) {

@@ -95,9 +95,23 @@ public record ModelFile(
     return changed.with(REPAIRS, Value.set(names));
   }
 
-  /// Returns the kernel's model with the repairs of `protocol` added.
+  /// Returns the configuration under `protocol`, with constants overridden and `repairs` added.
+  public Config changed(
+      Collection<String> assignments, Protocol protocol, Collection<String> repairs) {
+    Config changed = changed(assignments, protocol == Protocol.SOUND ? Repairs.NAMES : repairs);
+    if (protocol != Protocol.REEF) {
+      return changed;
+    }
+    if (assignments.stream().anyMatch(it -> it.matches("\\s*Reef\\s*=\\s*FALSE\\s*"))) {
+      throw new UserError(
+          "Reef=FALSE contradicts the protocol reef; for Nautilus, use --protocol seed");
+    }
+    return changed.with(ModelCodec.REEF, Value.of(true));
+  }
+
+  /// Returns the kernel's model under `protocol`.
   public Model model(Protocol protocol) {
-    return model(changed(List.of(), protocol == Protocol.SOUND ? Repairs.NAMES : List.of()));
+    return model(changed(List.of(), protocol, List.of()));
   }
 
   /// Converts `changed`, a modified copy of this file's configuration, to the kernel's model. If a

@@ -67,7 +67,8 @@ public final class Lead {
             0,
             0,
             Option.none(),
-            model.bounds().unmounts() > 0);
+            model.bounds().unmounts() > 0,
+            model.reef());
     try (var fleet = new Fleet(setup, home, _ -> jvm)) {
       setup.names().forEach(fleet::start);
       fleet.whileWaiting(() ->

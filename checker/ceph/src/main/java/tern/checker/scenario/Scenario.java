@@ -24,7 +24,7 @@ import tern.words.story.Actions;
 
 /// A test that applies a fixed sequence of events to the kernel, and checks the resulting state.
 ///
-/// Start with [#given(String)], configure the model with [#allowing], [#repairedBy] and
+/// Start with [#given(String)], configure the model with [#allowing], [#repairedBy], [#onReef] and
 /// [#killingAt], apply events with [#when], and check the result with the `then` methods. A
 /// scenario is immutable, so chain the calls. An event that is not enabled, or a failed check,
 /// throws an [AssertionError].
@@ -67,6 +67,13 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
     return given(model.repairedBy(model.repairs().add(repair)));
   }
 
+  /// Returns a scenario that runs the protocol of Ceph Reef instead of Nautilus.
+  ///
+  /// @throws IllegalStateException if an event has already been applied
+  public Scenario onReef() {
+    return given(model.withReef(true));
+  }
+
   /// Returns a scenario in which a rank also crashes when it reaches this kill point.
   ///
   /// @throws IllegalStateException if an event has already been applied
@@ -77,7 +84,7 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
   private Scenario given(Model other) {
     if (!happened.isEmpty()) {
       throw new IllegalStateException(
-          "call allowing, repairedBy and killingAt before the first call of when");
+          "call allowing, repairedBy, onReef and killingAt before the first call of when");
     }
     return start(other);
   }

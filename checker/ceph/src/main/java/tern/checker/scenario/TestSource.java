@@ -102,6 +102,9 @@ public final class TestSource {
     methods.append("\n  /// ").append(JavaText.comment(it.title())).append(".\n  @Test\n  void ");
     methods.append(name(it)).append("() {\n    Scenario.given(");
     methods.append(Plain.literal(it.shape())).append(')');
+    if (it.model().reef()) {
+      link("onReef()");
+    }
     for (var kind : Kind.values()) {
       int times = it.model().bounds().left(kind);
       if (times > 0) {

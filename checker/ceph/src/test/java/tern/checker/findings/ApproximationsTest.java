@@ -54,7 +54,7 @@ final class ApproximationsTest {
   @ParameterizedTest
   @ValueSource(strings = {"laggy", "renamed", "renamed-away"})
   void approximationsAddOnlyAbortedStates(String name) {
-    for (var protocol : Protocol.values()) {
+    for (var protocol : Protocol.USUAL) {
       var model = model(name, protocol);
       int taken = 0;
       for (var state : states(model)) {

@@ -73,7 +73,7 @@ final class ManifestTest {
           "name": "one"  | "name": 1          | :2:12: models[0].name: expected a string
           "name": "one"  | "name": "one", "name": "two" | :2:27: models[0].name: duplicate field
           "default"      | "sometimes"        | :2:73: models[0].set: expected one of default, all, large
-          "seed":        | "seeds":           | :3:13: models[0].seeds: unknown field; valid names: name, theme, purpose, set, reaches, seed, sound
+          "seed":        | "seeds":           | :3:13: models[0].seeds: unknown field; valid names: name, theme, purpose, set, reaches, seed, sound, reef
           "ab",          | "ab"               | :4:6: Unexpected character ('"' (code 34)): was expecting comma to separate Object entries
           "MatchCancel"  | "MatchCancels"     | :5:73: models[0].seed.violations[0].repair: MatchCancels is not a known repair, did you mean MatchCancel?
           "ExportDir"    | "ExportDirs"       | :2:96: models[0].reaches[0]: ExportDirs is not a known action or property, did you mean ExportDir?

@@ -26,7 +26,7 @@ final class PinnedModelsTest {
         MANIFEST.models().stream().collect(toMap(Entry::name, Entry::purpose)));
     MANIFEST
         .models()
-        .forEach(model -> assertEquals(Protocol.values().length, model.protocols().size()));
+        .forEach(model -> assertEquals(Protocol.USUAL.size(), model.protocols().size()));
   }
 
   @Test

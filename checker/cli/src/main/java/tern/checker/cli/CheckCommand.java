@@ -93,10 +93,10 @@ final class CheckCommand extends BindingCommand {
       names = "--protocol",
       paramLabel = "PROTOCOL",
       description =
-          "Check only the variant PROTOCOL: 'seed' (alias 'nautilus') is Ceph Nautilus's "
-              + "migration protocol, with its bugs; 'sound' (alias 'repaired') is that protocol "
-              + "with all of Tern's repairs (default: 'seed' and 'sound'; only 'seed' if --repair "
-              + "is given).")
+          "Check only the variant PROTOCOL: "
+              + ModelOptions.PROTOCOLS
+              + " (default: 'seed' and 'sound', and with --all also 'reef' for the small models; "
+              + "only 'seed' if --repair is given).")
   private @Nullable Protocol protocol;
 
   @Option(

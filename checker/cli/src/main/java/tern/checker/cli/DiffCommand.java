@@ -37,6 +37,7 @@ import tern.tla.trace.TraceHead;
     footer = {
       "  tern diff seed sound                        one line for each small model",
       "  tern diff cancel seed sound                 one model, with traces",
+      "  tern diff enclosing seed reef               Nautilus against Reef",
       "  tern diff cancel seed seed+MatchCancel      the effect of one repair",
       "  tern diff cancel sound-MatchCancel sound    its effect given all the others",
     })
@@ -47,7 +48,8 @@ final class DiffCommand extends BindingCommand {
       paramLabel = "[MODEL] A B",
       description =
           "MODEL is a model name or a .cfg file. A and B are the protocol variants to "
-              + "compare, where 'seed' is Ceph Nautilus and 'sound' has all repairs. Each is "
+              + "compare, where 'seed' is Ceph Nautilus, 'sound' is Nautilus with all repairs, "
+              + "and 'reef' is Ceph Reef. Each is "
               + NamedProtocol.GRAMMAR
               + ".")
   private List<String> words = List.of();

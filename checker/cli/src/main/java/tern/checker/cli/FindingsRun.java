@@ -19,8 +19,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /// [Finding]'s stored trace. It tests the runtime against the model, and says nothing about Ceph.
 ///
 /// @param repairs the repairs to switch on in addition to those in each finding's trace
+/// @param reef whether the processes behave as in Ceph Reef, which need not reach a finding
 /// @param json whether to print each outcome as a JSON object
-record FindingsRun(TreeSet<Repair> repairs, boolean json, PrintWriter out) {
+record FindingsRun(TreeSet<Repair> repairs, boolean reef, boolean json, PrintWriter out) {
   /// Returns the named finding, or every finding if `name` is `all`.
   static List<Finding> chosen(String name, Consumer<String> notice) {
     var findings = Findings.of(ModelOptions.spec());
@@ -43,14 +44,15 @@ record FindingsRun(TreeSet<Repair> repairs, boolean json, PrintWriter out) {
               .toList();
       var ending =
           Lead.along(
-              model.repairedBy(model.repairs().addAll(repairs)),
+              model.repairedBy(model.repairs().addAll(repairs)).withReef(reef || model.reef()),
               events,
               home.resolve(finding.name()),
               jvm,
               findings.size() == 1 && !json ? this::print : _ -> {});
       boolean reproduced = ending.violated().contains(finding.property());
       reproducedCount += reproduced ? 1 : 0;
-      expected &= ending.faithful() && reproduced != repairs.contains(finding.repair());
+      boolean repaired = repairs.contains(finding.repair());
+      expected &= ending.faithful() && (reproduced ? !repaired : repaired || reef);
       print(
           json
               ? JsonNodeFactory.instance

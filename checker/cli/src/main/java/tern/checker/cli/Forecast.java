@@ -11,9 +11,8 @@ import tern.checker.model.Seconds;
 
 /// Estimates the duration of `tern check` from the times recorded in `spec/models/seconds.json`.
 final class Forecast {
-  /// The number of protocol variants under which a model is checked. The time recorded for a model
-  /// is the total for all variants.
-  private static final double PROTOCOLS = Manifest.Protocol.values().length;
+  /// The number of protocol variants whose total time is recorded for a model.
+  private static final double PROTOCOLS = Manifest.Protocol.USUAL.size();
 
   private static final int MINUTE = 60;
 

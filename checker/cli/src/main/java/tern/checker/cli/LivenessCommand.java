@@ -110,7 +110,7 @@ final class LivenessCommand extends BindingCommand {
       return names.stream().map(models::choose).toList();
     }
     boolean one = givenOptions().contains("--protocol") || givenOptions().contains("--repair");
-    var protocols = one ? List.of(Protocol.SEED) : List.of(Protocol.values());
+    var protocols = one ? List.of(Protocol.SEED) : Protocol.USUAL;
     return ModelOptions.smallModels().stream()
         .flatMap(
             name -> protocols.stream().map(it -> models.choose(name, TraceHead.of(it.toString()))))

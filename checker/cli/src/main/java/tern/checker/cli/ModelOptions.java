@@ -19,7 +19,6 @@ import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
 import tern.checker.model.ModelPath;
-import tern.checker.model.Repairs;
 import tern.checker.userclass.ClassPath;
 import tern.checker.userclass.Examples;
 import tern.harness.Plain;
@@ -37,13 +36,19 @@ import tern.words.why.TraceClaims;
 
 /// The options `--protocol`, `--repair` and `--set` of the commands that take a model.
 public final class ModelOptions {
+  /// The values of `--protocol`, for the help of each command that takes it.
+  static final String PROTOCOLS =
+      "'seed' (alias 'nautilus') is Ceph Nautilus's migration protocol, with its bugs; 'sound' "
+          + "(alias 'repaired') is that protocol with all of Tern's repairs; 'reef' is Ceph Reef's "
+          + "protocol, with its bugs";
+
   @Option(
       names = "--protocol",
       paramLabel = "PROTOCOL",
       description =
-          "Use the variant PROTOCOL: 'seed' (alias 'nautilus') is Ceph Nautilus's migration "
-              + "protocol, with its bugs; 'sound' (alias 'repaired') is that protocol with all of "
-              + "Tern's repairs (default: the variant recorded in the trace or checkpoint file, if "
+          "Use the variant PROTOCOL: "
+              + PROTOCOLS
+              + " (default: the variant recorded in the trace or checkpoint file, if "
               + "any; otherwise 'seed').")
   private @Nullable Protocol protocol;
 
@@ -221,9 +226,7 @@ public final class ModelOptions {
     var extra = new TreeSet<>(trace.repairs());
     repairs.forEach(repair -> extra.add(repair.toString()));
     var config =
-        file.changed(
-            changes.entrySet().stream().map(Object::toString).toList(),
-            protocol == Protocol.SOUND ? Repairs.NAMES : extra);
+        file.changed(changes.entrySet().stream().map(Object::toString).toList(), protocol, extra);
     var head =
         new TraceHead(
             escapeLeadingDash(name),
@@ -252,7 +255,8 @@ public final class ModelOptions {
     return new CephBinding(
         small.file(),
         small.config(),
-        Model.of(size.shape(), small.model().kills(), bounds, small.model().repairs()),
+        Model.of(size.shape(), small.model().kills(), bounds, small.model().repairs())
+            .withReef(small.model().reef()),
         new TraceHead(size.toString(), head.protocol(), head.repairs(), head.set(), null));
   }
 

@@ -11,27 +11,35 @@ import tern.kernel.Repair;
 import tern.tla.UserError;
 import tern.tla.config.Nearest;
 import tern.tla.trace.TraceHead;
+import tern.words.format.InForce;
 
 /// A variant of the protocol, written as one command-line word. `seed` has no repairs and `sound`
 /// has all; `seed+MatchCancel` adds one repair, and `sound-MatchCancel` removes one. A bare repair
-/// name means `seed` with that repair.
+/// name means `seed` with that repair. `reef` takes repairs as `seed` does, and `all` stands for
+/// every repair, as in `reef+all`.
 ///
 /// @param text the word as the user wrote it
 /// @param repairs the repairs that are switched on
-record NamedProtocol(String text, EnumSet<Repair> repairs) {
+/// @param reef whether the repairs apply to Ceph Reef instead of Nautilus
+record NamedProtocol(String text, EnumSet<Repair> repairs, boolean reef) {
   static final String GRAMMAR =
-      "seed or sound, optionally with repairs added or removed, as in seed+MatchCancel or sound-MatchCancel";
+      "seed, sound or reef, optionally with repairs added or removed, as in seed+MatchCancel, sound-MatchCancel or reef+all";
 
   private static final Pattern PART = Pattern.compile("(?<sign>[+-]?)(?<name>[^+-]*)");
 
   static NamedProtocol parse(String text) {
     var repairs = EnumSet.noneOf(Repair.class);
+    boolean reef = false;
     var matcher = PART.matcher(text);
     while (matcher.find() && (matcher.end() > matcher.start() || text.isEmpty())) {
       var name = matcher.group("name").strip();
       boolean first = matcher.start() == 0;
-      if (first && name.equalsIgnoreCase(Protocol.SOUND.toString())) {
+      if (first
+          ? name.equalsIgnoreCase(Protocol.SOUND.toString())
+          : matcher.group().equalsIgnoreCase("+all")) {
         repairs.addAll(EnumSet.allOf(Repair.class));
+      } else if (first && name.equalsIgnoreCase(Protocol.REEF.toString())) {
+        reef = true;
       } else if (!first || !name.equalsIgnoreCase(Protocol.SEED.toString())) {
         change(
             repairs,
@@ -40,7 +48,7 @@ record NamedProtocol(String text, EnumSet<Repair> repairs) {
             matcher.group("sign").equals("-"));
       }
     }
-    return new NamedProtocol(text, repairs);
+    return new NamedProtocol(text, repairs, reef);
   }
 
   private static void change(EnumSet<Repair> repairs, String text, Repair repair, boolean out) {
@@ -52,7 +60,7 @@ record NamedProtocol(String text, EnumSet<Repair> repairs) {
   }
 
   private static UserError unknown(String text, String name) {
-    var known = Stream.concat(Stream.of("seed", "sound"), Repairs.NAMES.stream()).toList();
+    var known = Stream.concat(Stream.of("seed", "sound", "reef"), Repairs.NAMES.stream()).toList();
     return new UserError(
         "%s: %s is neither a protocol nor a repair%s; expected %s"
             .formatted(
@@ -62,9 +70,11 @@ record NamedProtocol(String text, EnumSet<Repair> repairs) {
   /// Returns a trace header that selects this protocol variant. The header names no model, and
   /// overrides the model constants that are given in `set`.
   TraceHead head(SortedMap<String, String> set) {
-    boolean all = repairs.size() == Repair.values().length;
-    var protocol = all ? Protocol.SOUND : Protocol.SEED;
-    var names = all ? List.<String>of() : repairs.stream().map(Repair::toString).toList();
+    var protocol = Protocol.of(new InForce(repairs, reef));
+    var names =
+        protocol == Protocol.SOUND
+            ? List.<String>of()
+            : repairs.stream().map(Repair::toString).toList();
     return new TraceHead(null, protocol.toString(), names, set, null);
   }
 }

@@ -75,9 +75,9 @@ final class RunCommand extends Subcommand {
       names = "--protocol",
       paramLabel = "PROTOCOL",
       description =
-          "Use the variant PROTOCOL: 'seed' (alias 'nautilus') is Ceph Nautilus's migration "
-              + "protocol, with its bugs; 'sound' (alias 'repaired') is that protocol with all of "
-              + "Tern's repairs (default: 'sound'; 'seed' if --lead is given).")
+          "Use the variant PROTOCOL: "
+              + ModelOptions.PROTOCOLS
+              + " (default: 'sound'; 'seed' if --lead is given).")
   private @Nullable Protocol protocol;
 
   @Option(
@@ -129,7 +129,7 @@ final class RunCommand extends Subcommand {
     if (name != null) {
       throw new UserError("--lead uses the model of the finding; remove " + name);
     }
-    return new FindingsRun(repairs(Protocol.SEED), json, out())
+    return new FindingsRun(repairs(Protocol.SEED), protocol == Protocol.REEF, json, out())
         .run(FindingsRun.chosen(finding, this::note), home());
   }
 
@@ -144,7 +144,7 @@ final class RunCommand extends Subcommand {
       if (trace != null) {
         throw new UserError("--trace requires a model, as in tern run back-recovers --trace FILE");
       }
-      return options.plan(options.shape(), repairs(Protocol.SOUND));
+      return options.plan(options.shape(), repairs(Protocol.SOUND), protocol == Protocol.REEF);
     }
     refuse(
         List.of("--ranks", "--clients", "--dirfrags", "--mkdir")::contains,
@@ -155,7 +155,10 @@ final class RunCommand extends Subcommand {
           name
               + " uses kill points or delays imports, which tern run does not support; choose another model");
     }
-    return options.plan(model.shape(), repairs(Protocol.SOUND).addAll(model.repairs()));
+    return options.plan(
+        model.shape(),
+        repairs(Protocol.SOUND).addAll(model.repairs()),
+        protocol == Protocol.REEF || model.reef());
   }
 
   private boolean runWorkload() throws IOException {
@@ -191,11 +194,13 @@ final class RunCommand extends Subcommand {
         TreeMap.ofEntries(
             Vector.of("Exports", "Pins", "Failures", "Standbys", "Stops", "Restarts", "Drains")
                 .map(it -> Tuple.of("Max" + it, "1000000")));
-    boolean sound = protocol != Protocol.SEED;
+    var named = protocol == null ? Protocol.SOUND : protocol;
     return new TraceHead(
         name,
-        sound ? "sound" : "seed",
-        sound ? List.of() : plan.setup().repairs().map(Repair::toString).toJavaList(),
+        named.toString(),
+        named == Protocol.SOUND
+            ? List.of()
+            : plan.setup().repairs().map(Repair::toString).toJavaList(),
         bounds.toJavaMap(),
         null);
   }

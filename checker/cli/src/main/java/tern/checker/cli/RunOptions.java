@@ -115,7 +115,7 @@ final class RunOptions {
         within("--clients", clients, 0, 8));
   }
 
-  Plan plan(Shape shape, TreeSet<Repair> repairs) {
+  Plan plan(Shape shape, TreeSet<Repair> repairs, boolean reef) {
     var setup =
         new Setup(
             shape,
@@ -124,7 +124,9 @@ final class RunOptions {
             false,
             within("--slow-disk", slowDisk, 0, 500),
             within("--port", port, 0, 65_500),
-            io.vavr.control.Option.ofOptional(Optional.ofNullable(fault)));
+            io.vavr.control.Option.ofOptional(Optional.ofNullable(fault)),
+            false,
+            reef);
     if (setup.names().distinct().size() < setup.names().size()
         || !setup.names().forAll(name -> name.matches("[\\w-]{1,64}"))) {
       throw new UserError(

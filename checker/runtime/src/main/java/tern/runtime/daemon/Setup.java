@@ -35,6 +35,7 @@ import tern.runtime.wire.WireException;
 /// @param fault the contract violation to inject into each rank's host, if any
 /// @param unmounts whether clients may unmount; only then does a client count the cap messages that
 ///   it receives from each rank
+/// @param reef whether the processes behave as in Ceph Reef instead of Nautilus
 public record Setup(
     Shape shape,
     TreeSet<KillPoint> kills,
@@ -43,8 +44,9 @@ public record Setup(
     int slowDisk,
     int port,
     Option<Fault> fault,
-    boolean unmounts) {
-  /// Creates the configuration of a run in which no client unmounts.
+    boolean unmounts,
+    boolean reef) {
+  /// Creates the configuration of a run of Nautilus in which no client unmounts.
   public Setup(
       Shape shape,
       TreeSet<KillPoint> kills,
@@ -53,7 +55,7 @@ public record Setup(
       int slowDisk,
       int port,
       Option<Fault> fault) {
-    this(shape, kills, repairs, led, slowDisk, port, fault, false);
+    this(shape, kills, repairs, led, slowDisk, port, fault, false, false);
   }
 
   /// The largest number of dirfrags for which a run is verified after every step. To verify a step,
@@ -65,12 +67,13 @@ public record Setup(
   /// limit how often events such as crashes may occur.
   public Model model() {
     return Model.of(
-        shape,
-        kills,
-        Vector.of(Budget.Kind.values())
-            .foldLeft(Budget.NONE, (all, kind) -> all.with(kind, Integer.MAX_VALUE))
-            .with(Budget.Kind.UNMOUNTS, unmounts ? Integer.MAX_VALUE : 0),
-        repairs);
+            shape,
+            kills,
+            Vector.of(Budget.Kind.values())
+                .foldLeft(Budget.NONE, (all, kind) -> all.with(kind, Integer.MAX_VALUE))
+                .with(Budget.Kind.UNMOUNTS, unmounts ? Integer.MAX_VALUE : 0),
+            repairs)
+        .withReef(reef);
   }
 
   /// Whether the run is small enough to be verified after every step: its initial tree has at most

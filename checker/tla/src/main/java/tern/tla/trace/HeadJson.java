@@ -24,7 +24,7 @@ final class HeadJson {
       List.of(FORMAT, "model", "protocol", "repairs", "set", "violates", "revision");
 
   /// The valid values of the key `protocol`.
-  private static final List<String> PROTOCOLS = List.of("seed", "sound");
+  private static final List<String> PROTOCOLS = List.of("seed", "sound", "reef");
 
   private HeadJson() {}
 

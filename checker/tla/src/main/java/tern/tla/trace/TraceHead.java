@@ -12,7 +12,8 @@ import tern.tla.UserError;
 /// The header of a trace: the model and the settings that produced it.
 ///
 /// @param model the model, or null if the file does not name one
-/// @param protocol `seed` (unrepaired) or `sound` (repaired), or null if the file does not name one
+/// @param protocol `seed` (Nautilus), `sound` (Nautilus with all repairs) or `reef`, or null if the
+///   file does not name one
 /// @param repairs the repairs that are enabled in addition to the protocol's
 /// @param set the constants that differ from the model's, as given with `--set`
 /// @param violates the property that the trace violates or the assertion that it fails, or null if

@@ -55,7 +55,7 @@ public record Coverage(Map<Protocol, Map<String, Reached>> reached) {
             threads, Thread.ofPlatform().daemon().name("coverage-", 1).factory());
     try {
       var pending = new EnumMap<Protocol, Map<String, Future<Reached>>>(Protocol.class);
-      for (var protocol : Protocol.values()) {
+      for (var protocol : Protocol.USUAL) {
         var each = new LinkedHashMap<String, Future<Reached>>();
         for (var file : models) {
           var model = file.model(protocol);

@@ -130,7 +130,7 @@ public record CoverageReport(Coverage coverage, Matrix matrix) {
 
   private TreeSet<Edge> edges() {
     var edges = new TreeSet<Edge>();
-    for (var protocol : Protocol.values()) {
+    for (var protocol : Protocol.USUAL) {
       edges.addAll(coverage.edges(protocol));
     }
     return edges;

@@ -39,7 +39,8 @@ record ShownCommand(List<String> arguments) {
 
   private static final CommandLine TERN = InProcess.commandLine();
   private static final Path SPEC = AllModels.HOME.resolve("spec");
-  private static final Set<String> PROTOCOLS = Set.of("seed", "sound", "nautilus", "repaired");
+  private static final Set<String> PROTOCOLS =
+      Set.of("seed", "sound", "reef", "nautilus", "repaired");
   private static final Set<String> MODELS =
       names(
           Manifest.read(SPEC.resolve("models/manifest.json")).models().stream()

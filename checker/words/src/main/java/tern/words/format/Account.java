@@ -1,6 +1,6 @@
 package tern.words.format;
 
-import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +8,7 @@ import tern.kernel.Repair;
 import tern.tla.config.Config;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.TraceHead;
+import tern.words.codec.ModelCodec;
 import tern.words.why.Ending;
 
 /// A trace with everything that an output format may print about it.
@@ -39,10 +40,10 @@ public record Account(
   static InForce inForce(TraceHead head) {
     boolean all = ALL_REPAIRS.equals(head.protocol());
     var named = new TreeSet<>(head.repairs());
-    return InForce.of(
-        Arrays.stream(Repair.values())
-            .filter(repair -> all || named.contains(repair.toString()))
-            .toList());
+    var repairs = EnumSet.allOf(Repair.class);
+    repairs.removeIf(repair -> !all && !named.contains(repair.toString()));
+    return new InForce(
+        repairs, "reef".equals(head.protocol()) || "TRUE".equals(head.set().get(ModelCodec.REEF)));
   }
 
   /// Returns the name of the trace's model, followed by the name of its protocol variant if known.

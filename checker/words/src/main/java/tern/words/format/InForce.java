@@ -6,15 +6,23 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import tern.kernel.Repair;
+import tern.kernel.cluster.Model;
 
 /// A set of enabled repairs (protocol fixes), with a label for printing. The label lists the
 /// enabled repairs, or the disabled repairs if those are fewer.
-public record InForce(EnumSet<Repair> repairs) {
-  /// Returns an instance in which exactly the given repairs are enabled.
+///
+/// @param reef whether the repairs apply to Ceph Reef instead of Nautilus
+public record InForce(EnumSet<Repair> repairs, boolean reef) {
+  /// Returns the repairs of a model, and the release to which they apply.
+  public static InForce of(Model model) {
+    return new InForce(of(model.repairs()).repairs, model.reef());
+  }
+
+  /// Returns an instance in which exactly the given repairs apply to Nautilus.
   public static InForce of(Iterable<Repair> repairs) {
     var set = EnumSet.noneOf(Repair.class);
     repairs.forEach(set::add);
-    return new InForce(set);
+    return new InForce(set, false);
   }
 
   /// Returns the repairs of the fully repaired protocol (`sound`) in each earlier version of Tern,
@@ -45,22 +53,24 @@ public record InForce(EnumSet<Repair> repairs) {
 
   /// Names this set of repairs in the syntax of `tern diff`. `seed` means no repairs and `sound`
   /// means all of them; `seed+MatchCancel` adds one repair, and `sound-MatchCancel` removes one.
+  /// For Reef, the names are `reef` and `reef+all`.
   public String word() {
     return isMost()
-        ? String.join("-", names("sound", missing()))
-        : String.join("+", names("seed", repairs));
+        ? String.join("-", names(reef ? "reef+all" : "sound", missing()))
+        : String.join("+", names(reef ? "reef" : "seed", repairs));
   }
 
   /// Names this set of repairs for use in a sentence, such as `protocol seed` (no repairs),
   /// `protocol seed with MatchCancel` or `all repairs but MatchCancel`.
   public String words() {
     if (isAll()) {
-      return "protocol sound";
+      return reef ? "protocol reef with all repairs" : "protocol sound";
     }
     if (isMost()) {
-      return "all repairs but " + list(missing());
+      return (reef ? "protocol reef with " : "") + "all repairs but " + list(missing());
     }
-    return "protocol seed" + (repairs.isEmpty() ? "" : " with " + list(repairs));
+    return (reef ? "protocol reef" : "protocol seed")
+        + (repairs.isEmpty() ? "" : " with " + list(repairs));
   }
 
   private static String list(Collection<Repair> repairs) {

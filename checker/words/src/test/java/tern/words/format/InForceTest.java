@@ -10,7 +10,7 @@ import tern.kernel.Repair;
 final class InForceTest {
   private static void assertLabelled(EnumSet<Repair> repairs, String word, String words) {
     assertEquals(
-        List.of(word, words), List.of(new InForce(repairs).word(), new InForce(repairs).words()));
+        List.of(word, words), List.of(InForce.of(repairs).word(), InForce.of(repairs).words()));
   }
 
   @Test

@@ -70,7 +70,7 @@ final class JsonTraceTest {
   void protocolNamesAreCaseInsensitive() {
     assertSame(PLAIN.replace("\"seed\"", "\"Seed\""));
     assertEquals(
-        "t:1: no protocol best; valid names: seed, sound",
+        "t:1: no protocol best; valid names: seed, sound, reef",
         refusal(PLAIN.replace("\"seed\"", "\"best\"")));
   }
 
