@@ -114,6 +114,7 @@ LOCAL AcquireLocks(t, d) ==
        THEN WaitUnpinned(t, d, "SingleAuth", SubtreeRoot(m, Parent[First(unclear)]), Dispatch(d, e.tid, 0))
        ELSE IF wanted # {} THEN AskOwners(held, d, wanted)
        ELSE IF busy # {} THEN WaitFor(held, "Lock", {First(busy)}, Dispatch(d, e.tid, 0))
+       ELSE IF d \in DOMAIN Scatters(m) THEN WaitFor(held, "Scatter", {d}, Dispatch(d, e.tid, 0))
        ELSE IF Blocked(m, d) # {} THEN WaitUnpinned(held, d, "Lock", FirstTried(m, d), Dispatch(d, e.tid, 0))
        ELSE Locked(held, d)
 
@@ -148,11 +149,11 @@ DispatchExport(t, c) ==
 (***************************************************************************)
 DispatchExportDir(r) == /\ RunContext(r, "DispatchExportDir", DispatchExport)
 
-(* Dispatches the exports that wait for the lock on the inode of d,        *)
+(* Dispatches the exports that wait for the lock `on` of the inode of d,   *)
 (* directly and not through the context queue                              *)
 (* (SimpleLock::finish_waiters).                                           *)
-FinishWaiters(t, d) ==
-    LET waits(w) == w.on = "Lock" /\ d \in w.dirs
+FinishWaiters(t, on, d) ==
+    LET waits(w) == w.on = on /\ d \in w.dirs
         woken == SelectSeq(t.mds.waiting, waits)
         others == SelectSeq(t.mds.waiting, LAMBDA w : ~waits(w))
         dispatch(x, w) == Then(x, LAMBDA y : DispatchExport(y, w.context))

@@ -61,6 +61,31 @@ HandleConfChange(r, n) ==
        /\ Act(r, IF ResumeAfterResize THEN MaybeDoQueuedExport(Begin(resized)) ELSE Begin(resized))
 
 (***************************************************************************)
+(* PinSubtree(r, d), UnpinSubtree(r, d)      WHO: balancer                 *)
+(* CEPH: MDBalancer::handle_export_pins                                    *)
+(* The administrator has pinned d to its owner, which makes d the root of  *)
+(* a subtree that does not merge. When the pin is removed, the subtree may *)
+(* merge again. Both wait for the end of a freeze. The pins of the         *)
+(* topology never change, and only they forbid exports.                    *)
+(***************************************************************************)
+LOCAL MayRepin(m, d) == State(m) = "active" /\ d \in Held(m) /\ CanAuthPin(m, d)
+LOCAL IsAux(m, d) == "AUXSUBTREE" \in m.cache[d].state
+
+PinSubtree(r, d) ==
+    LET m == mds[r]
+    IN /\ SpendOptional("repins")
+       /\ MayRepin(m, d) /\ ~IsAux(m, d)
+       /\ d \in DOMAIN Tree.settings.exportPins => ExportPin(d) = r
+       /\ Act(r, AdjustSubtreeAuth(Flag(Begin(m), d, "AUXSUBTREE"), d, Sole(r)))
+
+UnpinSubtree(r, d) ==
+    LET m == mds[r]
+    IN /\ SpendOptional("repins")
+       /\ MayRepin(m, d) /\ IsAux(m, d)
+       /\ d \notin DOMAIN Tree.settings.exportPins
+       /\ Act(r, TrySubtreeMerge(Unflag(Begin(m), d, "AUXSUBTREE"), d))
+
+(***************************************************************************)
 (* AuthPin(r, d), AuthUnpin(r, d)      WHO: a client's request             *)
 (* CEPH: CDir::auth_pin, auth_unpin                                        *)
 (* A request auth-pins d while it works in d, and unpins d when it ends.   *)
@@ -124,7 +149,7 @@ RevocationEnds(d) == d \in Tree.settings.unanswered => EvictUnresponsive
 
 ReleaseLock(r, d) ==
     LET m == mds[r]
-        free == FinishWaiters(Begin([m EXCEPT !.locked = Drop(@, {d})]), d)
+        free == FinishWaiters(Begin([m EXCEPT !.locked = Drop(@, {d})]), "Lock", d)
     IN /\ d \in DOMAIN m.locked
        /\ RevocationEnds(d)
        /\ Act(r, IF m.locked[d] THEN AuthUnpinOn(free, Parent[d]) ELSE free)

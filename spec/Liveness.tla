@@ -28,7 +28,7 @@ LOCAL Message(r, p) ==
        \/ HandleExportNotify(r, p) \/ HandleExportNotifyAck(r, p)
        \/ HandleExportDir(r, p) \/ HandleExportAck(r, p)
        \/ HandleExportFinish(r, p) \/ HandleExportCancel(r, p)
-       \/ HandleDiscover(r, p) \/ HandleDiscoverReply(r, p)
+       \/ HandleDiscover(r, p) \/ HandleDiscoverReply(r, p) \/ HandleDentryLink(r, p)
        \/ HandleCacheExpire(r, p) \/ HandleSnapUpdate(r, p) \/ HandleResolve(r, p)
        \/ HandleTableQuery(r, p) \/ HandleTableQueryReply(r, p)
        \/ HandleGatherCaps(r, p) \/ HandleExportCaps(r, p) \/ HandleExportCapsAck(r, p)
@@ -44,7 +44,7 @@ LOCAL Context(r) ==
     /\ \/ DispatchExportDir(r) \/ ExportFrozen(r)
        \/ ResumeExportDiscover(r) \/ ResumeExportPrep(r)
        \/ RetryDiscover(r) \/ RetryDiscoverPath(r) \/ RetrySlaveAuthPin(r)
-       \/ RetryExportDir(r) \/ RetryRequest(r) \/ RetryCapRelease(r)
+       \/ RetryExportDir(r) \/ RetryRequest(r) \/ RetryCapRelease(r) \/ EndLookUp(r)
 
 LOCAL JournalStep(r) ==
     /\ mds[r].journal # <<>>
@@ -62,7 +62,9 @@ LOCAL ClientStep(r) ==
     \/ \E c \in Clients : HandleClientReconnect(r, c) \/ ReconnectTick(r, c) \/ ClientReconnect(c, r)
     \/ \E c \in Clients : ClientHandleSession(c, r) \/ ClientHandleCaps(c, r) \/ DropCall(c, r)
 
-LOCAL Request(r) == \E d \in Dirs : AuthUnpin(r, d) \/ ReleaseLock(r, d) \/ DirCommitted(r, d)
+LOCAL Request(r) ==
+    \/ \E d \in Dirs : AuthUnpin(r, d) \/ ReleaseLock(r, d) \/ DirCommitted(r, d)
+    \/ \E d \in DOMAIN Scatters(mds[r]), p \in Ranks : ScatterAcked(r, d, p)
 
 (* Weak fairness: a source that stays enabled keeps taking steps. Each     *)
 (* formula is WF_vars of the source's steps, with ENABLED written out as   *)

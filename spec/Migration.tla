@@ -90,10 +90,12 @@
 (*   Dispatching, Exporting, Finishing,     the exporter                   *)
 (*   Cancelling                                                            *)
 (*   RemotePinning                          its auth pins at other ranks   *)
+(*   Scattering                             its wait for a scatter lock    *)
 (*   ExportQueue, Splitting, Emptying       how much it exports at a time  *)
 (*   Importing, Taking, Reversing           the importer                   *)
 (*   Bystander                              other holders of a replica     *)
 (*   Discovery, Trimming                    getting and dropping replicas  *)
+(*   Replicating                            look-ups and new directories   *)
 (*   EarlyTrimming                          trims that end a migration     *)
 (*   Monitor, MdsMap, Stopping              cluster maps, and clean stops  *)
 (*   Sessions, Reconnecting, Clients,       clients and their caps         *)
@@ -109,7 +111,8 @@
 (*   Environment                            the balancer, client requests  *)
 (*   Authority, Freezing, Journal, Network  shared operators               *)
 (***************************************************************************)
-EXTENDS Environment, Bystander, Booting, Blacklisting, Renaming, Snapshots, EarlyTrimming
+EXTENDS Environment, Bystander, Booting, Blacklisting, Renaming, Snapshots, EarlyTrimming,
+        Scattering, Replicating
 
 ---------------------------------------------------------------------------
 (* The initial state follows the topology Tree (see module Shapes). *)
@@ -184,7 +187,9 @@ LOCAL FirstBudget ==
                    queued |-> MaxQueued, clears |-> MaxClears, resizes |-> MaxResizes,
                    empties |-> MaxEmpties, errors |-> MaxErrors, requests |-> MaxRequests,
                    gone |-> MaxGone, resets |-> MaxResets, gathers |-> MaxGathers]
-        optional == [unmounts |-> MaxUnmounts, blacklists |-> MaxBlacklists, snapshots |-> MaxSnapshots]
+        optional == [unmounts |-> MaxUnmounts, blacklists |-> MaxBlacklists, snapshots |-> MaxSnapshots,
+                     scatters |-> MaxScatters, lookups |-> MaxLookups, mkdirs |-> MaxMkdirs,
+                     repins |-> MaxRepins]
         add(all, what) == WithOptionalField(all, what, optional[what], 0)
     IN FoldSet(add, always, DOMAIN optional)
 
@@ -237,6 +242,8 @@ Protocol ==
     \/ \E r \in Ranks : RetryDiscover(r)
     \/ \E r \in Ranks, p \in Ranks : HandleDiscoverReply(r, p)
     \/ \E r \in Ranks : RetryDiscoverPath(r)
+    \/ \E r \in Ranks : EndLookUp(r)
+    \/ \E r \in Ranks, p \in Ranks : HandleDentryLink(r, p)
     \/ \E r \in Ranks, p \in Ranks : HandleCacheExpire(r, p)
     \/ \E r \in Ranks, p \in Ranks : HandleSnapUpdate(r, p)
     \/ \E r \in Ranks, p \in Ranks : HandleSlaveAuthPin(r, p)
@@ -266,6 +273,7 @@ Protocol ==
     \/ \E r \in Ranks, d \in Dirs : AuthUnpin(r, d)
     \/ \E r \in Ranks, d \in Dirs : ReleaseLock(r, d)
     \/ \E r \in Ranks, d \in Dirs : DirCommitted(r, d)
+    \/ \E r \in Ranks, d \in Dirs, p \in Ranks : ScatterAcked(r, d, p)
     \/ \E r \in Ranks, c \in Clients : HandleClientSession(r, c)
     \/ \E r \in Ranks, c \in Clients : HandleAccept(r, c)
     \/ \E r \in Ranks, c \in Clients : FindIdleSessions(r, c)
@@ -318,6 +326,12 @@ Environment ==
     \/ \E r \in Ranks, d \in Dirs : GatherCaps(r, d)
     \/ \E r \in Ranks : ReissueCaps(r)
     \/ \E r \in Ranks, d \in Dirs : SendSnapUpdate(r, d)
+    \/ \E r \in Ranks, d \in Dirs, p \in Ranks : ScatterLock(r, d, p)
+    \/ \E r \in Ranks, d \in Dirs : LookUpInode(r, d)
+    \/ \E r \in Ranks, d \in Dirs : LookUpDirfrag(r, d)
+    \/ \E r \in Ranks, d \in Dirs, p \in Ranks : SendDentryLink(r, d, p)
+    \/ \E r \in Ranks, d \in Dirs : PinSubtree(r, d)
+    \/ \E r \in Ranks, d \in Dirs : UnpinSubtree(r, d)
 
 (* Faults. A failure is two steps in either order: the daemon halts, and   *)
 (* the monitor marks it as failed. After either step the other is weakly   *)

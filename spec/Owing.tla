@@ -19,7 +19,7 @@ OwesMap(r) == (maps[r] # <<>> /\ Idle(r)) \/ (Unbooted(r) /\ Alive)
 OwesFlush(r) == mds[r].flushes # {} /\ Idle(r)
 OwesRequest(r) ==
     /\ Idle(r)
-    /\ \/ mds[r].clientPins # {} \/ mds[r].uncommitted # {}
+    /\ \/ mds[r].clientPins # {} \/ mds[r].uncommitted # {} \/ Scatters(mds[r]) # Empty
        \/ \E d \in DOMAIN mds[r].locked : RevocationEnds(d)
 
 OwesTick(r) ==

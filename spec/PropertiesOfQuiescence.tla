@@ -77,13 +77,14 @@ QuietViewInv ==
                /\ d \in Held(mds[auth[1]]) /\ mds[auth[1]].cache[d].auth
 
 (* In a quiescent state, no subtree root has the same authority as its     *)
-(* parent, except the auxiliary subtrees that mds_thrash_exports creates.  *)
+(* parent, except the auxiliary subtrees that export pins and              *)
+(* mds_thrash_exports create.                                              *)
 (* Without it: the subtree map grows with every migration.                 *)
 QuietSubtreesInv ==
     Quiet =>
         \A r \in Up_ : \A d \in Held(mds[r]) \ {Root} :
             mds[r].cache[d].dirAuth = InodeAuthority(mds[r], d) =>
-                Tree.settings.thrashExports /\ "AUXSUBTREE" \in mds[r].cache[d].state
+                (Tree.settings.thrashExports \/ MaxRepins > 0) /\ "AUXSUBTREE" \in mds[r].cache[d].state
 
 (* Whether m is a later incarnation that has not sent a rejoin to every    *)
 (* other rank. That happens if either of the two was started after a stop. *)

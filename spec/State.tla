@@ -39,6 +39,10 @@ MaxResets == 0      \* client connections that break and lose a flush
 MaxUnmounts == 0    \* clients that unmount
 MaxBlacklists == 0  \* clients that are blacklisted
 MaxSnapshots == 0   \* snapshots, each announced to all ranks
+MaxScatters == 0    \* answers of a rank that the scatter lock of an export needs
+MaxLookups == 0     \* look-ups that belong to no migration
+MaxMkdirs == 0      \* new directories that are sent to a holder of their parent
+MaxRepins == 0      \* export pins to a directory's owner that are set or removed
 
 KillExportAt == 0   \* the kill point at which an exporter dies: mds_kill_export_at; 0 for none
 KillImportAt == 0   \* the kill point at which an importer dies: mds_kill_import_at; 0 for none
@@ -347,9 +351,14 @@ NoSessions ==
 (*                   request ends                                          *)
 (*   granted         the pins that requests of other ranks have here:      *)
 (*                   [rank, tid, dir]                                      *)
+(*   scatters        optional: dirfrag -> the ranks whose answer a scatter *)
+(*                   lock of its inode needs; see module Scattering        *)
 (***************************************************************************)
 NoRemote == [pinned |-> Empty, asked |-> {}, waitingOnSlave |-> {}, aborted |-> FALSE]
 NoRequests == [aborted |-> Empty, granted |-> {}]
+
+Scatters(m) == OptionalField(m.remoteRequests, "scatters", Empty)
+Unanswered(m, d) == OptionalField(Scatters(m), d, {})
 
 (* Whether a request that outlives its export keeps d in the cache: as the *)
 (* root of its subtree, or as an inode that it has asked to pin.           *)

@@ -96,7 +96,7 @@ WakeAll(t, on) == Strike(t, LAMBDA w : IF w.on = on THEN w.dirs ELSE {})
 
 (* The dirfrag in which Ceph stores a waiter. For a dentry, an inode or a  *)
 (* lock it is the parent of d.                                             *)
-Site(on, d) == IF on \in {"Dentry", "Dir", "Lock"} THEN Parent[d] ELSE d
+Site(on, d) == IF on \in {"Dentry", "Dir", "Lock", "Scatter"} THEN Parent[d] ELSE d
 
 (* Makes the waiters in d wait for d to unfreeze instead                   *)
 (* (CDir::take_waiting during an import).                                  *)

@@ -38,4 +38,7 @@ public sealed interface Context {
   /// Sends a request for replicas that was put off while the authority of `dir` was ambiguous.
   /// Ceph: `C_MDC_RetryDiscoverPath2`.
   record RetryDiscoverPath(Dir dir, Dir want) implements Context {}
+
+  /// Ends a look-up of `dir` that belongs to no migration. Ceph: `C_MDS_RetryRequest`.
+  record EndLookUp(Dir dir) implements Context {}
 }

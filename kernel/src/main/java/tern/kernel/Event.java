@@ -177,6 +177,12 @@ public sealed interface Event {
   /// ambiguous. Ceph: `C_MDC_RetryDiscoverPath2`.
   record RetryDiscoverPath(Rank r) implements RunsContext {}
 
+  /// The wait of a look-up that belongs to no migration is over. Ceph: `C_MDS_RetryRequest`.
+  record EndLookUp(Rank r) implements RunsContext {}
+
+  /// A rank receives a replica of a new directory's inode. Ceph: `MDCache::handle_dentry_link`.
+  record HandleDentryLink(Rank r, Rank p) implements Delivery {}
+
   /// A rank learns that another rank has dropped a replica. Ceph: `MDCache::handle_cache_expire`.
   record HandleCacheExpire(Rank r, Rank p) implements Delivery {}
 
@@ -280,6 +286,10 @@ public sealed interface Event {
   /// The dentry of a new directory is committed, so that the directory can be exported. Ceph:
   /// `CDir::WAIT_CREATED`.
   record DirCommitted(Rank r, Dir d) implements AtRank {}
+
+  /// A rank receives the answer of rank `p` that a scatter lock of the inode of `d` needs. Ceph:
+  /// `Locker::handle_file_lock`.
+  record ScatterAcked(Rank r, Dir d, Rank p) implements AtRank {}
 
   /// A rank receives a client's request to open or close its session, or its acknowledgement of a
   /// flush. Ceph: `Server::handle_client_session`.
@@ -451,6 +461,30 @@ public sealed interface Event {
   /// A rank announces a new, durable snapshot of a directory to all other ranks. Ceph:
   /// `MDCache::send_snap_update`.
   record SendSnapUpdate(Rank r, Dir d) implements AtRank, Environment {}
+
+  /// A scatter lock of the inode of `d` needs an answer from rank `p` before an export can take it.
+  /// If `p` is `r`, the lock waits for the rank's own clients or journal. Ceph:
+  /// `Locker::scatter_mix`.
+  record ScatterLock(Rank r, Dir d, Rank p) implements AtRank, Environment {}
+
+  /// A client request needs an inode that the rank has not cached. Ceph: `MDCache::path_traverse`.
+  record LookUpInode(Rank r, Dir d) implements AtRank, Environment {}
+
+  /// A client request, or a rank that has just started, needs a dirfrag that the rank has not
+  /// cached. Ceph: `MDCache::open_remote_dirfrag`.
+  record LookUpDirfrag(Rank r, Dir d) implements AtRank, Environment {}
+
+  /// A rank sends the inode of the new directory `d` to rank `p`. Ceph:
+  /// `MDCache::send_dentry_link`.
+  record SendDentryLink(Rank r, Dir d, Rank p) implements AtRank, Environment {}
+
+  /// An export pin to the owner of `d` makes it a subtree of its own. Ceph:
+  /// `MDBalancer::handle_export_pins`.
+  record PinSubtree(Rank r, Dir d) implements AtRank, Environment {}
+
+  /// The subtree `d` may merge again, because its export pin has been removed. Ceph:
+  /// `MDBalancer::handle_export_pins`.
+  record UnpinSubtree(Rank r, Dir d) implements AtRank, Environment {}
 
   /// A rank's daemon crashes and loses everything that is not in its journal. Ceph:
   /// `MDSDaemon::respawn`.

@@ -8,7 +8,9 @@ import tern.kernel.cache.Snapshots;
 import tern.kernel.cache.Trimming;
 import tern.kernel.environment.RemotePins;
 import tern.kernel.environment.Renaming;
+import tern.kernel.environment.Replicating;
 import tern.kernel.environment.Requests;
+import tern.kernel.environment.Scattering;
 import tern.kernel.environment.Waits;
 import tern.kernel.environment.Wishes;
 import tern.kernel.exporting.Cancel;
@@ -109,6 +111,9 @@ public final class Kernel {
           turn.receive(e, input, Message.MDiscoverReply.class, Discovery::handleDiscoverReply);
       case Event.RetryDiscoverPath _ ->
           turn.runContext(Context.RetryDiscoverPath.class, Discovery::retryDiscoverPath);
+      case Event.EndLookUp _ -> turn.runContext(Context.EndLookUp.class, Replicating::endLookUp);
+      case Event.HandleDentryLink e ->
+          turn.receive(e, input, Message.MDentryLink.class, Replicating::handleDentryLink);
       case Event.HandleCacheExpire e ->
           turn.receive(e, input, Message.MCacheExpire.class, Trimming::handleCacheExpire);
       case Event.HandleSnapUpdate e ->
@@ -151,6 +156,7 @@ public final class Kernel {
       case Event.AuthUnpin(_, var d) -> Requests.authUnpin(turn, d);
       case Event.ReleaseLock(_, var d) -> Requests.releaseLock(turn, d);
       case Event.DirCommitted(_, var d) -> Requests.dirCommitted(turn, d);
+      case Event.ScatterAcked(_, var d, var p) -> Scattering.scatterAcked(turn, d, p);
       case Event.HandleClientSession e -> turn.hear(e, input, Sessions::handleClientSession);
       case Event.HandleAccept e -> turn.hear(e, input, Sessions::handleAccept);
       case Event.FindIdleSessions(_, var c) -> Sessions.findIdleSessions(turn, c, input);
@@ -197,6 +203,12 @@ public final class Kernel {
       case Event.GatherCaps(_, var d) -> CapExports.gatherCaps(turn, d);
       case Event.ReissueCaps _ -> RejoinedCaps.reissueCaps(turn);
       case Event.SendSnapUpdate(_, var d) -> Snapshots.sendSnapUpdate(turn, d);
+      case Event.ScatterLock(_, var d, var p) -> Scattering.scatterLock(turn, d, p);
+      case Event.LookUpInode(_, var d) -> Replicating.lookUpInode(turn, d);
+      case Event.LookUpDirfrag(_, var d) -> Replicating.lookUpDirfrag(turn, d);
+      case Event.SendDentryLink(_, var d, var p) -> Replicating.sendDentryLink(turn, d, p);
+      case Event.PinSubtree(_, var d) -> Wishes.pinSubtree(turn, d);
+      case Event.UnpinSubtree(_, var d) -> Wishes.unpinSubtree(turn, d);
       case Event.StartSegment _ -> Segment.startSegment(turn);
       case Event.Halt _ -> Halting.halt(turn, input);
       case Event.SurviveJournal _ -> Halting.surviveJournal(turn);

@@ -575,4 +575,17 @@ public sealed interface Message {
       return new MMDSOpenInoReply(epoch, sender, receiver, dir, found, hint);
     }
   }
+
+  /// A replica of the inode of the new directory `dir`, for a rank that has looked for its name.
+  record MDentryLink(int epoch, int sender, int receiver, Dir dir) implements Message {
+    /// Creates an unsent message, whose epoch and incarnations are still 0.
+    public MDentryLink(Dir dir) {
+      this(0, 0, 0, dir);
+    }
+
+    @Override
+    public MDentryLink stamped(int epoch, int sender, int receiver) {
+      return new MDentryLink(epoch, sender, receiver, dir);
+    }
+  }
 }

@@ -176,7 +176,7 @@ public record Step(
     return strike(w ->
         switch (w.on()) {
           case Map, Active, Connection -> TreeSet.empty();
-          case Frozen, Unfreeze, SingleAuth, Dentry, Dir, Lock, Created ->
+          case Frozen, Unfreeze, SingleAuth, Dentry, Dir, Lock, Scatter, Created ->
               w.dirs().filter(x -> site(w.on(), x).equals(d));
         });
   }
@@ -206,7 +206,7 @@ public record Step(
           w.dirs().exists(x -> site(w.on(), x).equals(d))
               ? new Waiter(Waiter.On.Unfreeze, TreeSet.of(d), w.context())
               : w;
-      case Frozen, Unfreeze, Dir, Lock, Map, Created, Active, Connection -> w;
+      case Frozen, Unfreeze, Dir, Lock, Scatter, Map, Created, Active, Connection -> w;
     };
   }
 
@@ -230,7 +230,7 @@ public record Step(
   /// lock, and otherwise `d` itself. TLA+: `Site`.
   private Dir site(Waiter.On on, Dir d) {
     return switch (on) {
-      case Dentry, Dir, Lock -> tree().parentOf(d);
+      case Dentry, Dir, Lock, Scatter -> tree().parentOf(d);
       case Frozen, Unfreeze, SingleAuth, Map, Created, Active, Connection -> d;
     };
   }

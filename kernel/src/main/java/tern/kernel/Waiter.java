@@ -32,7 +32,9 @@ public record Waiter(On on, @With TreeSet<Dir> dirs, Context context) {
     /// This rank is active. Ceph: `MDSRank::wait_for_active`.
     Active,
     /// A client that has no session connects. Ceph: `MDSRank::wait_for_any_client_connection`.
-    Connection
+    Connection,
+    /// The inode's scatter locks can be write-locked. Ceph: `SimpleLock::WAIT_STABLE`.
+    Scatter
   }
 
   /// Whether this waiter still waits for the condition `what` at dirfrag `d`.

@@ -50,6 +50,12 @@ public record Scene(Model model, Cluster cluster) {
     return new Scene(model, Cluster.initial(model));
   }
 
+  /// Returns the initial state of a built-in shape whose budget also allows events of `kind`.
+  public static Scene allowing(Budget.Kind kind, String shape) {
+    var model = Model.of(Shapes.named(shape), PLENTY.with(kind, 9), TreeSet.empty());
+    return new Scene(model, Cluster.initial(model));
+  }
+
   /// Applies the events in order, and fails the test if one is disabled.
   public Scene then(Event... events) {
     return Vector.of(events).foldLeft(this, Scene::after);

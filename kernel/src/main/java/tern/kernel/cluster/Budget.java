@@ -33,6 +33,10 @@ import tern.kernel.Event;
 /// @param unmounts clients that unmount
 /// @param blacklists clients that are blacklisted
 /// @param snapshots snapshots, which are announced to all ranks
+/// @param scatters answers of a rank that the scatter lock of an export needs
+/// @param lookups look-ups that belong to no migration
+/// @param mkdirs new directories that are sent to a holder of their parent
+/// @param repins export pins to a directory's owner that are set or removed
 public record Budget(
     int exports,
     int pins,
@@ -57,7 +61,69 @@ public record Budget(
     int gathers,
     int unmounts,
     int blacklists,
-    int snapshots) {
+    int snapshots,
+    int scatters,
+    int lookups,
+    int mkdirs,
+    int repins) {
+
+  /// Creates a budget that allows no waits for scatter locks, look-ups, new directories or changes
+  /// of export pins.
+  public Budget(
+      int exports,
+      int pins,
+      int locks,
+      int waiters,
+      int trims,
+      int stops,
+      int drains,
+      int epochs,
+      int failures,
+      int standbys,
+      int restarts,
+      int segments,
+      int queued,
+      int clears,
+      int resizes,
+      int empties,
+      int errors,
+      int requests,
+      int gone,
+      int resets,
+      int gathers,
+      int unmounts,
+      int blacklists,
+      int snapshots) {
+    this(
+        exports,
+        pins,
+        locks,
+        waiters,
+        trims,
+        stops,
+        drains,
+        epochs,
+        failures,
+        standbys,
+        restarts,
+        segments,
+        queued,
+        clears,
+        resizes,
+        empties,
+        errors,
+        requests,
+        gone,
+        resets,
+        gathers,
+        unmounts,
+        blacklists,
+        snapshots,
+        0,
+        0,
+        0,
+        0);
+  }
 
   /// Creates a budget that allows no unmounts, no blacklisting of clients and no snapshots.
   public Budget(
@@ -137,7 +203,15 @@ public record Budget(
     /// Clients that are blacklisted; see [Budget#blacklists].
     BLACKLISTS,
     /// Snapshots that are announced to all ranks; see [Budget#snapshots].
-    SNAPSHOTS
+    SNAPSHOTS,
+    /// Answers of a rank that the scatter lock of an export needs; see [Budget#scatters].
+    SCATTERS,
+    /// Look-ups that belong to no migration; see [Budget#lookups].
+    LOOKUPS,
+    /// New directories that are sent to a holder of their parent; see [Budget#mkdirs].
+    MKDIRS,
+    /// Export pins to a directory's owner that are set or removed; see [Budget#repins].
+    REPINS
   }
 
   /// The budget that allows no optional action.
@@ -195,6 +269,10 @@ public record Budget(
       case Event.ClientUnmount _ -> Kind.UNMOUNTS;
       case Event.BlacklistClient _ -> Kind.BLACKLISTS;
       case Event.SendSnapUpdate _ -> Kind.SNAPSHOTS;
+      case Event.ScatterLock _ -> Kind.SCATTERS;
+      case Event.LookUpInode _, Event.LookUpDirfrag _ -> Kind.LOOKUPS;
+      case Event.SendDentryLink _ -> Kind.MKDIRS;
+      case Event.PinSubtree _, Event.UnpinSubtree _ -> Kind.REPINS;
     };
   }
 
@@ -225,6 +303,10 @@ public record Budget(
       case UNMOUNTS -> unmounts;
       case BLACKLISTS -> blacklists;
       case SNAPSHOTS -> snapshots;
+      case SCATTERS -> scatters;
+      case LOOKUPS -> lookups;
+      case MKDIRS -> mkdirs;
+      case REPINS -> repins;
     };
   }
 
@@ -266,6 +348,10 @@ public record Budget(
         kind == Kind.GATHERS ? amount : gathers,
         kind == Kind.UNMOUNTS ? amount : unmounts,
         kind == Kind.BLACKLISTS ? amount : blacklists,
-        kind == Kind.SNAPSHOTS ? amount : snapshots);
+        kind == Kind.SNAPSHOTS ? amount : snapshots,
+        kind == Kind.SCATTERS ? amount : scatters,
+        kind == Kind.LOOKUPS ? amount : lookups,
+        kind == Kind.MKDIRS ? amount : mkdirs,
+        kind == Kind.REPINS ? amount : repins);
   }
 }

@@ -6,6 +6,7 @@ import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import io.vavr.control.Option;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import tern.kernel.Context;
 import tern.kernel.Dir;
@@ -97,7 +98,13 @@ public final class Enabled {
         .appendAll(m.state() == MdsMap.State.STOPPING ? shutdown(m) : Vector.empty())
         .appendAll(each(m.clientPins(), d -> new Event.AuthUnpin(r, d)))
         .appendAll(each(m.locked().keysIterator(), d -> new Event.ReleaseLock(r, d)))
-        .appendAll(each(m.uncommitted(), d -> new Event.DirCommitted(r, d)));
+        .appendAll(each(m.uncommitted(), d -> new Event.DirCommitted(r, d)))
+        .appendAll(m.remoteRequests().scatters().isEmpty() ? Vector.empty() : scatterAcks(m));
+  }
+
+  private static Vector<Event.AtRank> scatterAcks(Mds m) {
+    return Vector.ofAll(m.remoteRequests().scatters())
+        .flatMap(it -> it._2.toVector().map(p -> new Event.ScatterAcked(m.rank(), it._1, p)));
   }
 
   private static Vector<Event.AtRank> idle(Rank r, Client c) {
@@ -129,6 +136,7 @@ public final class Enabled {
       case Context.RetryExportDir _ -> new Event.RetryExportDir(r);
       case Context.RetryCapRelease _ -> new Event.RetryCapRelease(r);
       case Context.RetryDiscoverPath _ -> new Event.RetryDiscoverPath(r);
+      case Context.EndLookUp _ -> new Event.EndLookUp(r);
     };
   }
 
@@ -191,6 +199,7 @@ public final class Enabled {
       case Message.MDiscoverReply _ -> new Event.HandleDiscoverReply(r, p);
       case Message.MCacheExpire _ -> new Event.HandleCacheExpire(r, p);
       case Message.MMDSSnapUpdate _ -> new Event.HandleSnapUpdate(r, p);
+      case Message.MDentryLink _ -> new Event.HandleDentryLink(r, p);
       case Message.MMDSSlaveAuthPin _ -> new Event.HandleSlaveAuthPin(r, p);
       case Message.MMDSSlaveAuthPinAck _ -> new Event.HandleSlaveAuthPinAck(r, p);
       case Message.MGatherCaps _ -> new Event.HandleGatherCaps(r, p);
@@ -395,6 +404,22 @@ public final class Enabled {
               .appendAll(each(m.inodes().keySet(), d -> new Event.TrimInode(r, d)))
               .appendAll(each(m.cache().keySet(), d -> new Event.TrimEmptyImport(r, d)));
     }
+    if (budget.scatters() > 0) {
+      all = all.appendAll(eachWithPeer(m, (d, p) -> new Event.ScatterLock(r, d, p)));
+    }
+    if (budget.lookups() > 0) {
+      all =
+          all.appendAll(each(rules.tree().parent().keySet(), d -> new Event.LookUpInode(r, d)))
+              .appendAll(each(m.inodes().keySet(), d -> new Event.LookUpDirfrag(r, d)));
+    }
+    if (budget.mkdirs() > 0) {
+      all = all.appendAll(eachWithPeer(m, (d, p) -> new Event.SendDentryLink(r, d, p)));
+    }
+    if (budget.repins() > 0) {
+      all =
+          all.appendAll(each(m.cache().keySet(), d -> new Event.PinSubtree(r, d)))
+              .appendAll(each(m.cache().keySet(), d -> new Event.UnpinSubtree(r, d)));
+    }
     return budget.segments() > 0 ? all.append(new Event.StartSegment(r)) : all;
   }
 
@@ -434,6 +459,12 @@ public final class Enabled {
   private static Vector<Event.AtMonitor> untargeted(MdsMap map, Rank r) {
     var missing = map.state().keySet().diff(map.targetsOf(r)).remove(r);
     return missing.toVector().map(p -> new Event.PublishTarget(r, p));
+  }
+
+  private static Vector<Event.AtRank> eachWithPeer(
+      Mds m, BiFunction<Dir, Rank, Event.AtRank> event) {
+    return Vector.ofAll(m.map().state().keySet())
+        .flatMap(p -> each(m.cache().keySet(), d -> event.apply(d, p)));
   }
 
   private static Vector<Event.AtRank> each(

@@ -7,6 +7,10 @@ import tern.kernel.Repair;
 import tern.kernel.Rules;
 import tern.kernel.Transition;
 import tern.kernel.Turn;
+import tern.kernel.cache.Authority;
+import tern.kernel.cache.DirAuth;
+import tern.kernel.cache.Dirfrag.Flag;
+import tern.kernel.cache.Freezing;
 import tern.kernel.cache.Trimming;
 import tern.kernel.exporting.Dispatch;
 import tern.kernel.exporting.EmptyImport;
@@ -60,6 +64,38 @@ public final class Wishes {
               ? Queueing.maybeDoQueuedExport(resized)
               : resized;
         });
+  }
+
+  /// Makes `d` the root of a subtree that does not merge, because the administrator has pinned it
+  /// to its owner. TLA+: `PinSubtree`. Ceph: `MDBalancer::handle_export_pins`.
+  public static Transition pinSubtree(Turn turn, Dir d) {
+    var pin = turn.rules().settings().exportPins().get(d);
+    return mayRepin(turn, d)
+        .when("~IsAux(m, d)", m -> !m.dirfrag(d).state().contains(Flag.AUXSUBTREE))
+        .when(
+            "d \\in DOMAIN Tree.settings.exportPins => ExportPin(d) = r",
+            m -> pin.forAll(m.rank()::equals))
+        .act(t ->
+            Authority.adjustSubtreeAuth(
+                t.with(m -> m.withDirfrag(d, f -> f.flag(Flag.AUXSUBTREE))),
+                d,
+                DirAuth.sole(t.mds().rank())));
+  }
+
+  /// Lets the subtree `d` merge again, because the administrator has removed its pin. TLA+:
+  /// `UnpinSubtree`. Ceph: `MDBalancer::handle_export_pins`.
+  public static Transition unpinSubtree(Turn turn, Dir d) {
+    var pin = turn.rules().settings().exportPins().get(d);
+    return mayRepin(turn, d)
+        .when("IsAux(m, d)", m -> m.dirfrag(d).state().contains(Flag.AUXSUBTREE))
+        .when("d \\notin DOMAIN Tree.settings.exportPins", _ -> pin.isEmpty())
+        .act(t ->
+            Authority.trySubtreeMerge(
+                t.with(m -> m.withDirfrag(d, f -> f.unflag(Flag.AUXSUBTREE))), d));
+  }
+
+  private static Turn mayRepin(Turn turn, Dir d) {
+    return active(turn).when("MayRepin(m, d)", m -> m.holds(d) && Freezing.canAuthPin(m, d));
   }
 
   /// Makes the rank read-only after a refused write, so that it starts no further export or import.

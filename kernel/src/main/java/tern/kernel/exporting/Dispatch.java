@@ -55,7 +55,12 @@ public final class Dispatch {
   /// They run in this step, without passing through the queue of continuations. Only exports wait
   /// for locks. TLA+: `FinishWaiters`. Ceph: `SimpleLock::finish_waiters`.
   public static Step finishWaiters(Step t, Dir d) {
-    var parts = t.mds().waiting().partition(w -> w.waits(On.Lock, d));
+    return finishWaiters(t, On.Lock, d);
+  }
+
+  /// Retries the exports that wait for the lock `on` of the inode of `d`, in this step.
+  public static Step finishWaiters(Step t, On on, Dir d) {
+    var parts = t.mds().waiting().partition(w -> w.waits(on, d));
     return parts._1.foldLeft(
         t.with(m -> m.withWaiting(parts._2)),
         (x, w) -> x.then(y -> dispatchExportDir(y, (Context.DispatchExportDir) w.context())));
@@ -169,6 +174,10 @@ public final class Dispatch {
           (x, remote) -> x.with(m -> m.withExport(d, pinned.withRemote(remote))));
     }
     var busy = Locks.blocked(t, d);
+    boolean scatters = t.mds().remoteRequests().scatters().containsKey(d);
+    if (scatters && Locks.mustPin(t, d, busy).isEmpty()) {
+      return held.waitFor(On.Scatter, TreeSet.of(d), again(d, e, 0));
+    }
     if (busy.isEmpty()) {
       return locked(held, d, pinned);
     }

@@ -244,7 +244,7 @@ public final class Invariants {
           inv(
               "QuietSubtreesInv",
               "In a quiescent state, no subtree root has the same authority as its parent, "
-                  + "except the auxiliary subtrees that mds_thrash_exports creates.",
+                  + "except the auxiliary subtrees that export pins and mds_thrash_exports create.",
               "the subtree map grows with every migration.",
               quiet(QuietInvariants::hasMerged, QuietInvariants::quietSubtreesInv)),
           inv(

@@ -90,7 +90,7 @@ public final class QuietInvariants {
   }
 
   /// In a quiescent state, no subtree root has the same authority as its parent, except the
-  /// auxiliary subtrees that mds_thrash_exports creates.
+  /// auxiliary subtrees that export pins and mds_thrash_exports create.
   ///
   /// Without it: the subtree map grows with every migration.
   static boolean quietSubtreesInv(Model model, TreeMap<Rank, Boolean> merged) {
@@ -106,7 +106,7 @@ public final class QuietInvariants {
             .forAll(held ->
                 held._1.equals(Dir.ROOT)
                     || !held._2.isSubtreeRoot()
-                    || (model.rules().settings().thrashExports()
+                    || ((model.rules().settings().thrashExports() || model.bounds().repins() > 0)
                         && held._2.state().contains(Dirfrag.Flag.AUXSUBTREE))
                     || !held._2.dirAuth().equals(Authority.inodeAuthority(tree, m, held._1)));
   }

@@ -16,11 +16,29 @@ import tern.kernel.Rank;
 ///
 /// @param aborted this rank's requests that have outlived their export, by attempt id
 /// @param granted the auth pins granted to other ranks' exports
+/// @param scatters the ranks whose answer a scatter lock needs before an export can take it, by the
+///   dirfrag of the lock's inode
 public record RemoteRequests(
     @With(PACKAGE) TreeMap<Integer, AbortedRequest> aborted,
-    @With(PRIVATE) TreeSet<Grant> granted) {
+    @With(PRIVATE) TreeSet<Grant> granted,
+    @With(PRIVATE) TreeMap<Dir, TreeSet<Rank>> scatters) {
   /// The value with no requests. TLA+: `NoRequests`.
   public static final RemoteRequests NONE = new RemoteRequests(TreeMap.empty(), TreeSet.empty());
+
+  /// Creates the records of a rank whose scatter locks need no answer.
+  public RemoteRequests(TreeMap<Integer, AbortedRequest> aborted, TreeSet<Grant> granted) {
+    this(aborted, granted, TreeMap.empty());
+  }
+
+  /// Returns the ranks whose answer a scatter lock of the inode of `d` needs. TLA+: `Unanswered`.
+  public TreeSet<Rank> unanswered(Dir d) {
+    return scatters.getOrElse(d, TreeSet.empty());
+  }
+
+  /// Returns a copy with another value of [#unanswered] for `d`.
+  public RemoteRequests withUnanswered(Dir d, TreeSet<Rank> ranks) {
+    return withScatters(ranks.isEmpty() ? scatters.remove(d) : scatters.put(d, ranks));
+  }
 
   /// Whether an aborted request keeps the subtree root `d` in the cache. TLA+: `KeepsDirfrag`.
   public boolean keepsDirfrag(Dir d) {

@@ -11,10 +11,6 @@ import tern.kernel.cluster.Budget.Kind;
 final class Budgets {
   private static final List<Kind> KINDS = List.of(Kind.values());
 
-  /// A budget that allows every kind of optional event.
-  static final Budget ONE_OF_EACH =
-      KINDS.stream().reduce(Budget.NONE, (budget, kind) -> budget.with(kind, 1), (_, last) -> last);
-
   private Budgets() {}
 
   static List<Integer> amounts(Budget budget) {

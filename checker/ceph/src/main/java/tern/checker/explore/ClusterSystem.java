@@ -55,19 +55,14 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   /// the kinds with a non-zero count in this budget.
   private final Budget possible;
 
-  public ClusterSystem(Model model) {
-    this(model, Budgets.ONE_OF_EACH);
-  }
-
-  /// Returns a system that is faster to explore than `new ClusterSystem(model)` and has the same
-  /// state graph. It does not generate the kinds of optional event that the model's bounds forbid
-  /// entirely.
+  /// Returns `new ClusterSystem(model)`, which generates no kind of optional event that the model's
+  /// bounds forbid entirely.
   public static ClusterSystem withinBounds(Model model) {
-    return new ClusterSystem(model, model.bounds());
+    return new ClusterSystem(model);
   }
 
-  private ClusterSystem(Model model, Budget possible) {
-    this.possible = possible;
+  public ClusterSystem(Model model) {
+    this.possible = model.bounds();
     this.model = model;
     this.ranks = model.shape().allRanks().toJavaList();
     this.initial = Cluster.initial(model);

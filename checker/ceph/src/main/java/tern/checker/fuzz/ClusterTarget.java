@@ -29,8 +29,7 @@ public final class ClusterTarget implements Target {
   public ClusterTarget(
       Model model, List<Question<Cluster, Member>> questions, @Nullable Census census) {
     this.model = model;
-    this.walker =
-        new Walker<>(ClusterSystem.withinBounds(model), questions, names.outline(), census);
+    this.walker = new Walker<>(new ClusterSystem(model), questions, names.outline(), census);
   }
 
   /// Creates a target that checks only the property with this name.

@@ -49,7 +49,7 @@ public final class FaultyTarget implements Target {
     this.model = model;
     int ranks = model.shape().ranks();
     var system =
-        Unreliable.of(ClusterSystem.withinBounds(model), times, faults.toArray(Fault[]::new))
+        Unreliable.of(new ClusterSystem(model), times, faults.toArray(Fault[]::new))
             .on(link -> link.from() < ranks && link.to() < ranks);
     var plain = names.outline();
     var outline =

@@ -64,6 +64,7 @@ public enum FairSource {
       case Event.AuthUnpin(var r, _) -> at(REQUESTS, r);
       case Event.ReleaseLock(var r, _) -> at(REQUESTS, r);
       case Event.DirCommitted(var r, _) -> at(REQUESTS, r);
+      case Event.ScatterAcked(var r, _, _) -> at(REQUESTS, r);
 
       case Event.HandleMdsMap(var r, _) -> at(MAPS, r);
       case Event.BootStart(var r, _) -> at(MAPS, r);

@@ -69,6 +69,7 @@ public enum MessageKind {
           Message.MMDSOpenIno _,
           Message.MMDSOpenInoReply _,
           Message.MMDSSnapUpdate _,
+          Message.MDentryLink _,
           Message.MMDSTableQuery _,
           Message.MMDSTableQueryReply _,
           Message.MGatherCaps _,

@@ -169,6 +169,10 @@ public record Faults(
       case UNMOUNTS -> one ? "unmount" : "unmounts";
       case BLACKLISTS -> one ? "blacklisted client" : "blacklisted clients";
       case SNAPSHOTS -> one ? "snapshot" : "snapshots";
+      case SCATTERS -> one ? "answer for a scatter lock" : "answers for scatter locks";
+      case LOOKUPS -> one ? "look-up" : "look-ups";
+      case MKDIRS -> one ? "new directory" : "new directories";
+      case REPINS -> one ? "export pin changed" : "export pins changed";
     };
   }
 }

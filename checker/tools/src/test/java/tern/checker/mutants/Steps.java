@@ -28,7 +28,7 @@ final class Steps {
   private record Call(Method method, List<Object> arguments) {}
 
   Steps(Model model) {
-    system = ClusterSystem.withinBounds(model);
+    system = new ClusterSystem(model);
   }
 
   /// Returns the unmutated system, which records each step and the mutation sites that the step

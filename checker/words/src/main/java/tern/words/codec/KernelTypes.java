@@ -1,12 +1,14 @@
 package tern.words.codec;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toMap;
 
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Int;
 import tern.checker.value.Str;
@@ -26,6 +28,7 @@ import tern.kernel.cluster.Monitor;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
+import tern.kernel.pinning.RemoteRequests;
 import tern.kernel.recovery.Recovery;
 import tern.kernel.recovery.SnapTable;
 import tern.kernel.session.Call;
@@ -44,6 +47,9 @@ final class KernelTypes {
 
   private static final Value NO = Value.of(false);
   private static final Value ZERO = Value.of(0);
+  private static final Map<String, Value> OPTIONAL_BUDGETS =
+      Stream.of("unmounts", "blacklists", "snapshots", "scatters", "lookups", "mkdirs", "repins")
+          .collect(toMap(name -> name, _ -> ZERO));
   private static final Value SYNCED = new Codecs().of(SnapTable.class).encode(SnapTable.SYNCED);
 
   private KernelTypes() {}
@@ -87,7 +93,8 @@ final class KernelTypes {
         .optional(SessionMap.class, Map.of("blacklist", Value.set()))
         .optional(
             ClientState.class, Map.of("pushes", Value.tuple(), "unmounting", NO, "blacklisted", NO))
-        .optional(Budget.class, Map.of("unmounts", ZERO, "blacklists", ZERO, "snapshots", ZERO))
+        .optional(RemoteRequests.class, Map.of("scatters", Value.tuple()))
+        .optional(Budget.class, OPTIONAL_BUDGETS)
         .tag(Message.class, new Codecs.Tagging("type", Class::getSimpleName))
         .tag(Context.class, new Codecs.Tagging("kind", Class::getSimpleName))
         .tag(Entry.class, new Codecs.Tagging("kind", Class::getSimpleName))

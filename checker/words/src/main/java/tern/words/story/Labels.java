@@ -232,6 +232,12 @@ public final class Labels {
           action(
               "Ask for the path again",
               "The directory has a single authority again, so the rank asks that authority for the path.");
+      case Event.EndLookUp _ ->
+          action("End the look-up", "The wait of a look-up that belongs to no migration is over.");
+      case Event.HandleDentryLink _ ->
+          action(
+              "Note the new directory",
+              "Another rank has created a directory. This rank adds a replica of its inode.");
       case Event.HandleCacheExpire _ ->
           action(
               "Note the dropped copy",
@@ -376,6 +382,10 @@ public final class Labels {
               "The request that held the lock ends.");
       case Event.DirCommitted _ ->
           action("Finish creating {d}", "The directory's entry in its parent reaches the disk.");
+      case Event.ScatterAcked _ ->
+          action(
+              "{p} answers about the lock of {d}",
+              "A scatter lock gets an answer that it needs. After the last one, a waiting export continues.");
       case Event.HandleClientSession _ ->
           action(
               "Handle the session message of {c}",
@@ -573,6 +583,30 @@ public final class Labels {
           action(
               "Announce a snapshot of {d}",
               "A snapshot of the directory is durable, so the rank notifies the other ranks.");
+      case Event.ScatterLock _ ->
+          action(
+              "The lock of {d} needs an answer from {p}",
+              "A scatter lock of the directory must change its state, so an export of it has to wait in LOCKING.");
+      case Event.LookUpInode _ ->
+          action(
+              "Look up {d}",
+              "A client's request needs an inode that the rank has not cached, so the rank asks for a replica.");
+      case Event.LookUpDirfrag _ ->
+          action(
+              "Look inside {d}",
+              "The rank needs a dirfrag that it has not cached, and asks for a replica.");
+      case Event.SendDentryLink _ ->
+          action(
+              "Tell {p} of the new directory {d}",
+              "A client has created the directory, so the rank sends its inode to a rank that has looked for the name.");
+      case Event.PinSubtree _ ->
+          action(
+              "Pin {d} to {r}",
+              "The administrator pins the directory to its owner, which makes it a subtree of its own.");
+      case Event.UnpinSubtree _ ->
+          action(
+              "Remove the export pin of {d}",
+              "The administrator removes the export pin, so the subtree may merge with the one above it.");
       case Event.Halt _ ->
           action(
               "Pull the plug on {r}",
@@ -624,6 +658,7 @@ public final class Labels {
       case Message.MDiscoverReply m -> reply(m);
       case Message.MCacheExpire m -> label(m, m.dir(), "I dropped my copy of @");
       case Message.MMDSSnapUpdate m -> label(m, m.dir(), "@ has a new snapshot");
+      case Message.MDentryLink m -> label(m, m.dir(), "@ is a new directory");
       case Message.MMDSSlaveAuthPin m -> pin(m, m.dir(), m.want(), "A pin on @, please");
       case Message.MMDSSlaveAuthPinAck m -> pin(m, m.dir(), m.want(), "You have a pin on @");
       case Message.MMDSExportAuthPin m ->
@@ -835,6 +870,7 @@ public final class Labels {
       case Context.RetryExportDir c -> c.message().dir();
       case Context.RetryCapRelease c -> c.message().dir();
       case Context.RetryDiscoverPath c -> c.dir();
+      case Context.EndLookUp c -> c.dir();
     };
   }
 
@@ -853,6 +889,7 @@ public final class Labels {
       case Dir -> "a replica of " + dirs + " is cached";
       case SingleAuth -> dirs + " has a single authority";
       case Lock -> "the lock of " + dirs + " is free";
+      case Scatter -> "the scatter lock of " + dirs + " has its answers";
       case Map -> "the next map arrives";
       case Created -> dirs + " is committed";
       case Active -> "this rank is active";
@@ -910,6 +947,8 @@ public final class Labels {
       case Event.ReleaseLock it ->
           "the client's request at " + at + " that holds the lock of " + it.d() + " ends";
       case Event.DirCommitted it -> "the dentry of " + it.d() + " is committed at " + at;
+      case Event.ScatterAcked it ->
+          at + " gets the answer of r" + it.p() + " about the scatter lock of " + it.d();
       case Event.FindStaleExportFreeze it ->
           at + " finds the freeze of " + it.d() + " stale and cancels";
       case Event.ShutdownExport _ -> at + " queues exports of all its subtrees";

@@ -324,6 +324,14 @@ public final class RankChanges extends Changes<Mds> {
                         + it.rank());
     added(grants).forEach(pin -> say("grants " + pin));
     removed(grants).forEach(pin -> say("drops " + pin));
+    Function<Mds, Traversable<String>> answers =
+        mds ->
+            mds.remoteRequests()
+                .scatters()
+                .toVector()
+                .flatMap(it -> it._2.map(p -> "r" + p + " about the scatter lock of " + it._1));
+    added(answers).forEach(it -> say("needs an answer from " + it));
+    removed(answers).forEach(it -> say("has the answer of " + it));
     Function<Mds, Traversable<Integer>> aborted = mds -> mds.remoteRequests().aborted().keySet();
     added(aborted)
         .forEach(tid ->

@@ -89,6 +89,15 @@ record ContextWaits(ClusterView view) {
               "the lock of " + d + ", which a client's request holds",
               () -> view.step(new Event.ReleaseLock(r, d)),
               "the request never releases the lock");
+      case Scatter -> {
+        var ranks = view.mds(r).remoteRequests().unanswered(d).toVector();
+        yield new Wait(
+            activity,
+            "the scatter lock of %s, which needs an answer from %s"
+                .formatted(d, ranks.map(p -> "r" + p).mkString(", ")),
+            () -> Blocker.first(ranks, p -> view.step(new Event.ScatterAcked(r, d, p))),
+            "the answer never arrives");
+      }
       case Map ->
           new Wait(
               activity,

@@ -113,7 +113,7 @@ record ReplicasToTrim(Stops stop) {
     return switch (waiter.on()) {
       case Dentry -> waiter.dirs().exists(x -> stop.view().tree().parentOf(x).equals(d));
       case Dir, SingleAuth, Unfreeze -> waiter.dirs().contains(d);
-      case Frozen, Lock, Map, Created, Active, Connection -> false;
+      case Frozen, Lock, Scatter, Map, Created, Active, Connection -> false;
     };
   }
 }
