@@ -68,7 +68,7 @@ HandleConfChange(r, n) ==
 (* merge again. Both wait for the end of a freeze. The pins of the         *)
 (* topology never change, and only they forbid exports.                    *)
 (***************************************************************************)
-LOCAL MayRepin(m, d) == State(m) = "active" /\ d \in Held(m) /\ CanAuthPin(m, d)
+LOCAL MayRepin(m, d) == State(m) \in Serving /\ d \in Held(m) /\ CanAuthPin(m, d)
 LOCAL IsAux(m, d) == "AUXSUBTREE" \in m.cache[d].state
 
 PinSubtree(r, d) ==

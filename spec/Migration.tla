@@ -189,7 +189,7 @@ LOCAL FirstBudget ==
                    gone |-> MaxGone, resets |-> MaxResets, gathers |-> MaxGathers]
         optional == [unmounts |-> MaxUnmounts, blacklists |-> MaxBlacklists, snapshots |-> MaxSnapshots,
                      scatters |-> MaxScatters, lookups |-> MaxLookups, mkdirs |-> MaxMkdirs,
-                     repins |-> MaxRepins]
+                     repins |-> MaxRepins, lapses |-> MaxLapses]
         add(all, what) == WithOptionalField(all, what, optional[what], 0)
     IN FoldSet(add, always, DOMAIN optional)
 
@@ -205,7 +205,7 @@ Init ==
 ---------------------------------------------------------------------------
 (* The possible positions in a rank's queue of unhandled maps. *)
 Unseen == 1..(2 * MaxStops + Cardinality(Tree.untargeted) + MaxEpochs + MaxFailures
-                + 4 * MaxStandbys + 2 * MaxRestarts + MaxKills)
+                + 4 * MaxStandbys + 2 * MaxRestarts + 2 * MaxLapses + MaxKills)
 
 (* The values that the size limit of exports can take. *)
 Limits == Tree.sizing.resizes \cup {Tree.sizing.maxSize}
@@ -318,6 +318,7 @@ Environment ==
     \/ \E r \in Ranks : PublishStopping(r)
     \/ \E r \in Ranks : PublishStarting(r)
     \/ PublishEpoch
+    \/ \E r \in Ranks, p \in Ranks : DropTarget(r, p)
     \/ \E c \in Clients, r \in Ranks : ClientConnect(c, r)
     \/ \E c \in Clients : ClientGone(c)
     \/ \E c \in Clients : ClientUnmount(c)

@@ -107,6 +107,18 @@ PublishTarget(r, p) ==
     /\ Publish([monitor.map EXCEPT !.targets[r] = @ \cup {p}])
     /\ UNCHANGED <<mds, net, clients, calls, budget>>
 
+(***************************************************************************)
+(* DropTarget(r, p)      WHO: monitor      CEPH: MDSRank::update_targets   *)
+(* Rank p ceases to be an export target of r, because r has sent it no     *)
+(* load for a while, or because another daemon holds r.                    *)
+(***************************************************************************)
+DropTarget(r, p) ==
+    /\ SpendOptional("lapses")
+    /\ p \in monitor.map.targets[r]
+    /\ Alive
+    /\ Publish([monitor.map EXCEPT !.targets[r] = @ \ {p}])
+    /\ UNCHANGED <<mds, net, clients, calls>>
+
 (* PublishEpoch      WHO: monitor                                          *)
 (* The monitor publishes a map in which nothing that the model covers has  *)
 (* changed.                                                                *)

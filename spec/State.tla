@@ -43,6 +43,7 @@ MaxScatters == 0    \* answers of a rank that the scatter lock of an export need
 MaxLookups == 0     \* look-ups that belong to no migration
 MaxMkdirs == 0      \* new directories that are sent to a holder of their parent
 MaxRepins == 0      \* export pins to a directory's owner that are set or removed
+MaxLapses == 0      \* export targets that leave the map
 
 KillExportAt == 0   \* the kill point at which an exporter dies: mds_kill_export_at; 0 for none
 KillImportAt == 0   \* the kill point at which an importer dies: mds_kill_import_at; 0 for none

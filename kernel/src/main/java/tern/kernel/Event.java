@@ -433,6 +433,9 @@ public sealed interface Event {
   /// The monitor publishes an MDS map in which only the epoch changes. Ceph: `MDSMonitor`.
   record PublishEpoch() implements AtMonitor, Environment {}
 
+  /// Rank `p` ceases to be an export target of rank `r`. Ceph: `MDSRank::update_targets`.
+  record DropTarget(Rank r, Rank p) implements AtMonitor, Environment {}
+
   /// A client opens a session on its own initiative. Ceph: `Client::_open_mds_session`.
   record ClientConnect(Client c, Rank r) implements AtClient, Environment {}
 

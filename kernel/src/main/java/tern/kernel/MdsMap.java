@@ -172,4 +172,9 @@ public record MdsMap(
   public MdsMap withTarget(Rank r, Rank target) {
     return withTargets(targets.put(r, targetsOf(r).add(target)));
   }
+
+  /// Returns a copy in which `r` may not export to `target`.
+  public MdsMap withoutTarget(Rank r, Rank target) {
+    return withTargets(targets.put(r, targetsOf(r).remove(target)));
+  }
 }

@@ -37,6 +37,7 @@ import tern.kernel.Event;
 /// @param lookups look-ups that belong to no migration
 /// @param mkdirs new directories that are sent to a holder of their parent
 /// @param repins export pins to a directory's owner that are set or removed
+/// @param lapses export targets that leave the MDS map
 public record Budget(
     int exports,
     int pins,
@@ -65,10 +66,10 @@ public record Budget(
     int scatters,
     int lookups,
     int mkdirs,
-    int repins) {
+    int repins,
+    int lapses) {
 
-  /// Creates a budget that allows no waits for scatter locks, look-ups, new directories or changes
-  /// of export pins.
+  /// Creates a budget whose components after `snapshots` are 0.
   public Budget(
       int exports,
       int pins,
@@ -119,6 +120,7 @@ public record Budget(
         unmounts,
         blacklists,
         snapshots,
+        0,
         0,
         0,
         0,
@@ -211,7 +213,9 @@ public record Budget(
     /// New directories that are sent to a holder of their parent; see [Budget#mkdirs].
     MKDIRS,
     /// Export pins to a directory's owner that are set or removed; see [Budget#repins].
-    REPINS
+    REPINS,
+    /// Export targets that leave the MDS map; see [Budget#lapses].
+    LAPSES
   }
 
   /// The budget that allows no optional action.
@@ -273,6 +277,7 @@ public record Budget(
       case Event.LookUpInode _, Event.LookUpDirfrag _ -> Kind.LOOKUPS;
       case Event.SendDentryLink _ -> Kind.MKDIRS;
       case Event.PinSubtree _, Event.UnpinSubtree _ -> Kind.REPINS;
+      case Event.DropTarget _ -> Kind.LAPSES;
     };
   }
 
@@ -307,6 +312,7 @@ public record Budget(
       case LOOKUPS -> lookups;
       case MKDIRS -> mkdirs;
       case REPINS -> repins;
+      case LAPSES -> lapses;
     };
   }
 
@@ -352,6 +358,7 @@ public record Budget(
         kind == Kind.SCATTERS ? amount : scatters,
         kind == Kind.LOOKUPS ? amount : lookups,
         kind == Kind.MKDIRS ? amount : mkdirs,
-        kind == Kind.REPINS ? amount : repins);
+        kind == Kind.REPINS ? amount : repins,
+        kind == Kind.LAPSES ? amount : lapses);
   }
 }

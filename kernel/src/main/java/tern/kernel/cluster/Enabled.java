@@ -447,6 +447,9 @@ public final class Enabled {
     if (budget.restarts() > 0) {
       all = all.appendAll(ranks.map(Event.PublishStarting::new));
     }
+    if (budget.lapses() > 0) {
+      all = all.appendAll(ranks.flatMap(r -> ranks.map(p -> new Event.DropTarget(r, p))));
+    }
     return budget.epochs() > 0 ? all.append(new Event.PublishEpoch()) : all;
   }
 

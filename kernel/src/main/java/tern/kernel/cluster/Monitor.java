@@ -91,6 +91,7 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
       case Event.PublishStopping(var r) -> publishStopping(r);
       case Event.PublishStarting(var r) -> publishStarting(r, instances.get(r).get());
       case Event.PublishEpoch() -> publish(map);
+      case Event.DropTarget(var r, var p) -> dropTarget(r, p);
     };
   }
 
@@ -207,6 +208,15 @@ public record Monitor(MdsMap map, TreeMap<Rank, State> asked) {
     return map.isActiveOrStopping(r)
         ? publish(map.withTarget(r, p))
         : new Publication.Disabled("monitor.map.state[r] \\in Serving");
+  }
+
+  /// Removes rank `p` from the export targets of rank `r`. In Ceph a target lapses when `r` has
+  /// sent it no load for a while, and a daemon that takes over `r` has none. TLA+: `DropTarget`.
+  /// Ceph: `MDSRank::update_targets`.
+  private Publication dropTarget(Rank r, Rank p) {
+    return map.targetsOf(r).contains(p)
+        ? publish(map.withoutTarget(r, p))
+        : new Publication.Disabled("p \\in monitor.map.targets[r]");
   }
 
   /// Publishes the MDS map `changed` to every rank that is up in the current map. A rank therefore

@@ -95,7 +95,7 @@ public final class Wishes {
   }
 
   private static Turn mayRepin(Turn turn, Dir d) {
-    return active(turn).when("MayRepin(m, d)", m -> m.holds(d) && Freezing.canAuthPin(m, d));
+    return turn.serving().when("MayRepin(m, d)", m -> m.holds(d) && Freezing.canAuthPin(m, d));
   }
 
   /// Makes the rank read-only after a refused write, so that it starts no further export or import.

@@ -173,6 +173,7 @@ public record Faults(
       case LOOKUPS -> one ? "look-up" : "look-ups";
       case MKDIRS -> one ? "new directory" : "new directories";
       case REPINS -> one ? "export pin changed" : "export pins changed";
+      case LAPSES -> one ? "export target that lapses" : "export targets that lapse";
     };
   }
 }

@@ -48,7 +48,15 @@ final class KernelTypes {
   private static final Value NO = Value.of(false);
   private static final Value ZERO = Value.of(0);
   private static final Map<String, Value> OPTIONAL_BUDGETS =
-      Stream.of("unmounts", "blacklists", "snapshots", "scatters", "lookups", "mkdirs", "repins")
+      Stream.of(
+              "unmounts",
+              "blacklists",
+              "snapshots",
+              "scatters",
+              "lookups",
+              "mkdirs",
+              "repins",
+              "lapses")
           .collect(toMap(name -> name, _ -> ZERO));
   private static final Value SYNCED = new Codecs().of(SnapTable.class).encode(SnapTable.SYNCED);
 

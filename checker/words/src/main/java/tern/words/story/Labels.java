@@ -548,6 +548,10 @@ public final class Labels {
           action(
               "Announce that {r} exports to {p}",
               "The monitor adds a rank to another rank's export targets.");
+      case Event.DropTarget _ ->
+          action(
+              "{p} ceases to be a target of {r}",
+              "An export target lapses, so an export to it has to wait for a map that lists it again.");
       case Event.PublishEpoch _ ->
           action(
               "Publish an unrelated change",

@@ -114,10 +114,13 @@ public final class RankChanges extends Changes<Mds> {
     after
         .map()
         .targets()
-        .forEach((r, targets) ->
-            targets
-                .diff(before.map().targetsOf(r))
-                .forEach(it -> say("r" + r + " may now export to r" + it)));
+        .forEach((r, targets) -> {
+          var old = before.map().targetsOf(r);
+          targets.diff(old).forEach(it -> say("r" + r + " may now export to r" + it));
+          if (!differs(Mds::incarnation)) {
+            old.diff(targets).forEach(it -> say("r" + r + " may no longer export to r" + it));
+          }
+        });
     lines.addAll(MigrationChanges.between(before, after));
     queue(before.exportQueue(), after.exportQueue());
     ambiguousImports();
