@@ -9,29 +9,28 @@ public enum Effect {
       "a client aborts",
       "The client process aborts, and every access to its mounts fails until they are remounted. Data that it has not written back is lost."),
   OFFLINE(
-      "the file system is offline",
-      "A rank aborts at every start: the file system is offline until the rank's journal is repaired."),
+      "the file system is offline", "A rank aborts at every start: the file system stays offline."),
   LOSS(
       "a crash takes a rank offline",
       "Nothing, unless the new authority crashes moments later. Each standby that takes over then dies in rejoin, and the rank does not come back."),
   HANG(
       "a directory hangs",
-      "Requests in the directory wait until the rank that holds the freeze is restarted. The cluster reports a health warning about slow requests."),
+      "Requests in the directory wait, and the freeze does not end by itself. The cluster reports a health warning about slow requests."),
   STALL(
       "a directory hangs for a minute",
       "Requests in the directory wait until a client's session goes stale, which takes a minute by default."),
   RECOVERY(
       "a recovery never ends",
-      "A rank stays in resolve or rejoin, and the file system stays degraded, until the rank is restarted."),
+      "A rank stays in resolve or rejoin, and the file system stays degraded."),
   STOP(
       "a rank never stops",
-      "A rank that should stop, for example after max_mds is lowered, stays in the stopping state until it is restarted."),
+      "A rank that should stop, for example after max_mds is lowered, stays in the stopping state."),
   EVICTION(
       "a client is evicted",
       "A well-behaved client is evicted: it loses its mount and any data that it has not written back."),
   SESSION(
       "a session cannot be closed",
-      "The client's session can be neither closed nor evicted until the rank that imported the subtree is restarted."),
+      "The client's session can be neither closed nor evicted at the rank that imported the subtree."),
   UNMOUNT(
       "an unmount stalls",
       "The client's unmount waits until libcephfs gives up after 30 seconds, and the rank keeps the session. Ceph 14.2.9 has no such timeout."),

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tern.checker.model.LocatedJson;
 import tern.words.story.Words;
 
@@ -65,8 +66,16 @@ public record Evidence(List<Result> results) {
   /// @param seen sentences about the outcome of the run; empty if there was none
   /// @param function the function that Ceph's crash report names; empty if it names none
   /// @param crash the line in which Ceph itself reports the crash; empty if nothing crashed
+  /// @param stack the innermost functions of the crash, if function and line do not identify it
+  /// @param remedy the result of the finding's remedy; null if it was not tried
   public record Result(
-      Release release, Verdict verdict, String seen, String function, String crash) {}
+      Release release,
+      Verdict verdict,
+      String seen,
+      String function,
+      String crash,
+      List<String> stack,
+      @Nullable RemedyResult remedy) {}
 
   /// Reads an object that has one field for each release.
   static Evidence read(LocatedJson json) {
@@ -77,14 +86,16 @@ public record Evidence(List<Result> results) {
   }
 
   private static Result read(Release release, LocatedJson json) {
-    var fields = json.object("verdict", "seen", "function", "crash");
+    var fields = json.object("verdict", "seen", "function", "crash", "stack", "remedy");
     var verdict = fields.get("verdict").oneOf(Verdict.values());
     return new Result(
         release,
         verdict,
         verdict == Verdict.REPRODUCED ? fields.get("seen").string() : fields.text("seen"),
         fields.text("function"),
-        fields.text("crash"));
+        fields.text("crash"),
+        fields.list("stack", LocatedJson::string),
+        fields.has("remedy") ? fields.get("remedy").oneOf(RemedyResult.values()) : null);
   }
 
   public Verdict on(Release release) {

@@ -85,6 +85,9 @@ public record Findings(
             "circumstances",
             "effect",
             "remark",
+            "signs",
+            "confirmation",
+            "otherCrash",
             "function",
             "later",
             "upstream",
@@ -147,7 +150,10 @@ public record Findings(
         fields.get("likelihood").oneOf(Likelihood.values()),
         fields.get("circumstances").string(),
         aborts ? Effect.ABORT : fields.get("effect").oneOf(Effect.values()),
-        fields.text("remark"));
+        fields.text("remark"),
+        fields.list("signs", LocatedJson::string),
+        fields.text("confirmation"),
+        fields.text("otherCrash"));
   }
 
   private static Withdrawn withdrawn(LocatedJson json, List<Finding> all) {
@@ -185,6 +191,12 @@ public record Findings(
 
   private static Repair repair(LocatedJson json) {
     return Repairs.find(json.string()).orElseThrow(() -> json.error("no such repair"));
+  }
+
+  /// Whether a finding has this name, or had it before it was withdrawn.
+  public boolean has(String name) {
+    return Stream.concat(all.stream().map(Finding::name), withdrawn.stream().map(Withdrawn::name))
+        .anyMatch(name::equals);
   }
 
   /// Returns the finding that a user names. If that finding has been withdrawn, passes `notice` a

@@ -1,10 +1,21 @@
 package tern.checker.findings;
 
+import java.util.List;
+
 /// The expected impact of a bug ([Finding]) on a production cluster.
 ///
 /// @param likelihood the likelihood on a fixed scale, as estimated by a language model
 /// @param circumstances a sentence with the conditions that trigger the bug
 /// @param effect the symptom that an operator would see
 /// @param remark further symptoms, or empty
+/// @param signs phrases of Ceph's output, or of an operator's, by which a search finds the bug
+/// @param confirmation the evidence that tells the bug from others with the same symptom, or empty
+/// @param otherCrash a second condition that the bug fails in the same function, or empty
 public record Production(
-    Likelihood likelihood, String circumstances, Effect effect, String remark) {}
+    Likelihood likelihood,
+    String circumstances,
+    Effect effect,
+    String remark,
+    List<String> signs,
+    String confirmation,
+    String otherCrash) {}

@@ -7,16 +7,22 @@ import tern.tla.UserError;
 @Command(
     name = "ceph",
     description = {
-      "Installs real Ceph, and reproduces the findings on it.",
-      "Exit code: 0 success; 1 a finding was not confirmed; 2 bad input or environment.",
+      "Explains crashes of real Ceph, and reproduces the findings on it.",
+      "Exit code: 0 success; 1 as the command says; 2 bad input or environment.",
     },
-    subcommands = {CephInstallCommand.class, CephReproduceCommand.class, CephRecordCommand.class},
+    subcommands = {
+      CephInstallCommand.class,
+      CephReproduceCommand.class,
+      CephCrashCommand.class,
+      CephRecordCommand.class
+    },
     synopsisSubcommandLabel = "COMMAND",
     commandListHeading = "",
     footer = {"  tern ceph install reef", "  tern ceph reproduce alone-in-doubt --release reef"})
 final class CephCommand extends Subcommand {
   @Override
   boolean run() {
-    throw new UserError("name a command: tern ceph install, or tern ceph reproduce");
+    throw new UserError(
+        "name a command: tern ceph crash, tern ceph install, or tern ceph reproduce");
   }
 }

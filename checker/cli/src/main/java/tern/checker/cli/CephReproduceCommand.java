@@ -30,7 +30,8 @@ import tern.tla.UserError;
           + " out the crucial order. The verdict is confirmed, no symptom, blocked, another crash"
           + " or control failed. Each cluster runs in namespaces of its own, and cannot reach"
           + " another cluster.",
-      "Exit code: 0 every finding was confirmed; 1 one was not; 2 bad input or environment.",
+      "Exit code: 0 every finding was confirmed, and tern ceph crash matches its crashes; 1 not"
+          + " so; 2 bad input or environment.",
     },
     footer = {
       "  tern ceph reproduce alone-in-doubt --release reef",
@@ -67,24 +68,38 @@ final class CephReproduceCommand extends Subcommand {
       description = "Print one line of JSON for each finding, and no steps (default: text).")
   private boolean json;
 
+  @Option(
+      names = "--remedy",
+      description =
+          "After the symptom, try the finding's remedy, and check that all ranks are active and"
+              + " serve every directory (default: off).")
+  private boolean remedy;
+
   @Override
   boolean run() {
     Units.within("--jobs", jobs, 1, MAX_JOBS);
     var findings = Findings.of(ModelOptions.spec());
     var plans = plans(findings);
-    var lab = new Lab(ceph.root(), Programs.onPath());
-    var results = new Batch(lab::run, jobs, Optional.ofNullable(output)).run(plans, new Printer());
+    var lab = new Lab(ceph.root(), Programs.onPath(), remedy);
+    var results =
+        new Batch(lab::run, jobs, Optional.ofNullable(output)).run(plans, new Printer(findings));
     if (!json && results.size() > 1) {
       long confirmed = results.stream().filter(Reproduction::isConfirmed).count();
       print("%d of %d findings confirmed".formatted(confirmed, results.size()));
       results.stream()
-          .filter(result -> !result.isConfirmed())
-          .forEach(result -> print("  " + result.plan().finding() + ": " + result.verdict()));
+          .filter(result -> !result.isConfirmed() || !result.isMatched(findings))
+          .forEach(it ->
+              print(
+                  "  "
+                      + it.plan().finding()
+                      + ": "
+                      + it.verdict()
+                      + (it.isMatched(findings) ? "" : ", but its crash is not matched")));
     }
     if (all) {
       reportMissingPlans(findings);
     }
-    return results.stream().allMatch(Reproduction::isConfirmed);
+    return results.stream().allMatch(it -> it.isConfirmed() && it.isMatched(findings));
   }
 
   private List<Plan> plans(Findings findings) {
@@ -122,6 +137,12 @@ final class CephReproduceCommand extends Subcommand {
 
   /// Prints the progress of the runs. If several run at once, each step names its run.
   private final class Printer implements Batch.Listener {
+    private final Findings findings;
+
+    Printer(Findings findings) {
+      this.findings = findings;
+    }
+
     @Override
     public synchronized void begin(Plan plan, boolean control) {
       if (!json && jobs == 1) {
@@ -141,10 +162,10 @@ final class CephReproduceCommand extends Subcommand {
     @Override
     public synchronized void end(Reproduction result) {
       if (json) {
-        print(result.json().toString());
+        print(result.json(findings).toString());
       } else {
         print("");
-        result.text().forEach(line -> print(Plain.of(line)));
+        result.text(findings).forEach(line -> print(Plain.of(line)));
         print("");
       }
     }

@@ -18,6 +18,8 @@ import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Findings.Need;
 import tern.checker.findings.Witness;
+import tern.checker.lab.crash.Symptoms;
+import tern.checker.lab.evidence.Advice;
 import tern.checker.lab.evidence.BugReport;
 import tern.checker.lab.evidence.FindingsList;
 import tern.checker.lab.evidence.FindingsText;
@@ -41,13 +43,15 @@ import tern.words.why.Endings;
           + " Ceph (see tern ceph reproduce), and then by likelihood in production, as estimated by"
           + " a language model. The command then replays each finding's trace, and checks that each"
           + " repair (Tern's fix for a bug) is necessary.",
-      "With NAME, shows the evidence for one finding, its trace and its preconditions.",
+      "With NAME, shows the evidence for one finding, its trace and its preconditions. With other"
+          + " text, lists the candidates for that symptom, and the evidence that would confirm each.",
       "Exit code: 0 the results match spec/findings.json; 1 that file claims that a "
           + "repair is necessary, but the check does not confirm it; 2 bad input.",
     },
     footer = {
       "  tern findings                      list and replay all findings",
       "  tern findings unknown-cancel       show one finding as a sequence diagram",
+      "  tern findings up:resolve           list the candidates for a symptom",
       "  tern findings early-ack --report   write a bug report for Ceph's developers",
       "  tern findings --write              regenerate the stored traces",
     })
@@ -55,7 +59,8 @@ final class FindingsCommand extends Subcommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "NAME",
-      description = "The name of the finding (bug) to show (default: list all findings).")
+      description =
+          "The name of the finding (bug) to show, or a symptom in quotes (default: list all findings).")
   private @Nullable String name;
 
   @Option(
@@ -105,6 +110,9 @@ final class FindingsCommand extends Subcommand {
       chosen.forEach(finding -> write(directory, finding));
       return true;
     }
+    if (name != null && !report && !findings.has(name) && search(findings, name)) {
+      return true;
+    }
     if (name != null) {
       var finding = findings.named(name, this::note);
       var model = choose(finding);
@@ -119,6 +127,23 @@ final class FindingsCommand extends Subcommand {
       return true;
     }
     return list(findings);
+  }
+
+  /// Prints the candidates for a symptom. Returns false if `text` may be a mistyped name instead.
+  private boolean search(Findings findings, String text) {
+    var candidates = Symptoms.search(findings, text);
+    if (candidates.isEmpty() && text.matches("[\\w-]*")) {
+      return false;
+    } else if (candidates.isEmpty()) {
+      throw new UserError(
+          "no finding has this symptom; try fewer words, or tern ceph crash FILE for a crash");
+    }
+    formats.checkTable("name a finding");
+    print(
+        json
+            ? candidates.stream().map(it -> Advice.json(it).toString()).toList()
+            : Advice.candidates(candidates));
+    return true;
   }
 
   private boolean list(Findings findings) {

@@ -18,6 +18,7 @@ import tern.checker.lab.host.CephRoot;
 import tern.checker.lab.host.Programs;
 import tern.checker.lab.plans.Plan;
 import tern.checker.lab.plans.Plans;
+import tern.checker.lab.plans.Remedy;
 import tern.checker.lab.plans.Scenarios;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
@@ -27,12 +28,14 @@ import tools.jackson.databind.json.JsonMapper;
 /// each `step`, and then one for the `run` or an `error`.
 final class Driver {
   static final String CONTROL = "control";
+  static final String REMEDY = "remedy";
 
   private final long begin = System.nanoTime();
 
   private Driver() {}
 
-  /// Takes the root, the name of the plan, `run` or [#CONTROL], and any directory for the logs.
+  /// Takes the root, the name of the plan, `run`, [#CONTROL] or [#REMEDY], and any directory for
+  /// the logs.
   static void main(String[] args) {
     Thread.ofPlatform().daemon().start(Driver::haltWithParent);
     try {
@@ -40,7 +43,7 @@ final class Driver {
       var sandbox = Sandbox.enter(new CephRoot(Path.of(args[0])), Programs.onPath());
       try {
         var plan = Plans.of(args[1]).orElseGet(() -> Scenarios.named(args[1]));
-        report("run", new Driver().run(sandbox, plan, args[2].equals(CONTROL)));
+        report("run", new Driver().run(sandbox, plan, args[2]));
       } finally {
         output.ifPresent(Driver::keepLogs);
       }
@@ -68,7 +71,8 @@ final class Driver {
     System.out.println(JsonMapper.shared().writeValueAsString(Map.of(field, value)));
   }
 
-  private Run run(Sandbox sandbox, Plan plan, boolean control) throws IOException {
+  private Run run(Sandbox sandbox, Plan plan, String mode) throws IOException {
+    boolean control = mode.equals(CONTROL);
     try (var log = new PrintWriter(Sandbox.OUT.resolve("steps.txt").toFile(), UTF_8)) {
       var cluster =
           new Cluster(
@@ -79,6 +83,7 @@ final class Driver {
                 report("step", timed(step));
               },
               delivery -> log.println(timed("    " + delivery)));
+      cluster.triesRemedy(mode.equals(REMEDY));
       Optional<String> symptom = Optional.empty();
       Optional<String> blockage = Optional.empty();
       try {
@@ -93,12 +98,18 @@ final class Driver {
         cluster.pass(1);
       }
       var judgement = Run.judge(symptom, blockage, cluster.otherCrashes());
+      var crashes = cluster.crashes();
+      var remedy =
+          cluster.triesRemedy() && judgement.verdict() == Verdict.CONFIRMED
+              ? Remedy.of(plan.finding()).attempt(cluster)
+              : null;
       return new Run(
           cluster.version(),
           judgement.verdict(),
           judgement.detail(),
-          cluster.crashes(),
-          Units.rounded(seconds()));
+          crashes,
+          Units.rounded(seconds()),
+          remedy);
     }
   }
 

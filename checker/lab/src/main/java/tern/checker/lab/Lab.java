@@ -34,9 +34,17 @@ public final class Lab {
 
   private final CephRoot root;
   private final List<String> launcher;
+  private final String mode;
+
+  public Lab(CephRoot root, Programs programs) {
+    this(root, programs, false);
+  }
 
   /// Checks that this machine can run a cluster, or throws a [UserError].
-  public Lab(CephRoot root, Programs programs) {
+  ///
+  /// @param remedy whether a plan that shows its symptom goes on to try the finding's remedy
+  public Lab(CephRoot root, Programs programs, boolean remedy) {
+    this.mode = remedy ? Driver.REMEDY : "run";
     this.root = root;
     this.launcher = Sandbox.launcher(programs);
     if (root.find("nft").isEmpty()) {
@@ -54,7 +62,7 @@ public final class Lab {
     command.addAll(JVM_OPTIONS);
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), Driver.class.getName()));
     command.addAll(
-        List.of(root.directory().toString(), plan.finding(), control ? Driver.CONTROL : "run"));
+        List.of(root.directory().toString(), plan.finding(), control ? Driver.CONTROL : mode));
     output.ifPresent(directory -> command.add(directory.toString()));
     try {
       var driver = Cleanup.start(new ProcessBuilder(command).redirectErrorStream(true));

@@ -2,6 +2,10 @@ package tern.checker.lab;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import tern.checker.findings.Findings;
+import tern.checker.findings.Release;
+import tern.checker.lab.crash.Diagnosis;
 import tern.checker.lab.plans.Plan;
 import tern.checker.lab.plans.Plans;
 import tools.jackson.databind.json.JsonMapper;
@@ -19,11 +23,30 @@ public record Reproduction(Plan plan, Run run, Run control) {
     return control.verdict() == Verdict.NO_SYMPTOM ? run.verdict().toString() : "control failed";
   }
 
-  /// Returns the verdict, Ceph's own crash lines, and the result of the control.
-  public List<String> text() {
+  /// Whether `tern ceph crash` matches each crash of the symptom to this finding. That is expected
+  /// only of the versions on which the evidence was recorded.
+  public boolean isMatched(Findings findings) {
+    return run.verdict() != Verdict.CONFIRMED
+        || Stream.of(Release.values()).noneMatch(it -> it.version().equals(run.ceph()))
+        || run.crashes().stream()
+            .allMatch(it -> Diagnosis.of(it, findings).names().contains(plan.finding()));
+  }
+
+  /// Returns the verdict, Ceph's own crash lines, and the results of the control and the remedy.
+  public List<String> text(Findings findings) {
     var lines = new ArrayList<String>();
     lines.add("%s on Ceph %s: %s".formatted(plan.finding(), run.ceph(), verdict()));
     describe("plan", run, lines);
+    run.crashes().stream()
+        .map(crash -> "  crash:   " + Diagnosis.of(crash, findings).summary())
+        .distinct()
+        .forEach(lines::add);
+    if (!isMatched(findings)) {
+      lines.add("    the evidence in spec/findings.json lacks this crash");
+    }
+    if (run.remedy() != null) {
+      lines.add("  remedy:  " + run.remedy());
+    }
     describe("control", control, lines);
     return lines;
   }
@@ -48,11 +71,12 @@ public record Reproduction(Plan plan, Run run, Run control) {
         .put("reason", Plans.whyNoPlan(finding).orElse(null));
   }
 
-  public ObjectNode json() {
+  public ObjectNode json(Findings findings) {
     var mapper = JsonMapper.shared();
     var json = mapper.createObjectNode().put("finding", plan.finding()).put("verdict", verdict());
     plan.delays().stream().map(Object::toString).forEach(json.putArray("delays")::add);
     json.put("otherMeans", plan.otherMeans().isEmpty() ? null : plan.otherMeans());
+    json.put("matched", isMatched(findings));
     json.set("plan", mapper.valueToTree(run));
     json.set("control", mapper.valueToTree(control));
     return json;

@@ -2,15 +2,27 @@ package tern.checker.lab;
 
 import java.util.List;
 import java.util.Optional;
-import tern.checker.lab.cluster.Crash;
+import org.jspecify.annotations.Nullable;
+import tern.checker.findings.RemedyResult;
+import tern.checker.lab.crash.Crash;
 
 /// The outcome of one run of a plan on one cluster.
 ///
 /// @param ceph the version that the daemons report
 /// @param detail the symptom, the event that was awaited in vain, or the other crash
 /// @param crashes all processes that died, apart from those that the plan killed
+/// @param remedy the result of the finding's remedy; null if none was tried
 public record Run(
-    String ceph, Verdict verdict, String detail, List<Crash> crashes, double seconds) {
+    String ceph,
+    Verdict verdict,
+    String detail,
+    List<Crash> crashes,
+    double seconds,
+    @Nullable RemedyResult remedy) {
+  public Run(String ceph, Verdict verdict, String detail, List<Crash> crashes, double seconds) {
+    this(ceph, verdict, detail, crashes, seconds, null);
+  }
+
   /// A verdict with its detail.
   record Judgement(Verdict verdict, String detail) {}
 

@@ -17,18 +17,23 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import tern.checker.lab.cluster.Crash;
+import tern.checker.findings.Findings;
+import tern.checker.findings.RemedyResult;
 import tern.checker.lab.cluster.Sandbox;
+import tern.checker.lab.crash.Crash;
 import tern.checker.lab.host.CephRoot;
 import tern.checker.lab.host.Programs;
 import tern.checker.lab.plans.Plan;
 import tern.checker.lab.plans.Plans;
+import tern.checker.model.Installation;
 import tern.tla.UserError;
 import tools.jackson.databind.json.JsonMapper;
 
 final class LabTest {
   private static final Plan PLAN = Plans.of("alone-in-doubt").orElseThrow();
-  private static final Crash CRASH = new Crash("c", "Some::f", "Some.cc: 1: FAILED ceph_assert(x)");
+  private static final Crash CRASH =
+      new Crash("c", "Some::f", "Some.cc: 1: FAILED ceph_assert(x)", List.of(), "");
+  private static final Findings FINDINGS = Findings.of(Installation.spec());
   private static final Run CONFIRMED =
       new Run("1.2", Verdict.CONFIRMED, CRASH.summary(), List.of(CRASH), 9.5);
   private static final Run CLEAN = new Run("1.2", Verdict.NO_SYMPTOM, "", List.of(), 8);
@@ -83,11 +88,30 @@ final class LabTest {
             "alone-in-doubt on Ceph 1.2: confirmed",
             "  plan:    c aborts in Some::f",
             "    c: Some.cc: 1: FAILED ceph_assert(x)",
+            "  crash:   unknown",
             "  control: no symptom"),
-        result.text());
-    assertEquals(CRASH.line(), result.json().at("/plan/crashes/0/line").asString());
-    assertEquals("no symptom", result.json().at("/control/verdict").asString());
-    assertEquals("HandleExportAck(1, 0)", result.json().at("/delays/0").asString());
+        result.text(FINDINGS));
+    assertEquals(CRASH.line(), result.json(FINDINGS).at("/plan/crashes/0/line").asString());
+    assertEquals("no symptom", result.json(FINDINGS).at("/control/verdict").asString());
+    assertEquals("HandleExportAck(1, 0)", result.json(FINDINGS).at("/delays/0").asString());
+  }
+
+  @Test
+  void aCrashOfARecordedReleaseMustMatchItsFinding() {
+    var evidence = FINDINGS.named(PLAN.finding()).evidence().results().getLast();
+    var own = new Crash("c", evidence.function(), evidence.crash(), List.of(), "");
+    var run = new Run("18.2.7", Verdict.CONFIRMED, "", List.of(own), 1, RemedyResult.FAILED);
+    var result = new Reproduction(PLAN, run, CLEAN);
+    assertTrue(result.isMatched(FINDINGS));
+    assertEquals(
+        List.of("  crash:   match: alone-in-doubt or rejoins-twice", "  remedy:  failed"),
+        result.text(FINDINGS).subList(3, 5));
+    var json = JsonMapper.shared().writeValueAsString(Map.of("run", run));
+    assertEquals(run, Lab.read(Stream.of(json), _ -> {}));
+
+    var two = new Run("18.2.7", Verdict.CONFIRMED, "", List.of(own, CRASH), 1);
+    assertFalse(new Reproduction(PLAN, two, CLEAN).json(FINDINGS).path("matched").asBoolean());
+    assertTrue(new Reproduction(PLAN, CONFIRMED, CLEAN).isMatched(FINDINGS));
   }
 
   @Test

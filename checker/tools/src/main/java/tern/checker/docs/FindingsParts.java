@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import tern.checker.findings.Findings;
 import tern.checker.findings.Likelihood;
 import tern.checker.findings.Release;
 import tern.checker.findings.Witness;
+import tern.checker.lab.evidence.Advice;
 import tern.checker.lab.evidence.FindingsList;
 import tern.checker.lab.plans.Plans;
 
@@ -81,6 +83,20 @@ final class FindingsParts {
 
   private static String link(String name) {
     return "[%s](%s#%s)".formatted(name, PAGE, name);
+  }
+
+  /// Returns a table of the remedies that have worked, each with its findings.
+  static String remedies(Findings findings) {
+    var rows = new LinkedHashMap<String, List<String>>();
+    for (var finding : findings.all().stream().sorted(FindingsList.ORDER).toList()) {
+      Advice.remedy(finding)
+          .ifPresent(
+              it -> rows.computeIfAbsent(it, _ -> new ArrayList<>()).add(link(finding.name())));
+    }
+    var table = new StringBuilder(Tables.head(List.of("findings", "remedy")));
+    rows.forEach(
+        (text, names) -> table.append(Tables.row(List.of(String.join(", ", names), text))));
+    return table.toString();
   }
 
   /// Returns a section for each withdrawn finding, which says what became of it.
@@ -159,6 +175,7 @@ final class FindingsParts {
     var items = new ArrayList<>(List.of("- Evidence: **" + evidence.summary() + "**."));
     evidence.observations().forEach(it -> items.add("  - " + it));
     evidence.crashes().forEach(it -> items.add("  - " + it.replaceFirst(": (.*)", ": `$1`")));
+    Advice.remedy(finding).ifPresent(it -> items.add("- Remedy: " + it));
     Plans.of(name).ifPresent(plan -> items.add("- Plan: " + plan.order()));
     Plans.otherMeans(name).ifPresent(it -> items.add("- Other means than the trace: " + it));
     Plans.whyNoPlan(name).ifPresent(it -> items.add("- No plan: " + it));

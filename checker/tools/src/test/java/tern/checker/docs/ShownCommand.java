@@ -19,6 +19,7 @@ import tern.checker.coverage.AllModels;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Release;
+import tern.checker.lab.crash.Symptoms;
 import tern.checker.model.Manifest;
 import tern.checker.userclass.Examples;
 import tern.kernel.Assertion;
@@ -137,7 +138,10 @@ record ShownCommand(List<String> arguments) {
     }
     return switch (command) {
       case "help" -> TERN.getSubcommands().containsKey(word);
-      case "findings", "ceph reproduce" -> FINDINGS.contains(word);
+      case "findings" ->
+          FINDINGS.contains(word) || !Symptoms.withSign(Findings.of(SPEC), word).isEmpty();
+      case "ceph reproduce" -> FINDINGS.contains(word);
+      case "ceph crash" -> word.equals("-") || isModelOrFile(word);
       case "ceph install" -> names(Arrays.stream(Release.values())).contains(word);
       default -> isModelOrFile(word);
     };

@@ -16,6 +16,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tern.checker.lab.crash.Crash;
 import tern.checker.lab.relay.Hold;
 import tern.checker.lab.relay.Link;
 import tern.checker.lab.relay.Message;
@@ -47,6 +48,8 @@ public final class Cluster {
   private @Nullable Monitor monitor;
   private String version = "";
   private boolean starting;
+  private boolean triesRemedy;
+  private int fileCount;
   private char nextName = 'a';
 
   /// Sets up the network of a cluster that has no daemons yet.
@@ -72,6 +75,15 @@ public final class Cluster {
   /// Whether this is the control run, which leaves out the order that causes the symptom.
   public boolean isControl() {
     return control;
+  }
+
+  /// Whether a remedy follows the plan, which must therefore leave its symptom in place.
+  public boolean triesRemedy() {
+    return triesRemedy;
+  }
+
+  public void triesRemedy(boolean value) {
+    triesRemedy = value;
   }
 
   /// Sets an option of `ceph.conf`, before the start.
@@ -101,6 +113,7 @@ public final class Cluster {
       }
       settle();
       populate(admin, files);
+      fileCount = files.length;
       version = send("mds.a", "version", Map.of()).value().path("version").asString();
     } catch (Blocked e) {
       throw doesNotStart(e.getMessage());
@@ -164,7 +177,11 @@ public final class Cluster {
     }
   }
 
-  private Monitor monitor() {
+  int fileCount() {
+    return fileCount;
+  }
+
+  Monitor monitor() {
     return Objects.requireNonNull(monitor, "the cluster has not started");
   }
 
@@ -215,6 +232,13 @@ public final class Cluster {
     return standby();
   }
 
+  /// Kills a client if it still runs, and returns a new process of the same name.
+  public Client restartClient(String name) {
+    kill(name);
+    clients.remove(name);
+    return client(name);
+  }
+
   /// Changes a setting of the file system. Lowering `max_mds` stops the highest rank.
   public void set(String setting, int value) {
     step("set %s to %d".formatted(setting, value));
@@ -238,6 +262,12 @@ public final class Cluster {
   /// Holds all messages from one process to another.
   public Held hold(String from, String to) {
     return hold(from, to, null, 0);
+  }
+
+  /// Ends all holds and refusals.
+  public void releaseAll() {
+    network.acceptAll();
+    relay.holds().forEach(relay::release);
   }
 
   /// Closes the connections between two processes. The messages held on them are lost.
@@ -364,7 +394,7 @@ public final class Cluster {
   }
 
   /// Reports a step of the plan. The steps of the start are not reported.
-  void step(String text) {
+  public void step(String text) {
     if (!starting) {
       steps.accept(text);
     }

@@ -50,7 +50,7 @@ final class Monitor {
     return Optional.ofNullable(lastRanks.get(name));
   }
 
-  private JsonNode map() {
+  JsonNode map() {
     return command("fs get", Map.of("fs_name", FILE_SYSTEM)).path("mdsmap");
   }
 }

@@ -59,6 +59,10 @@ final class Network {
     }
   }
 
+  void acceptAll() {
+    refused.clear();
+  }
+
   private void listen(int port) throws IOException {
     var server = new ServerSocket(port, 0, InetAddress.ofLiteral("127.0.0.2"));
     Thread.startVirtualThread(() -> {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import tern.checker.lab.crash.Crash;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 

@@ -2,6 +2,7 @@ package tern.checker.lab.evidence;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Witness;
 import tern.checker.lab.plans.Plans;
@@ -22,6 +23,7 @@ public final class FindingsText {
         new ArrayList<>(List.of("Evidence for %s: %s.".formatted(name, evidence.summary())));
     lines.addAll(evidence.observations());
     evidence.crashes().forEach(crash -> lines.add("  " + crash));
+    Advice.remedy(finding).ifPresent(remedy -> lines.add("Remedy: " + remedy));
     Plans.of(name)
         .ifPresent(
             plan -> lines.add("Plan (tern ceph reproduce %s): %s".formatted(name, plan.order())));
@@ -83,8 +85,11 @@ public final class FindingsText {
           .put("verdict", result.verdict().toString())
           .put("seen", result.seen())
           .put("function", result.function())
-          .put("crash", result.crash());
+          .put("crash", result.crash())
+          .put("remedy", Objects.toString(result.remedy(), ""));
     }
+    json.put("confirmation", finding.production().confirmation());
+    json.put("remedy", Advice.remedy(finding).orElse(null));
     json.put("otherMeans", Plans.otherMeans(finding.name()).orElse(null));
     json.put("noPlan", Plans.whyNoPlan(finding.name()).orElse(null));
   }

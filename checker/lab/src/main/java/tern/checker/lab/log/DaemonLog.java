@@ -146,7 +146,7 @@ public final class DaemonLog implements AutoCloseable {
     return line.zoned;
   }
 
-  List<LogFile> files() {
+  public List<LogFile> files() {
     return files;
   }
 

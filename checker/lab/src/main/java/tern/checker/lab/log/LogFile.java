@@ -6,6 +6,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -25,6 +26,7 @@ public final class LogFile implements AutoCloseable {
   final String name;
   private final LongConsumer progress;
   private @Nullable InputStream in;
+  private boolean xz;
   private boolean closed;
 
   /// Creates a file that tells `progress` the size of each read. The path `-` is standard input.
@@ -64,16 +66,29 @@ public final class LogFile implements AutoCloseable {
         in = new GZIPInputStream(raw, 1 << 13);
       } else if (magic.equals("fd377a58")) {
         in = new XZInputStream(raw);
+        xz = true;
       }
     }
     return in;
   }
 
+  /// Returns the first lines without consuming them, or an empty string if they cannot be read.
+  public String start() {
+    try {
+      var buffered = new BufferedInputStream(content(), 4096);
+      in = buffered;
+      buffered.mark(4096);
+      var start = buffered.readNBytes(4096);
+      buffered.reset();
+      return new String(start, StandardCharsets.UTF_8);
+    } catch (IOException _) {
+      return "";
+    }
+  }
+
   /// Reads a block. It is small for xz, which loses the whole block if the file ends within it.
   int read(byte[] buffer) throws IOException {
-    return closed
-        ? -1
-        : content().read(buffer, 0, in instanceof XZInputStream ? 4096 : buffer.length);
+    return closed ? -1 : content().read(buffer, 0, xz ? 4096 : buffer.length);
   }
 
   @Override

@@ -153,8 +153,12 @@ final class WaitPlans {
             create::isDone,
             () -> c.mds("a").isFreezing("/a"),
             "/a keeps freezing, and a create in /a/d waits until the client answers");
-    revoke.release();
-    create.value();
+    if (c.triesRemedy()) {
+      c.kill("c1");
+    } else {
+      revoke.release();
+      create.value();
+    }
     return symptom;
   }
 }

@@ -67,6 +67,10 @@ public final class Relay {
     });
   }
 
+  public List<Hold> holds() {
+    return get(() -> List.copyOf(holds));
+  }
+
   public boolean hasCaught(Hold hold) {
     return get(() -> hold.caught);
   }

@@ -2,6 +2,7 @@
 Client, and its arguments. Each line of output is a JSON object with the "value" or the "error"."""
 import json
 import sys
+import time
 
 import cephfs
 import rados
@@ -70,6 +71,18 @@ class Client:
 
     def sync(self):
         self.fs.sync_fs()
+
+    def probe(self, path=b"/"):
+        """Creates a file in every directory, and returns the number of other files."""
+        if not self.fs:
+            self.mount()
+        directory = self.fs.opendir(path)
+        entries = list(iter(lambda: self.fs.readdir(directory), None))
+        self.fs.closedir(directory)
+        self.create(path + b"probe%d" % time.monotonic_ns())
+        self.sync()
+        return sum(self.probe(path + entry.d_name + b"/") if entry.is_dir() else 1
+                   for entry in entries if not entry.d_name.startswith((b".", b"probe")))
 
 
 client = Client(sys.argv[1])

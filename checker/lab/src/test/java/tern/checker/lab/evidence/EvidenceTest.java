@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import tern.checker.findings.Evidence.Verdict;
@@ -63,6 +64,22 @@ final class EvidenceTest {
     assertHas(
         String.join(" ", lines),
         "lost-flush has no plan. " + Plans.whyNoPlan("lost-flush").orElseThrow());
+  }
+
+  @Test
+  void aRemedyIsNamedOnlyIfItHasWorked() {
+    for (var finding : FINDINGS.all()) {
+      boolean worked =
+          finding.evidence().results().stream()
+              .anyMatch(run -> String.valueOf(run.remedy()).startsWith("worked"));
+      assertEquals(worked, Advice.remedy(finding).isPresent(), finding.name());
+    }
+    assertEquals(Optional.empty(), Advice.remedy(FINDINGS.named("alone-in-doubt")));
+    assertHas(
+        Advice.remedy(FINDINGS.named("served-early")).orElseThrow(),
+        "Let a standby take over",
+        "Reef",
+        "evicted a client");
   }
 
   @Test

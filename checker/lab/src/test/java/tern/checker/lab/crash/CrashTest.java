@@ -1,7 +1,8 @@
-package tern.checker.lab.cluster;
+package tern.checker.lab.crash;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class CrashTest {
@@ -14,7 +15,9 @@ final class CrashTest {
         *** Caught signal (Aborted) **
         """;
     var crash = Crash.of("b", errors, 134);
-    assertEquals(new Crash("b", "Some::handle", "Some.cc: 12: FAILED ceph_assert(a / b)"), crash);
+    assertEquals(
+        new Crash("b", "Some::handle", "Some.cc: 12: FAILED ceph_assert(a / b)", List.of(), ""),
+        crash);
     assertEquals("b aborts in Some::handle", crash.summary());
   }
 

@@ -1,0 +1,85 @@
+package tern.checker.cli;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tern.checker.findings.Findings;
+import tern.checker.lab.crash.Diagnosis;
+import tern.checker.lab.crash.Report;
+import tern.checker.lab.evidence.Advice;
+import tern.checker.lab.log.Logs;
+import tern.tla.UserError;
+
+/// The command `tern ceph crash`, which matches crashes of real Ceph to findings.
+@Command(
+    name = "crash",
+    description = {
+      "Says which finding a crash of Ceph is, or may be.",
+      "Reads the JSON of 'ceph crash info ID' or 'ceph crash ls -f json', or log text around a"
+          + " crash. Shows how the finding comes about, which releases have it, and any remedy"
+          + " that has worked on a test cluster. The failed function and condition decide, or else"
+          + " the stack; a line number never does.",
+      "Exit code: 0 every crash is a finding, a candidate or a kill point; 1 a crash is unknown; 2"
+          + " bad input, or text without a crash.",
+    },
+    footer = {
+      "  ceph crash ls -f json | tern ceph crash -",
+      "  tern ceph crash ceph-mds.a.log.1.gz"
+    })
+final class CephCrashCommand extends Subcommand {
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "FILE",
+      description =
+          "Crash reports or logs, which may be compressed with gzip or xz, or directories of logs"
+              + " (default: -, which is standard input).")
+  private List<Path> files = List.of(Path.of("-"));
+
+  @Option(
+      names = "--json",
+      description = "Print one line of JSON for each different crash (default: text).")
+  private boolean json;
+
+  @Override
+  boolean run() {
+    var findings = Findings.of(ModelOptions.spec());
+    var crashes = read().stream().collect(groupingBy(Report::kind, LinkedHashMap::new, toList()));
+    if (crashes.isEmpty() && !json) {
+      print("The list has no crashes.");
+    }
+    boolean known = true;
+    for (var reports : crashes.values()) {
+      var diagnosis = Diagnosis.of(reports.getFirst().crash(), findings);
+      print(json ? List.of(Advice.json(reports, diagnosis)) : Advice.text(reports, diagnosis));
+      known &= diagnosis.verdict() != Diagnosis.Verdict.UNKNOWN;
+    }
+    return known;
+  }
+
+  private List<Report> read() {
+    var reports = new ArrayList<Report>();
+    boolean listed = false;
+    try (var logs = new Logs(files, _ -> {})) {
+      for (var log : logs.daemons()) {
+        boolean isJson = Report.isJson(log);
+        reports.addAll(isJson ? Report.readJson(log) : Report.readText(log));
+        listed |= isJson;
+      }
+      logs.notes().forEach(this::note);
+      if (reports.isEmpty() && !listed) {
+        throw new UserError(
+            "found no failed assertion, exception, signal or stack in %s; pass the output of ceph crash info ID, or try tern findings with the symptom"
+                .formatted(
+                    logs.daemons().size() == 1 ? logs.daemons().getFirst().name() : "these files"));
+      }
+    }
+    return reports;
+  }
+}

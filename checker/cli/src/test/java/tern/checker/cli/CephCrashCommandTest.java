@@ -1,0 +1,114 @@
+package tern.checker.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The stored crashes are excerpts from runs of `tern ceph reproduce` and `tern ceph record`.
+final class CephCrashCommandTest {
+  private static final Path STORED =
+      ModelOptions.spec().resolveSibling("checker/lab/src/test/resources/crashes");
+  private static final List<String> LISTED =
+      List.of(
+          "2 match alone-in-doubt rejoins-twice",
+          "1 candidate stale-caps",
+          "1 candidate stale-caps",
+          "1 candidate laggy-expire",
+          "1 candidate early-ack",
+          "1 kill point");
+
+  @TempDir private Path directory = Path.of("");
+
+  private Path file(String text) throws IOException {
+    return Files.writeString(directory.resolve("a crash"), text);
+  }
+
+  private static List<String> verdicts(Path file) {
+    var told = MainTest.tern("ceph", "crash", file.toString(), "--json");
+    assertEquals(0, told.status(), told.err() + told.out());
+    return told.out()
+        .lines()
+        .map(JsonMapper.shared()::readTree)
+        .map(it ->
+            "%d %s %s"
+                .formatted(
+                    it.path("places").size(),
+                    it.path("verdict").asString(),
+                    String.join(" ", it.path("findings").findValuesAsString("name")))
+                .strip())
+        .toList();
+  }
+
+  @Test
+  void aListGivesEachKindOfCrashOnceHoweverItIsSaved() throws IOException {
+    var list = Files.readString(STORED.resolve("list.json"));
+    assertEquals(LISTED, verdicts(file(list)));
+    assertEquals(LISTED, verdicts(file("\ufeff" + list.replace("\n", "\r\n"))));
+    var packed = directory.resolve("list.gz");
+    try (var out = new GZIPOutputStream(Files.newOutputStream(packed))) {
+      out.write(list.replace("\n", "").getBytes(UTF_8));
+    }
+    assertEquals(LISTED, verdicts(packed));
+    assertEquals(LISTED, verdicts(file("$ ceph crash ls -f json-pretty\n" + list)));
+    assertEquals(List.of(), verdicts(file("\n[]\n")));
+  }
+
+  @Test
+  void aLogGivesItsCrashOnceWithAnyPrefix() throws IOException {
+    var log = Files.readString(STORED.resolve("moved-path.log"));
+    var expected = List.of("1 match moved-path");
+    for (var prefix : List.of("", "debug ", "> ", "May 01 10:00:00 host ceph-mds[7]: ")) {
+      assertEquals(
+          expected, verdicts(file(log.lines().map(prefix::concat).collect(joining("\r\n")))));
+    }
+    var crash = log.substring(log.indexOf("./src"), log.indexOf("--- begin dump"));
+    assertEquals(expected, verdicts(file(crash.replace("\n", "#012"))));
+    assertEquals(expected, verdicts(file(crash.replace("\"", "&quot;").replace("\n", " "))));
+  }
+
+  @Test
+  void anUnknownCrashIsCalledUnknownAndItsTextStaysText() throws IOException {
+    var told = MainTest.tern("ceph", "crash", file("FAILED ceph_assert(\u001b[2J)").toString());
+    assertEquals(1, told.status());
+    assertTrue(told.out().contains("Verdict:  unknown."), told.out());
+    assertFalse(told.out().contains("\u001b"), told.out());
+  }
+
+  @Test
+  void badInputGetsOneLine() throws IOException {
+    assertRefused("no such file", directory.resolve("missing"));
+    assertRefused("found no failed assertion", file(""));
+    assertRefused("found no failed assertion", file("{\"health\": \"HEALTH_OK\"}"));
+    var list = Files.readString(STORED.resolve("list.json"));
+    assertRefused("cut off or damaged in report 7", file(list.substring(0, list.length() - 99)));
+  }
+
+  private static void assertRefused(String part, Path file) {
+    var told = MainTest.tern("ceph", "crash", file.toString());
+    assertEquals(
+        List.of(2, "", 1L), List.of(told.status(), told.out(), told.err().lines().count()));
+    assertTrue(told.err().contains(part), told.err());
+  }
+
+  @Test
+  void aSymptomGivesCandidatesWithTheirEvidenceAndRemedy() {
+    var told = MainTest.tern("findings", "up:resolve");
+    assertEquals(0, told.status());
+    for (var part : List.of("Candidates", "stopped-in-recovery", "Confirm:", "ceph mds fail")) {
+      assertTrue(told.out().contains(part), told.out());
+    }
+    assertEquals(3, MainTest.tern("findings", "up:resolve", "--json").out().lines().count());
+    assertEquals(2, MainTest.tern("findings", "behind on trimming").status());
+  }
+}

@@ -1,0 +1,52 @@
+package tern.checker.lab.crash;
+
+import java.util.List;
+
+/// The death of a Ceph process.
+///
+/// @param process the name of the daemon or client; empty if it is not known
+/// @param function the function whose assertion failed, as `Class::function`; empty if none is
+///   named
+/// @param line the line in which Ceph itself reports the failure; empty if there is only a stack
+/// @param stack Ceph's named functions, the innermost first. The first one may instead say how the
+///   process died: [#ASSERT], [#PLAIN_ASSERT], or a function that throws an exception.
+/// @param version Ceph's version; empty if it is not known
+public record Crash(
+    String process, String function, String line, List<String> stack, String version) {
+  static final String ASSERT = "ceph_assert";
+  static final String PLAIN_ASSERT = "assert";
+
+  /// Describes a death by the process's standard error and exit code.
+  public static Crash of(String process, String errors, int status) {
+    var last = errors.lines().filter(line -> !line.isBlank()).reduce((_, line) -> line);
+    return CrashText.first(process, errors)
+        .orElse(new Crash(process, "", last.orElse("exit code " + status), List.of(), ""));
+  }
+
+  /// Returns the failed condition or the message of the abort, without spaces; or an empty string.
+  static String condition(String line) {
+    var parts = line.split("assert(?=\\()|ceph_abort_msg|^Assertion", 2);
+    return parts.length == 2 ? parts[1].replaceAll("\\s", "") : "";
+  }
+
+  /// Returns the function whose assertion failed, by the report or else by the stack; or an empty
+  /// string.
+  String asserting() {
+    boolean asserts = stack.size() > 1 && List.of(ASSERT, PLAIN_ASSERT).contains(stack.getFirst());
+    return function.isEmpty() && asserts ? stack.get(1) : function;
+  }
+
+  /// Returns enough of the stack to tell crashes apart. A pasted stack often lacks the rest.
+  List<String> innermost() {
+    return stack.subList(0, Math.min(3, stack.size()));
+  }
+
+  boolean stackBeginsWith(List<String> frames) {
+    return stack.size() >= frames.size() && stack.subList(0, frames.size()).equals(frames);
+  }
+
+  /// Returns a few words that say which process died, and where.
+  public String summary() {
+    return process + (function.isEmpty() ? " dies" : " aborts in " + function);
+  }
+}

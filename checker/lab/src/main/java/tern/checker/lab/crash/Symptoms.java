@@ -1,0 +1,62 @@
+package tern.checker.lab.crash;
+
+import static java.util.Comparator.comparing;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tern.checker.findings.Finding;
+import tern.checker.findings.Findings;
+
+/// Searches the findings for a symptom. Each result is only a candidate, because most symptoms also
+/// have causes outside the model. The likeliest findings come first.
+public final class Symptoms {
+  private Symptoms() {}
+
+  /// Returns the findings of a crash in `text`; or else those with a sign that occurs in `text`; or
+  /// else those whose description has all its words.
+  public static List<Finding> search(Findings findings, String text) {
+    var crash = CrashText.first("", text).filter(it -> !Crash.condition(it.line()).isEmpty());
+    if (crash.isPresent()) {
+      return Diagnosis.of(crash.get(), findings).findings();
+    }
+    var signed = withSign(findings, text);
+    var words = Stream.of(words(text).split(" ")).filter(it -> !it.isEmpty()).toList();
+    return !signed.isEmpty() || words.isEmpty()
+        ? signed
+        : select(findings, it -> List.of(description(it).split(" ")).containsAll(words));
+  }
+
+  /// Returns the findings with a sign that occurs in `text`.
+  public static List<Finding> withSign(Findings findings, String text) {
+    var whole = words(text);
+    return select(
+        findings, it -> it.production().signs().stream().anyMatch(s -> whole.contains(words(s))));
+  }
+
+  private static String description(Finding finding) {
+    var parts =
+        List.of(
+            finding.summary(),
+            finding.seen(),
+            finding.production().signs(),
+            finding.production().confirmation(),
+            finding.evidence().results().stream()
+                .map(it -> List.of(it.seen(), it.function(), it.crash(), it.stack()))
+                .toList());
+    return words(parts.toString());
+  }
+
+  /// Returns the words in lower case and without a final s, each between spaces.
+  private static String words(String text) {
+    return (" " + text.toLowerCase(Locale.ROOT) + " ").replaceAll("s?[^\\p{L}\\d_-]+", " ");
+  }
+
+  private static List<Finding> select(Findings findings, Predicate<Finding> test) {
+    return findings.all().stream()
+        .filter(test)
+        .sorted(comparing(it -> it.production().likelihood()))
+        .toList();
+  }
+}
