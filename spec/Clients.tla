@@ -67,7 +67,8 @@ LOCAL Disappear(c) ==
 (* The client learns that its session is open, or that it is closed with   *)
 (* all its caps, or it acknowledges a flush. An unmounting client repeats  *)
 (* its close request when a session opens, and disappears when its last    *)
-(* session closes.                                                         *)
+(* session closes. A new session takes over the count of cap messages that *)
+(* Reef sends with its answer.                                             *)
 (***************************************************************************)
 LOCAL Closed(k, r) ==
     LET dirs == {d \in DOMAIN k.caps : r \in DOMAIN k.caps[d]}
@@ -78,11 +79,13 @@ ClientHandleSession(c, r) ==
     LET message == Head(calls[c][r].down)
         k == clients[c]
         type == IF r \in DOMAIN k.sessions THEN message.type ELSE ""
-        next == CASE type = "SessionOpen" -> [k EXCEPT !.sessions[r] = "open"]
+        counted == IF k.sessions[r] = "opening" /\ Pushes(k, r) = 0
+                   THEN WithPushes(k, r, OptionalField(message, "seq", 0)) ELSE k
+        next == CASE type = "SessionOpen" -> [counted EXCEPT !.sessions[r] = "open"]
                   [] type = "SessionClose" -> Closed(k, r)
                   [] OTHER -> k
         said == CASE type = "FlushMsg" -> Speak(Take(c, r), c, r, [type |-> "FlushMsgAck", seq |-> message.seq])
-                  [] type = "SessionOpen" /\ IsUnmounting(k) -> Speak(Take(c, r), c, r, RequestClose(k, r))
+                  [] type = "SessionOpen" /\ IsUnmounting(k) -> Speak(Take(c, r), c, r, RequestClose(next, r))
                   [] OTHER -> Take(c, r)
     IN /\ Takes(c, r, {"SessionOpen", "SessionClose", "FlushMsg"})
        /\ IF IsUnmounting(k) /\ next.sessions = Empty THEN Disappear(c)
@@ -289,6 +292,18 @@ ClientUnmount(c) ==
           ELSE /\ clients' = [clients EXCEPT ![c] = Put(bare, "unmounting", TRUE)]
                /\ calls' = FoldRanks(close, calls, DOMAIN k.sessions)
        /\ UNCHANGED <<mds, net, maps, monitor>>
+
+(***************************************************************************)
+(* UnmountTimeout(c)      WHO: a client      CEPH: Client::_close_sessions *)
+(* In Reef an unmounting client waits only for client_shutdown_timeout. It *)
+(* then gives up its sessions, which the ranks keep.                       *)
+(***************************************************************************)
+UnmountTimeout(c) ==
+    /\ Reef
+    /\ Alive
+    /\ IsUnmounting(clients[c])
+    /\ Disappear(c)
+    /\ UNCHANGED <<mds, net, maps, monitor, budget>>
 
 (***************************************************************************)
 (* DropCall(c, r)      WHO: the messenger of r                             *)

@@ -225,9 +225,9 @@ LOCAL SeeStopped(t, old) ==
     IN IF State(t.mds) \in Serving THEN FoldRanks(HandleMdsFailureOrStop, t, stopped) ELSE t
 
 (* Whether the map shows this rank as stopping, although the rank has      *)
-(* skipped the map in which it was active. In Ceph a starting rank then    *)
-(* fails an assertion, and a rank in rejoin respawns; the model treats     *)
-(* both as an assertion failure.                                           *)
+(* skipped the map in which it was active. In Nautilus a starting rank     *)
+(* then fails an assertion, and a rank in rejoin respawns; in Reef both    *)
+(* respawn. The model treats each case as an assertion failure.            *)
 LOCAL SkipsActive(m, map) == map.state[m.rank] = "stopping" /\ State(m) \notin Serving
 
 (***************************************************************************)
@@ -236,9 +236,9 @@ LOCAL SkipsActive(m, map) == map.state[m.rank] = "stopping" /\ State(m) \notin S
 (* The rank takes the k-th map of its queue and skips the earlier maps. It *)
 (* handles, in this order: ranks that failed or were replaced; its own new *)
 (* state; resolves and rejoins, if all ranks are ready for them; requests  *)
-(* to recovered ranks; ranks that stopped; contexts that wait for a map. A *)
-(* rank that is starting or replaying only stores the map, so it does not  *)
-(* notice failures.                                                        *)
+(* to recovered ranks; ranks that stopped; messages that Reef has held     *)
+(* back; contexts that wait for a map. A rank that is starting or          *)
+(* replaying only stores the map, so it does not notice failures.          *)
 (***************************************************************************)
 SeeMap(t, map) ==
     LET old == t.mds.map
@@ -254,7 +254,7 @@ SeeMap(t, map) ==
         rejoining == JoinRejoin(resolving, old, rejoins # {})
         handled == SeeStopped(OpenRoot(SeeActive(SeePeers(SeeRecovered(rejoining, old), old), old), old), old)
     IN IF SkipsActive(t.mds, map) /\ ~PassThroughActive THEN Check(seen, FALSE, "HandleMdsMapStopping")
-       ELSE WakeAll(IF map.state[t.mds.rank] \in AtLeastResolve THEN handled ELSE seen, "Map")
+       ELSE WakeAll(IF map.state[t.mds.rank] \in AtLeastResolve THEN SendDeferred(handled) ELSE seen, "Map")
 
 HandleMdsMap(r, k) ==
     /\ k <= Len(maps[r])

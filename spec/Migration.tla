@@ -333,6 +333,8 @@ Environment ==
     \/ \E r \in Ranks, d \in Dirs, p \in Ranks : SendDentryLink(r, d, p)
     \/ \E r \in Ranks, d \in Dirs : PinSubtree(r, d)
     \/ \E r \in Ranks, d \in Dirs : UnpinSubtree(r, d)
+    \/ \E r \in Ranks : HandleOsdMap(r)
+    \/ \E c \in Clients : UnmountTimeout(c)
 
 (* Faults. A failure is two steps in either order: the daemon halts, and   *)
 (* the monitor marks it as failed. After either step the other is weakly   *)

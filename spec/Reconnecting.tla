@@ -30,9 +30,9 @@ ReconnectGathered(t, c) == MaybeReconnectDone([t EXCEPT !.mds.sessionMap.reconne
 (* CEPH: Server::handle_client_reconnect                                   *)
 (* The client reconnects. Its session continues if it is in the journal    *)
 (* and the rank still waits for it. Otherwise the rank denies the          *)
-(* reconnect: it tells the client that the session is closed, and kills    *)
-(* any session that it has opened for the client since, unless that        *)
-(* session is still opening or is marked as importing.                     *)
+(* reconnect: it tells the client that the session is closed. Nautilus     *)
+(* also kills any session that it has opened for the client since, unless  *)
+(* that session is still opening or is marked as importing.                *)
 (***************************************************************************)
 LOCAL Back(t, c, message) ==
     LET ids == {message.caps[d] : d \in DOMAIN message.caps} \cup {t.mds.sessionMap.lastCapId}
@@ -45,7 +45,7 @@ LOCAL Back(t, c, message) ==
 
 LOCAL Deny(t, c) ==
     LET closed == Announce(t, c, [type |-> "SessionClose"])
-    IN Then(closed, LAMBDA x : IF MayFindIdle(x.mds, c) /\ Sessions(x.mds)[c].importing = 0
+    IN Then(closed, LAMBDA x : IF ~Reef /\ MayFindIdle(x.mds, c) /\ Sessions(x.mds)[c].importing = 0
                                THEN LogEnd(x, c, "killing") ELSE x)
 
 LOCAL HandleReconnect(t, c, message) ==

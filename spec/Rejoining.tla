@@ -18,6 +18,13 @@ LOCAL Replicate(t, S, from) ==
 (* The ranks whose rejoin has arrived and has not been answered. *)
 LOCAL Owed(m) == m.recovery.recoverySet \ (m.recovery.rejoinAckSent \cup m.recovery.rejoinGather)
 
+(* Whether this rank has sent its rejoins, and has not answered the other  *)
+(* ranks since. Ceph records this as a missing ack from the rank itself.   *)
+(* Reef continues a rejoin only in that case.                              *)
+LOCAL MayAnswer(m) ==
+    LET r == m.recovery
+    IN ~Reef \/ m.rank \in r.rejoinAckGather \/ (r.rejoinSent \cap r.recoverySet) \ r.rejoinAckSent # {}
+
 (* Records that the import of d by rank w has succeeded, if the authority  *)
 (* of d is still ambiguous or unknown here.                                *)
 LOCAL Concede(t, w, d, bounds) ==
@@ -213,7 +220,7 @@ LOCAL GatherRejoin(t, from, message) ==
         told == IF message.strong THEN FoldDown(note, t, declared)
                 ELSE Replicate(Strike(t, Own(t.mds), from), declared, from)
     IN Then(Gathered(NoteCaps(told, from, message.caps), from), LAMBDA x :
-            IF x.mds.recovery.rejoinGather = {} THEN RejoinGatherFinish(x) ELSE x)
+            IF x.mds.recovery.rejoinGather = {} /\ MayAnswer(x.mds) THEN RejoinGatherFinish(x) ELSE x)
 
 LOCAL HandleRejoin(t, from, message) ==
     LET mine == Check(t, DOMAIN message.caps \subseteq Own(t.mds), "HandleCacheRejoinCaps")
@@ -255,7 +262,8 @@ HandleCacheRejoinAck(r, p) == /\ Receive(r, p, "MMDSCacheRejoinAck", HandleRejoi
 (* The sessions of the clients whose caps came with rejoins are durable.   *)
 (* If no rejoin is missing, the authority answers all of them. In Nautilus *)
 (* it fails an assertion if it is already serving, or if it has answered   *)
-(* in the meantime because another rank failed and rejoined again.         *)
+(* in the meantime because another rank failed and rejoined again. Reef    *)
+(* does nothing if it has answered.                                        *)
 (***************************************************************************)
 LOCAL AnswerNoted(t) ==
     LET r == t.mds.recovery
@@ -269,10 +277,10 @@ LOCAL AnswerNoted(t) ==
 
 LOCAL SessionsOpened(t, entry) ==
     LET opened == OpenedByForce(Write(t, entry), entry.sessions)
-        all(m) == m.recovery.rejoinGather = {}
+        all(m) == m.recovery.rejoinGather = {} /\ MayAnswer(m)
         keep(x) == [x EXCEPT !.mds.sessionMap.rejoin.sessions =
                         DOMAIN entry.sessions \cup (IF OpenSessionsAgain THEN @ ELSE {})]
-        owing(x) == Check(x, x.mds.rank \in x.mds.recovery.rejoinAckGather, "RejoinGatherFinishAnswered")
+        owing(x) == Check(x, Reef \/ x.mds.rank \in x.mds.recovery.rejoinAckGather, "RejoinGatherFinishAnswered")
         gathered(x) == IF all(x.mds) THEN RejoinGatherFinish(owing(x)) ELSE x
     IN Then(opened, LAMBDA x :
            IF State(x.mds) \notin Serving THEN gathered(keep(x))

@@ -269,7 +269,9 @@ ReceiveCall(r, c, types, states, Handle(_, _, _)) ==
 (* rank is stopping, and refuses it to a blacklisted client. The client    *)
 (* renews the session from then on, so a stale session is open again. The  *)
 (* rank ignores a close request if an import marks the session, or if the  *)
-(* client has not seen every cap message.                                  *)
+(* client has not seen every cap message. Reef, unless it is stopping,     *)
+(* answers a request to open an open session, with its count of cap        *)
+(* messages.                                                               *)
 (***************************************************************************)
 LOCAL OpenSession(t, c) ==
     LET opening == WithSession(t, c, [Enter(Known(t.mds, c), "opening") EXCEPT !.connected = TRUE])
@@ -277,6 +279,8 @@ LOCAL OpenSession(t, c) ==
                   stateSeq |-> Known(t.mds, c).stateSeq + 1]
         dropped == Known(t.mds, c).state \in Opens \cup {"killing"} \/ State(t.mds) = "stopping"
     IN IF Known(t.mds, c).state = "stale" THEN WithSession(t, c, Enter(Known(t.mds, c), "open"))
+       ELSE IF Reef /\ Known(t.mds, c).state = "open" /\ State(t.mds) # "stopping"
+       THEN TellClient(t, c, WithOptionalField([type |-> "SessionOpen"], "seq", Known(t.mds, c).pushSeq, 0))
        ELSE IF dropped THEN t
        ELSE IF c \in Blacklist(t.mds) THEN Announce(t, c, [type |-> "SessionClose"])
        ELSE Submit(opening, entry)

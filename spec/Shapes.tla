@@ -190,6 +190,11 @@ Shapes ==
       nested       |-> Plain(2, Chain, RootAt0, Nobody2, {<<0, "/a", 1>>, <<0, "/a/b", 1>>}),
       nestedApart  |-> Plain(3, Chain, RootAt0, Nobody3, {<<0, "/a", 1>>, <<0, "/a/b", 2>>}),
       enclosing    |-> Plain(2, Chain3, RootAt0, Nobody2, {<<0, "/a", 1>>, <<0, "/a/b", 1>>}),
+      sandwiched   |-> Plain(2, Chain3, [d \in {"/", "/a/b", "/a/b/c"} |-> IF d = "/a/b" THEN 1 ELSE 0], Nobody2,
+                             {<<0, "/a", 1>>, <<0, "/a/b/c", 1>>}),
+      enclosingBound |-> [Plain(2, Chain3, [d \in {"/", "/a/b/c"} |-> IF d = "/" THEN 0 ELSE 1], Nobody2,
+                              {<<0, "/a", 1>>, <<0, "/a/b", 1>>}) EXCEPT
+                           !.untargeted = {<<0, 1>>}, !.uncommitted = {"/a/b"}],
       lookup       |-> Plain(3, Chain, BoundAt(1),
                              Replicas(3, {2}),
                              {<<0, "/a", 1>>, <<1, "/a", 0>>, <<1, "/a/b", 2>>}),

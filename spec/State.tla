@@ -280,6 +280,7 @@ FirstMap ==
 (*   resolveDone      optional: whether this rank has requested the state  *)
 (*                    reconnect, and has yet to enter it                   *)
 (*   rejoinEnded      optional: whether this rank has ended its own rejoin *)
+(*   deferred         optional: see Deferred in module Step                *)
 (***************************************************************************)
 NoRecovery ==
     [recoverySet |-> {}, resolveGather |-> {}, otherAmbiguousImports |-> Empty,

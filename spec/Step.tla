@@ -45,12 +45,31 @@ LOCAL Post(t, to, epoch, instance, message) ==
     LET stamped == [message EXCEPT !.epoch = epoch, !.sender = t.mds.incarnation, !.receiver = instance]
     IN Then(t, LAMBDA x : [x EXCEPT !.out = Append(@, [to |-> to, message |-> stamped])])
 
+(* The messages that Reef holds back: rank -> the messages to it, in order *)
+(* (waiting_for_bootstrapping_peer).                                       *)
+Deferred(m) == OptionalField(m.recovery, "deferred", Empty)
+
+LOCAL WithDeferred(t, deferred) == [t EXCEPT !.mds.recovery = WithOptionalField(@, "deferred", deferred, Empty)]
+
 (* Sends a message, unless the receiver is down                            *)
-(* (MDSRank::send_message_mds).                                            *)
+(* (MDSRank::send_message_mds). Reef holds the message back if the         *)
+(* receiver is starting or replaying.                                      *)
 Send(t, to, message) ==
     LET map == t.mds.map
+        deferred == Deferred(t.mds)
     IN Then(t, LAMBDA x :
-            IF UpIn(map, to) THEN Post(x, to, map.epoch, map.incarnation[to], message) ELSE x)
+            IF ~UpIn(map, to) THEN x
+            ELSE IF Reef /\ map.state[to] \notin AtLeastResolve
+            THEN WithDeferred(x, Put(deferred, to, Append(OptionalField(deferred, to, <<>>), message)))
+            ELSE Post(x, to, map.epoch, map.incarnation[to], message))
+
+(* Sends the messages that were held back for ranks that have reached      *)
+(* resolve or are active, to whichever incarnation holds the rank by now.  *)
+SendDeferred(t) ==
+    LET deferred == Deferred(t.mds)
+        ready == {q \in DOMAIN deferred : t.mds.map.state[q] \in AtLeastResolve}
+        all(x, q) == LET send(y, message) == Send(y, q, message) IN FoldSeq(send, x, deferred[q])
+    IN IF ~Reef THEN t ELSE Then(t, LAMBDA x : FoldRanks(all, WithDeferred(x, Drop(deferred, ready)), ready))
 
 (* Sends a message, unless the cluster is degraded and the receiver is not *)
 (* serving.                                                                *)

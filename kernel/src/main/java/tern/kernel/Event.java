@@ -489,6 +489,13 @@ public sealed interface Event {
   /// `MDBalancer::handle_export_pins`.
   record UnpinSubtree(Rank r, Dir d) implements AtRank, Environment {}
 
+  /// A rank of Reef gets a later OSD map, and kills the sessions of blacklisted clients. Ceph:
+  /// `MDSRank::handle_osd_map`.
+  record HandleOsdMap(Rank r) implements AtRank, Environment {}
+
+  /// A client of Reef stops waiting for its sessions to close. Ceph: `Client::_close_sessions`.
+  record UnmountTimeout(Client c) implements AtClient, Environment {}
+
   /// A rank's daemon crashes and loses everything that is not in its journal. Ceph:
   /// `MDSDaemon::respawn`.
   record Halt(Rank r) implements AtRank, Failing {}

@@ -201,6 +201,7 @@ public final class Kernel {
       case Event.HandleResolveAndTrim e -> EarlyTrimming.handleResolveAndTrim(turn, e, input);
       case Event.HandleMdsMapAndTrim _ -> EarlyTrimming.handleMdsMapAndTrim(turn, input);
       case Event.GatherCaps(_, var d) -> CapExports.gatherCaps(turn, d);
+      case Event.HandleOsdMap _ -> Blacklisting.handleOsdMap(turn);
       case Event.ReissueCaps _ -> RejoinedCaps.reissueCaps(turn);
       case Event.SendSnapUpdate(_, var d) -> Snapshots.sendSnapUpdate(turn, d);
       case Event.ScatterLock(_, var d, var p) -> Scattering.scatterLock(turn, d, p);

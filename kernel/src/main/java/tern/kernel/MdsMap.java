@@ -91,6 +91,11 @@ public record MdsMap(
     return r.isSomebody() && isUp(stateOf(r));
   }
 
+  /// Whether rank `r` is starting or replaying its journal. Ceph: `MDSMap::is_bootstrapping`.
+  public boolean isBootstrapping(Rank r) {
+    return stateOf(r) == State.STARTING || stateOf(r) == State.REPLAY;
+  }
+
   private static boolean isUp(State state) {
     return switch (state) {
       case STARTING, REPLAY, RESOLVE, RECONNECT, REJOIN, ACTIVE, STOPPING -> true;

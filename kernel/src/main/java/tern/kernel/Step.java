@@ -115,10 +115,13 @@ public record Step(
   }
 
   /// Sends a message, stamped with the epoch and the receiver's incarnation from this rank's MDS
-  /// map. Does nothing if that map has the receiver down. TLA+: `Send`. Ceph:
-  /// `MDSRank::send_message_mds`.
+  /// map. Does nothing if that map has the receiver down. Reef holds the message back if the
+  /// receiver is starting or replaying. TLA+: `Send`. Ceph: `MDSRank::send_message_mds`.
   public Step send(Rank to, Message message) {
     var map = mds.map();
+    if (rules.reef() && map.isBootstrapping(to)) {
+      return with(m -> m.withRecovery(m.recovery().deferring(to, message)));
+    }
     return map.isUp(to)
         ? owe(
             new Effect.Send(

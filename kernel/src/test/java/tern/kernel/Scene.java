@@ -56,6 +56,11 @@ public record Scene(Model model, Cluster cluster) {
     return new Scene(model, Cluster.initial(model));
   }
 
+  /// Returns a copy whose further steps are those of Ceph Reef.
+  public Scene onReef() {
+    return new Scene(model.withReef(true), cluster);
+  }
+
   /// Applies the events in order, and fails the test if one is disabled.
   public Scene then(Event... events) {
     return Vector.of(events).foldLeft(this, Scene::after);

@@ -42,6 +42,7 @@ public final class Clients {
       case Event.ClientConnect(_, var r) -> clientConnect(rules, k, r);
       case Event.ClientGone _ -> clientGone(k);
       case Event.ClientUnmount _ -> clientUnmount(k);
+      case Event.UnmountTimeout _ -> unmountTimeout(rules, k);
       case Event.BlacklistClient _ -> blacklistClient(k);
       case Event.ResetSession(_, var r) -> resetSession(k, r, call);
     };
@@ -126,6 +127,14 @@ public final class Clients {
         : take(k, x -> !x.gone(), () -> takenOrGone(k.unmounted(), requests));
   }
 
+  /// Gives up the sessions of an unmounting client, as Reef does after `client_shutdown_timeout`.
+  /// TLA+: `UnmountTimeout`. Ceph: `Client::_close_sessions`.
+  private static Reaction unmountTimeout(Rules rules, ClientState k) {
+    return rules.reef() && k.unmounting()
+        ? new Reaction.Gone(k.disappeared())
+        : new Reaction.Disabled(rules.reef() ? "IsUnmounting(clients[c])" : "Reef");
+  }
+
   /// Returns the client's request to close its session with rank `r`. The request carries the
   /// number of cap messages received in the session. TLA+: `RequestClose`.
   private static Say requestClose(ClientState k, Rank r) {
@@ -187,10 +196,12 @@ public final class Clients {
       return taken(k);
     }
     return switch (call) {
-      case Call.SessionOpen _ ->
-          new Reaction.Taken(
-              k.with(r, Standing.OPEN),
-              k.unmounting() ? Vector.of(requestClose(k, r)) : Vector.empty());
+      case Call.SessionOpen(var seq) -> {
+        boolean fresh = k.sessions().get(r).contains(Standing.OPENING) && k.pushesOf(r) == 0;
+        var open = (fresh ? k.withPushesOf(r, seq) : k).with(r, Standing.OPEN);
+        yield new Reaction.Taken(
+            open, k.unmounting() ? Vector.of(requestClose(open, r)) : Vector.empty());
+      }
       case Call.SessionClose _ -> takenOrGone(k.closed(r), Vector.empty());
       case Call.FlushMsg(var seq) -> say(k, r, new Call.FlushMsgAck(seq));
     };

@@ -266,7 +266,11 @@ public record Budget(
       case Event.ForceReadonly _ -> Kind.ERRORS;
       case Event.BeginRequest _, Event.WaitWithPin _ -> Kind.REQUESTS;
       case Event.PublishEpoch _ -> Kind.EPOCHS;
-      case Event.ClientConnect _, Event.ReissueCaps _ -> null;
+      case Event.ClientConnect _,
+          Event.ReissueCaps _,
+          Event.HandleOsdMap _,
+          Event.UnmountTimeout _ ->
+          null;
       case Event.ClientGone _ -> Kind.GONE;
       case Event.ResetSession _ -> Kind.RESETS;
       case Event.GatherCaps _ -> Kind.GATHERS;

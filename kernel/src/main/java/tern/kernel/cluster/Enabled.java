@@ -252,6 +252,9 @@ public final class Enabled {
     if (budget.gone() > 0) {
       all = all.append(new Event.ClientGone(c));
     }
+    if (rules.reef()) {
+      all = all.append(new Event.UnmountTimeout(c));
+    }
     if (budget.unmounts() > 0) {
       all = all.append(new Event.ClientUnmount(c));
     }
@@ -391,6 +394,9 @@ public final class Enabled {
     }
     if (budget.gathers() > 0) {
       all = all.appendAll(each(m.cache().keySet(), d -> new Event.GatherCaps(r, d)));
+    }
+    if (rules.reef() && !m.sessionMap().blacklist().isEmpty()) {
+      all = all.append(new Event.HandleOsdMap(r));
     }
     if (m.incarnation() > 1 && !m.sessionMap().caps().isEmpty()) {
       all = all.append(new Event.ReissueCaps(r));

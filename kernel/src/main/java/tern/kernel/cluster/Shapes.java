@@ -64,6 +64,19 @@ public final class Shapes {
         .put("nested", plain(2, CHAIN, ROOT_AT_0, wish(0, "/a", 1), wish(0, "/a/b", 1)))
         .put("nestedApart", plain(3, CHAIN, ROOT_AT_0, wish(0, "/a", 1), wish(0, "/a/b", 2)))
         .put("enclosing", plain(2, CHAIN_3, ROOT_AT_0, wish(0, "/a", 1), wish(0, "/a/b", 1)))
+        .put(
+            "sandwiched",
+            plain(
+                2,
+                CHAIN_3,
+                owned("/a/b", 1).put(dir("/a/b/c"), rank(0)),
+                wish(0, "/a", 1),
+                wish(0, "/a/b/c", 1)))
+        .put(
+            "enclosingBound",
+            plain(2, CHAIN_3, owned("/a/b/c", 1), wish(0, "/a", 1), wish(0, "/a/b", 1))
+                .withUntargeted(TreeSet.of(new Link(rank(0), rank(1))))
+                .withUncommitted(TreeSet.of(dir("/a/b"))))
         .put("lookup", lookup())
         .put("pair", plain(2, PAIR, owned("/b", 1), wish(0, "/a", 1), wish(1, "/b", 0)))
         .put(

@@ -2,8 +2,10 @@ package tern.kernel.recovery;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
+import io.vavr.collection.Vector;
 import lombok.With;
 import tern.kernel.Dir;
+import tern.kernel.Message;
 import tern.kernel.Rank;
 
 /// A rank's progress through resolve and rejoin, in its own recovery or another rank's.
@@ -26,6 +28,8 @@ import tern.kernel.Rank;
 /// @param snapTable this rank's wait for the snapshot table
 /// @param resolveDone whether this rank has asked for the state `RECONNECT`, and has yet to enter
 ///   it
+/// @param deferred the messages that Reef holds back because their receiver was starting or
+///   replaying, in order, by receiver
 @With
 public record Recovery(
     TreeSet<Rank> recoverySet,
@@ -40,7 +44,8 @@ public record Recovery(
     TreeMap<Dir, OpenIno> openInos,
     boolean rejoinEnded,
     SnapTable snapTable,
-    boolean resolveDone) {
+    boolean resolveDone,
+    TreeMap<Rank, Vector<Message>> deferred) {
 
   /// The state of a rank that has not yet taken part in a recovery.
   public static final Recovery NONE =
@@ -106,6 +111,43 @@ public record Recovery(
         false,
         SnapTable.SYNCED,
         false);
+  }
+
+  /// Creates a recovery state in which no message is held back.
+  public Recovery(
+      TreeSet<Rank> recoverySet,
+      TreeSet<Rank> resolveGather,
+      TreeMap<Rank, TreeMap<Dir, TreeSet<Dir>>> otherAmbiguousImports,
+      boolean resolvesPending,
+      boolean rejoinsPending,
+      TreeSet<Rank> rejoinGather,
+      TreeSet<Rank> rejoinSent,
+      TreeSet<Rank> rejoinAckGather,
+      TreeSet<Rank> rejoinAckSent,
+      TreeMap<Dir, OpenIno> openInos,
+      boolean rejoinEnded,
+      SnapTable snapTable,
+      boolean resolveDone) {
+    this(
+        recoverySet,
+        resolveGather,
+        otherAmbiguousImports,
+        resolvesPending,
+        rejoinsPending,
+        rejoinGather,
+        rejoinSent,
+        rejoinAckGather,
+        rejoinAckSent,
+        openInos,
+        rejoinEnded,
+        snapTable,
+        resolveDone,
+        TreeMap.empty());
+  }
+
+  /// Returns a copy that holds back one more message to rank `to`.
+  public Recovery deferring(Rank to, Message message) {
+    return withDeferred(deferred.put(to, Vector.of(message), Vector::appendAll));
   }
 
   /// Returns the dirfrags for which this rank is still searching for a file's authority. The model

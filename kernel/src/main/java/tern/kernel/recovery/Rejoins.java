@@ -226,7 +226,19 @@ public final class Rejoins {
             ? strong(t, from, message)
             : weak(forget(t, own(t.mds()), from), from, message);
     return gathered(RejoinedCaps.note(told, from, message.caps()), from)
-        .then(x -> x.mds().recovery().rejoinGather().isEmpty() ? rejoinGatherFinish(x) : x);
+        .then(x ->
+            x.mds().recovery().rejoinGather().isEmpty() && mayAnswer(x)
+                ? rejoinGatherFinish(x)
+                : x);
+  }
+
+  /// Whether the rejoin may continue. In Reef it does so only if this rank has sent its own rejoin
+  /// messages, and has not acknowledged the other ranks' since. TLA+: `MayAnswer`.
+  private static boolean mayAnswer(Step t) {
+    var recovery = t.mds().recovery();
+    return !t.rules().reef()
+        || recovery.rejoinAckGather().contains(t.mds().rank())
+        || unanswered(t).exists(recovery.rejoinSent()::contains);
   }
 
   /// Continues a recovery once all rejoin messages have arrived. The rank first opens sessions for
@@ -307,12 +319,12 @@ public final class Rejoins {
     var opened = Sessions.openedByForce(t.replay(entry), entry.sessions());
     return opened.then(x -> {
       var m = x.mds();
-      boolean gathered = m.recovery().rejoinGather().isEmpty();
+      boolean gathered = m.recovery().rejoinGather().isEmpty() && mayAnswer(x);
       boolean owes = m.recovery().rejoinAckGather().contains(m.rank());
       if (!m.map().isActiveOrStopping(m.rank())) {
         var kept = RejoinedCaps.keep(x, TreeSet.ofAll(entry.sessions().keySet()));
         return gathered
-            ? kept.check(owes, Assertion.RejoinGatherFinishAnswered)
+            ? kept.check(owes || x.rules().reef(), Assertion.RejoinGatherFinishAnswered)
                 .then(Rejoins::rejoinGatherFinish)
             : kept;
       }

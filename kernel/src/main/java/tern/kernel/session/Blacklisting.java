@@ -1,5 +1,6 @@
 package tern.kernel.session;
 
+import io.vavr.collection.TreeSet;
 import tern.kernel.Input;
 import tern.kernel.Mds;
 import tern.kernel.Step;
@@ -29,15 +30,31 @@ public final class Blacklisting {
   }
 
   /// Adds the client to this rank's blacklist, kills its session if that is allowed, and stops
-  /// waiting for the client to reconnect. TLA+: `Bar`.
+  /// waiting for the client to reconnect. Reef checks the sessions of all blacklisted clients.
+  /// TLA+: `Bar`.
   private static Step bar(Step t, Client c) {
     var listed = Sessions.with(t, map -> map.withBlacklist(map.blacklist().add(c)));
-    var killed =
-        t.mds().sessionMap().isKillable(c)
-            ? Sessions.logEnd(listed, c, Session.State.KILLING)
-            : listed;
+    var killed = killAll(listed, spared(listed.mds()).filter(x -> t.rules().reef() || x.equals(c)));
     return Reconnecting.mayTick(t.mds(), c)
         ? killed.then(x -> Reconnecting.gathered(x, c))
         : killed;
+  }
+
+  /// Kills the sessions of blacklisted clients that an import had kept open, as Reef does with
+  /// every OSD map. TLA+: `HandleOsdMap`. Ceph: `MDSRank::handle_osd_map`.
+  public static Transition handleOsdMap(Turn turn) {
+    return turn.when("Reef", _ -> turn.rules().reef())
+        .when("Spared(mds[r]) # {}", m -> !spared(m).isEmpty())
+        .when("ServesClients(r)", m -> m.map().isActiveOrStopping(m.rank()))
+        .act(t -> killAll(t, spared(t.mds())));
+  }
+
+  /// Returns the blacklisted clients whose sessions can be killed. TLA+: `Spared`.
+  private static TreeSet<Client> spared(Mds m) {
+    return m.sessionMap().blacklist().filter(m.sessionMap()::isKillable);
+  }
+
+  private static Step killAll(Step t, TreeSet<Client> clients) {
+    return clients.foldLeft(t, (x, c) -> x.then(y -> Sessions.logEnd(y, c, Session.State.KILLING)));
   }
 }

@@ -18,7 +18,15 @@ public sealed interface Call {
   sealed interface FromClient extends Call {}
 
   /// A rank's notice that the client's session is open. Ceph: `CEPH_SESSION_OPEN`.
-  record SessionOpen() implements OfSession {}
+  ///
+  /// @param seq the number of cap messages sent so far, which only Reef tells, and only if the
+  ///   session was open already
+  record SessionOpen(int seq) implements OfSession {
+    /// Creates a notice without a count of cap messages.
+    public SessionOpen() {
+      this(0);
+    }
+  }
 
   /// A rank's notice that the client's session is closed. Ceph: `CEPH_SESSION_CLOSE`.
   record SessionClose() implements OfSession {}

@@ -51,13 +51,15 @@ public final class Reconnecting {
   }
 
   /// Denies a reconnect by sending the client a close message. If the rank has opened a new session
-  /// for the client since it restarted, that session is killed, unless it is still opening or an
-  /// import keeps it open. TLA+: `Deny`.
+  /// for the client since it restarted, Nautilus kills that session, unless it is still opening or
+  /// an import keeps it open. Reef never kills it. TLA+: `Deny`.
   private static Step deny(Step t, Client c) {
     return t.then(x -> {
       var closed = x.owe(new Effect.Say(c, new Call.SessionClose()));
       boolean kills =
-          Sessions.isOpen(x.mds(), c) && x.mds().sessionMap().session(c).importing() == 0;
+          !x.rules().reef()
+              && Sessions.isOpen(x.mds(), c)
+              && x.mds().sessionMap().session(c).importing() == 0;
       return kills ? Sessions.logEnd(closed, c, Session.State.KILLING) : closed;
     });
   }

@@ -156,16 +156,18 @@ public final class Sessions {
   /// Starts to open a session at its client's request, and journals that. The request is ignored if
   /// the session is already opening, open or being killed, or if the rank is stopping. A
   /// blacklisted client is sent a close message instead. A stale session is open again, since the
-  /// client renews it from then on. TLA+: `OpenSession`.
+  /// client renews it from then on. Reef answers for an open session, unless the rank is stopping.
+  /// TLA+: `OpenSession`.
   private static Step openSession(Step t, Client c) {
     var known = t.mds().sessionMap().known(c);
     if (known.state() == Session.State.STALE) {
       return change(t, c, s -> s.enter(Session.State.OPEN));
     }
-    boolean dropped =
-        known.state().opens()
-            || known.state() == Session.State.KILLING
-            || t.mds().state() == MdsMap.State.STOPPING;
+    boolean stopping = t.mds().state() == MdsMap.State.STOPPING;
+    if (t.rules().reef() && known.state() == Session.State.OPEN && !stopping) {
+      return tellClient(t, c, new Call.SessionOpen(known.pushSeq()));
+    }
+    boolean dropped = known.state().opens() || known.state() == Session.State.KILLING || stopping;
     if (dropped) {
       return t;
     }

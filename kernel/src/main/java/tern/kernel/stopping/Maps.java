@@ -45,15 +45,31 @@ public final class Maps {
     }
     return switch (map.stateOf(t.mds().rank())) {
       case STARTING, REPLAY -> seen;
-      case RESOLVE, RECONNECT, REJOIN, ACTIVE, STOPPING -> follow(seen, before).wakeAll(On.Map);
+      case RESOLVE, RECONNECT, REJOIN, ACTIVE, STOPPING ->
+          follow(seen, before).then(Maps::sendDeferred).wakeAll(On.Map);
       case STOPPED, FAILED -> seen.wakeAll(On.Map);
     };
   }
 
+  /// Sends the messages that Reef has held back for ranks that have reached `RESOLVE` or are
+  /// active, to whichever incarnation holds the rank by now. TLA+: `SendDeferred`.
+  private static Step sendDeferred(Step t) {
+    var recovery = t.mds().recovery();
+    if (recovery.deferred().isEmpty()) {
+      return t;
+    }
+    var map = t.mds().map();
+    var ready = recovery.deferred().filterKeys(q -> map.isUp(q) && !map.isBootstrapping(q));
+    var rest = recovery.withDeferred(recovery.deferred().removeAll(ready.keySet()));
+    return ready.foldLeft(
+        t.with(m -> m.withRecovery(rest)),
+        (x, held) -> held._2.foldLeft(x, (y, message) -> y.send(held._1, message)));
+  }
+
   /// Whether a new map moves this rank to `STOPPING` although the rank never saw itself as
-  /// `ACTIVE`. In Ceph a rank in `STARTING` then fails an assertion, and a rank in `REJOIN`
-  /// restarts its daemon. The model treats both cases as that assertion failure. TLA+:
-  /// `SkipsActive`.
+  /// `ACTIVE`. In Nautilus a rank in `STARTING` then fails an assertion, and a rank in `REJOIN`
+  /// restarts its daemon; in Reef both restart. The model treats each case as that assertion
+  /// failure. TLA+: `SkipsActive`.
   private static boolean skipsActive(Mds m, MdsMap map) {
     return map.stateOf(m.rank()) == State.STOPPING && !m.map().isActiveOrStopping(m.rank());
   }

@@ -183,6 +183,17 @@ final class RejoinSessionsTest {
   }
 
   @Test
+  void reefDoesNotAnswerASecondTime() {
+    var scene =
+        answered()
+            .with(R0, m -> m.withRecovery(m.recovery().withRejoinAckSent(TreeSet.of(R1))))
+            .onReef()
+            .then(new Event.RejoinOpenSessionsFinish(R0));
+    assertEquals(null, scene.at(R0).assertion());
+    assertEquals(answered().channel(R0, R1), scene.channel(R0, R1));
+  }
+
+  @Test
   void itAnswersIfThatIsRepaired() {
     var scene = early(Repair.OpenRejoinSessions).then(new Event.RejoinOpenSessionsFinish(R0));
     assertEquals(TreeSet.of(C1), caps(scene).keySet());

@@ -24,9 +24,10 @@ final class PinnedModelsTest {
     assertEquals(
         files.stream().collect(toMap(ModelFile::name, file -> file.purpose().replace('\n', ' '))),
         MANIFEST.models().stream().collect(toMap(Entry::name, Entry::purpose)));
-    MANIFEST
-        .models()
-        .forEach(model -> assertEquals(Protocol.USUAL.size(), model.protocols().size()));
+    for (var model : MANIFEST.models()) {
+      var pinned = model.size() == Size.DEFAULT ? List.of(Protocol.values()) : Protocol.USUAL;
+      assertTrue(model.protocols().keySet().containsAll(pinned), model.name());
+    }
   }
 
   @Test

@@ -95,7 +95,10 @@ final class KernelTypes {
                 "snapTable",
                 SYNCED,
                 "resolveDone",
-                NO))
+                NO,
+                "deferred",
+                Value.tuple()))
+        .optional(Call.SessionOpen.class, Map.of("seq", ZERO))
         .optional(Mds.class, Map.of("discovers", Value.tuple()))
         .optional(Session.class, Map.of("closeDeferred", NO))
         .optional(SessionMap.class, Map.of("blacklist", Value.set()))

@@ -131,6 +131,9 @@ final class Deduction {
     if (before.budget().unmounts() != after.budget().unmounts()) {
       return new Event.ClientUnmount(c);
     }
+    if (actor.clientState(before).unmounting() && before.budget().gone() == after.budget().gone()) {
+      return new Event.UnmountTimeout(c);
+    }
     return sent.isEmpty()
         ? new Event.ClientGone(c)
         : new Event.ClientConnect(c, new Rank(sent.getFirst().to().rank()));

@@ -567,6 +567,14 @@ public final class Labels {
           action(
               "{c} unmounts",
               "The client unmounts. It drops its caps and asks to close each session.");
+      case Event.UnmountTimeout _ ->
+          action(
+              "{c} stops waiting for its unmount",
+              "The client gives up the sessions that the ranks have not closed in time.");
+      case Event.HandleOsdMap _ ->
+          action(
+              "Check the blacklist again",
+              "The rank gets a later map of the object stores, and kills the sessions of blacklisted clients that an import had marked.");
       case Event.BlacklistClient _ ->
           action(
               "Blacklist {c}",

@@ -284,6 +284,12 @@ public final class RankChanges extends Changes<Mds> {
     sayIf(old.snapTable().awaited() && !now.snapTable().awaited(), "has the snapshot table");
     sayIf(now.resolvesPending() && !old.resolvesPending(), "delays sending its resolves");
     sayIf(now.rejoinsPending() && !old.rejoinsPending(), "delays sending its rejoins");
+    for (var held : now.deferred()) {
+      int earlier = old.deferred().getOrElse(held._1, Vector.empty()).size();
+      held._2
+          .drop(earlier)
+          .forEach(it -> say("holds back " + Labels.brief(it) + " for r" + held._1));
+    }
     for (var other : now.otherAmbiguousImports()) {
       var known = old.otherAmbiguousImports().getOrElse(other._1, TreeMap.empty());
       for (var dir : other._2.keySet().reject(known::containsKey)) {

@@ -182,7 +182,9 @@ record ClusterView(Model model, Cluster cluster, History history) {
     var channel = channel(from, to);
     int place = channel.indexWhere(wanted);
     if (place < 0) {
-      return Optional.empty();
+      return mds(from).recovery().deferred().get(to).exists(held -> held.exists(wanted))
+          ? outdatedMap(from, to).or(() -> new Recoveries(this).blocker(to))
+          : Optional.empty();
     }
     var fact =
         "%s%s is in flight to r%s"

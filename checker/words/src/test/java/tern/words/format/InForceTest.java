@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.EnumSet;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Repair;
 
@@ -11,6 +12,20 @@ final class InForceTest {
   private static void assertLabelled(EnumSet<Repair> repairs, String word, String words) {
     assertEquals(
         List.of(word, words), List.of(InForce.of(repairs).word(), InForce.of(repairs).words()));
+  }
+
+  @Test
+  void repairsOfReefAreLabelledAsSuch() {
+    var one = EnumSet.of(Repair.MatchCancel);
+    assertEquals(
+        List.of(
+            "reef+MatchCancel: protocol reef with MatchCancel",
+            "reef+all: protocol reef with all repairs",
+            "reef+all-MatchCancel: protocol reef with all repairs but MatchCancel"),
+        Stream.of(one, EnumSet.allOf(Repair.class), EnumSet.complementOf(one))
+            .map(repairs -> new InForce(repairs, true))
+            .map(it -> it.word() + ": " + it.words())
+            .toList());
   }
 
   @Test
