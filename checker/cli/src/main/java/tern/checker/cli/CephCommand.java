@@ -7,13 +7,14 @@ import tern.tla.UserError;
 @Command(
     name = "ceph",
     description = {
-      "Explains crashes of real Ceph, and reproduces the findings on it.",
+      "Explains crashes and logs of real Ceph, and reproduces the findings on it.",
       "Exit code: 0 success; 1 as the command says; 2 bad input or environment.",
     },
     subcommands = {
       CephInstallCommand.class,
       CephReproduceCommand.class,
       CephCrashCommand.class,
+      CephLogCommand.class,
       CephRecordCommand.class
     },
     synopsisSubcommandLabel = "COMMAND",
@@ -22,7 +23,6 @@ import tern.tla.UserError;
 final class CephCommand extends Subcommand {
   @Override
   boolean run() {
-    throw new UserError(
-        "name a command: tern ceph crash, tern ceph install, or tern ceph reproduce");
+    throw new UserError("name a command: crash, log, install or reproduce (see tern ceph --help)");
   }
 }

@@ -66,7 +66,7 @@ final class CephInstallCommand extends Subcommand {
     return true;
   }
 
-  private static String bar(double done) {
+  static String bar(double done) {
     int filled = Math.clamp((long) (done * BAR_WIDTH), 0, BAR_WIDTH);
     return "[%s%s] %3.0f%%"
         .formatted("#".repeat(filled), " ".repeat(BAR_WIDTH - filled), 100 * done);

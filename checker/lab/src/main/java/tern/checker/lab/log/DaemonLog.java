@@ -18,6 +18,11 @@ import org.jspecify.annotations.Nullable;
 public final class DaemonLog implements AutoCloseable {
   private static final Pattern VERSION = Pattern.compile("ceph version (\\d+\\.\\d+\\S*)");
 
+  /// The level at which a rank logs the steps of a migration, and a line every few seconds.
+  private static final int DETAIL = 7;
+
+  private static final long GAP = 60_000_000;
+
   private final List<LogFile> files;
   private final Deque<LogFile> unread;
   private final LogLine line = new LogLine();
@@ -28,10 +33,12 @@ public final class DaemonLog implements AutoCloseable {
   private int position;
   private long number;
   private long count;
-  private long last;
+  private long detailFrom;
+  private long detailTo = -1;
   private String version = "";
   private int debugMds = -1;
   private boolean debugMs;
+  private boolean isLive;
   final List<String> notes = new ArrayList<>();
   long shift;
 
@@ -70,9 +77,15 @@ public final class DaemonLog implements AutoCloseable {
     line.parse(block, position, end);
     position = Math.min(end + 1, block.length());
     number++;
-    last = Math.max(last, line.micros);
     if (line.isFromMds()) {
-      debugMds = Math.max(debugMds, line.dumped ? 0 : line.level());
+      isLive |= !line.dumped;
+      debugMds = Math.max(debugMds, line.dumped && isLive ? 0 : line.level());
+      if (line.level() >= DETAIL && line.isFrom("")) {
+        detailFrom = line.micros - detailTo > GAP ? line.micros : detailFrom;
+        detailTo = Math.max(detailTo, line.micros);
+      }
+    } else if (line.startsWith("...") || line.startsWith("[...]")) {
+      detailFrom = detailTo + 1;
     } else if (line.startsWith("-- ")) {
       debugMs |= !line.dumped && line.level() == 1;
     } else if (line.startsWith("ceph version ") || line.startsWith(" ceph version ")) {
@@ -83,14 +96,15 @@ public final class DaemonLog implements AutoCloseable {
   }
 
   /// Appends more of the file to the unread part of the block, and returns false at its end. Keeps
-  /// only the start of a line that is longer than the buffer.
+  /// only the start of a line that is longer than half the buffer.
   private boolean fill() {
-    block = block.substring(position, Math.min(block.length(), position + buffer.length));
+    int kept = Math.min(block.length() - position, buffer.length / 2);
+    System.arraycopy(buffer, position, buffer, 0, kept);
     position = 0;
     var file = unread.getFirst();
     try {
-      int length = file.read(buffer);
-      block = block.concat(new String(buffer, 0, Math.max(length, 0), ISO_8859_1));
+      int length = file.read(buffer, kept);
+      block = new String(buffer, 0, kept + Math.max(length, 0), ISO_8859_1);
       return length >= 0;
     } catch (IOException _) {
       notes.add("%s is cut off or damaged after line %d".formatted(file.name, number));
@@ -137,9 +151,18 @@ public final class DaemonLog implements AutoCloseable {
     return debugMs;
   }
 
-  /// Returns the latest time in the log, as in [LogEntry].
-  public long end() {
-    return last + shift;
+  /// Returns the microseconds for which the log goes on after `micros`, at level 7 or higher; or 0
+  /// if an ellipsis or a minute without such lines interrupts it.
+  long detailAfter(long micros) {
+    return micros < detailFrom + shift ? 0 : Math.max(0, detailTo + shift - micros);
+  }
+
+  boolean hasDetail(long micros) {
+    return detailTo >= 0 && micros - shift - detailTo < GAP;
+  }
+
+  boolean hasRank() {
+    return line.rank >= 0;
   }
 
   boolean isZoned() {

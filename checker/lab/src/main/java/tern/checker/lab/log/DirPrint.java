@@ -11,6 +11,15 @@ import java.util.regex.Pattern;
 /// @param details the rest of the line, from `auth` or `rep@`; empty if the line is cut off
 public record DirPrint(String id, String path, String details) {
   private static final Pattern SNAPSHOTS = Pattern.compile(" \\[\\w+,head\\] ");
+  private static final Pattern OTHER =
+      Pattern.compile(
+          "\\[(?:inode \\S+ \\S+ |dentry (?:#0x1(?=/))?)(.+?)/? (?:auth[ {]|rep@|\\[\\w+,head)");
+
+  /// Returns the path of the first inode or dentry in `text`, or `?`.
+  static String pathIn(String text) {
+    var other = OTHER.matcher(text);
+    return other.find() ? other.group(1) : "?";
+  }
 
   /// Returns the first dirfrag in `text`.
   public static Optional<DirPrint> in(String text) {

@@ -87,8 +87,8 @@ public final class LogFile implements AutoCloseable {
   }
 
   /// Reads a block. It is small for xz, which loses the whole block if the file ends within it.
-  int read(byte[] buffer) throws IOException {
-    return closed ? -1 : content().read(buffer, 0, xz ? 4096 : buffer.length);
+  int read(byte[] buffer, int from) throws IOException {
+    return closed ? -1 : content().read(buffer, from, xz ? 4096 : buffer.length - from);
   }
 
   @Override

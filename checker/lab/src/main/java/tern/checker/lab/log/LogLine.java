@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /// The line that a [DaemonLog] is reading, which a filter can inspect before any string is made.
@@ -13,6 +14,7 @@ import java.util.regex.Pattern;
 public final class LogLine {
   private static final int LONGEST_PREFIX = 300;
   private static final String MONTHS = "JanFebMarAprMayJunJulAugSepOctNovDec";
+  private static final Pattern DUMPED = Pattern.compile("\\d(>|&gt;) $");
   private static final Pattern PREFIX =
       Pattern.compile(
           "(?:\u00ef\u00bb\u00bf)?(?:> ?)*+(?:(?:([A-Z][a-z]{2}) +(\\d\\d?) ([\\d:.]{8,})"
@@ -29,6 +31,10 @@ public final class LogLine {
   private int date;
   private long day;
   private String thread = "";
+
+  /// The start of the last line up to its level, which the next line usually shares.
+  private String header = "";
+
   long micros;
   int rank = -1;
   boolean zoned;
@@ -38,16 +44,15 @@ public final class LogLine {
   void parse(String lines, int start, int stop) {
     block = lines;
     end = stop > start && lines.charAt(stop - 1) == '\r' ? stop - 1 : stop;
-    int head = start;
-    int last = Math.min(end, start + LONGEST_PREFIX);
-    while (head < last && !readHeader(head)) {
-      head++;
-    }
-    if (head == last) {
-      readPrefix(start);
+    boolean headed = (!header.isEmpty() && block.startsWith(header, start)) || findHeader(start);
+    if (headed) {
+      at = start + header.length();
+      skip(' ');
+      level = skip('-') ? -number(2) : number(2);
+      skip(' ');
+      text = at;
     } else {
-      at = head - (head - 4 > start && block.startsWith("&gt; ", head - 5) ? 6 : 3);
-      dumped = at >= start && isDigit() && ">&".indexOf(block.charAt(at + 1)) >= 0;
+      readPrefix(start);
     }
     at = text + "mds.".length();
     part = -1;
@@ -58,34 +63,35 @@ public final class LogLine {
         part = at;
       }
     }
+    if (!headed && (isFrom("locker") || (isFrom("mig") && !contains("nicely")))) {
+      level = contains("acquire_locks") ? 10 : 7; // the journal omits the level
+    }
     int space = part < 0 ? -1 : block.indexOf(' ', part, end);
     for (message = space < 0 ? text : space; message < end && block.charAt(message) == ' '; ) {
       message++;
     }
   }
 
-  private boolean readHeader(int start) {
-    long time = readTime(start);
-    int first = at + 1;
-    if (time < 0 || !skip(' ')) {
-      return false;
+  /// Finds the time and the thread, after any prefix. A time after a letter is a file's, as in
+  /// `m2020-`.
+  private boolean findHeader(int start) {
+    for (int head = start; head < Math.min(end, start + LONGEST_PREFIX); head++) {
+      long time = head > start && Character.isLetter(block.charAt(head - 1)) ? -1 : readTime(head);
+      int first = at + 1;
+      if (time >= 0 && skip(' ')) {
+        while (at < end && HexFormat.isHexDigit(block.charAt(at))) {
+          at++;
+        }
+        if (at - first >= 8 && skip(' ')) {
+          micros = time;
+          header = block.substring(start, at);
+          thread = block.substring(first, at - 1);
+          dumped = head > start && DUMPED.matcher(block).region(start, head).find();
+          return true;
+        }
+      }
     }
-    while (at < end && Character.digit(block.charAt(at), 16) >= 0) {
-      at++;
-    }
-    int last = at;
-    if (last - first < 8 || !skip(' ')) {
-      return false;
-    }
-    skip(' ');
-    if (last - first != thread.length() || !block.startsWith(thread, first)) {
-      thread = block.substring(first, last);
-    }
-    level = skip('-') ? -number(2) : number(2);
-    skip(' ');
-    text = at;
-    micros = time;
-    return true;
+    return false;
   }
 
   /// Reads a time such as `2020-04-03 12:54:55.892` or `2023-01-02T18:38:32.319+0800`, or returns
@@ -126,6 +132,7 @@ public final class LogLine {
     text = prefix.lookingAt() ? prefix.end() : start;
     level = 0;
     dumped = false;
+    header = "";
     if (thread.isEmpty() && prefix.group(4) != null) {
       micros = Math.max(0, readTime(prefix.start(4)));
     } else if (thread.isEmpty() && prefix.group(1) != null) {

@@ -23,10 +23,10 @@ import tern.tla.UserError;
 public final class Logs implements AutoCloseable {
   private static final Pattern ROTATED =
       Pattern.compile(
-          "(?s)(.*?)(?:(?<=\\.log)(?:\\.(\\d{1,4})|[-.](\\d[-\\d]{7,11})))?(?:\\.[gx]z)?");
+          "(?s)(.*?)(?:(?<=\\.log)(?:\\.(\\d{1,4})|[-.](\\d[-\\d]{7,11})))?(?:\\.[gx]z)?$");
   private static final String NEW_MAP = " Updating MDS map to version ";
   private static final long MINUTE = 60_000_000;
-  private static final int LINES_TO_ALIGN = 20_000;
+  private static final int LINES_TO_ALIGN = 5000;
 
   private final List<DaemonLog> daemons = new ArrayList<>();
   private long size;
@@ -137,7 +137,7 @@ public final class Logs implements AutoCloseable {
     for (var it = log.next(filter);
         it != null && lines[0] <= LINES_TO_ALIGN;
         it = log.next(filter)) {
-      times.put(it.text().replaceFirst(".*" + NEW_MAP + "(\\d+).*", "$1"), it.micros());
+      times.putIfAbsent(it.text().replaceFirst(".*" + NEW_MAP + "(\\d+).*", "$1"), it.micros());
     }
     return times;
   }

@@ -1,0 +1,120 @@
+package tern.checker.lab.log;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// A migration as the log of one side, the exporter or the importer, shows it.
+final class Migration {
+  /// A phase by Ceph's name. Each side passes through its phases in this order. `BEGUN` stands for
+  /// any phase of an export in a log below level 7.
+  enum Phase {
+    BEGUN,
+    LOCKING,
+    DISCOVERING,
+    FREEZING,
+    DISCOVERED,
+    PREPPING,
+    PREPPED,
+    LOGGINGSTART,
+    WARNING,
+    EXPORTING,
+    ACKING,
+    LOGGINGFINISH,
+    FINISHING,
+    NOTIFYING,
+    CANCELLING,
+    ABORTING;
+
+    final String word = name().toLowerCase(Locale.ROOT);
+  }
+
+  record Step(Phase phase, long micros) {}
+
+  final boolean isExport;
+  final DirPrint dir;
+  final LogEntry first;
+  final List<Step> steps = new ArrayList<>();
+
+  /// The ranks and clients whose acknowledgement is due, each with the number of its request.
+  final Map<String, Long> awaited = new TreeMap<>();
+
+  final Map<String, Long> bystanders = new TreeMap<>();
+  LogEntry last;
+  int peer = -1;
+  String outcome = "unfinished";
+  String reason = "";
+
+  /// The obstacle that a line has named since the last step. For a lock, `lock` is the last line
+  /// that shows its state.
+  String obstacle = "";
+
+  String lockedObject = "";
+  @Nullable LogEntry lock;
+
+  /// The same migration in the peer's log.
+  @Nullable Migration other;
+
+  Migration(boolean isExport, DirPrint dir, LogEntry entry) {
+    this.isExport = isExport;
+    this.dir = new DirPrint(dir.id(), dir.path(), "");
+    this.first = entry;
+    this.last = entry;
+  }
+
+  Phase phase() {
+    return steps.getLast().phase();
+  }
+
+  boolean isBefore(Phase phase) {
+    return phase().compareTo(phase) < 0;
+  }
+
+  boolean isOpen() {
+    return outcome.equals("unfinished");
+  }
+
+  int exporter() {
+    return isExport ? first.rank() : peer;
+  }
+
+  int importer() {
+    return isExport ? peer : first.rank();
+  }
+
+  /// Returns the time for which the log shows that nothing has happened since the last step.
+  long waited() {
+    return isOpen() ? last.log().detailAfter(last.micros()) : 0;
+  }
+
+  /// Returns the microseconds in each phase.
+  Map<String, Long> phases() {
+    var phases = new LinkedHashMap<String, Long>();
+    for (int i = 0; i < steps.size(); i++) {
+      long end = i + 1 < steps.size() ? steps.get(i + 1).micros() : last.micros() + waited();
+      phases.merge(steps.get(i).phase().word, Math.max(0, end - steps.get(i).micros()), Long::sum);
+    }
+    phases.remove(Phase.BEGUN.word);
+    return phases;
+  }
+
+  /// Returns the number that follows the first `key` in `text`, or -1.
+  static long number(String text, String key) {
+    int start = text.indexOf(key) + key.length();
+    int end = start;
+    while (start >= key.length()
+        && end < Math.min(text.length(), start + 18)
+        && Character.isDigit(text.charAt(end))) {
+      end++;
+    }
+    return end == start ? -1 : Long.parseLong(text, start, end, 10);
+  }
+
+  static String name(int rank) {
+    return rank < 0 ? "r?" : "r" + rank;
+  }
+}
