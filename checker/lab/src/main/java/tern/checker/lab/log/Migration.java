@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A migration as the log of one side, the exporter or the importer, shows it.
@@ -59,11 +60,82 @@ final class Migration {
   /// The same migration in the peer's log.
   @Nullable Migration other;
 
-  Migration(boolean isExport, DirPrint dir, LogEntry entry) {
+  private final Consumer<Migration> ended;
+
+  Migration(boolean isExport, DirPrint dir, LogEntry entry, Consumer<Migration> ended) {
+    this.ended = ended;
     this.isExport = isExport;
     this.dir = new DirPrint(dir.id(), dir.path(), "");
     this.first = entry;
     this.last = entry;
+  }
+
+  void advance(LogEntry entry, Phase phase) {
+    if (steps.isEmpty() || phase() != phase) {
+      steps.add(new Step(phase, entry.micros()));
+    }
+    last = entry;
+    obstacle = "";
+    lock = null;
+  }
+
+  /// Cancels the migration unless it is committed. Bystanders that have been warned must answer.
+  void cancel(LogEntry entry, String why) {
+    if (isOpen() && isBefore(Phase.LOGGINGFINISH)) {
+      reason = why;
+      awaited.clear();
+      awaited.putAll(isBefore(Phase.WARNING) ? Map.of() : bystanders);
+      if (awaited.isEmpty()) {
+        end(entry, "cancelled");
+      } else {
+        advance(entry, Phase.CANCELLING);
+      }
+    }
+  }
+
+  void acknowledge(LogEntry entry, int bystander) {
+    awaited.remove(name(bystander));
+    if (phase() == Phase.CANCELLING && awaited.isEmpty()) {
+      end(entry, "cancelled");
+    }
+  }
+
+  /// Applies Ceph's rules for the failure or stop of another rank, which only level 10 logs.
+  void peerFails(LogEntry entry, int rank) {
+    var why = name(rank) + " failed or stopped";
+    if (isExport) {
+      bystanders.remove(name(rank));
+      acknowledge(entry, rank);
+      if (phase() != Phase.BEGUN && (peer == rank || isBefore(Phase.WARNING))) {
+        cancel(entry, why);
+      }
+    } else if (peer == rank || peer < 0) {
+      reason = why;
+      last = entry;
+      if (phase() == Phase.FINISHING) {
+        end(entry, "moved");
+      } else if (isBefore(Phase.PREPPED)) {
+        end(entry, peer < 0 ? "unknown" : "cancelled");
+      }
+    }
+  }
+
+  /// Ends the migration, because its own rank has failed.
+  void interrupt() {
+    reason = name(first.rank()) + " failed";
+    switch (phase()) {
+      case BEGUN -> end(last, "unknown");
+      case NOTIFYING, FINISHING -> end(last, "moved");
+      default -> end(last, "interrupted");
+    }
+  }
+
+  void end(LogEntry entry, String result) {
+    if (isOpen()) {
+      last = entry;
+      outcome = result;
+      ended.accept(this);
+    }
   }
 
   Phase phase() {

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import tern.checker.lab.log.Migration.Phase;
 
 /// Finds the migrations in the logs of any ranks, in bounded memory.
@@ -16,6 +18,8 @@ final class Migrations {
   private static final int WINDOW = 10_000;
 
   private static final long CLOCK_SKEW = 5_000_000;
+  private static final Pattern FAILURE =
+      Pattern.compile("\\S++ handle_mds_failure_or_stop (?:mds\\.)?(\\d{1,9})");
 
   /// The starts of the migrator's most frequent lines, which say nothing about phases.
   private static final String[] CONTENTS = {
@@ -38,7 +42,6 @@ final class Migrations {
   static List<Migration> read(Logs logs, Consumer<Migration> listener) {
     var all = new Migrations(listener);
     logs.read(all::needs, all::accept);
-    all.ranks.values().forEach(RankLog::flush);
     var open = new ArrayList<Migration>();
     all.ranks.values().forEach(rank -> open.addAll(rank.open()));
     open.stream().filter(it -> it.phase() == Phase.BEGUN).forEach(it -> it.outcome = "unknown");
@@ -77,18 +80,27 @@ final class Migrations {
 
   private void accept(LogEntry entry) {
     var text = entry.text();
-    int failure = text.indexOf("handle_mds_failure_or_stop ");
-    if (!text.startsWith("mds.") || text.endsWith("--> up:replay")) {
-      rank(entry.rank()).fails(entry);
-    } else if (failure >= 0
-        && text.matches("\\S+ handle_mds_failure_or_stop (mds\\.)?\\d{1,9} *")) {
-      int failed = Integer.parseInt(text.replaceFirst(".*[ .](\\d+) *", "$1"));
-      rank(failed).fails(entry);
-      rank(entry.rank()).peerFails(failed, entry);
+    var failure = FAILURE.matcher(text);
+    if (!text.startsWith("mds.")) { // a crash or a start, perhaps long after the daemon had a rank
+      interrupt(entry.rank(), entry, it -> it.last.log().equals(entry.log()));
+    } else if (text.contains("--> up:replay")) {
+      interrupt(entry.rank(), entry, _ -> true);
+    } else if (failure.lookingAt()) {
+      int failed = Integer.parseInt(failure.group(1));
+      interrupt(failed, entry, _ -> true);
+      rank(entry.rank()).open().forEach(it -> it.peerFails(entry, failed));
     } else {
       rank(entry.rank()).read(entry);
     }
     release(WINDOW);
+  }
+
+  private void interrupt(int rank, LogEntry entry, Predicate<Migration> affected) {
+    for (var it : rank(rank).open()) {
+      if (it.last.micros() <= entry.micros() && affected.test(it)) {
+        it.interrupt();
+      }
+    }
   }
 
   private RankLog rank(int number) {

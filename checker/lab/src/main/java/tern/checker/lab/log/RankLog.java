@@ -5,6 +5,7 @@ import static tern.checker.lab.log.Migration.name;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -42,6 +43,10 @@ final class RankLog {
           "waiting for cluster recovered", "the recovery of a rank",
           "rdlock_try_set failed", "the lock idft of a nested subtree's root",
           "try_rdlock_snap_layout failed", "the lock isnap or ipolicy of a directory on its path");
+
+  private interface Stepper {
+    Migration to(Phase phase, String peerKey);
+  }
 
   final Map<String, Migration> exports = new LinkedHashMap<>();
   final Map<String, Migration> imports = new LinkedHashMap<>();
@@ -95,15 +100,15 @@ final class RankLog {
   }
 
   /// Reads the line that is held back.
-  void flush() {
+  private void flush() {
     var entry = held;
     held = null;
     if (entry != null) {
       var message = entry.text().substring(entry.text().indexOf(' ') + 1).strip();
       var dir = DirPrint.in(message).orElse(null);
-      if (dir == null
-          || !(readExport(entry, words(message), dir) || readImport(entry, words(message), dir))) {
-        readRemark(entry, message);
+      var words = words(message);
+      if (dir == null || !(readExport(entry, words, dir) || readImport(entry, words, dir))) {
+        readOther(entry, message);
       }
     }
   }
@@ -121,11 +126,14 @@ final class RankLog {
   }
 
   private boolean readExport(LogEntry entry, String words, DirPrint dir) {
-    var it = exports.get(dir.id());
+    var open = Optional.ofNullable(exports.get(dir.id()));
+    var locking = open.filter(it -> it.phase() == Phase.LOCKING);
+    Stepper step = (phase, peer) -> step(true, entry, dir, phase, peer);
     switch (words) {
-      case "nicely exporting to mds.", "export_dir Starting export to mds." -> {
-        if (words.startsWith("export_dir") || !entry.log().hasDetail(entry.micros())) {
-          exportStep(entry, dir, Phase.BEGUN, number(entry, "to mds."));
+      case "export_dir Starting export to mds." -> step.to(Phase.BEGUN, "to mds.");
+      case "nicely exporting to mds." -> {
+        if (!entry.log().hasDetail(entry.micros())) {
+          step.to(Phase.BEGUN, "to mds.");
         }
       }
       case "export_dir", "sub", "dispatch_export_dir sub" -> { // a dispatch follows, unless refused
@@ -133,77 +141,65 @@ final class RankLog {
         destination = words.endsWith("sub") ? destination : number(entry, "] to ");
       }
       case "dispatch_export_dir request" -> {
-        var export = exportStep(entry, dir, Phase.LOCKING, -1);
-        export.peer = export.peer < 0 && requested.equals(dir.id()) ? destination : export.peer;
+        var it = step.to(Phase.LOCKING, "");
+        it.peer = it.peer < 0 && requested.equals(dir.id()) ? destination : it.peer;
       }
-      case "freeze_tree waiting" ->
-          advance(it != null && it.phase() == Phase.LOCKING ? it : null, entry, Phase.DISCOVERING);
+      case "freeze_tree waiting" -> locking.ifPresent(it -> it.advance(entry, Phase.DISCOVERING));
       case "export_discover_ack from mds. on", "handle_export_discover_ack from mds. on" -> {
-        if (it != null && it.phase() == Phase.LOCKING) {
-          advance(it, it.last, Phase.DISCOVERING); // level 7 shows only the last dispatch
-        }
-        exportStep(entry, dir, Phase.FREEZING, number(entry, "from mds."));
+        locking.ifPresent(it -> it.advance(it.last, Phase.DISCOVERING)); // unlogged at level 7
+        step.to(Phase.FREEZING, "from mds.");
       }
-      case "export_frozen", "export_frozen on" -> exportStep(entry, dir, Phase.PREPPING, -1);
+      case "export_frozen", "export_frozen on" -> step.to(Phase.PREPPING, "");
       case "export_prep_ack", "handle_export_prep_ack" -> {
-        var export = exportStep(entry, dir, Phase.WARNING, -1);
-        REPLICA
-            .matcher(dir.field("auth{"))
-            .results()
-            .forEach(r -> export.bystanders.put("r" + r.group(1), 0L));
-        export.bystanders.remove(name(export.peer));
-        export.awaited.putAll(export.bystanders);
+        var it = step.to(Phase.WARNING, "");
+        var replicas = REPLICA.matcher(dir.field("auth{")).results();
+        replicas.forEach(replica -> it.bystanders.put("r" + replica.group(1), 0L));
+        it.bystanders.remove(name(it.peer));
+        it.awaited.putAll(it.bystanders);
       }
-      case "export_go" ->
-          exportStep(entry, dir, Phase.WARNING, number(entry, "] to ")).obstacle = Wait.JOURNAL;
-      case "export_go_synced" -> exportStep(entry, dir, Phase.EXPORTING, number(entry, "] to "));
-      case "handle_export_ack" -> exportStep(entry, dir, Phase.LOGGINGFINISH, -1);
+      case "export_go" -> step.to(Phase.WARNING, "] to ").obstacle = Wait.JOURNAL;
+      case "export_go_synced" -> step.to(Phase.EXPORTING, "] to ");
+      case "handle_export_ack" -> step.to(Phase.LOGGINGFINISH, "");
       case "export_logged_finish" -> {
-        var export = exportStep(entry, dir, Phase.NOTIFYING, number(entry, " dir_auth="));
-        export.awaited.putAll(export.bystanders);
+        var it = step.to(Phase.NOTIFYING, " dir_auth=");
+        it.awaited.putAll(it.bystanders);
       }
       case "export_finish" ->
-          end(
-              it != null ? it : exportStep(entry, dir, Phase.BEGUN, number(entry, " dir_auth=")),
-              entry,
-              "moved",
-              "");
-      case "export_try_cancel" ->
-          cancel(
-              it,
-              entry,
-              it != null && it.phase() == Phase.LOCKING
-                  ? "an auth pin on its path was refused"
-                  : "its freeze was stale and blocked others");
+          open.orElseGet(() -> step.to(Phase.BEGUN, " dir_auth=")).end(entry, "moved");
+      case "export_try_cancel" -> {
+        locking.ifPresent(it -> it.cancel(entry, "an auth pin on its path was refused"));
+        open.ifPresent(it -> it.cancel(entry, "its freeze was stale and blocked others"));
+      }
       default -> {
-        if (it == null || !words.startsWith("handle_export_notify_ack")) {
+        if (open.isEmpty() || !words.startsWith("handle_export_notify_ack")) {
           return false;
         }
-        it.last = entry;
-        acknowledge(it, entry, name(number(entry, "from mds.")));
+        open.get().last = entry;
+        open.get().acknowledge(entry, number(entry, "from mds."));
       }
     }
     return true;
   }
 
   private boolean readImport(LogEntry entry, String words, DirPrint dir) {
-    var it = imports.get(dir.id());
+    var open = Optional.ofNullable(imports.get(dir.id()));
+    Stepper step = (phase, peer) -> step(false, entry, dir, phase, peer);
     switch (words) {
-      case "handle_export_prep on" ->
-          importStep(entry, dir, Phase.PREPPING, number(entry, " rep@"));
+      case "handle_export_prep on" -> step.to(Phase.PREPPING, " rep@");
       case "sending export_prep_ack on", "handle_export_prep sending export_prep_ack on" ->
-          advance(it, entry, Phase.PREPPED);
-      case "handle_export_dir importing" ->
-          importStep(entry, dir, Phase.LOGGINGSTART, number(entry, "] from "));
+          open.ifPresent(it -> it.advance(entry, Phase.PREPPED));
+      case "handle_export_dir importing" -> step.to(Phase.LOGGINGSTART, "] from ");
       case "sending ack for", "import_logged_start sending ack for" ->
-          importStep(entry, dir, Phase.ACKING, number(entry, "auth mds."));
+          step.to(Phase.ACKING, "auth mds.");
       case "handle_export_finish", "handle_export_finish on" -> {
-        var taken = importStep(entry, dir, Phase.FINISHING, -1);
-        end(entry.text().stripTrailing().endsWith(" last") ? taken : null, entry, "moved", "");
+        var it = step.to(Phase.FINISHING, "");
+        if (entry.text().contains("] last")) {
+          it.end(entry, "moved");
+        }
       }
-      case "ambiguous import succeeded on" -> end(it, entry, "moved", "");
-      case "import_notify_abort" -> advance(it, entry, Phase.ABORTING);
-      case "import_reverse_final" -> end(it, entry, "cancelled", "");
+      case "ambiguous import succeeded on" -> open.ifPresent(it -> it.end(entry, "moved"));
+      case "import_notify_abort" -> open.ifPresent(it -> it.advance(entry, Phase.ABORTING));
+      case "import_reverse_final" -> open.ifPresent(it -> it.end(entry, "cancelled"));
       default -> {
         return false;
       }
@@ -211,172 +207,91 @@ final class RankLog {
     return true;
   }
 
-  private void readRemark(LogEntry entry, String message) {
-    var it = current;
+  private void readOther(LogEntry entry, String message) {
     if (message.startsWith("handle_export_discover have ")) {
       var dir = new DirPrint(message.split(" ", 4)[2], DirPrint.pathIn(message), "");
-      importStep(entry, dir, Phase.DISCOVERED, -1);
+      step(false, entry, dir, Phase.DISCOVERED, "");
     } else if (message.startsWith("handle_export_cancel on ")) {
-      end(imports.get(message.split(" ", 4)[2]), entry, "cancelled", "the exporter gave up");
+      Optional.ofNullable(imports.get(message.split(" ", 4)[2]))
+          .ifPresent(it -> it.cancel(entry, "the exporter gave up"));
     } else if (message.contains("(flushmsg_ack seq ")) {
       long acked = Migration.number(message, " seq ");
-      var client = message.substring(message.lastIndexOf(' ') + 1);
-      exports
-          .values()
-          .forEach(export ->
-              export.awaited.computeIfPresent(client, (_, seq) -> seq <= acked ? null : seq));
-    } else if (message.contains("(flushmsg seq ") && it != null && it.phase() == Phase.PREPPING) {
+      var client = "client." + Migration.number(message, "from client.");
+      for (var it : exports.values()) {
+        it.awaited.computeIfPresent(client, (_, seq) -> seq <= acked ? null : seq);
+      }
+    } else if (current != null && current.isOpen()) {
+      readRemark(current, entry, message);
+    }
+    for (var it : exports.values()) {
+      it.lock = it.lock != null && message.contains(it.lockedObject) ? entry : it.lock;
+    }
+  }
+
+  /// Reads a line that may continue the last step of `it`.
+  private void readRemark(Migration it, LogEntry entry, String message) {
+    var reason = find(CANCELS, message);
+    if (!reason.isEmpty()) {
+      if (it.isExport && it.steps.size() > 1 && it.phase() != Phase.LOCKING) {
+        it.steps.removeLast(); // the handler gave up, so its phase did not begin
+      }
+      it.cancel(entry, reason);
+    } else if (message.contains("(flushmsg seq ") && it.phase() == Phase.PREPPING) {
       it.awaited.put(message.split(" ", 3)[1], Migration.number(message, " seq "));
-    } else if (it != null
-        && (message.contains("splitting it") || message.contains("under exporting"))) {
+    } else if (message.contains("splitting it") || message.contains("under exporting")) {
       destination = it.peer;
-      end(it, entry, "split", "it is too large, or partly in another export");
-    } else if (it != null) {
-      CANCELS.forEach(
-          (phrase, reason) -> cancel(message.contains(phrase) ? it : null, entry, reason));
-      if (isTakingLocks() && entry.thread().equals(it.last.thread())) {
-        OBSTACLES.forEach((phrase, what) ->
-            it.obstacle =
-                message.contains(phrase)
-                    ? what.formatted(number(entry, "from mds."))
-                    : it.obstacle);
-        LOCK.matcher(message)
-            .results()
-            .limit(1)
-            .forEach(lock -> {
-              it.obstacle = lock.group(1);
-              it.lockedObject = lock.group(2);
-              it.lock = entry;
-            });
-      }
-    }
-    for (var export : exports.values()) {
-      if (export.lock != null && message.contains(export.lockedObject)) {
-        export.lock = entry;
+      it.reason = "it is too large, or partly in another export";
+      it.end(entry, "split");
+    } else if (isTakingLocks() && entry.thread().equals(it.last.thread())) {
+      it.obstacle = find(OBSTACLES, message).formatted(number(entry, "from mds."));
+      var lock = LOCK.matcher(message);
+      if (lock.find()) {
+        it.obstacle = lock.group(1);
+        it.lockedObject = lock.group(2);
+        it.lock = entry;
       }
     }
   }
 
-  /// Applies Ceph's rules for the failure or stop of `rank`, which lower levels do not log.
-  void peerFails(int rank, LogEntry entry) {
-    flush();
-    var reason = name(rank) + " failed or stopped";
-    for (var it : List.copyOf(exports.values())) {
-      it.bystanders.remove(name(rank));
-      acknowledge(it, entry, name(rank));
-      cancel(
-          it.phase() != Phase.BEGUN && (it.peer == rank || it.isBefore(Phase.WARNING)) ? it : null,
-          entry,
-          reason);
-    }
-    for (var it : List.copyOf(imports.values())) {
-      if (it.peer == rank || it.peer < 0) {
-        it.reason = reason;
-        it.last = entry;
-        end(
-            it.isBefore(Phase.PREPPED) || it.phase() == Phase.FINISHING ? it : null,
-            entry,
-            it.phase() == Phase.FINISHING ? "moved" : it.peer < 0 ? "unknown" : "cancelled",
-            "");
+  private static String find(Map<String, String> phrases, String message) {
+    for (var phrase : phrases.entrySet()) {
+      if (message.contains(phrase.getKey())) {
+        return phrase.getValue();
       }
     }
+    return "";
   }
 
-  /// Ends the migrations that this rank had open when it failed.
-  void fails(LogEntry entry) {
-    flush();
-    for (var it : open()) {
-      if (it.last.micros() <= entry.micros()) {
-        var outcome =
-            switch (it.phase()) {
-              case BEGUN -> "unknown";
-              case NOTIFYING, FINISHING -> "moved";
-              default -> "interrupted";
-            };
-        end(it, it.last, outcome, name(it.first.rank()) + " failed");
-      }
-    }
-  }
-
+  /// Returns the migrations that are open after all lines so far.
   List<Migration> open() {
+    flush();
     return Stream.concat(exports.values().stream(), imports.values().stream()).toList();
   }
 
-  private Migration exportStep(LogEntry entry, DirPrint dir, Phase phase, int peer) {
-    return step(true, entry, dir, phase, peer);
-  }
-
-  private Migration importStep(LogEntry entry, DirPrint dir, Phase phase, int peer) {
-    return step(false, entry, dir, phase, peer);
-  }
-
-  /// Moves a migration to `phase`. Begins one if the log has shown none, or only an earlier
-  /// attempt.
-  private Migration step(boolean isExport, LogEntry entry, DirPrint dir, Phase phase, int peer) {
+  /// Moves a migration to `phase`. Begins one if the log has shown none, or an earlier attempt.
+  ///
+  /// @param peerKey the text that precedes the peer's rank in the line, or an empty string
+  private Migration step(
+      boolean isExport, LogEntry entry, DirPrint dir, Phase phase, String peerKey) {
     var side = isExport ? exports : imports;
     var it = side.get(dir.id());
-    if (it != null
-        && (phase == Phase.BEGUN || phase == Phase.DISCOVERED || phase.compareTo(it.phase()) < 0)) {
-      end(it, it.last, "unknown", "");
-    }
-    if (it == null || !it.isOpen()) {
-      if (side.size() >= MOST_OPEN) {
-        var oldest = side.values().iterator().next();
-        end(oldest, oldest.last, "unknown", "");
+    if (it == null
+        || phase == Phase.BEGUN
+        || phase == Phase.DISCOVERED
+        || phase.compareTo(it.phase()) < 0) {
+      var lost = it == null && side.size() >= MOST_OPEN ? side.values().iterator().next() : it;
+      if (lost != null) {
+        lost.end(lost.last, "unknown");
       }
-      it = new Migration(isExport, dir, entry);
+      it = new Migration(isExport, dir, entry, ended.andThen(over -> side.remove(over.dir.id())));
       side.put(dir.id(), it);
     }
+    int peer = peerKey.isEmpty() ? -1 : number(entry, peerKey);
     it.peer = it.peer < 0 && peer != entry.rank() ? peer : it.peer;
-    advance(it, entry, phase);
+    it.advance(entry, phase);
+    current = it;
     stepped.accept(it);
     return it;
-  }
-
-  private void advance(@Nullable Migration it, LogEntry entry, Phase phase) {
-    if (it != null) {
-      if (it.steps.isEmpty() || it.phase() != phase) {
-        it.steps.add(new Migration.Step(phase, entry.micros()));
-      }
-      it.last = entry;
-      it.obstacle = "";
-      it.lock = null;
-      current = it;
-    }
-  }
-
-  private void cancel(@Nullable Migration it, LogEntry entry, String reason) {
-    if (it != null && it.isOpen() && it.isBefore(Phase.LOGGINGFINISH)) {
-      if (CANCELS.containsValue(reason)
-          && it.isExport
-          && it.steps.size() > 1
-          && it.phase() != Phase.LOCKING) {
-        it.steps.removeLast(); // the handler gave up, so its phase did not begin
-      }
-      it.reason = reason;
-      it.awaited.clear();
-      if (!it.isBefore(Phase.WARNING) && !it.bystanders.isEmpty()) {
-        it.awaited.putAll(it.bystanders);
-        advance(it, entry, Phase.CANCELLING);
-      } else {
-        end(it, entry, "cancelled", "");
-      }
-    }
-  }
-
-  private void acknowledge(Migration it, LogEntry entry, String bystander) {
-    it.awaited.remove(bystander);
-    end(it.phase() == Phase.CANCELLING && it.awaited.isEmpty() ? it : null, entry, "cancelled", "");
-  }
-
-  private void end(@Nullable Migration it, LogEntry entry, String outcome, String reason) {
-    if (it != null && it.isOpen()) {
-      it.last = entry;
-      it.outcome = outcome;
-      it.reason = reason.isEmpty() ? it.reason : reason;
-      (it.isExport ? exports : imports).remove(it.dir.id());
-      ended.accept(it);
-    }
   }
 
   private static int number(LogEntry entry, String key) {

@@ -121,6 +121,18 @@ final class LogReportTest {
   }
 
   @Test
+  void theRestartOfARanksFormerDaemonInterruptsNothing() throws IOException {
+    var former =
+        """
+        2026-12-26T18:00:00.000+0000 7f0000000700  1 mds.1.3 active_start
+        2026-12-26T18:27:20.000+0000 7f0000000700  0 ceph version 18.2.7, process ceph-mds, pid 9
+        """;
+    assertHas(
+        report(Files.writeString(directory.resolve("log"), former), HOME.resolve("warned-stopped")),
+        "STUCK");
+  }
+
+  @Test
   void aLateAnswerToACancelledExportIsNoStep() throws IOException {
     var lines = new ArrayList<>(lines("load/mds.a"));
     var expected = reportOf(lines.stream());
