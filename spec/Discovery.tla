@@ -4,7 +4,7 @@
 (* that other ranks own. It asks the authority, which adds the requester   *)
 (* to its replica map and replies.                                         *)
 (***************************************************************************)
-EXTENDS Freezing, Network
+EXTENDS Freezing, Network, Repairing
 
 LOCAL SendDiscover(t, to, request) ==
     Send(t, to, [type |-> "MDiscover", epoch |-> 0, sender |-> 0, receiver |-> 0] @@ request)
@@ -189,11 +189,13 @@ LOCAL AskForDirAgain(t, d, hint) ==
 LOCAL RetryPath(d, want) == [kind |-> "RetryDiscoverPath", dir |-> d, want |-> want]
 
 (* Sends a discover without adding a waiter for the reply                  *)
-(* (MDCache::discover_path).                                               *)
+(* (MDCache::discover_path). A rank that has imported d meanwhile sends    *)
+(* none: the import has woken the waiters.                                 *)
 LOCAL AskForPath(t, d, want) ==
     LET auth == AuthorityOf(t.mds, d)
     IN IF IsAmbiguous(auth)
        THEN WaitFor(t, "SingleAuth", {SubtreeRoot(t.mds, d)}, RetryPath(d, want))
+       ELSE IF auth[1] = t.mds.rank THEN t
        ELSE Ask(t, auth[1], d, FALSE, want)
 
 LOCAL AskForDentryAgain(t, d, want) ==
@@ -202,6 +204,13 @@ LOCAL AskForDentryAgain(t, d, want) ==
     IN IF d \notin Held(m) \/ ~Waits(m, "Dentry", next) THEN t
        ELSE IF m.cache[d].auth \/ next \in DOMAIN m.inodes THEN Wake(t, "Dentry", next)
        ELSE AskForPath(t, d, next)
+
+(* Gives up the replicas of dirfrags in a reply that this rank cannot use. *)
+LOCAL ExpireReply(t, from, message) ==
+    LET expire(x, d) ==
+            Send(x, from, [type |-> "MCacheExpire", epoch |-> 0, sender |-> 0, receiver |-> 0,
+                           container |-> d, dir |-> d, nonce |-> message.dirs[d]])
+    IN FoldDown(expire, t, DOMAIN message.dirs)
 
 (***************************************************************************)
 (* HandleDiscoverReply(r, p)      WHO: requester                           *)
@@ -221,7 +230,9 @@ LOCAL HandleDiscoverReplyMessage(t, from, message) ==
         added == Then(present, LAMBDA x : FoldDown(add, x, DOMAIN message.dirs \cup message.inodes))
         dir(x) == IF message.wantsBaseDir THEN AskForDirAgain(x, base, message.hint) ELSE x
         dentry(x) == IF message.want # NoDir /\ (message.hint # Unknown \/ ~message.wantsBaseDir) THEN AskForDentryAgain(x, base, message.want) ELSE x
-    IN IF message.hint # Unknown \/ message.error THEN Then(added, LAMBDA x : dentry(dir(x))) ELSE added
+        trimmed == base \notin DOMAIN t.mds.inodes \/ (needsDir /\ base \notin Held(t.mds))
+    IN IF IgnoreRepeatedReply /\ trimmed THEN ExpireReply(t, from, message)
+       ELSE IF message.hint # Unknown \/ message.error THEN Then(added, LAMBDA x : dentry(dir(x))) ELSE added
 
 HandleDiscoverReply(r, p) == /\ Receive(r, p, "MDiscoverReply", HandleDiscoverReplyMessage)
 

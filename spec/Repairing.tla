@@ -217,6 +217,10 @@ EndRejoinOnce == "EndRejoinOnce" \in Repairs
 (* other rank is starting, finishes resolve at once.                       *)
 FinishEmptyResolve == "FinishEmptyResolve" \in Repairs
 
+(* A rank ignores a second reply to a discover if it has trimmed the start *)
+(* of the path, and expires the dirfrags in that reply.                    *)
+IgnoreRepeatedReply == "IgnoreRepeatedReply" \in Repairs
+
 AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "EraseDeclinedImport",
                "FinishImportOfStopped", "SkipDownBystander", "AwaitMigrations",
                "IgnoreAckForMissingDir", "DeclineWhileDegraded", "SendPendingResolves",
@@ -231,5 +235,6 @@ AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "E
                "CountSentRejoins", "IgnoreExpireOfDown", "OpenWhenUp", "CloseForcedSessions",
                "AwaitCancel", "EvictUnresponsive", "PassThroughActive", "ReplaceStaleCap",
                "AnswerWhenActive", "FlushUnconnected", "DeferClose", "KillBlacklisted",
-               "IgnoreLateSnapUpdate", "MatchDecline", "EndRejoinOnce", "FinishEmptyResolve"}
+               "IgnoreLateSnapUpdate", "MatchDecline", "EndRejoinOnce", "FinishEmptyResolve",
+               "IgnoreRepeatedReply"}
 =============================================================================

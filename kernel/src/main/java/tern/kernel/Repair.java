@@ -204,7 +204,11 @@ public enum Repair {
   FinishEmptyResolve(
       "A rank that enters resolve and has no resolve to wait for, because the "
           + "other rank is starting, finishes resolve at once.",
-      "MDCache::resolve_start");
+      "MDCache::resolve_start"),
+  IgnoreRepeatedReply(
+      "A rank ignores a second reply to a discover if it has trimmed the start "
+          + "of the path, and expires the dirfrags in that reply.",
+      "MDCache::handle_discover_reply");
 
   private final String sentence;
   private final String ceph;

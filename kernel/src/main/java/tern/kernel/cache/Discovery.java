@@ -13,6 +13,7 @@ import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.Message;
 import tern.kernel.Rank;
+import tern.kernel.Repair;
 import tern.kernel.Step;
 import tern.kernel.Waiter.On;
 
@@ -140,6 +141,12 @@ public final class Discovery {
     var m = t.mds();
     var base = message.base();
     boolean needsDir = !message.inodes().isEmpty() && !message.wantsBaseDir();
+    boolean trimmed = !m.inodes().containsKey(base) || (needsDir && !m.holds(base));
+    if (trimmed && t.rules().repairs(Repair.IgnoreRepeatedReply)) {
+      return message
+          .dirs()
+          .foldLeft(t, (x, it) -> x.send(from, new Message.MCacheExpire(it._1, it._1, it._2)));
+    }
     var present =
         Discovers.answered(t, from, message)
             .check(m.inodes().containsKey(base), Assertion.HandleDiscoverReplyInode)
@@ -191,11 +198,15 @@ public final class Discovery {
   }
 
   /// Asks the authority of `d` for replicas of the path from `d` to `want`. While that authority is
-  /// ambiguous, the request is put off. A continuation must already be waiting for the replicas.
-  /// TLA+: `AskForPath`. Ceph: `MDCache::discover_path`.
+  /// ambiguous, the request is put off. A continuation must already be waiting for the replicas. A
+  /// rank that has imported `d` meanwhile asks nobody, since the import has woken that
+  /// continuation. TLA+: `AskForPath`. Ceph: `MDCache::discover_path`.
   private static Step askForPath(Step t, Dir d, Dir want) {
     var m = t.mds();
     var auth = authorityOf(t.tree(), m, d);
+    if (auth.equals(DirAuth.sole(m.rank()))) {
+      return t;
+    }
     return auth.isAmbiguous()
         ? t.waitFor(
             On.SingleAuth,

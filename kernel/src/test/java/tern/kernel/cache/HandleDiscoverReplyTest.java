@@ -24,6 +24,7 @@ import tern.kernel.Event;
 import tern.kernel.Mds;
 import tern.kernel.Message;
 import tern.kernel.Rank;
+import tern.kernel.Repair;
 import tern.kernel.Scene;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
@@ -189,6 +190,14 @@ final class HandleDiscoverReplyTest {
   void anAnswerAboutAnInodeThatIsNotHereKillsTheAsker() {
     var scene = Scene.of("one").mail(R0, R1, dirfrag(A, 1));
     assertEquals(died(Assertion.HandleDiscoverReplyInode), scene.step(REPLY));
+  }
+
+  @Test
+  void theRepairExpiresTheDirfragsOfAnAnswerWhoseInodeIsGone() {
+    var scene = Scene.of("one", Repair.IgnoreRepeatedReply).mail(R0, R1, dirfrag(A, 2));
+    assertEquals(
+        taken(scene.at(R1), send(R0, new Message.MCacheExpire(1, 1, 1, A, A, 2))),
+        scene.step(REPLY));
   }
 
   @Test

@@ -50,6 +50,14 @@ final class RetryDiscoverPathTest {
   }
 
   @Test
+  void aRankThatOwnsTheDirfragByNowDoesNotAskItself() {
+    var scene = Scene.of("one").with(R0, m -> m.withContexts(Vector.of(CONTEXT)));
+    assertEquals(
+        taken(scene.at(R0).withContexts(Vector.empty())),
+        scene.step(new Event.RetryDiscoverPath(R0)));
+  }
+
+  @Test
   void aDirfragThatIsGoneIsNotAskedAbout() {
     var scene = single().with(R1, m -> m.withCache(m.cache().remove(ROOT)));
     assertEquals(taken(drained(scene)), scene.step(RETRY));

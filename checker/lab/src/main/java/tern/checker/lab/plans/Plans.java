@@ -25,7 +25,9 @@ public final class Plans {
       Map.of(
           "lost-flush",
           "It needs a reset of the messenger's session. The relay can only cut a connection, after"
-              + " which libcephfs resumes the session and the flush is sent again.");
+              + " which libcephfs resumes the session and the flush is sent again.",
+          "answered-twice",
+          "It has not been tried. It needs a trim between two replies that are sent together.");
 
   private Plans() {}
 
