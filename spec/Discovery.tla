@@ -190,12 +190,13 @@ LOCAL RetryPath(d, want) == [kind |-> "RetryDiscoverPath", dir |-> d, want |-> w
 
 (* Sends a discover without adding a waiter for the reply                  *)
 (* (MDCache::discover_path). A rank that has imported d meanwhile sends    *)
-(* none: the import has woken the waiters.                                 *)
+(* none: the import has woken the waiters. Reef sends it to itself, and    *)
+(* aborts when it arrives; the model aborts at once.                       *)
 LOCAL AskForPath(t, d, want) ==
     LET auth == AuthorityOf(t.mds, d)
     IN IF IsAmbiguous(auth)
        THEN WaitFor(t, "SingleAuth", {SubtreeRoot(t.mds, d)}, RetryPath(d, want))
-       ELSE IF auth[1] = t.mds.rank THEN t
+       ELSE IF auth[1] = t.mds.rank THEN Check(t, Reef => SkipOwnDiscover, "HandleDiscoverSelf")
        ELSE Ask(t, auth[1], d, FALSE, want)
 
 LOCAL AskForDentryAgain(t, d, want) ==

@@ -221,6 +221,10 @@ FinishEmptyResolve == "FinishEmptyResolve" \in Repairs
 (* of the path, and expires the dirfrags in that reply.                    *)
 IgnoreRepeatedReply == "IgnoreRepeatedReply" \in Repairs
 
+(* A rank that has imported a dirfrag does not send the discover for it    *)
+(* that it had put off. Only Reef needs this repair.                       *)
+SkipOwnDiscover == "SkipOwnDiscover" \in Repairs
+
 AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "EraseDeclinedImport",
                "FinishImportOfStopped", "SkipDownBystander", "AwaitMigrations",
                "IgnoreAckForMissingDir", "DeclineWhileDegraded", "SendPendingResolves",
@@ -236,5 +240,5 @@ AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "E
                "AwaitCancel", "EvictUnresponsive", "PassThroughActive", "ReplaceStaleCap",
                "AnswerWhenActive", "FlushUnconnected", "DeferClose", "KillBlacklisted",
                "IgnoreLateSnapUpdate", "MatchDecline", "EndRejoinOnce", "FinishEmptyResolve",
-               "IgnoreRepeatedReply"}
+               "IgnoreRepeatedReply", "SkipOwnDiscover"}
 =============================================================================

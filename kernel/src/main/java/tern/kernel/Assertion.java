@@ -384,7 +384,8 @@ public enum Assertion {
       "MDCache::open_snaprealms"),
   HandleCacheRejoinAckIsolated(
       "A rejoin acknowledgement names a trimmed replica, but not its trimmed parent.",
-      "MDCache::handle_cache_rejoin_ack");
+      "MDCache::handle_cache_rejoin_ack"),
+  HandleDiscoverSelf("A rank receives a discover from itself.", "MDCache::handle_discover");
 
   private final String sentence;
   private final String ceph;

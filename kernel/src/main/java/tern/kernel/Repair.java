@@ -208,7 +208,11 @@ public enum Repair {
   IgnoreRepeatedReply(
       "A rank ignores a second reply to a discover if it has trimmed the start "
           + "of the path, and expires the dirfrags in that reply.",
-      "MDCache::handle_discover_reply");
+      "MDCache::handle_discover_reply"),
+  SkipOwnDiscover(
+      "A rank that has imported a dirfrag does not send the discover for it "
+          + "that it had put off. Only Reef needs this repair.",
+      "MDCache::discover_path");
 
   private final String sentence;
   private final String ceph;

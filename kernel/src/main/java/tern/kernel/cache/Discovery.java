@@ -200,12 +200,15 @@ public final class Discovery {
   /// Asks the authority of `d` for replicas of the path from `d` to `want`. While that authority is
   /// ambiguous, the request is put off. A continuation must already be waiting for the replicas. A
   /// rank that has imported `d` meanwhile asks nobody, since the import has woken that
-  /// continuation. TLA+: `AskForPath`. Ceph: `MDCache::discover_path`.
+  /// continuation; Reef asks itself, and aborts. TLA+: `AskForPath`. Ceph:
+  /// `MDCache::discover_path`.
   private static Step askForPath(Step t, Dir d, Dir want) {
     var m = t.mds();
     var auth = authorityOf(t.tree(), m, d);
     if (auth.equals(DirAuth.sole(m.rank()))) {
-      return t;
+      return t.check(
+          !t.rules().reef() || t.rules().repairs(Repair.SkipOwnDiscover),
+          Assertion.HandleDiscoverSelf);
     }
     return auth.isAmbiguous()
         ? t.waitFor(

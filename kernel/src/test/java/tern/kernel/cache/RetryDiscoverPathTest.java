@@ -6,17 +6,21 @@ import static tern.kernel.Scene.R0;
 import static tern.kernel.Scene.R1;
 import static tern.kernel.Scene.ROOT;
 import static tern.kernel.Scene.asking;
+import static tern.kernel.Scene.died;
 import static tern.kernel.Scene.send;
 import static tern.kernel.Scene.taken;
 
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
+import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Event;
 import tern.kernel.Mds;
 import tern.kernel.Message;
+import tern.kernel.Repair;
 import tern.kernel.Scene;
+import tern.kernel.Transition;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 
@@ -55,6 +59,19 @@ final class RetryDiscoverPathTest {
     assertEquals(
         taken(scene.at(R0).withContexts(Vector.empty())),
         scene.step(new Event.RetryDiscoverPath(R0)));
+  }
+
+  @Test
+  void reefAsksItselfAndAbortsUnlessItIsRepaired() {
+    assertEquals(died(Assertion.HandleDiscoverSelf), retryAtReefOwner(Scene.of("one")));
+    var repaired = Scene.of("one", Repair.SkipOwnDiscover);
+    assertEquals(taken(repaired.at(R0)), retryAtReefOwner(repaired));
+  }
+
+  private static Transition retryAtReefOwner(Scene start) {
+    return new Scene(start.model().withReef(true), start.cluster())
+        .with(R0, m -> m.withContexts(Vector.of(CONTEXT)))
+        .step(new Event.RetryDiscoverPath(R0));
   }
 
   @Test
