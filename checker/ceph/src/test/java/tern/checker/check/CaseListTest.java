@@ -26,6 +26,21 @@ class CaseListTest {
     return CaseList.of(SmallModel.SPEC, wanted).stream().map(Case::model).toList();
   }
 
+  private static List<String> protocols(List<String> names, boolean all) {
+    return CaseList.of(SmallModel.SPEC, new CaseList.Wanted(names, all, null, List.of(), List.of()))
+        .stream()
+        .filter(it -> it.model().equals("cancel"))
+        .map(Case::protocol)
+        .toList();
+  }
+
+  @Test
+  void onlyACheckOfAllModelsIncludesReef() {
+    assertEquals(List.of("seed", "sound"), protocols(List.of(), false));
+    assertEquals(List.of("seed", "sound"), protocols(List.of("cancel"), true));
+    assertEquals(List.of("seed", "sound", "reef"), protocols(List.of(), true));
+  }
+
   @Test
   void filesOfTheSameNameAreDistinguished() throws IOException {
     var one = copy("one/own.cfg");

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import tern.checker.model.Manifest;
+import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.Manifest.Size;
 import tern.checker.model.ModelFile;
 import tern.checker.tlc.TlcSpec;
@@ -50,6 +51,14 @@ final class Specs {
 
   static ModelFile model(String name) {
     return ModelFile.find(HOME.resolve("models"), name);
+  }
+
+  /// Returns a small model that has the actions of Reef, which Nautilus lacks.
+  static ModelFile ofReef() {
+    var file = model("client-blacklisted");
+    var config = file.changed(List.of("MaxUnmounts=1"), Protocol.REEF, List.of());
+    return new ModelFile(
+        "client-blacklisted-reef", file.path(), config, file.properties(), file.lines(), file.purpose());
   }
 
   static TlcSpec spec(String module, Config config) {

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -44,7 +45,8 @@ class TraceReplayProperties {
   private static final Map<String, Replays> REPLAYS = new ConcurrentHashMap<>();
 
   /// Every action occurs in one of these models.
-  private static final List<ModelFile> MODELS = Specs.reaching(ACTIONS);
+  private static final List<ModelFile> MODELS =
+      Stream.concat(Specs.reaching(ACTIONS).stream(), Stream.of(Specs.ofReef())).toList();
 
   @BeforeContainer
   static void startTlc() {
