@@ -62,13 +62,19 @@ AddReplicaInode(t, d) ==
     Wake(IF d \in DOMAIN t.mds.inodes THEN t ELSE [t EXCEPT !.mds.inodes = Put(@, d, {})], "Dentry", d)
 
 ---------------------------------------------------------------------------
+(* Whether a look-up sends a discover although another already waits at d. *)
+(* Reef's importer does so for the last name of its path, which it knows   *)
+(* to be locked (MDS_TRAVERSE_PATH_LOCKED).                                *)
+LOCAL AsksAnyway(d, want, context) == Reef /\ context.kind = "ResumeExportDiscover" /\ Parent[want] = d
+
 (* Discovers the path to `want`, starting at the cached dirfrag d          *)
 (* (MDCache::discover_path).                                               *)
 DiscoverPathFromDir(t, d, want, context) ==
     LET m == t.mds
         auth == AuthorityOf(m, d)
         next == Toward(d, want)
-        asked == IF Waits(m, "Dentry", next) THEN t ELSE Ask(t, auth[1], d, FALSE, want)
+        asked == IF Waits(m, "Dentry", next) /\ ~AsksAnyway(d, want, context) THEN t
+                 ELSE Ask(t, auth[1], d, FALSE, want)
     IN IF IsAmbiguous(auth)
        THEN WaitFor(t, "SingleAuth", {SubtreeRoot(m, d)}, context)
        ELSE WaitFor(asked, "Dentry", {next}, context)
@@ -78,7 +84,8 @@ DiscoverPathFromDir(t, d, want, context) ==
 LOCAL DiscoverPathFromInode(t, d, want, context) ==
     LET m == t.mds
         auth == InodeAuthority(m, d)
-        asked == IF Waits(m, "Dir", d) THEN t ELSE Ask(t, auth[1], d, TRUE, want)
+        asked == IF Waits(m, "Dir", d) /\ ~AsksAnyway(d, want, context) THEN t
+                 ELSE Ask(t, auth[1], d, TRUE, want)
     IN IF IsAmbiguous(auth)
        THEN WaitFor(t, "SingleAuth", {SubtreeRoot(m, Parent[d])}, context)
        ELSE WaitFor(asked, "Dir", {d}, context)

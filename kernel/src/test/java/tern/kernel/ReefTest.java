@@ -77,6 +77,14 @@ final class ReefTest {
   }
 
   @Test
+  void anImporterAsksForItsInodeAlthoughAnotherLookUpWaitsForIt() {
+    var handle = new Event.HandleExportDiscover(R1, R0);
+    var waiting = Scene.of("nested").then(new Event.ExportDir(R0, B, R1), EXPORT, handle);
+    assertEquals(1, waiting.then(handle).channel(R1, R0).size());
+    assertEquals(2, waiting.onReef().then(handle).channel(R1, R0).size());
+  }
+
+  @Test
   void anEmptyDirectoryIsExportedInSpiteOfItsExportPin() {
     var export = new Event.ExportDir(R0, B, R1);
     var refused = Scene.of("pinned").step(export);

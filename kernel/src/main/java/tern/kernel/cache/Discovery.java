@@ -94,7 +94,9 @@ public final class Discovery {
     }
     var next = t.tree().toward(d, want);
     var asked =
-        m.waits(On.Dentry, next) ? t : ask(t, auth.first(), new PendingDiscover(d, false, want));
+        m.waits(On.Dentry, next) && !asksAnyway(t, d, want, context)
+            ? t
+            : ask(t, auth.first(), new PendingDiscover(d, false, want));
     return asked.waitFor(On.Dentry, TreeSet.of(next), context);
   }
 
@@ -108,8 +110,19 @@ public final class Discovery {
       var root = subtreeRoot(t.tree(), m, t.tree().parentOf(d));
       return t.waitFor(On.SingleAuth, TreeSet.of(root), context);
     }
-    var asked = m.waits(On.Dir, d) ? t : ask(t, auth.first(), new PendingDiscover(d, true, want));
+    var asked =
+        m.waits(On.Dir, d) && !asksAnyway(t, d, want, context)
+            ? t
+            : ask(t, auth.first(), new PendingDiscover(d, true, want));
     return asked.waitFor(On.Dir, TreeSet.of(d), context);
+  }
+
+  /// Whether a look-up sends a request although another already waits at `d`. Reef's importer does
+  /// so for the last name of its path, which it knows to be locked. TLA+: `AsksAnyway`.
+  private static boolean asksAnyway(Step t, Dir d, Dir want, Context context) {
+    return t.rules().reef()
+        && context instanceof Context.ResumeExportDiscover
+        && t.tree().parentOf(want).equals(d);
   }
 
   /// Requests replicas of the given dirfrags, whose inodes must be cached already. The continuation

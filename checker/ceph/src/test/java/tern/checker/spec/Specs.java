@@ -58,7 +58,12 @@ final class Specs {
     var file = model("client-blacklisted");
     var config = file.changed(List.of("MaxUnmounts=1"), Protocol.REEF, List.of());
     return new ModelFile(
-        "client-blacklisted-reef", file.path(), config, file.properties(), file.lines(), file.purpose());
+        "client-blacklisted-reef",
+        file.path(),
+        config,
+        file.properties(),
+        file.lines(),
+        file.purpose());
   }
 
   static TlcSpec spec(String module, Config config) {
