@@ -7,7 +7,7 @@ import tern.tla.UserError;
 @Command(
     name = "ceph",
     description = {
-      "Explains crashes and logs of real Ceph, and reproduces the findings on it.",
+      "Explains real Ceph's crashes and logs, and reproduces findings.",
       "Exit code: 0 success; 1 as the command says; 2 bad input or environment.",
     },
     subcommands = {

@@ -3,6 +3,7 @@ package tern.checker.cli;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Arrays;
+import java.util.List;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -26,7 +27,7 @@ import tern.tla.trace.BadTrace;
 
 /// The entry point of `tern`. It runs the requested command, and reports any failure in one line.
 ///
-/// To add a command, write a [Subcommand] in this package and list it in `subcommands`.
+/// To add a command, write a [Subcommand] in this package and list it in `COMMANDS`.
 @Command(
     name = "tern",
     version = "tern " + Main.VERSION,
@@ -34,31 +35,6 @@ import tern.tla.trace.BadTrace;
         "Checks a model of the subtree-migration protocol of Ceph's metadata server (MDS). "
             + "The model is written twice: as a TLA+ specification (the spec) and as a pure Java "
             + "function (the kernel).",
-    subcommands = {
-      CheckCommand.class,
-      ExploreCommand.class,
-      FindCommand.class,
-      FuzzCommand.class,
-      ConformCommand.class,
-      LivenessCommand.class,
-      DiffCommand.class,
-      FindingsCommand.class,
-      KillpointsCommand.class,
-      ReplayCommand.class,
-      ValidateCommand.class,
-      ExplainCommand.class,
-      RunCommand.class,
-      CephCommand.class,
-      PageCommand.class,
-      ServeCommand.class,
-      ModelsCommand.class,
-      PropertiesCommand.class,
-      RepairsCommand.class,
-      AssertionsCommand.class,
-      CompletionCommand.class,
-      HelpCommand.class,
-      VersionCommand.class,
-    },
     synopsisSubcommandLabel = "COMMAND",
     commandListHeading = "",
     footerHeading = "%nStart with:%n",
@@ -82,6 +58,32 @@ public final class Main {
   public static final int BROKEN = 2;
 
   static final String VERSION = "1.0";
+
+  private static final List<Class<?>> COMMANDS =
+      List.of(
+          CheckCommand.class,
+          ExploreCommand.class,
+          FindCommand.class,
+          FuzzCommand.class,
+          ConformCommand.class,
+          LivenessCommand.class,
+          DiffCommand.class,
+          FindingsCommand.class,
+          KillpointsCommand.class,
+          ReplayCommand.class,
+          ValidateCommand.class,
+          ExplainCommand.class,
+          RunCommand.class,
+          CephCommand.class,
+          PageCommand.class,
+          ServeCommand.class,
+          ModelsCommand.class,
+          PropertiesCommand.class,
+          RepairsCommand.class,
+          AssertionsCommand.class,
+          CompletionCommand.class,
+          HelpCommand.class,
+          VersionCommand.class);
 
   private static final String DEFAULT_COMMAND = "check";
 
@@ -121,7 +123,8 @@ public final class Main {
 
   private static void run(String[] args) {
     var output = Output.install();
-    var tern = commandLine();
+    // A parser for all commands takes half a second to build, and `tern ceph` needs no other.
+    var tern = commandLine(args.length > 0 && args[0].equals("ceph"));
     int status = execute(tern, args);
     tern.getOut().flush();
     System.out.flush();
@@ -131,9 +134,18 @@ public final class Main {
 
   /// Creates the command-line parser, with all commands and error handlers installed.
   static CommandLine commandLine() {
+    return commandLine(false);
+  }
+
+  private static CommandLine commandLine(boolean onlyCeph) {
     var main = new Main();
     var tern = new CommandLine(main);
-    ServiceLoader.load(ToolCommand.class).forEach(tern::addSubcommand);
+    if (onlyCeph) {
+      tern.addSubcommand(CephCommand.class);
+    } else {
+      COMMANDS.forEach(tern::addSubcommand);
+      ServiceLoader.load(ToolCommand.class).forEach(tern::addSubcommand);
+    }
     Converters.register(tern);
     tern.setUsageHelpAutoWidth(true)
         .setCaseInsensitiveEnumValuesAllowed(true)
