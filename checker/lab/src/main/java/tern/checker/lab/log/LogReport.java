@@ -5,6 +5,7 @@ import static tern.checker.lab.log.Migration.name;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -16,6 +17,8 @@ import tern.checker.lab.log.Migration.Phase;
 import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.tla.UserError;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /// The migrations in a set of logs and the waits of the unfinished ones, as text or as JSON.
@@ -26,6 +29,12 @@ public record LogReport(
     Function<String, List<Finding>> candidates, boolean json, Consumer<String> out) {
   /// The microseconds without a step after which a migration is called stuck.
   private static final long STUCK = 10_000_000;
+
+  public LogReport {
+    var search = candidates;
+    var known = new HashMap<String, List<Finding>>();
+    candidates = sign -> known.computeIfAbsent(sign, search);
+  }
 
   /// Reads `logs` and writes the report. Tells `notes` what the logs cannot show. Returns true if
   /// no migration is stuck.
@@ -132,18 +141,16 @@ public record LogReport(
                 + (needsLevel10(it)
                     ? "only debug_mds 10 shows every wait and cancel in this phase"
                     : "the log shows only the next " + duration(it.waited())));
-    candidates(it)
-        .forEach(finding ->
-            lines.add(
-                "candidate %s: %s".formatted(finding.name(), finding.production().confirmation())));
+    for (var finding : candidates(it)) {
+      var text = "candidate %s: %s".formatted(finding.name(), finding.production().confirmation());
+      lines.addAll(Paper.wrap(text, Paper.PLAIN.width() - 2, 2));
+    }
     out.accept("");
     out.accept(
         Plain.of(
             (it.isExport ? "%s exports %s to %s: %s" : "%s imports %s from %s: %s")
                 .formatted(name(it.first.rank()), it.dir.path(), name(it.peer), it.phase())));
-    lines.forEach(line ->
-        Paper.wrap(Plain.of(line), Paper.PLAIN.width() - 2, 2)
-            .forEach(part -> out.accept("  " + part)));
+    lines.forEach(line -> out.accept("  " + Plain.of(line)));
   }
 
   private List<Finding> candidates(Migration it) {
@@ -198,7 +205,10 @@ public record LogReport(
                     .put("confirmation", finding.production().confirmation()));
       }
     }
-    return Plain.of(node.toString());
+    return JsonMapper.shared()
+        .writer()
+        .with(JsonWriteFeature.ESCAPE_NON_ASCII)
+        .writeValueAsString(node);
   }
 
   /// Returns the time to the millisecond. It ends in `Z` if it is known to be UTC.

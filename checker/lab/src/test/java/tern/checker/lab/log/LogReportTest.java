@@ -159,6 +159,14 @@ final class LogReportTest {
         reportOf(lines(STUCK).stream().map(line -> line.replace(" /a/ ", " /%s \033[2J/ ")));
     assertHas(report, "r1 exports /%s \\u001b[2J to r0");
     assertFalse(report.contains("\033"));
+    var path = "/" + Character.toString(0xE0001) + Character.toString(0x9B);
+    var file =
+        Files.write(
+            directory.resolve("log"),
+            lines(STUCK).stream().map(line -> line.replace(" /a/ ", " " + path + "/ ")).toList());
+    var json = report(true, file).lines().findFirst().orElseThrow();
+    assertTrue(json.chars().allMatch(c -> c < 127));
+    assertEquals(path, JsonMapper.shared().readTree(json).get("path").asString());
   }
 
   @Test
