@@ -43,9 +43,14 @@ final class FindingsTest {
 
   /// The violations that are a second symptom of a finding. The reused id of `reused-cap` can also
   /// leave the client without an auth cap, and the denial of `denied-cap` also leaves the rank with
-  /// a session that the client has closed.
+  /// a session that the client has closed. The second reply of `answered-twice` can also lack only
+  /// its dirfrag, and the abort loses the replica that the reply carries.
   private static final Set<String> SECOND_SYMPTOMS =
-      Set.of("MatchCapImport ClientCapsInv", "AwaitInstance SessionsAgreeInv");
+      Set.of(
+          "MatchCapImport ClientCapsInv",
+          "AwaitInstance SessionsAgreeInv",
+          "IgnoreRepeatedReply HandleDiscoverReplyDir",
+          "IgnoreRepeatedReply ReplicaMapInv");
 
   /// The findings that their own repair prevents only together with a second one.
   private static final Map<String, List<Repair>> SECOND_REPAIRS =

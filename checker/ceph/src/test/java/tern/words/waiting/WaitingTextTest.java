@@ -62,6 +62,26 @@ final class WaitingTextTest {
   }
 
   @Test
+  void anExportWaitsForABystandersAnswerAboutAScatterLock() {
+    assertReport(
+        """
+        Waits after step 2 (ExportDir):
+        r0, active, map 1
+          export of /a to r1 (t1), LOCKING, since step 2 (ExportDir), waits for
+            the scatter lock of /a, which needs an answer from r2
+              ▶ ScatterAcked(r0, /a, r2): r0 gets the answer of r2 about the scatter lock of /a
+        r1, active, map 1: no waits
+        r2, active, map 1: no waits
+        Every wait can end.
+        """,
+        Scenario.given("bystander")
+            .allowing(Kind.EXPORTS, 1)
+            .allowing(Kind.SCATTERS, 1)
+            .when(new Event.ScatterLock(R0, A, R2))
+            .when(new Event.ExportDir(R0, A, R1)));
+  }
+
+  @Test
   void anExportWaitsForThePinThatItsLockNeeds() {
     var asking =
         Scenario.given("away")
