@@ -41,6 +41,21 @@ final class CrashText {
           """,
           Pattern.COMMENTS);
 
+  /// A line without any of these has no part of a crash. They are much faster to find than [#PART].
+  private static final List<String> HINTS =
+      List.of(
+          "ssert",
+          "abort",
+          "function",
+          "signal",
+          "terminate",
+          "()",
+          "+0x",
+          "+0)",
+          "ceph version",
+          "ceph_version",
+          "backtrace");
+
   private final String process;
   private final List<Report> reports = new ArrayList<>();
   private final List<String> frames = new ArrayList<>();
@@ -61,6 +76,9 @@ final class CrashText {
 
   /// Reads the next line, which is at the place `where`.
   void read(String raw, String where) {
+    if (HINTS.stream().noneMatch(raw::contains)) {
+      return;
+    }
     var text =
         ESCAPE.matcher(raw).replaceAll(it -> Matcher.quoteReplacement(ESCAPES.get(it.group())));
     for (var part = PART.matcher(text); part.find(); ) {

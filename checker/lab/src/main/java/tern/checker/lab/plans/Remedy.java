@@ -29,7 +29,17 @@ public record Remedy(String advice, Consumer<Cluster> steps, Predicate<Cluster> 
       case "unanswered-rejoin" -> restart(1, "the rank that is stuck in up:rejoin");
       case "endless-stop" -> restart(1, "the rank that is stuck in up:stopping");
       case "cancelled-other" -> restart(0, "the exporter");
-      case "warned-stopped", "crossed-requests", "denied-flush" -> restart(1, "the exporter");
+      case "warned-stopped" -> restart(1, "the exporter");
+      case "crossed-requests" -> restart(1, "one of the two exporters");
+      case "kept-pin" -> restart(0, "the rank that keeps the request");
+      case "denied-flush" ->
+          new Remedy(
+              "Wait for the file system's session_timeout, which is 60 seconds by default.",
+              c -> {
+                c.set("session_timeout", SessionPlans.SHORTEST_TIMEOUT);
+                c.pass(SessionPlans.SHORTEST_TIMEOUT);
+              },
+              _ -> true);
       case "stopped-exporter" ->
           new Remedy(
               "Do not restart the importer while it is the only rank: it would abort at every start, as in alone-in-doubt. Raise max_mds until the stopped rank is active again. "

@@ -35,7 +35,7 @@ final class SessionPlans {
   private static final String BEFORE_SUBTREE = "The exporter dies before the subtree arrives.";
 
   /// The shortest session timeout that the monitor accepts, in seconds.
-  private static final int SHORTEST_TIMEOUT = 30;
+  static final int SHORTEST_TIMEOUT = 30;
 
   private SessionPlans() {}
 
