@@ -1,11 +1,15 @@
 package tern.checker.lab.plans;
 
 import static tern.checker.lab.plans.Delay.delivery;
+import static tern.checker.lab.plans.Recipes.exportUntil;
 import static tern.checker.lab.plans.Recipes.exportUntilAck;
 import static tern.checker.lab.plans.Recipes.finishReconnect;
 import static tern.checker.lab.plans.Recipes.releaseInControl;
 import static tern.checker.lab.relay.Message.CACHE_EXPIRE;
+import static tern.checker.lab.relay.Message.DISCOVER;
+import static tern.checker.lab.relay.Message.DISCOVER_REPLY;
 import static tern.checker.lab.relay.Message.EXPORT_ACK;
+import static tern.checker.lab.relay.Message.EXPORT_DIR;
 import static tern.checker.lab.relay.Message.EXPORT_FINISH;
 import static tern.checker.lab.relay.Message.EXPORT_NOTIFY;
 import static tern.checker.lab.relay.Message.RESOLVE;
@@ -15,7 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import tern.checker.lab.cluster.Cluster;
 
-/// Plans in which a cache expire or the news of a snapshot meets a migration or a failure.
+/// Plans in which a cache expire, a look-up or the news of a snapshot meets a migration or a
+/// failure.
 final class CachePlans {
   private static final String NEWS_FIRST = "The bystander learns of the new owner first.";
 
@@ -61,7 +66,13 @@ final class CachePlans {
         Plan.of("overtaken-snapshot", CachePlans::overtakenSnapshot)
             .order("Two migrations overtake the news of a snapshot, the second to its receiver.")
             .control("The news arrives between the migrations.")
-            .delays(delivery(SNAP_UPDATE, 1, 2)));
+            .delays(delivery(SNAP_UPDATE, 1, 2)),
+        Plan.of("asks-itself", CachePlans::asksItself)
+            .order(
+                "A look-up learns that its directory has migrated only when its own rank is importing that directory.")
+            .control("The look-up learns this before the import.")
+            .delays(delivery(DISCOVER_REPLY, 1, 2))
+            .otherMeans("The look-up is that of a rename into a subdirectory that rank 2 owns."));
   }
 
   /// Starts a cluster in which the exporter of `/a` dies when its export is durable, and recovers.
@@ -172,5 +183,27 @@ final class CachePlans {
     c.mds("a").move("/a", 2);
     news.release();
     return c.abortsIn("c", "handle_snap_update");
+  }
+
+  private static Optional<String> asksItself(Cluster c) {
+    c.start(3, 1, "/a/f", "/a/b/f");
+    c.mds("a").move("/a", 1);
+    c.mds("b").move("/a/b", 2);
+    c.client("c1").stat("/a/b/f");
+    var lookUp = c.hold("c", "b", DISCOVER);
+    c.client("c1").begin("rename", "/a/f", "/a/b/g");
+    lookUp.await();
+    // The look-up arrives when /a is frozen, so it is answered after the export.
+    var warning = exportUntil(c, "b", 0, "b", "c", EXPORT_NOTIFY);
+    var reply = c.hold("b", "c", DISCOVER_REPLY);
+    lookUp.release();
+    warning.release();
+    reply.await();
+    releaseInControl(c, reply);
+    var subtree = exportUntil(c, "a", 2, "a", "c", EXPORT_DIR);
+    reply.release();
+    c.pass(1);
+    subtree.release();
+    return c.abortsIn("c", "handle_discover");
   }
 }

@@ -27,9 +27,7 @@ public final class Plans {
           "It needs a reset of the messenger's session. The relay can only cut a connection, after"
               + " which libcephfs resumes the session and the flush is sent again.",
           "answered-twice",
-          "It has not been tried. It needs a trim between two replies that are sent together.",
-          "asks-itself",
-          "It has not been tried. It needs a reply that is delayed into the next migration.");
+          "It has not been tried. It needs a trim between two replies that are sent together.");
 
   private Plans() {}
 
