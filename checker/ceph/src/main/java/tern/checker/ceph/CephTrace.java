@@ -2,7 +2,6 @@ package tern.checker.ceph;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tern.checker.bind.TraceView;
@@ -107,7 +106,7 @@ public record CephTrace(Account account, Function<Paper, String> drawing) implem
   public ObjectNode page() {
     requirePageLength(length());
     var page = JsonNodeFactory.instance.objectNode();
-    page.put("name", Objects.requireNonNullElse(account.head().model(), "The trace"));
+    page.put("name", account.name().orElse("The trace"));
     page.put("headline", account.ending().headline());
     account.ending().lines().forEach(page.putArray("lines")::add);
     page.put("text", text(TraceFormat.HTML));

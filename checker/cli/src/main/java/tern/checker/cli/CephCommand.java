@@ -23,6 +23,7 @@ import tern.tla.UserError;
 final class CephCommand extends Subcommand {
   @Override
   boolean run() {
-    throw new UserError("name a command: crash, log, install or reproduce (see tern ceph --help)");
+    throw new UserError(
+        "name a command: crash, log, install, reproduce or record (see tern ceph --help)");
   }
 }

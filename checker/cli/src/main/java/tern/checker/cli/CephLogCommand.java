@@ -2,15 +2,19 @@ package tern.checker.cli;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.findings.Findings;
 import tern.checker.lab.crash.Symptoms;
+import tern.checker.lab.follow.LogCheck;
 import tern.checker.lab.log.LogReport;
 import tern.checker.lab.log.Logs;
 import tern.harness.Plain;
+import tern.tla.OutputFile;
 import tern.tla.Progress;
+import tern.tla.UserError;
 
 /// The command `tern ceph log`, which lists the migrations in the logs of metadata servers.
 @Command(
@@ -18,9 +22,14 @@ import tern.tla.Progress;
     description = {
       "Lists the migrations in MDS logs, and their waits.",
       "Reads any excerpt, of one rank or several. Phases need debug_mds 7, and waits debug_mds 10.",
-      "Exit code: 0 no migration is known to be stuck; 1 one is stuck; 2 bad input.",
+      "Exit code: 0 no migration is known to be stuck, or with --check, the run is exact; 1"
+          + " otherwise; 2 bad input.",
     },
-    footer = {"  tern ceph log /var/log/ceph", "  tern ceph log mds.a.log mds.b.log.1.gz --json"})
+    footer = {
+      "  tern ceph log /var/log/ceph",
+      "  tern ceph log mds.a.log mds.b.log.1.gz --json",
+      "  tern ceph log logs --check --trace run.ndjson"
+    })
 final class CephLogCommand extends Subcommand {
   @Parameters(
       arity = "1..*",
@@ -30,13 +39,38 @@ final class CephLogCommand extends Subcommand {
 
   @Option(
       names = "--json",
-      description = "Print one line of JSON for each migration (default: text).")
+      description = "Print one line of JSON for each migration, or for --check (default: text).")
   private boolean json;
+
+  @Option(
+      names = "--check",
+      description =
+          "Say instead whether the run is a behaviour of the kernel. Needs the logs of all ranks from"
+              + " the creation of the file system, with debug_ms 1 and debug_mds 10 (default: off).")
+  private boolean check;
+
+  @Option(
+      names = "--trace",
+      paramLabel = "FILE",
+      description =
+          "With --check, write the steps before the first departure to FILE, for tern explain and"
+              + " tern replay (default: no file).")
+  private @Nullable Path trace;
 
   @Override
   boolean run() {
+    if (trace != null && !check) {
+      throw new UserError("--trace needs --check");
+    }
+    OutputFile.checkAny(trace);
     try (var progress = new Progress();
         var logs = new Logs(files, done -> progress.show(() -> CephInstallCommand.bar(done)))) {
+      if (check) {
+        var result = new LogCheck(logs);
+        progress.clear();
+        logs.notes().forEach(line -> note(Plain.of(line)));
+        return report(result);
+      }
       var report =
           new LogReport(
               sign -> Symptoms.withSign(Findings.of(ModelOptions.spec()), sign),
@@ -52,5 +86,17 @@ final class CephLogCommand extends Subcommand {
             note(Plain.of(line));
           });
     }
+  }
+
+  private boolean report(LogCheck result) {
+    if (json) {
+      print(result.json().toString());
+    } else {
+      result.text().forEach(line -> print(Plain.of(line)));
+    }
+    if (trace != null) {
+      OutputFile.write(trace, result.trace());
+    }
+    return result.isExact();
   }
 }

@@ -15,6 +15,7 @@ import tern.checker.value.Tuple;
 import tern.checker.value.Value;
 import tern.tla.ReadOnly;
 import tern.tla.UserError;
+import tern.tla.trace.ValueReader;
 
 /// The contents of a TLC configuration (`.cfg`): the behaviours to explore, the values of the
 /// constants, and the properties to check.
@@ -92,12 +93,17 @@ public record Config(
           "%s must be %s, such as %s, not %s: %s"
               .formatted(name, type(old), shown(old), type(value), shown(value)));
     }
+    return replaced(name, value);
+  }
+
+  private Config replaced(String name, Value value) {
     SequencedMap<String, Value> changed = new LinkedHashMap<>(constants);
     changed.put(name, value);
     return new Config(behaviours, changed, invariants, properties, deadlocks);
   }
 
-  /// Returns a copy with the assignment `NAME=VALUE` applied. A string value needs no quotes.
+  /// Returns a copy with the assignment `NAME=VALUE` applied. A string value needs no quotes. A
+  /// record, written as TLC prints it, may replace a string, such as the name of a topology.
   public Config set(String assignment) {
     int equals = assignment.indexOf('=');
     String name = assignment.substring(0, Math.max(equals, 0)).strip();
@@ -107,6 +113,13 @@ public record Config(
     }
     Value old = constant(name);
     boolean word = (old instanceof Str || old instanceof Fn) && !text.startsWith("\"");
+    if (word && text.matches("(?s)\\[\\s*\\w+\\s*\\|->.*")) {
+      try {
+        return replaced(name, ValueReader.parse(text));
+      } catch (ValueReader.BadText e) {
+        throw new UserError(Excerpt.of(assignment) + ": " + e.getMessage(), e);
+      }
+    }
     return with(
         name,
         word

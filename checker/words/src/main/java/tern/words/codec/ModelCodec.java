@@ -28,6 +28,7 @@ import tern.kernel.cluster.Shapes;
 import tern.tla.ReadOnly;
 import tern.tla.config.Excerpt;
 import tern.tla.config.Nearest;
+import tern.tla.trace.Fields;
 
 /// Builds a kernel [Model] from the constants of a TLC configuration. Only the constant `Shape` is
 /// required. The optional constants are `KillExportAt`, `KillImportAt`, `Reef`, `Repairs`, and the
@@ -82,6 +83,15 @@ public final class ModelCodec {
     }
     return Model.of(shape, kills, budget(bounds), repairs(repairs))
         .withReef(reef(take(rest, REEF)));
+  }
+
+  /// Returns a model's topology and its bounds above zero, as the values of `--set` options.
+  public static SortedMap<String, String> topologyAndBounds(Model model) {
+    var set = new TreeMap<>(Map.of(SHAPE, ShapeCodec.encode(model.shape()).toString()));
+    Fields.mappings(new Codecs().of(Budget.class).encode(model.bounds()))
+        .forEach((name, count) -> set.put(bound(Scalars.text(name)), count.toString()));
+    set.values().removeIf("0"::equals);
+    return set;
   }
 
   private static boolean reef(Value value) {

@@ -109,6 +109,10 @@ final class ShapeCodec {
     return Value.record(shapes);
   }
 
+  static Value encode(Shape shape) {
+    return SHAPE.encode(shape);
+  }
+
   private static Value tuple(Wish wish) {
     return Value.tuple(number(wish.from()), text(wish.dir()), number(wish.to()));
   }

@@ -2,6 +2,7 @@ package tern.words.format;
 
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tern.kernel.Repair;
@@ -49,7 +50,17 @@ public record Account(
   /// Returns the name of the trace's model, followed by the name of its protocol variant if known.
   /// An example is `cancel (seed)`, for the model `cancel` without repairs.
   String title() {
-    String model = head.model() == null ? "an unnamed model" : head.model();
+    String model = name().orElse("an unnamed model");
     return head.protocol() == null ? model : model + " (" + inForce(head).word() + ")";
+  }
+
+  /// Returns the name of the trace's model, unless the header replaces the model's tree.
+  public Optional<String> name() {
+    return Optional.ofNullable(head.model()).filter(_ -> !hasOwnTree(head));
+  }
+
+  /// Whether a header spells out a topology, as that of a real cluster's trace does.
+  static boolean hasOwnTree(TraceHead head) {
+    return head.set().getOrDefault("Shape", "").startsWith("[");
   }
 }

@@ -74,6 +74,9 @@ public final class Legend {
   }
 
   private static String model(TraceHead head, String purpose) {
+    if (Account.hasOwnTree(head)) {
+      return "A trace with its own directory tree, " + Account.inForce(head).words() + ".";
+    }
     var line =
         new StringBuilder(
             head.model() == null ? "A trace of the migration protocol" : "Model " + head.model());

@@ -1,0 +1,143 @@
+package tern.checker.lab.follow;
+
+import io.vavr.collection.HashMap;
+import io.vavr.collection.List;
+import io.vavr.collection.Map;
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.Vector;
+import java.util.function.UnaryOperator;
+import tern.checker.lab.follow.Span.Wire;
+import tern.checker.lab.log.LogEntry;
+import tern.kernel.Event;
+import tern.kernel.Mds;
+import tern.kernel.Message;
+import tern.kernel.Rank;
+import tern.kernel.Step;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+import tern.kernel.cluster.Network;
+
+/// A run of the kernel that accounts for the logs so far.
+///
+/// @param taken the steps, the latest first
+/// @param departures the corrections of the run, the latest first
+/// @param unsent the kernel's messages that the log has yet to show as sent
+/// @param flying the kernel's messages for each logged message that has yet to be handled. One
+///   expire of Ceph stands for any number of the kernel's.
+record Candidate(
+    Model model,
+    Cluster cluster,
+    List<Taken> taken,
+    List<Found> departures,
+    Vector<Mail> unsent,
+    Map<Wire, Vector<Message>> flying) {
+  /// A step, which either a line shows or its effects imply.
+  record Taken(Event event, boolean shown) {}
+
+  /// A departure, after a number of steps.
+  record Found(Departure kind, LogEntry at, int steps) {}
+
+  record Mail(Rank from, Rank to, Message message) {}
+
+  static Candidate initial(Model model) {
+    return new Candidate(
+        model, Cluster.initial(model), List.empty(), List.empty(), Vector.empty(), HashMap.empty());
+  }
+
+  Mds mds(Rank r) {
+    return cluster.mds().get(r).get();
+  }
+
+  /// Takes a step, or throws a [Mismatch] at a line.
+  Candidate take(Event event, boolean shown, LogEntry at) {
+    return switch (cluster.apply(model, event)) {
+      case Cluster.Outcome.Happened(var next) -> after(new Taken(event, shown), next);
+      case Cluster.Outcome.Disabled(var guard) ->
+          throw new Mismatch(
+              at,
+              "the kernel cannot take the step %s, which needs %s".formatted(name(event), guard));
+    };
+  }
+
+  boolean can(Event event) {
+    return cluster.apply(model, event) instanceof Cluster.Outcome.Happened;
+  }
+
+  /// Takes a step that no line shows, if it is enabled.
+  Candidate infer(Event event) {
+    return cluster.apply(model, event) instanceof Cluster.Outcome.Happened(var next)
+        ? after(new Taken(event, false), next)
+        : this;
+  }
+
+  private static String name(Event event) {
+    return event.toString().replace('[', '(').replace(']', ')').replaceAll("\\w=", "");
+  }
+
+  private Candidate after(Taken step, Cluster next) {
+    var mail = step.event() instanceof Event.AtRank at ? sent(at.r(), next) : unsent;
+    return new Candidate(model, next, taken.prepend(step), departures, mail, flying);
+  }
+
+  private Vector<Mail> sent(Rank r, Cluster next) {
+    return next.net()
+        .get(r)
+        .get()
+        .foldLeft(
+            unsent,
+            (all, channel) ->
+                all.appendAll(
+                    channel
+                        ._2
+                        .drop(Network.channel(cluster.net(), r, channel._1).size())
+                        .map(it -> new Mail(r, channel._1, it))));
+  }
+
+  Candidate with(Vector<Mail> nextUnsent, Map<Wire, Vector<Message>> nextFlying) {
+    return new Candidate(model, cluster, taken, departures, nextUnsent, nextFlying);
+  }
+
+  Candidate under(Model other) {
+    return new Candidate(other, cluster, taken, departures, unsent, flying);
+  }
+
+  /// Notes a departure, and changes a rank as no event of the kernel does.
+  Candidate correct(Departure kind, LogEntry at, Rank r, UnaryOperator<Step> change) {
+    var t = change.apply(Step.begin(model.rules(), mds(r)));
+    if (t.died() != null) {
+      throw new Mismatch(at, "the kernel fails the assertion %s".formatted(t.died()));
+    }
+    var next = cluster(t.mds(), Network.post(cluster.net(), r, t.effects()));
+    return new Candidate(
+        model,
+        next,
+        taken,
+        departures.prepend(new Found(kind, at, taken.size())),
+        sent(r, next),
+        flying);
+  }
+
+  /// Moves a message to the head of its channel.
+  Candidate overtake(Mail mail, LogEntry at) {
+    var row = cluster.net().get(mail.from()).get();
+    var channel = row.get(mail.to()).get().remove(mail.message()).prepend(mail.message());
+    var next = cluster(mds(mail.to()), cluster.net().put(mail.from(), row.put(mail.to(), channel)));
+    return new Candidate(model, next, taken, departures, unsent, flying)
+        .correct(Departure.MESSAGE_ORDER, at, mail.to(), t -> t);
+  }
+
+  private Cluster cluster(Mds m, TreeMap<Rank, TreeMap<Rank, Vector<Message>>> net) {
+    var c = cluster;
+    return new Cluster(
+        c.mds().put(m.rank(), m), net, c.maps(), c.monitor(), c.clients(), c.calls(), c.budget());
+  }
+
+  /// Whether two candidates have the same futures. Their budgets are unlimited.
+  boolean isLike(Candidate other) {
+    return cluster.mds().equals(other.cluster.mds())
+        && cluster.net().equals(other.cluster.net())
+        && cluster.monitor().equals(other.cluster.monitor())
+        && unsent.equals(other.unsent)
+        && flying.equals(other.flying);
+  }
+}

@@ -1,0 +1,274 @@
+package tern.checker.lab.follow;
+
+import io.vavr.collection.TreeSet;
+import io.vavr.collection.Vector;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import tern.checker.lab.follow.Span.Cue;
+import tern.checker.lab.follow.Span.Kind;
+import tern.checker.lab.log.LogEntry;
+import tern.kernel.Dir;
+import tern.kernel.Event;
+import tern.kernel.KillPoint;
+import tern.kernel.Rank;
+import tern.kernel.cluster.Model;
+
+/// Follows a recording on the kernel, span by span. Where the log leaves the order of the kernel's
+/// steps open, it keeps every candidate until a later line decides. It allows a departure only in a
+/// span that no candidate can follow exactly.
+final class Follower {
+  private static final int MAX_CANDIDATES = 32;
+  private static final long MICROS_TO_DELIVER = 500_000;
+
+  private final Recording recording;
+  private final Model model;
+
+  /// The kernel's epoch for each published epoch of Ceph.
+  private final TreeMap<Integer, Integer> epochs = new TreeMap<>(Map.of(0, 0));
+
+  private final Map<Incarnation, List<Dir>> flushing = new HashMap<>();
+
+  /// The reason why no exact step was possible, by the number of earlier departures.
+  final Map<Integer, String> reasons = new HashMap<>();
+
+  private List<Candidate> candidates;
+
+  /// The failure of the search that got furthest in the current span.
+  private @Nullable Mismatch furthest;
+
+  private int progress;
+
+  Follower(Recording recording, Model model) {
+    this.recording = recording;
+    this.model = model;
+    this.candidates = List.of(Candidate.initial(model));
+  }
+
+  /// Returns the run so far with the fewest departures.
+  Candidate best() {
+    return candidates.getFirst();
+  }
+
+  /// Follows the recording to its end, or to an assertion that both Ceph and the kernel fail.
+  void follow() {
+    for (var span : recording.spans) {
+      if (span.flaw != null) {
+        throw span.flaw;
+      } else if (span.has(Kind.MAP)) {
+        publish(span);
+      }
+      follow(span);
+      if (!best().cluster().isAlive()) {
+        return;
+      }
+    }
+    requireSent();
+    for (var wire : Vector.ofAll(best().flying().keySet()).sortBy(it -> it.at.micros())) {
+      var ends =
+          recording.incarnations.stream()
+              .filter(it -> it.address.equals(wire.from) || it.address.equals(wire.to))
+              .toList();
+      if (ends.stream()
+          .allMatch(it -> !it.ends && it.line.micros() > wire.at.micros() + MICROS_TO_DELIVER)) {
+        candidates = List.of(best().correct(Departure.UNDELIVERED, wire.at, wire.peer, t -> t));
+      }
+    }
+  }
+
+  /// Checks that Ceph has sent every message between the ranks that still run.
+  private void requireSent() {
+    var map = best().cluster().monitor().map();
+    for (var mail : best().unsent()) {
+      var sender =
+          Vector.ofAll(recording.incarnations).findLast(it -> it.rank.equals(mail.from())).get();
+      if (!sender.ends
+          && map.isUp(mail.to())
+          && mail.message().sender() == map.incarnationOf(mail.from())
+          && mail.message().receiver() == map.incarnationOf(mail.to())) {
+        throw new Mismatch(
+            sender.line,
+            "the log ends, and only the kernel has sent %s to rank %s"
+                .formatted(Wording.of(mail.message()), mail.to()));
+      }
+    }
+  }
+
+  private void publish(Span span) {
+    var due =
+        recording.maps.events.subMap(
+            epochs.lastKey(), false, Math.max(span.epoch, epochs.lastKey()), true);
+    due.forEach((epoch, events) -> {
+      for (var event : events) {
+        furthest = null;
+        var next = new ArrayList<Candidate>();
+        candidates.forEach(c -> attempt(c, 0, next, x -> publish(x, event, span)));
+        accept(next);
+      }
+      epochs.put(epoch, best().cluster().monitor().map().epoch());
+    });
+  }
+
+  private static Candidate publish(Candidate c, Event event, Span span) {
+    // One map of Ceph can grant states to several ranks. In the kernel, each must see the last
+    // grant.
+    var seen =
+        switch (event) {
+          case Event.PublishWanted(Rank r) -> Moves.see(c, r, Integer.MAX_VALUE);
+          case Event.PublishStopped(Rank r) -> Moves.see(c, r, Integer.MAX_VALUE);
+          default -> c;
+        };
+    return seen.take(event, true, span.at);
+  }
+
+  private void follow(Span span) {
+    var flushes = flushing.computeIfAbsent(span.owner, _ -> new ArrayList<>());
+    span.flushes.forEach(ino -> flushes.add(recording.dir(ino)));
+    span.cues.stream()
+        .filter(it -> it.kind == Kind.FLUSHED)
+        .forEach(it -> flushes.remove(recording.dir(it.ino)));
+    furthest = null;
+    var next = search(span, Set.of(), model);
+    var exact = furthest;
+    for (var kind : Departure.values()) {
+      next = next.isEmpty() ? search(span, Set.of(kind), model) : next;
+    }
+    next = next.isEmpty() ? search(span, EnumSet.allOf(Departure.class), model) : next;
+    furthest = exact;
+    if (exact != null
+        && next.stream().allMatch(c -> c.departures().size() > best().departures().size())) {
+      reasons.put(best().departures().size(), String.valueOf(exact.getMessage()));
+    }
+    if (span == span.owner.cutOff && span.owner.crash != null && !next.isEmpty()) {
+      next = crash(span, span.owner.crash, next);
+    }
+    accept(next);
+  }
+
+  /// Accounts for the crash that ends a span. The kernel has taken the whole step, and will halt
+  /// before the rest of its messages arrive. A rank's first incarnation can also be given the kill
+  /// point, and must then send exactly what Ceph has sent.
+  private List<Candidate> crash(Span span, LogEntry line, List<Candidate> next) {
+    var r = span.owner.rank;
+    var aborted = next.stream().filter(c -> !c.cluster().isAlive()).toList();
+    if (!aborted.isEmpty() || !line.text().contains("FAILED")) {
+      return aborted.isEmpty() ? next : aborted;
+    }
+    for (var point : KillPoint.values()) {
+      var role = point.role() == KillPoint.Role.EXPORTER ? "export" : "import";
+      if (line.text().contains("mds_kill_%s_at != %d)".formatted(role, point.number()))) {
+        var killing = model.killingAt(TreeSet.of(point));
+        if (span.owner.isFirst()
+            && search(span, Set.of(), killing).stream().noneMatch(c -> c.mds(r).halted())) {
+          throw new Mismatch(
+              line, "the kernel does not reach this kill point with the same messages sent");
+        }
+        return next;
+      }
+    }
+    return next.stream().map(c -> c.correct(Departure.OTHER_CRASH, line, r, t -> t)).toList();
+  }
+
+  private void accept(List<Candidate> next) {
+    if (next.isEmpty()) {
+      throw Objects.requireNonNull(furthest);
+    }
+    int fewest = next.stream().mapToInt(c -> c.departures().size()).min().orElseThrow();
+    candidates =
+        next.stream().filter(c -> c.departures().size() == fewest).limit(MAX_CANDIDATES).toList();
+  }
+
+  /// Returns the candidates after a span. Its steps, trims, freezes and look-ups each keep their
+  /// order, and the search tries every interleaving of the four.
+  private List<Candidate> search(Span span, Set<Departure> allowed, Model rules) {
+    var moves = new Moves(recording, span, allowed, epochs.floorEntry(span.epoch).getValue());
+    var comparison = new Comparison(recording, span, allowed);
+    boolean cutOff = span == span.owner.cutOff;
+    var cues = Vector.ofAll(span.cues).filter(recording::concerns);
+    var done = new ArrayList<Candidate>();
+    for (var start : candidates) {
+      Map<Vector<Cue>, List<Candidate>> layer = Map.of(cues, List.of(start.under(rules)));
+      for (int depth = 0; depth < cues.size(); depth++) {
+        layer = advance(layer, depth, moves, comparison);
+      }
+      for (var c : layer.getOrDefault(Vector.empty(), List.of())) {
+        attempt(
+            c,
+            cues.size(),
+            done,
+            x -> {
+              var settled = moves.settle(x, flushing.getOrDefault(span.owner, List.of()));
+              var assertion = settled.mds(span.owner.rank).assertion();
+              if (assertion != null && !(cutOff && span.owner.crash != null)) {
+                throw new Mismatch(
+                    span.at, "only the kernel fails the assertion %s".formatted(assertion));
+              }
+              var sent =
+                  assertion == null
+                      ? comparison.sends(settled, start.unsent(), cutOff && rules.kills().isEmpty())
+                      : settled;
+              return cutOff ? sent : comparison.after(sent, start.mds(span.owner.rank));
+            });
+      }
+    }
+    return done;
+  }
+
+  /// Takes one more cue in every possible way.
+  ///
+  /// @param layer the candidates, by the cues that they have yet to take
+  private Map<Vector<Cue>, List<Candidate>> advance(
+      Map<Vector<Cue>, List<Candidate>> layer, int depth, Moves moves, Comparison comparison) {
+    var next = new LinkedHashMap<Vector<Cue>, List<Candidate>>();
+    layer.forEach((rest, found) -> {
+      // A lock that refuses a later cue may be taken now, later, or not at all.
+      var unlocked = Vector.ofAll(found).map(c -> rest.foldLeft(c, moves.requests()::prepare));
+      var locked = unlocked.map(c -> rest.foldLeft(c, moves.requests()::refuse));
+      for (var prepared :
+          unlocked.appendAll(rest.exists(cue -> !cue.busy.isEmpty()) ? locked : List.of())) {
+        for (var cue : rest.distinctBy(it -> it.kind.lane())) {
+          var results = next.computeIfAbsent(rest.remove(cue), _ -> new ArrayList<>());
+          for (var move : moves.of(cue)) {
+            attempt(
+                prepared,
+                depth,
+                results,
+                c -> {
+                  var moved = move.apply(comparison.before(c, cue));
+                  return moves.span() == moves.span().owner.cutOff
+                      ? moved
+                      : moves.requests().confirm(moved, cue);
+                });
+          }
+        }
+      }
+    });
+    return next;
+  }
+
+  /// Adds the result of a move to `results`, unless it fails or is like one that is no worse.
+  private void attempt(
+      Candidate c, int depth, List<Candidate> results, UnaryOperator<Candidate> move) {
+    try {
+      var moved = move.apply(c);
+      if (results.stream()
+          .noneMatch(
+              it -> it.departures().size() <= moved.departures().size() && it.isLike(moved))) {
+        results.add(moved);
+      }
+    } catch (Mismatch e) {
+      if (furthest == null || depth > progress) {
+        furthest = e;
+        progress = depth;
+      }
+    }
+  }
+}

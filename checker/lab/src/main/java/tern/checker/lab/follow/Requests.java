@@ -1,0 +1,109 @@
+package tern.checker.lab.follow;
+
+import io.vavr.collection.Vector;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import tern.checker.lab.follow.Span.Cue;
+import tern.checker.lab.follow.Span.Outcome;
+import tern.checker.lab.log.LogEntry;
+import tern.kernel.Dir;
+import tern.kernel.Event;
+import tern.kernel.Rank;
+import tern.kernel.exporting.Cancel;
+import tern.kernel.exporting.Export;
+
+/// The kernel's anonymous requests at one rank, which stand for all that delays or refuses a
+/// migration in Ceph.
+record Requests(Recording recording, Rank r, Set<Departure> allowed) {
+  /// Starts the requests that will delay the exports of a later cue, as far as they can start yet.
+  Candidate prepare(Candidate start, Cue cue) {
+    var c = start;
+    for (var attempt : cue.attempts) {
+      var d = recording.dir(attempt.ino);
+      if (attempt.outcome == Outcome.GOES && attempt.freezesLate) {
+        c = c.infer(new Event.AuthPin(r, d));
+      } else if (attempt.outcome == Outcome.AWAITS_PIN) {
+        c =
+            Vector.ofAll(attempt.remotePins)
+                .foldLeft(c, (x, ino) -> lock(x, Vector.of(recording.dir(ino)), cue.at));
+      }
+      for (var peer : List.of(attempt.lockPeer, r)) {
+        if (stalls(attempt.outcome) && c.mds(r).remoteRequests().unanswered(d).isEmpty()) {
+          c = c.infer(new Event.ScatterLock(r, d, peer));
+        }
+      }
+    }
+    return c;
+  }
+
+  /// Starts a request that holds a lock for which a later cue gives up its migration.
+  Candidate refuse(Candidate c, Cue cue) {
+    var busy = recording.dir(cue.busy);
+    return busy.equals(Dir.NONE)
+        ? c
+        : lock(c, c.model().rules().tree().path(busy).reverse(), cue.at);
+  }
+
+  /// Has a request hold the first of some locks that it can take.
+  private Candidate lock(Candidate start, Vector<Dir> dirs, LogEntry at) {
+    Predicate<Candidate> holds = c -> dirs.exists(c.mds(r).locked()::containsKey);
+    var c = dirs.foldLeft(start, (x, d) -> holds.test(x) ? x : x.infer(new Event.TakeLock(r, d)));
+    return holds.test(c) || !allowed.contains(Departure.EXTRA_REFUSAL)
+        ? c
+        : c.correct(
+            Departure.EXTRA_REFUSAL,
+            at,
+            r,
+            t -> t.with(m -> m.withLocked(m.locked().put(dirs.head(), false))));
+  }
+
+  boolean stalls(Outcome outcome) {
+    return outcome == Outcome.AWAITS_LOCK
+        || (outcome == Outcome.ENDS && allowed.contains(Departure.EXTRA_REFUSAL));
+  }
+
+  /// Checks that each export of a cue is still in LOCKING exactly if Ceph's is.
+  Candidate confirm(Candidate start, Cue cue) {
+    var c = start;
+    for (var attempt : Vector.ofAll(cue.attempts).reverse().distinctBy(it -> it.ino)) {
+      var d = recording.dir(attempt.ino);
+      boolean waits = c.mds(r).exports().get(d).exists(Export.Locking.class::isInstance);
+      if (waits && attempt.outcome == Outcome.ENDS && allowed.contains(Departure.EXTRA_REFUSAL)) {
+        c = c.correct(Departure.EXTRA_REFUSAL, cue.at, r, t -> Cancel.exportTryCancel(t, d, true));
+      } else if (waits == (attempt.outcome == Outcome.GOES || attempt.outcome == Outcome.ENDS)) {
+        throw new Mismatch(
+            cue.at,
+            "the export of %s stays in LOCKING only in %s"
+                .formatted(d, waits ? "the kernel" : "Ceph"));
+      }
+    }
+    return c;
+  }
+
+  /// Ends the requests that have served their purpose.
+  ///
+  /// @param flushing the directories for which Ceph waits for a flush of sessions
+  Candidate release(Candidate c, List<Dir> flushing) {
+    var m = c.mds(r);
+    return Vector.<Event>empty()
+        .appendAll(m.locked().keySet().toVector().map(d -> new Event.ReleaseLock(r, d)))
+        .appendAll(
+            m.clientPins()
+                .removeAll(m.exports().keySet())
+                .toVector()
+                .map(d -> new Event.AuthUnpin(r, d)))
+        .appendAll(
+            m.remoteRequests()
+                .scatters()
+                .removeAll(m.exports().keySet())
+                .map(it -> new Event.ScatterAcked(r, it._1, it._2.head())))
+        .appendAll(
+            m.flushes()
+                .toVector()
+                .map(it -> it.dir())
+                .removeAll(flushing)
+                .map(d -> new Event.ExportSessionsFlushed(r, d)))
+        .foldLeft(c, Candidate::infer);
+  }
+}

@@ -1,0 +1,119 @@
+package tern.checker.lab.follow;
+
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Damages exact logs at random. The properties `damage.seed` and `damage.logs`, a path of
+/// directories, choose other copies.
+final class DamagedLogsTest {
+  private static final Pattern STEP =
+      Pattern.compile(
+          "(?:==== export(?!_caps)\\w*\\(|(?:export_frozen|export_go_synced|logged\\w*|sessions_flushed|"
+              + "export_dir|to mds\\.\\d)(?: on)? \\[dir )(0x\\w+)");
+  private static final Pattern RECEIVER = Pattern.compile(" --> (\\S+) -- export(?!_caps)");
+  private static final Pattern OWNER =
+      Pattern.compile("(?:\\[dir \\S+ /.*? dir_auth=| --> .* export_notify\\(.* -> )(\\d)");
+
+  private final SplittableRandom random = new SplittableRandom(Long.getLong("damage.seed", 1));
+  @TempDir private Path directory = Path.of("");
+
+  @Test
+  void noDamagedCopyIsExactAndEachReportNamesALine() {
+    var originals =
+        Stream.of(
+                System.getProperty("damage.logs", "reef-kill:pacific-kill-import-10")
+                    .split(File.pathSeparator, -1))
+            .map(RecordedLogs::named)
+            .toList();
+    originals.forEach(logs -> assertTrue(logs.check(directory).isExact()));
+    for (int copies = 0; copies < 100; ) {
+      var original = any(originals);
+      var file = any(List.copyOf(original.files().entrySet()));
+      var lines = file.getValue();
+      int kind = copies % 3;
+      var pattern = List.of(STEP, RECEIVER, OWNER).get(kind);
+      int i = random.nextInt(lines.size());
+      var line = lines.get(i);
+      var found = pattern.matcher(line);
+      if (!line.startsWith("20") || !found.find()) {
+        continue;
+      }
+      var logs = original.copy();
+      lines = requireNonNull(logs.files().get(file.getKey()));
+      if (kind == 0
+          ? dropStep(lines, i, found.group(1))
+          : change(lines, i, found, kind == 1 ? address(logs) : "" + random.nextInt(3))) {
+        copies++;
+        var check = logs.check(directory);
+        var damage = "damage %d at %s:%d: %s".formatted(kind, file.getKey(), i + 1, line);
+        assertFalse(check.isExact(), damage);
+        assertTrue(check.text().get(1).matches(".*mds\\.\\w\\.log:\\d+: .*"), damage);
+      }
+    }
+  }
+
+  /// Drops the lines of a thread from line `start` to its next step, if the migration finishes.
+  private static boolean dropStep(List<String> lines, int start, String ino) {
+    var end =
+        lines.subList(start, lines.size()).stream()
+            .filter(it ->
+                it.contains("export_finish(" + ino + " last)")
+                    || it.matches(
+                        ".*(handle_mds_failure|(try_cancel|Cannot export to \\S+) \\[dir "
+                            + ino
+                            + "|export_cancel\\("
+                            + ino
+                            + ").*"))
+            .findFirst();
+    if (end.filter(it -> it.contains(" last)")).isEmpty()) {
+      return false;
+    }
+    var thread = thread(lines.remove(start));
+    for (int i = start; i < lines.size(); ) {
+      var line = lines.get(i);
+      if (!thread(line).equals(thread)) {
+        i++;
+      } else if (line.contains(" <== ")
+          || line.contains("queued contexts")
+          || STEP.matcher(line).find()) {
+        break;
+      } else {
+        lines.remove(i);
+      }
+    }
+    return true;
+  }
+
+  private static String thread(String line) {
+    return line.replaceFirst("^\\S+ (?:\\S+:\\S+ )?(\\w+) .*", "$1");
+  }
+
+  private static boolean change(List<String> lines, int i, Matcher found, String value) {
+    var line = lines.get(i);
+    return !lines
+        .set(i, line.substring(0, found.start(1)) + value + line.substring(found.end(1)))
+        .equals(lines.get(i));
+  }
+
+  private String address(RecordedLogs logs) {
+    var own =
+        any(List.copyOf(logs.files().values())).stream()
+            .filter(it -> it.contains("msgr says I am "));
+    return own.findFirst().orElseThrow().replaceFirst(".* ", "");
+  }
+
+  private <T> T any(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+}

@@ -1,0 +1,113 @@
+package tern.checker.lab.follow;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static tern.checker.lab.follow.RecordedLogs.named;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tern.checker.model.Installation;
+import tern.tla.UserError;
+
+final class LogCheckTest {
+  @TempDir private Path directory = Path.of("");
+
+  private void assertSays(String verdict, String text, RecordedLogs logs) {
+    var check = logs.check(directory);
+    var report = String.join("\n", check.text());
+    assertEquals(verdict, check.verdict(), report);
+    assertTrue(report.contains(text), report);
+  }
+
+  private void assertRefused(String text, RecordedLogs logs) {
+    var message =
+        String.valueOf(assertThrows(UserError.class, () -> logs.check(directory)).getMessage());
+    assertTrue(message.contains(text), message);
+  }
+
+  @Test
+  void theStoredRunsAreExactAndConfirmTheEventsOfTheirScenarios() {
+    Map.of(
+            "nautilus-stop", List.of("ShutdownPass", "PublishStarting", "ShutdownTrimDirfrag"),
+            "pacific-kill-import-10", List.of("Halt", "HandleResolve", "HandleCacheRejoinAck"),
+            "reef-failures", List.of("HandleExportCancel", "HandleTableQuery", "ScatterAcked"),
+            "reef-pins", List.of("PinSubtree", "ExportSessionsFlushed"))
+        .forEach((name, events) -> {
+          var check = named(name).check(directory);
+          assertTrue(check.isExact(), name + check.text());
+          assertTrue(check.confirmed().containsAll(events), name + check.confirmed());
+          assertEquals(
+              name.startsWith("nautilus") ? "seed" : "reef",
+              check.json().path("protocol").asString());
+        });
+  }
+
+  @Test
+  void aDepartureIsNamedAndEndsTheAcceptedSteps() {
+    var json = named("reef-load").check(directory).json();
+    assertEquals("followed", json.path("verdict").asString());
+    assertEquals(List.of("message-order"), json.path("departures").findValuesAsString("name"));
+    assertTrue(json.path("accepted").asInt() < json.path("steps").asInt());
+  }
+
+  @Test
+  void aDifferentNonceIsADeparture() {
+    assertSays(
+        "followed",
+        "replica-state: ",
+        named("reef-kill").replace("(replica_dir added .* /a/b/ .* rep@\\d)\\.1 ", "$1.7 "));
+  }
+
+  @Test
+  void aCrashMustBeAtItsKillPointOrIsADeparture() {
+    assertSays("exact", "Not compared: sessions, caps", named("reef-kill"));
+    assertSays(
+        "lost",
+        "does not reach this kill point",
+        named("reef-kill").replace("mds_kill_\\w+ != \\d+", "mds_kill_import_at != 10"));
+    assertSays(
+        "followed",
+        "other-crash",
+        named("reef-kill").replace("g_conf\\(\\)->mds_kill_\\w+ != \\d+", "dir"));
+  }
+
+  @Test
+  void otherLogsAreRefusedInOneLine() {
+    assertRefused("without debug_ms 1", named("reef-kill").replace(".* 1 -- .*", ""));
+    assertRefused("without debug_mds 10", named("reef-kill").replace(".* 10 +mds\\..*", ""));
+    assertRefused(
+        "an earlier log is missing",
+        named("reef-kill").replace("--> up:creating", "--> up:replay"));
+    assertRefused(
+        "/a is renamed or removed",
+        named("reef-kill").replace("(export_frozen \\[dir \\S+) /a/ ", "$1 /x/ "));
+    var logs = named("reef-kill");
+    logs.files().remove("mds.c.log");
+    assertRefused("from the creation of the file system", logs);
+  }
+
+  @Test
+  void aDirectoryMayHaveAnyName() {
+    var check =
+        named("reef-kill")
+            .replace("/a(?=[/)])", "/ä *")
+            .replace("(\\.\\* )a", "$1ä *")
+            .check(directory);
+    assertTrue(check.isExact(), check.text().toString());
+    assertTrue(check.trace().contains("/%C3%A4%20%2A/b"));
+  }
+
+  @Test
+  void theScopePageExplainsEveryDeparture() throws IOException {
+    var page = Files.readString(Installation.spec().resolveSibling("docs/scope.md"));
+    for (var departure : Departure.values()) {
+      assertTrue(page.contains("| `" + departure + "` |"), departure.toString());
+    }
+  }
+}
