@@ -16,6 +16,7 @@ import tern.checker.scenario.Scenario;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Rank;
 import tern.kernel.cluster.Budget.Kind;
 import tern.kernel.session.Client;
 
@@ -39,6 +40,58 @@ final class RecoveryTextTest {
         Every wait can end.
         """,
         untilFailed(R0, untilAcking(recovering("one"))).when(new Event.HandleMdsMap(R1, 1)));
+  }
+
+  @Test
+  void aWarningThatReefHoldsBackWaitsForItsReceiverToStart() {
+    var r2 = new Rank(2);
+    var a = new Dir("/a");
+    var starting =
+        Scenario.given("bystander")
+            .onReef()
+            .allowing(Kind.EXPORTS, 1)
+            .allowing(Kind.STOPS, 1)
+            .allowing(Kind.RESTARTS, 1)
+            .when(new Event.PublishStopping(r2))
+            .when(new Event.HandleMdsMap(r2, 1))
+            .when(new Event.ShutdownTrimInode(r2, a))
+            .when(new Event.ShutdownTrimDirfrag(r2, Dir.ROOT))
+            .when(new Event.ShutdownPass(r2))
+            .when(new Event.PublishStopped(r2))
+            .when(new Event.HandleMdsMap(r2, 1))
+            .when(new Event.PublishStarting(r2))
+            .when(new Event.HandleMdsMap(R0, 3))
+            .when(new Event.HandleMdsMap(R1, 3));
+    assertReport(
+        """
+        Waits after step 19 (HandleExportPrepAck):
+        r0, active, map 4
+          export of /a to r1 (t1), WARNING, since step 19 (HandleExportPrepAck), waits for
+            r2's MExportDirNotifyAck for the warning
+              ← r2's recovery, BOOTING, waits for its new process to boot
+              ▶ BootStart(r2, 1): a new incarnation of r2 starts with map 4 of step 8
+        r1, active, map 4
+          import of /a from r0 (t1), PREPPED, since step 18 (HandleExportPrep), waits for
+            r0's MExportDir
+              ← r0's export of /a to r1, WARNING, waits for r2's MExportDirNotifyAck for the warning
+              ← r2's recovery, BOOTING, waits for its new process to boot
+              ▶ BootStart(r2, 1): a new incarnation of r2 starts with map 4 of step 8
+        r2, not running yet
+          recovery, BOOTING, since step 8 (PublishStarting), waits for
+            its new process to boot
+              ▶ BootStart(r2, 1): a new incarnation of r2 starts with map 4 of step 8
+        Every wait can end.
+        """,
+        starting
+            .when(new Event.ExportDir(R0, a, R1))
+            .when(new Event.HandleExportDiscover(R1, R0))
+            .when(new Event.HandleDiscover(R0, R1))
+            .when(new Event.HandleDiscoverReply(R1, R0))
+            .when(new Event.ResumeExportDiscover(R1))
+            .when(new Event.HandleExportDiscoverAck(R0, R1))
+            .when(new Event.ExportFrozen(R0))
+            .when(new Event.HandleExportPrep(R1, R0))
+            .when(new Event.HandleExportPrepAck(R0, R1)));
   }
 
   @Test

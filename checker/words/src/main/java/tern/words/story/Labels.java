@@ -574,7 +574,7 @@ public final class Labels {
       case Event.HandleOsdMap _ ->
           action(
               "Check the blacklist again",
-              "The rank gets a later map of the object stores, and kills the sessions of blacklisted clients that an import had marked.");
+              "With a later OSD map, the rank kills the sessions of blacklisted clients that an import had marked.");
       case Event.BlacklistClient _ ->
           action(
               "Blacklist {c}",
