@@ -598,7 +598,7 @@ public final class Labels {
       case Event.ScatterLock _ ->
           action(
               "The lock of {d} needs an answer from {p}",
-              "A scatter lock of the directory must change its state, so an export of it has to wait in LOCKING.");
+              "A scatter lock of the directory must change its state, so an export of it has to wait.");
       case Event.LookUpInode _ ->
           action(
               "Look up {d}",
