@@ -217,6 +217,14 @@ EndRejoinOnce == "EndRejoinOnce" \in Repairs
 (* other rank is starting, finishes resolve at once.                       *)
 FinishEmptyResolve == "FinishEmptyResolve" \in Repairs
 
+(* A rank ignores a second reply to a discover if it has trimmed the start *)
+(* of the path, and expires the dirfrags in that reply.                    *)
+IgnoreRepeatedReply == "IgnoreRepeatedReply" \in Repairs
+
+(* A rank that has imported a dirfrag does not send the discover for it    *)
+(* that it had put off. Only Reef needs this repair.                       *)
+SkipOwnDiscover == "SkipOwnDiscover" \in Repairs
+
 AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "EraseDeclinedImport",
                "FinishImportOfStopped", "SkipDownBystander", "AwaitMigrations",
                "IgnoreAckForMissingDir", "DeclineWhileDegraded", "SendPendingResolves",
@@ -231,5 +239,6 @@ AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "E
                "CountSentRejoins", "IgnoreExpireOfDown", "OpenWhenUp", "CloseForcedSessions",
                "AwaitCancel", "EvictUnresponsive", "PassThroughActive", "ReplaceStaleCap",
                "AnswerWhenActive", "FlushUnconnected", "DeferClose", "KillBlacklisted",
-               "IgnoreLateSnapUpdate", "MatchDecline", "EndRejoinOnce", "FinishEmptyResolve"}
+               "IgnoreLateSnapUpdate", "MatchDecline", "EndRejoinOnce", "FinishEmptyResolve",
+               "IgnoreRepeatedReply", "SkipOwnDiscover"}
 =============================================================================

@@ -39,11 +39,17 @@ MaxResets == 0      \* client connections that break and lose a flush
 MaxUnmounts == 0    \* clients that unmount
 MaxBlacklists == 0  \* clients that are blacklisted
 MaxSnapshots == 0   \* snapshots, each announced to all ranks
+MaxScatters == 0    \* answers of a rank that the scatter lock of an export needs
+MaxLookups == 0     \* look-ups that belong to no migration
+MaxMkdirs == 0      \* new directories that are sent to a holder of their parent
+MaxRepins == 0      \* export pins to a directory's owner that are set or removed
+MaxLapses == 0      \* export targets that leave the map
 
 KillExportAt == 0   \* the kill point at which an exporter dies: mds_kill_export_at; 0 for none
 KillImportAt == 0   \* the kill point at which an importer dies: mds_kill_import_at; 0 for none
 
-Repairs == {}       \* the enabled repairs; {} models Ceph Nautilus
+Reef == FALSE       \* whether ranks and clients behave as in Ceph Reef, where it differs from Nautilus
+Repairs == {}       \* the enabled repairs; {} models Ceph as it was released
 
 VARIABLES
     mds,       \* mds[r]: the state of rank r
@@ -274,6 +280,7 @@ FirstMap ==
 (*   resolveDone      optional: whether this rank has requested the state  *)
 (*                    reconnect, and has yet to enter it                   *)
 (*   rejoinEnded      optional: whether this rank has ended its own rejoin *)
+(*   deferred         optional: see Deferred in module Step                *)
 (***************************************************************************)
 NoRecovery ==
     [recoverySet |-> {}, resolveGather |-> {}, otherAmbiguousImports |-> Empty,
@@ -346,9 +353,14 @@ NoSessions ==
 (*                   request ends                                          *)
 (*   granted         the pins that requests of other ranks have here:      *)
 (*                   [rank, tid, dir]                                      *)
+(*   scatters        optional: dirfrag -> the ranks whose answer a scatter *)
+(*                   lock of its inode needs; see module Scattering        *)
 (***************************************************************************)
 NoRemote == [pinned |-> Empty, asked |-> {}, waitingOnSlave |-> {}, aborted |-> FALSE]
 NoRequests == [aborted |-> Empty, granted |-> {}]
+
+Scatters(m) == OptionalField(m.remoteRequests, "scatters", Empty)
+Unanswered(m, d) == OptionalField(Scatters(m), d, {})
 
 (* Whether a request that outlives its export keeps d in the cache: as the *)
 (* root of its subtree, or as an inode that it has asked to pin.           *)

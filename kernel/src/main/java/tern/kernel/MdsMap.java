@@ -91,6 +91,11 @@ public record MdsMap(
     return r.isSomebody() && isUp(stateOf(r));
   }
 
+  /// Whether rank `r` is starting or replaying its journal. Ceph: `MDSMap::is_bootstrapping`.
+  public boolean isBootstrapping(Rank r) {
+    return stateOf(r) == State.STARTING || stateOf(r) == State.REPLAY;
+  }
+
   private static boolean isUp(State state) {
     return switch (state) {
       case STARTING, REPLAY, RESOLVE, RECONNECT, REJOIN, ACTIVE, STOPPING -> true;
@@ -171,5 +176,10 @@ public record MdsMap(
   /// Returns a copy in which `r` may also export to `target`.
   public MdsMap withTarget(Rank r, Rank target) {
     return withTargets(targets.put(r, targetsOf(r).add(target)));
+  }
+
+  /// Returns a copy in which `r` may not export to `target`.
+  public MdsMap withoutTarget(Rank r, Rank target) {
+    return withTargets(targets.put(r, targetsOf(r).remove(target)));
   }
 }

@@ -115,10 +115,13 @@ public record Step(
   }
 
   /// Sends a message, stamped with the epoch and the receiver's incarnation from this rank's MDS
-  /// map. Does nothing if that map has the receiver down. TLA+: `Send`. Ceph:
-  /// `MDSRank::send_message_mds`.
+  /// map. Does nothing if that map has the receiver down. Reef holds the message back if the
+  /// receiver is starting or replaying. TLA+: `Send`. Ceph: `MDSRank::send_message_mds`.
   public Step send(Rank to, Message message) {
     var map = mds.map();
+    if (rules.reef() && map.isBootstrapping(to)) {
+      return with(m -> m.withRecovery(m.recovery().deferring(to, message)));
+    }
     return map.isUp(to)
         ? owe(
             new Effect.Send(
@@ -176,7 +179,7 @@ public record Step(
     return strike(w ->
         switch (w.on()) {
           case Map, Active, Connection -> TreeSet.empty();
-          case Frozen, Unfreeze, SingleAuth, Dentry, Dir, Lock, Created ->
+          case Frozen, Unfreeze, SingleAuth, Dentry, Dir, Lock, Scatter, Created ->
               w.dirs().filter(x -> site(w.on(), x).equals(d));
         });
   }
@@ -206,7 +209,7 @@ public record Step(
           w.dirs().exists(x -> site(w.on(), x).equals(d))
               ? new Waiter(Waiter.On.Unfreeze, TreeSet.of(d), w.context())
               : w;
-      case Frozen, Unfreeze, Dir, Lock, Map, Created, Active, Connection -> w;
+      case Frozen, Unfreeze, Dir, Lock, Scatter, Map, Created, Active, Connection -> w;
     };
   }
 
@@ -230,7 +233,7 @@ public record Step(
   /// lock, and otherwise `d` itself. TLA+: `Site`.
   private Dir site(Waiter.On on, Dir d) {
     return switch (on) {
-      case Dentry, Dir, Lock -> tree().parentOf(d);
+      case Dentry, Dir, Lock, Scatter -> tree().parentOf(d);
       case Frozen, Unfreeze, SingleAuth, Map, Created, Active, Connection -> d;
     };
   }

@@ -13,6 +13,7 @@ import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.Message;
 import tern.kernel.Rank;
+import tern.kernel.Repair;
 import tern.kernel.Step;
 import tern.kernel.Waiter.On;
 
@@ -93,7 +94,9 @@ public final class Discovery {
     }
     var next = t.tree().toward(d, want);
     var asked =
-        m.waits(On.Dentry, next) ? t : ask(t, auth.first(), new PendingDiscover(d, false, want));
+        m.waits(On.Dentry, next) && !asksAnyway(t, d, want, context)
+            ? t
+            : ask(t, auth.first(), new PendingDiscover(d, false, want));
     return asked.waitFor(On.Dentry, TreeSet.of(next), context);
   }
 
@@ -107,8 +110,19 @@ public final class Discovery {
       var root = subtreeRoot(t.tree(), m, t.tree().parentOf(d));
       return t.waitFor(On.SingleAuth, TreeSet.of(root), context);
     }
-    var asked = m.waits(On.Dir, d) ? t : ask(t, auth.first(), new PendingDiscover(d, true, want));
+    var asked =
+        m.waits(On.Dir, d) && !asksAnyway(t, d, want, context)
+            ? t
+            : ask(t, auth.first(), new PendingDiscover(d, true, want));
     return asked.waitFor(On.Dir, TreeSet.of(d), context);
+  }
+
+  /// Whether a look-up sends a request although another already waits at `d`. Reef's importer does
+  /// so for the last name of its path, which it knows to be locked. TLA+: `AsksAnyway`.
+  private static boolean asksAnyway(Step t, Dir d, Dir want, Context context) {
+    return t.rules().reef()
+        && context instanceof Context.ResumeExportDiscover
+        && t.tree().parentOf(want).equals(d);
   }
 
   /// Requests replicas of the given dirfrags, whose inodes must be cached already. The continuation
@@ -140,6 +154,12 @@ public final class Discovery {
     var m = t.mds();
     var base = message.base();
     boolean needsDir = !message.inodes().isEmpty() && !message.wantsBaseDir();
+    boolean trimmed = !m.inodes().containsKey(base) || (needsDir && !m.holds(base));
+    if (trimmed && t.rules().repairs(Repair.IgnoreRepeatedReply)) {
+      return message
+          .dirs()
+          .foldLeft(t, (x, it) -> x.send(from, new Message.MCacheExpire(it._1, it._1, it._2)));
+    }
     var present =
         Discovers.answered(t, from, message)
             .check(m.inodes().containsKey(base), Assertion.HandleDiscoverReplyInode)
@@ -191,11 +211,18 @@ public final class Discovery {
   }
 
   /// Asks the authority of `d` for replicas of the path from `d` to `want`. While that authority is
-  /// ambiguous, the request is put off. A continuation must already be waiting for the replicas.
-  /// TLA+: `AskForPath`. Ceph: `MDCache::discover_path`.
+  /// ambiguous, the request is put off. A continuation must already be waiting for the replicas. A
+  /// rank that has imported `d` meanwhile asks nobody, since the import has woken that
+  /// continuation; Reef asks itself, and aborts. TLA+: `AskForPath`. Ceph:
+  /// `MDCache::discover_path`.
   private static Step askForPath(Step t, Dir d, Dir want) {
     var m = t.mds();
     var auth = authorityOf(t.tree(), m, d);
+    if (auth.equals(DirAuth.sole(m.rank()))) {
+      return t.check(
+          !t.rules().reef() || t.rules().repairs(Repair.SkipOwnDiscover),
+          Assertion.HandleDiscoverSelf);
+    }
     return auth.isAmbiguous()
         ? t.waitFor(
             On.SingleAuth,

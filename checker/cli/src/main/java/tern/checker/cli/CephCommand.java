@@ -7,16 +7,23 @@ import tern.tla.UserError;
 @Command(
     name = "ceph",
     description = {
-      "Installs real Ceph, and reproduces the findings on it.",
-      "Exit code: 0 success; 1 a finding was not confirmed; 2 bad input or environment.",
+      "Explains real Ceph's crashes and logs, and reproduces findings.",
+      "Exit code: 0 success; 1 as the command says; 2 bad input or environment.",
     },
-    subcommands = {CephInstallCommand.class, CephReproduceCommand.class},
+    subcommands = {
+      CephInstallCommand.class,
+      CephReproduceCommand.class,
+      CephCrashCommand.class,
+      CephLogCommand.class,
+      CephRecordCommand.class
+    },
     synopsisSubcommandLabel = "COMMAND",
     commandListHeading = "",
     footer = {"  tern ceph install reef", "  tern ceph reproduce alone-in-doubt --release reef"})
 final class CephCommand extends Subcommand {
   @Override
   boolean run() {
-    throw new UserError("name a command: tern ceph install, or tern ceph reproduce");
+    throw new UserError(
+        "name a command: crash, log, install, reproduce or record (see tern ceph --help)");
   }
 }

@@ -3,20 +3,17 @@ package tern.checker.cli;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.check.Units;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
-import tern.checker.findings.Release;
 import tern.checker.lab.Batch;
 import tern.checker.lab.Lab;
 import tern.checker.lab.Reproduction;
-import tern.checker.lab.host.CephRoot;
-import tern.checker.lab.host.Installer;
 import tern.checker.lab.host.Programs;
 import tern.checker.lab.plans.Plan;
 import tern.checker.lab.plans.Plans;
@@ -33,7 +30,8 @@ import tern.tla.UserError;
           + " out the crucial order. The verdict is confirmed, no symptom, blocked, another crash"
           + " or control failed. Each cluster runs in namespaces of its own, and cannot reach"
           + " another cluster.",
-      "Exit code: 0 every finding was confirmed; 1 one was not; 2 bad input or environment.",
+      "Exit code: 0 every finding was confirmed, and tern ceph crash matches its crashes; 1 not"
+          + " so; 2 bad input or environment.",
     },
     footer = {
       "  tern ceph reproduce alone-in-doubt --release reef",
@@ -51,21 +49,7 @@ final class CephReproduceCommand extends Subcommand {
   @Option(names = "--all", description = "Reproduce every finding that has a plan (default: off).")
   private boolean all;
 
-  @Option(
-      names = "--release",
-      paramLabel = "RELEASE",
-      converter = CephInstallCommand.ReleaseName.class,
-      description =
-          "Use the installed RELEASE: ${COMPLETION-CANDIDATES} (default: the oldest installed one).")
-  private @Nullable Release release;
-
-  @Option(
-      names = "--ceph-root",
-      paramLabel = "DIR",
-      description =
-          "Use the Ceph in the root file system DIR, such as an unpacked container image (default:"
-              + " an installed release).")
-  private @Nullable Path cephRoot;
+  @Mixin private CephRootOptions ceph = new CephRootOptions();
 
   @Option(
       names = "--jobs",
@@ -84,24 +68,38 @@ final class CephReproduceCommand extends Subcommand {
       description = "Print one line of JSON for each finding, and no steps (default: text).")
   private boolean json;
 
+  @Option(
+      names = "--remedy",
+      description =
+          "After the symptom, try the finding's remedy, and check that all ranks are active and"
+              + " serve every directory (default: off).")
+  private boolean remedy;
+
   @Override
   boolean run() {
     Units.within("--jobs", jobs, 1, MAX_JOBS);
     var findings = Findings.of(ModelOptions.spec());
     var plans = plans(findings);
-    var lab = new Lab(root(), Programs.onPath());
-    var results = new Batch(lab::run, jobs, Optional.ofNullable(output)).run(plans, new Printer());
+    var lab = new Lab(ceph.root(), Programs.onPath(), remedy);
+    var results =
+        new Batch(lab::run, jobs, Optional.ofNullable(output)).run(plans, new Printer(findings));
     if (!json && results.size() > 1) {
       long confirmed = results.stream().filter(Reproduction::isConfirmed).count();
       print("%d of %d findings confirmed".formatted(confirmed, results.size()));
       results.stream()
-          .filter(result -> !result.isConfirmed())
-          .forEach(result -> print("  " + result.plan().finding() + ": " + result.verdict()));
+          .filter(result -> !result.isConfirmed() || !result.isMatched(findings))
+          .forEach(it ->
+              print(
+                  "  "
+                      + it.plan().finding()
+                      + ": "
+                      + it.verdict()
+                      + (it.isMatched(findings) ? "" : ", but its crash is not matched")));
     }
     if (all) {
       reportMissingPlans(findings);
     }
-    return results.stream().allMatch(Reproduction::isConfirmed);
+    return results.stream().allMatch(it -> it.isConfirmed() && it.isMatched(findings));
   }
 
   private List<Plan> plans(Findings findings) {
@@ -115,20 +113,6 @@ final class CephReproduceCommand extends Subcommand {
         .distinct()
         .map(name -> Plans.of(name).orElseThrow(() -> new UserError(noPlan(name))))
         .toList();
-  }
-
-  private CephRoot root() {
-    if (cephRoot != null) {
-      refuse("--release"::equals, "--ceph-root cannot be combined with %s");
-      return CephRoot.at(cephRoot);
-    }
-    var installer = Installer.forUser();
-    return installer.root(
-        Optional.ofNullable(release)
-            .or(() -> Stream.of(Release.values()).filter(installer::has).findFirst())
-            .orElseThrow(() ->
-                new UserError(
-                    "no Ceph is installed: run tern ceph install reef, or use --ceph-root DIR")));
   }
 
   private void reportMissingPlans(Findings findings) {
@@ -153,6 +137,12 @@ final class CephReproduceCommand extends Subcommand {
 
   /// Prints the progress of the runs. If several run at once, each step names its run.
   private final class Printer implements Batch.Listener {
+    private final Findings findings;
+
+    Printer(Findings findings) {
+      this.findings = findings;
+    }
+
     @Override
     public synchronized void begin(Plan plan, boolean control) {
       if (!json && jobs == 1) {
@@ -172,10 +162,10 @@ final class CephReproduceCommand extends Subcommand {
     @Override
     public synchronized void end(Reproduction result) {
       if (json) {
-        print(result.json().toString());
+        print(result.json(findings).toString());
       } else {
         print("");
-        result.text().forEach(line -> print(Plain.of(line)));
+        result.text(findings).forEach(line -> print(Plain.of(line)));
         print("");
       }
     }

@@ -1,13 +1,15 @@
 package tern.words.format;
 
-import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tern.kernel.Repair;
 import tern.tla.config.Config;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.TraceHead;
+import tern.words.codec.ModelCodec;
 import tern.words.why.Ending;
 
 /// A trace with everything that an output format may print about it.
@@ -39,16 +41,26 @@ public record Account(
   static InForce inForce(TraceHead head) {
     boolean all = ALL_REPAIRS.equals(head.protocol());
     var named = new TreeSet<>(head.repairs());
-    return InForce.of(
-        Arrays.stream(Repair.values())
-            .filter(repair -> all || named.contains(repair.toString()))
-            .toList());
+    var repairs = EnumSet.allOf(Repair.class);
+    repairs.removeIf(repair -> !all && !named.contains(repair.toString()));
+    return new InForce(
+        repairs, "reef".equals(head.protocol()) || "TRUE".equals(head.set().get(ModelCodec.REEF)));
   }
 
   /// Returns the name of the trace's model, followed by the name of its protocol variant if known.
   /// An example is `cancel (seed)`, for the model `cancel` without repairs.
   String title() {
-    String model = head.model() == null ? "an unnamed model" : head.model();
+    String model = name().orElse("an unnamed model");
     return head.protocol() == null ? model : model + " (" + inForce(head).word() + ")";
+  }
+
+  /// Returns the name of the trace's model, unless the header replaces the model's tree.
+  public Optional<String> name() {
+    return Optional.ofNullable(head.model()).filter(_ -> !hasOwnTree(head));
+  }
+
+  /// Whether a header spells out a topology, as that of a real cluster's trace does.
+  static boolean hasOwnTree(TraceHead head) {
+    return head.set().getOrDefault("Shape", "").startsWith("[");
   }
 }

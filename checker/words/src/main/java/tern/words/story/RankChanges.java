@@ -114,10 +114,13 @@ public final class RankChanges extends Changes<Mds> {
     after
         .map()
         .targets()
-        .forEach((r, targets) ->
-            targets
-                .diff(before.map().targetsOf(r))
-                .forEach(it -> say("r" + r + " may now export to r" + it)));
+        .forEach((r, targets) -> {
+          var old = before.map().targetsOf(r);
+          targets.diff(old).forEach(it -> say("r" + r + " may now export to r" + it));
+          if (!differs(Mds::incarnation)) {
+            old.diff(targets).forEach(it -> say("r" + r + " may no longer export to r" + it));
+          }
+        });
     lines.addAll(MigrationChanges.between(before, after));
     queue(before.exportQueue(), after.exportQueue());
     ambiguousImports();
@@ -281,6 +284,12 @@ public final class RankChanges extends Changes<Mds> {
     sayIf(old.snapTable().awaited() && !now.snapTable().awaited(), "has the snapshot table");
     sayIf(now.resolvesPending() && !old.resolvesPending(), "delays sending its resolves");
     sayIf(now.rejoinsPending() && !old.rejoinsPending(), "delays sending its rejoins");
+    for (var held : now.deferred()) {
+      int earlier = old.deferred().getOrElse(held._1, Vector.empty()).size();
+      held._2
+          .drop(earlier)
+          .forEach(it -> say("holds back " + Labels.brief(it) + " for r" + held._1));
+    }
     for (var other : now.otherAmbiguousImports()) {
       var known = old.otherAmbiguousImports().getOrElse(other._1, TreeMap.empty());
       for (var dir : other._2.keySet().reject(known::containsKey)) {
@@ -324,6 +333,14 @@ public final class RankChanges extends Changes<Mds> {
                         + it.rank());
     added(grants).forEach(pin -> say("grants " + pin));
     removed(grants).forEach(pin -> say("drops " + pin));
+    Function<Mds, Traversable<String>> answers =
+        mds ->
+            mds.remoteRequests()
+                .scatters()
+                .toVector()
+                .flatMap(it -> it._2.map(p -> "r" + p + " about the scatter lock of " + it._1));
+    added(answers).forEach(it -> say("needs an answer from " + it));
+    removed(answers).forEach(it -> say("has the answer of " + it));
     Function<Mds, Traversable<Integer>> aborted = mds -> mds.remoteRequests().aborted().keySet();
     added(aborted)
         .forEach(tid ->

@@ -2,6 +2,7 @@
 Client, and its arguments. Each line of output is a JSON object with the "value" or the "error"."""
 import json
 import sys
+import time
 
 import cephfs
 import rados
@@ -59,8 +60,29 @@ class Client:
     def quota(self, path):
         self.fs.setxattr(path, "ceph.quota.max_files", b"1000", 0)
 
+    def pin(self, path, rank):
+        self.fs.setxattr(path, "ceph.dir.pin", str(rank).encode(), 0)
+
+    def chmod(self, path):
+        self.fs.chmod(path, 0o775)
+
+    def unlink(self, path):
+        self.fs.unlink(path)
+
     def sync(self):
         self.fs.sync_fs()
+
+    def probe(self, path=b"/"):
+        """Creates a file in every directory, and returns the number of other files."""
+        if not self.fs:
+            self.mount()
+        directory = self.fs.opendir(path)
+        entries = list(iter(lambda: self.fs.readdir(directory), None))
+        self.fs.closedir(directory)
+        self.create(path + b"probe%d" % time.monotonic_ns())
+        self.sync()
+        return sum(self.probe(path + entry.d_name + b"/") if entry.is_dir() else 1
+                   for entry in entries if not entry.d_name.startswith((b".", b"probe")))
 
 
 client = Client(sys.argv[1])
