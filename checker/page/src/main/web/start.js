@@ -36,7 +36,7 @@ const list = (heading, lessons) => (lessons.length ? html`<section aria-label=${
   <span class="dot ${done(l) === partsOf(l).length ? 'all' : ''}">${l.label}</span><span>${l.title}<small>${[l.concept?.name, done(l) ? `${done(l)} of ${partsOf(l).length} done` : ''].filter(Boolean).join(' · ')}</small></span></a></li>`)}</ol></section>` : nothing);
 
 const exercises = () => html`<section aria-label="Exercises"><h3>Exercises: reproduce a finding</h3>
-  <p class="quiet">Each exercise starts a few steps before a defect of the model of Ceph 14.2.9, and says on which releases of real Ceph it has been reproduced. In Ceph’s terms, a server is a rank, a handover is an export, and to crash is to abort.</p>
+  <p class="quiet">Each exercise starts a few steps before a defect in Tern’s model of Ceph, and says on which releases of real Ceph it has been reproduced. In Ceph’s terms, a server is a rank, a handover is an export, and to crash is to abort.</p>
   <div class="groups">${[...new Set(data.findings.map(f => f.group))].map(group => {
     const all = data.findings.filter(f => f.group === group);
     return html`<details><summary>${group} <small>${all.filter(f => isDone(f.id, 'break')).length} of ${all.length} done</small></summary>

@@ -99,7 +99,8 @@ final class TraceOpener {
   /// its model nor its repairs.
   private @Nullable Attempt best(Trace trace) {
     var head = trace.head();
-    var changes = head.set().entrySet().stream().map(it -> "\n" + it).collect(joining());
+    var reef = "reef".equals(head.protocol()) ? "\nReef=TRUE" : "";
+    var changes = reef + head.set().entrySet().stream().map(it -> "\n" + it).collect(joining());
     var named = "sound".equals(head.protocol()) ? "all" : String.join(" ", head.repairs());
     Attempt best = null;
     for (var model : models.entrySet()) {
