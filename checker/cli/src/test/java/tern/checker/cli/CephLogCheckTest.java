@@ -36,6 +36,10 @@ final class CephLogCheckTest {
     }
     var explained = MainTest.tern("explain", directory.resolve("reef-kill.ndjson").toString());
     assertTrue(explained.out().startsWith("A trace with its own directory tree"), explained.out());
+    var validated = MainTest.tern("validate", directory.resolve("reef-kill.ndjson").toString());
+    assertTrue(
+        validated.out().contains("all allowed by kernel and spec"),
+        validated.out() + validated.err());
   }
 
   @Test

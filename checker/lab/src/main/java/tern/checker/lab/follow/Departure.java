@@ -13,7 +13,7 @@ public enum Departure {
   EXTRA_REFUSAL("Ceph gives a migration up for a lock or pin that the kernel gets"),
   REPLICA_STATE("a replica, its nonce or its list of holders differs"),
   UNDELIVERED("a running rank never handles a message"),
-  OTHER_CRASH("Ceph fails an assertion that the kernel does not fail");
+  OTHER_CRASH("Ceph crashes in a step in which the kernel fails no assertion");
 
   final String meaning;
 

@@ -49,7 +49,10 @@ final class ExportLines {
   final Map<String, Rank> requests = new HashMap<>();
 
   private final Incarnation log;
+
+  /// The peer of each export that the current span has asked for.
   private final Map<String, Rank> peers = new HashMap<>();
+
   private final Map<String, Attempt> freezing = new HashMap<>();
   private final Set<String> requeued = new HashSet<>();
 
@@ -65,6 +68,7 @@ final class ExportLines {
 
   void beginSpan() {
     automatic.clear();
+    peers.clear();
     endAttempt();
   }
 
@@ -80,6 +84,7 @@ final class ExportLines {
   }
 
   private void begin(Matcher m) {
+    log.span();
     peers.put(log.ino, rank(m.group(m.group(1) == null ? 2 : 1)));
   }
 

@@ -118,8 +118,7 @@ final class Follower {
   }
 
   private static Candidate publish(Candidate c, Event event, Span span) {
-    // One map of Ceph can grant states to several ranks. In the kernel, each must see the last
-    // grant.
+    // One map of Ceph can grant several states. In the kernel, each rank first sees the last grant.
     var seen =
         switch (event) {
           case Event.PublishWanted(Rank r) -> Moves.see(c, r, Integer.MAX_VALUE);
@@ -159,8 +158,10 @@ final class Follower {
   private List<Candidate> crash(Span span, LogEntry line, List<Candidate> next) {
     var r = span.owner.rank;
     var aborted = next.stream().filter(c -> !c.cluster().isAlive()).toList();
-    if (!aborted.isEmpty() || !line.text().contains("FAILED")) {
-      return aborted.isEmpty() ? next : aborted;
+    if (!aborted.isEmpty()) {
+      return aborted;
+    } else if (line.text().contains("(Aborted)")) {
+      return next; // Before Reef, many kill points log only this signal.
     }
     for (var point : KillPoint.values()) {
       var role = point.role() == KillPoint.Role.EXPORTER ? "export" : "import";

@@ -87,6 +87,8 @@ final class Incarnation {
   int epoch;
 
   int offered;
+
+  /// Whether the rank has asked to stop, and whether the logs show the incarnation's end.
   boolean stops;
 
   boolean ends;
@@ -94,6 +96,7 @@ final class Incarnation {
   /// The last span, if the daemon may have died in the midst of it.
   @Nullable Span cutOff;
 
+  /// The line that is being read, or else the last.
   LogEntry line;
 
   /// The line that reports the daemon's crash.

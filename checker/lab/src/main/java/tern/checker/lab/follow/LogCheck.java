@@ -77,7 +77,7 @@ public final class LogCheck {
                 ranks.size(),
                 parents,
                 TreeMap.of(Dir.ROOT, Rank.ROOT),
-                TreeMap.empty(),
+                ranks.foldLeft(TreeMap.empty(), (holds, r) -> holds.put(r, TreeSet.empty())),
                 TreeSet.ofAll(exports))
             .withCaps(
                 TreeSet.ofAll(spans.flatMap(span -> span.flushes).map(recording::dir))
@@ -178,6 +178,13 @@ public final class LogCheck {
                         all.size() > 1 ? " (%d times)".formatted(all.size()) : "")));
     if (lost != null) {
       lines.add("  %s: %s".formatted(lost.at.place(), lost.getMessage()));
+    }
+    for (var it : recording.incarnations) {
+      if (it.crash != null) {
+        lines.add(
+            "Rank %s crashes at %s; tern ceph crash says why."
+                .formatted(it.rank, it.crash.place()));
+      }
     }
     run.cluster()
         .mds()

@@ -148,7 +148,7 @@ final class Span {
   final List<String> inodes = new ArrayList<>();
 
   /// The directories whose exports have begun to flush client sessions.
-  final List<String> flushes = new ArrayList<>();
+  final Set<String> flushes = new TreeSet<>();
 
   /// The authority of each subtree root at the end of the span.
   Map<String, String> subtrees;

@@ -20,7 +20,7 @@ final class DamagedLogsTest {
   private static final Pattern STEP =
       Pattern.compile(
           "(?:==== export(?!_caps)\\w*\\(|(?:export_frozen|export_go_synced|logged\\w*|sessions_flushed|"
-              + "export_dir|to mds\\.\\d)(?: on)? \\[dir )(0x\\w+)");
+              + "\\bexport_dir|to mds\\.\\d)(?: on)? \\[dir )(0x\\w+)");
   private static final Pattern RECEIVER = Pattern.compile(" --> (\\S+) -- export(?!_caps)");
   private static final Pattern OWNER =
       Pattern.compile("(?:\\[dir \\S+ /.*? dir_auth=| --> .* export_notify\\(.* -> )(\\d)");
@@ -63,40 +63,31 @@ final class DamagedLogsTest {
     }
   }
 
-  /// Drops the lines of a thread from line `start` to its next step, if the migration finishes.
+  /// Drops the lines of a thread from line `start` to its next step. Returns whether they were a
+  /// step of a migration that finishes.
   private static boolean dropStep(List<String> lines, int start, String ino) {
-    var end =
-        lines.subList(start, lines.size()).stream()
-            .filter(it ->
-                it.contains("export_finish(" + ino + " last)")
-                    || it.matches(
-                        ".*(handle_mds_failure|(try_cancel|Cannot export to \\S+) \\[dir "
-                            + ino
-                            + "|export_cancel\\("
-                            + ino
-                            + ").*"))
-            .findFirst();
-    if (end.filter(it -> it.contains(" last)")).isEmpty()) {
-      return false;
-    }
-    var thread = thread(lines.remove(start));
+    var ends =
+        Pattern.compile(
+            "handle_mds_failure|try_cancel \\[dir %1$s|export_cancel\\(%1$s|export_finish\\(%1$s last"
+                .formatted(ino));
+    var end = lines.subList(start, lines.size()).stream().filter(ends.asPredicate()).findFirst();
+    var first = lines.remove(start);
+    var thread = first.replaceFirst("^\\S+ (?:\\S+:\\S+ )?(\\w+) .*", " $1 ");
+    // Ceph logs a request for an export even if it does not begin one.
+    boolean begun = !first.contains(" export_dir ");
     for (int i = start; i < lines.size(); ) {
       var line = lines.get(i);
-      if (!thread(line).equals(thread)) {
+      if (!line.contains(thread)) {
         i++;
       } else if (line.contains(" <== ")
           || line.contains("queued contexts")
           || STEP.matcher(line).find()) {
         break;
       } else {
-        lines.remove(i);
+        begun |= lines.remove(i).contains("dispatch_export_dir");
       }
     }
-    return true;
-  }
-
-  private static String thread(String line) {
-    return line.replaceFirst("^\\S+ (?:\\S+:\\S+ )?(\\w+) .*", "$1");
+    return begun && end.filter(it -> it.contains(" last)")).isPresent();
   }
 
   private static boolean change(List<String> lines, int i, Matcher found, String value) {

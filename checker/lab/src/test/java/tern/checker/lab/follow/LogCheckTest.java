@@ -68,6 +68,10 @@ final class LogCheckTest {
   void aCrashMustBeAtItsKillPointOrIsADeparture() {
     assertSays("exact", "Not compared: sessions, caps", named("reef-kill"));
     assertSays(
+        "followed",
+        "Rank 0 crashes at ",
+        named("reef-kill").replace(".*FAILED.*", "").replace("Aborted", "Segmentation fault"));
+    assertSays(
         "lost",
         "does not reach this kill point",
         named("reef-kill").replace("mds_kill_\\w+ != \\d+", "mds_kill_import_at != 10"));
@@ -75,6 +79,19 @@ final class LogCheckTest {
         "followed",
         "other-crash",
         named("reef-kill").replace("g_conf\\(\\)->mds_kill_\\w+ != \\d+", "dir"));
+  }
+
+  @Test
+  void anExportMustBeginInTheStepThatAsksForIt() {
+    var logs = named("reef-kill");
+    logs.files()
+        .values()
+        .forEach(lines ->
+            lines.stream()
+                .filter(it -> it.contains("dispatch_export_dir request"))
+                .findFirst()
+                .ifPresent(lines::remove));
+    assertSays("lost", "ExportDir(0, /a/b, -1)", logs);
   }
 
   @Test
