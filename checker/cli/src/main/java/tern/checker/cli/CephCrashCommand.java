@@ -15,6 +15,7 @@ import tern.checker.lab.crash.Diagnosis;
 import tern.checker.lab.crash.Report;
 import tern.checker.lab.evidence.Advice;
 import tern.checker.lab.log.Logs;
+import tern.harness.Plain;
 import tern.tla.UserError;
 
 /// The command `tern ceph crash`, which matches crashes of real Ceph to findings.
@@ -72,13 +73,15 @@ final class CephCrashCommand extends Subcommand {
         reports.addAll(isJson ? Report.readJson(log) : Report.readText(log));
         listed |= isJson;
       }
-      logs.notes().forEach(this::note);
-      if (reports.isEmpty() && !listed) {
+      if (reports.isEmpty() && !listed && !logs.notes().isEmpty()) {
+        throw new UserError("found no crash, but " + logs.notes().getFirst());
+      } else if (reports.isEmpty() && !listed) {
         throw new UserError(
             "found no failed assertion, exception, signal or stack in %s; pass the output of ceph crash info ID, or try tern findings with the symptom"
                 .formatted(
                     logs.daemons().size() == 1 ? logs.daemons().getFirst().name() : "these files"));
       }
+      logs.notes().forEach(line -> note(Plain.of(line)));
     }
     return reports;
   }

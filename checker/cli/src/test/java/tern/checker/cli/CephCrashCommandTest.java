@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,8 @@ final class CephCrashCommandTest {
     }
     assertEquals(LISTED, verdicts(packed));
     assertEquals(LISTED, verdicts(file("$ ceph crash ls -f json-pretty\n" + list)));
+    assertEquals(LISTED, verdicts(file(list.replace("  ", "\u00a0 "))));
+    assertEquals(LISTED, verdicts(file(list.strip() + "[root@host ~]# ")));
     assertEquals(List.of(), verdicts(file("\n[]\n")));
   }
 
@@ -75,6 +78,33 @@ final class CephCrashCommandTest {
     var crash = log.substring(log.indexOf("./src"), log.indexOf("--- begin dump"));
     assertEquals(expected, verdicts(file(crash.replace("\n", "#012"))));
     assertEquals(expected, verdicts(file(crash.replace("\"", "&quot;").replace("\n", " "))));
+  }
+
+  @Test
+  void pastedReportsMayHavePromptsAndEscapes() throws IOException {
+    var report =
+        """
+        {"crash_id": "\u202e", "assert_msg": "In function 'void Migrator::handle_export_discover()' ceph_abort_msg(\\"abort() called\\")"}
+        """;
+    var prompt = "[root@host ~]# ceph crash info 2\n";
+    assertEquals(List.of("2 match moved-path"), verdicts(file(report + prompt + report + "$ ")));
+    assertEquals(List.of("1 match moved-path"), verdicts(file(report.replace("\"", "&quot;"))));
+    var json = MainTest.tern("ceph", "crash", file(report).toString(), "--json").out();
+    assertTrue(json.contains("\\u202E"), json);
+  }
+
+  @Test
+  void aCutOffArchiveKeepsItsCrash() throws IOException {
+    var packed = directory.resolve("log\u001b.gz");
+    try (var out = new GZIPOutputStream(Files.newOutputStream(packed))) {
+      Files.copy(STORED.resolve("moved-path.log"), out);
+    }
+    var bytes = Files.readAllBytes(packed);
+    Files.write(packed, Arrays.copyOf(bytes, bytes.length - 30));
+    var told = MainTest.tern("ceph", "crash", packed.toString());
+    assertTrue(told.out().contains("match: moved-path"), told.err());
+    assertTrue(told.err().contains("log\\u001b.gz is cut off"), told.err());
+    assertRefused("is cut off", Files.write(packed, Arrays.copyOf(bytes, 20)));
   }
 
   @Test

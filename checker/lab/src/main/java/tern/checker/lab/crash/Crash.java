@@ -23,10 +23,11 @@ public record Crash(
         .orElse(new Crash(process, "", last.orElse("exit code " + status), List.of(), ""));
   }
 
-  /// Returns the failed condition or the message of the abort, without spaces; or an empty string.
+  /// Returns the failed condition or the message of the abort, without spaces and backslashes; or
+  /// an empty string.
   static String condition(String line) {
     var parts = line.split("assert(?=\\()|ceph_abort_msg|^Assertion", 2);
-    return parts.length == 2 ? parts[1].replaceAll("\\s", "") : "";
+    return parts.length == 2 ? parts[1].replaceAll("[\\s\\\\]", "") : "";
   }
 
   /// Returns the function whose assertion failed, by the report or else by the stack; or an empty

@@ -39,8 +39,7 @@ public record Diagnosis(Verdict verdict, String reason, List<Finding> findings) 
     var function = crash.asserting();
     var option = KILL_OPTION.matcher(condition);
     if (option.find()) {
-      return killPoint(
-          "assertion", option.group(1), Objects.toString(option.group(2), "this point"));
+      return killPoint("", option.group(1), Objects.toString(option.group(2), "this point"));
     } else if (condition.isEmpty() && crash.stackBeginsWith(List.of(Crash.PLAIN_ASSERT))) {
       return plainAssertion(function);
     } else if (condition.isEmpty() && function.isEmpty()) {
@@ -106,16 +105,16 @@ public record Diagnosis(Verdict verdict, String reason, List<Finding> findings) 
     return points.isEmpty()
         ? unknown()
         : killPoint(
-            "stack",
+            " Only the stack shows this: if the option was not set, the crash is unknown.",
             points.getFirst().role() == Role.EXPORTER ? "mds_kill_export_at" : "mds_kill_import_at",
             numbers);
   }
 
-  private static Diagnosis killPoint(String basis, String option, String value) {
+  private static Diagnosis killPoint(String caveat, String option, String value) {
     return new Diagnosis(
         Verdict.KILL_POINT,
-        "By its %s, the daemon aborted on purpose, because the test option %s was set to %s. The option's default is 0."
-            .formatted(basis, option, value),
+        "The daemon aborted on purpose, because the test option %s was set to %s. The option's default is 0.%s"
+            .formatted(option, value, caveat),
         List.of());
   }
 

@@ -1,5 +1,7 @@
 package tern.checker.lab.crash;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +20,10 @@ public record Report(String place, Crash crash) {
   private static final Pattern JSON =
       Pattern.compile(
           "(?s)\ufeff?\\s*+(\\[\\s*+]\\s*+|(\\[\\s*+)?\\{.*\"(crash_id|backtrace|assert_\\w+)\"\\s*+:.*)");
+
+  /// A line between pasted reports, such as a shell's prompt.
+  private static final Pattern PROMPT =
+      Pattern.compile("(?m)(^|(?<=^[}\\]]))\\[?[\\p{Alpha}$#].*|\\A\ufeff");
 
   /// Returns a key that is equal for reports of the same failure, in any release.
   public List<Object> kind() {
@@ -45,10 +51,12 @@ public record Report(String place, Crash crash) {
   public static List<Report> readJson(DaemonLog log) {
     var name = log.name();
     var reports = new ArrayList<Report>();
-    try (var values =
-        JsonMapper.shared()
-            .readerFor(JsonNode.class)
-            .<JsonNode>readValues(log.files().getLast().content())) {
+    try {
+      var text = new String(log.files().getLast().content().readAllBytes(), UTF_8);
+      var values =
+          JsonMapper.shared()
+              .readerFor(JsonNode.class)
+              .<JsonNode>readValues(PROMPT.matcher(text).replaceAll("").replace('\u00a0', ' '));
       while (values.hasNextValue()) {
         var json = values.nextValue();
         reports.add(new Report(json.path("crash_id").asString(name), crash(json)));

@@ -19,7 +19,8 @@ public final class Symptoms {
   public static List<Finding> search(Findings findings, String text) {
     var crash = CrashText.first("", text).filter(it -> !Crash.condition(it.line()).isEmpty());
     if (crash.isPresent()) {
-      return Diagnosis.of(crash.get(), findings).findings();
+      var found = Diagnosis.of(crash.get(), findings).findings();
+      return found.isEmpty() ? withSign(findings, text) : found;
     }
     var signed = withSign(findings, text);
     var words = Stream.of(words(text).split(" ")).filter(it -> !it.isEmpty()).toList();

@@ -1,5 +1,7 @@
 package tern.checker.lab.evidence;
 
+import static tools.jackson.core.json.JsonWriteFeature.ESCAPE_NON_ASCII;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +52,7 @@ public final class Advice {
     var lines =
         new ArrayList<>(
             wrap(
-                "Candidates, the likeliest first (model-labelled): %s. A symptom alone proves nothing: most public reports have causes outside Tern's model, such as the kernel client."
+                "Candidates, the likeliest first (model-labelled): %s. A symptom alone proves nothing: most public reports have causes outside Tern's model, such as the kernel client. Confirm a candidate before you try its remedy, because a restart or an eviction can cost a client its mount."
                     .formatted(Words.and(findings.stream().map(Finding::name).toList()))));
     lines.addAll(findings(findings));
     return lines;
@@ -123,7 +125,7 @@ public final class Advice {
     reports.stream().map(Report::place).forEach(json.putArray("places")::add);
     json.put("verdict", diagnosis.verdict().toString()).put("reason", diagnosis.reason());
     json.putArray("findings").addAll(diagnosis.findings().stream().map(Advice::json).toList());
-    return json.toString();
+    return JsonMapper.shared().writer().with(ESCAPE_NON_ASCII).writeValueAsString(json);
   }
 
   /// Returns the fields of a finding that an operator needs.

@@ -23,6 +23,13 @@ public final class DaemonLog implements AutoCloseable {
 
   private static final long GAP = 60_000_000;
 
+  /// The latest period in which a rank has logged at that level without a break.
+  private static final class Detail {
+    long from;
+    long to = -1;
+  }
+
+  private final Map<Integer, Detail> details = new HashMap<>();
   private final List<LogFile> files;
   private final Deque<LogFile> unread;
   private final LogLine line = new LogLine();
@@ -33,8 +40,6 @@ public final class DaemonLog implements AutoCloseable {
   private int position;
   private long number;
   private long count;
-  private long detailFrom;
-  private long detailTo = -1;
   private String version = "";
   private int debugMds = -1;
   private boolean debugMs;
@@ -79,13 +84,14 @@ public final class DaemonLog implements AutoCloseable {
     number++;
     if (line.isFromMds()) {
       isLive |= !line.dumped;
-      debugMds = Math.max(debugMds, line.dumped && isLive ? 0 : line.level());
+      debugMds = Math.max(debugMds, line.dumped && isLive ? 0 : Math.max(0, line.level()));
       if (line.level() >= DETAIL && line.isFrom("")) {
-        detailFrom = line.micros - detailTo > GAP ? line.micros : detailFrom;
-        detailTo = Math.max(detailTo, line.micros);
+        var detail = detail(line.rank);
+        detail.from = line.micros - detail.to > GAP ? line.micros : detail.from;
+        detail.to = Math.max(detail.to, line.micros);
       }
     } else if (line.startsWith("...") || line.startsWith("[...]")) {
-      detailFrom = detailTo + 1;
+      details.values().forEach(it -> it.from = it.to + 1);
     } else if (line.startsWith("-- ")) {
       debugMs |= !line.dumped && line.level() == 1;
     } else if (line.startsWith("ceph version ") || line.startsWith(" ceph version ")) {
@@ -151,14 +157,21 @@ public final class DaemonLog implements AutoCloseable {
     return debugMs;
   }
 
-  /// Returns the microseconds for which the log goes on after `micros`, at level 7 or higher; or 0
-  /// if an ellipsis or a minute without such lines interrupts it.
-  long detailAfter(long micros) {
-    return micros < detailFrom + shift ? 0 : Math.max(0, detailTo + shift - micros);
+  /// Returns the microseconds for which the rank of `entry` goes on logging at level 7 or higher;
+  /// or 0 if an ellipsis or a minute without such lines interrupts it.
+  long detailAfter(LogEntry entry) {
+    var detail = detail(entry.rank());
+    long micros = entry.micros() - shift;
+    return micros < detail.from ? 0 : Math.max(0, detail.to - micros);
   }
 
-  boolean hasDetail(long micros) {
-    return detailTo >= 0 && micros - shift - detailTo < GAP;
+  /// Returns true if `rank` has logged at level 7 or higher in the minute before `micros`.
+  boolean hasDetail(int rank, long micros) {
+    return detail(rank).to >= 0 && micros - shift - detail(rank).to < GAP;
+  }
+
+  private Detail detail(int rank) {
+    return details.computeIfAbsent(rank, _ -> new Detail());
   }
 
   boolean hasRank() {

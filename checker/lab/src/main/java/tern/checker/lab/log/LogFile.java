@@ -1,10 +1,12 @@
 package tern.checker.lab.log;
 
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.FileInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -72,18 +74,21 @@ public final class LogFile implements AutoCloseable {
     return in;
   }
 
-  /// Returns the first lines without consuming them, or an empty string if they cannot be read.
+  /// Returns the first lines without consuming them, as far as they can be read.
   public String start() {
+    var start = new byte[4096];
+    int length = 0;
     try {
-      var buffered = new BufferedInputStream(content(), 4096);
-      in = buffered;
-      buffered.mark(4096);
-      var start = buffered.readNBytes(4096);
-      buffered.reset();
-      return new String(start, StandardCharsets.UTF_8);
+      for (int read; (read = content().read(start, length, start.length - length)) > 0; ) {
+        length += read;
+      }
     } catch (IOException _) {
-      return "";
+      // The reader reports the damage when it gets there.
     }
+    if (in != null) {
+      in = new SequenceInputStream(new ByteArrayInputStream(start, 0, length), in);
+    }
+    return new String(start, 0, length, StandardCharsets.UTF_8);
   }
 
   /// Reads a block. It is small for xz, which loses the whole block if the file ends within it.

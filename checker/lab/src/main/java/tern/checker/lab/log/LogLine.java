@@ -47,7 +47,7 @@ public final class LogLine {
     boolean headed = (!header.isEmpty() && block.startsWith(header, start)) || findHeader(start);
     if (headed) {
       at = start + header.length();
-      skip(' ');
+      skipSpace();
       level = skip('-') ? -number(2) : number(2);
       skip(' ');
       text = at;
@@ -73,19 +73,22 @@ public final class LogLine {
   }
 
   /// Finds the time and the thread, after any prefix. A time after a letter is a file's, as in
-  /// `m2020-`.
+  /// `m2020-`, unless the letter ends a terminal's colour code.
   private boolean findHeader(int start) {
     for (int head = start; head < Math.min(end, start + LONGEST_PREFIX); head++) {
-      long time = head > start && Character.isLetter(block.charAt(head - 1)) ? -1 : readTime(head);
+      boolean inWord = head > start && Character.isLetter(block.charAt(head - 1));
+      boolean coloured = head > start + 2 && Character.isDigit(block.charAt(head - 2));
+      long time = inWord && !coloured ? -1 : readTime(head);
       int first = at + 1;
       if (time >= 0 && skip(' ')) {
         while (at < end && HexFormat.isHexDigit(block.charAt(at))) {
           at++;
         }
-        if (at - first >= 8 && skip(' ')) {
+        int last = at;
+        if (last - first >= 8 && skipSpace()) {
           micros = time;
           header = block.substring(start, at);
-          thread = block.substring(first, at - 1);
+          thread = block.substring(first, last);
           dumped = head > start && DUMPED.matcher(block).region(start, head).find();
           return true;
         }
@@ -169,6 +172,11 @@ public final class LogLine {
     boolean found = at < end && block.charAt(at) == expected;
     at += found ? 1 : 0;
     return found;
+  }
+
+  /// Skips a space, or the non-breaking one of a web page.
+  private boolean skipSpace() {
+    return skip(' ') || (skip('\u00c2') && skip('\u00a0'));
   }
 
   /// Returns the debug level of the line, or 0 if it has none.

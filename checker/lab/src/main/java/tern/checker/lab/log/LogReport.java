@@ -62,6 +62,10 @@ public record LogReport(
     }
     logs.notes().forEach(notes);
     limits(logs).forEach(notes);
+    if (outcomes.isEmpty()) {
+      notes.accept(
+          "a migration that got stuck before these logs begin is not listed; look for a freezing or frozen directory in ceph tell mds.NAME get subtrees");
+    }
     return unfinished.stream().noneMatch(LogReport::isStuck);
   }
 
@@ -98,9 +102,9 @@ public record LogReport(
     return it.isBefore(Phase.DISCOVERED) && it.last.log().debugMds() < 10;
   }
 
-  /// Returns the outcome. The importer knows it if the exporter has failed.
+  /// Returns the outcome. The importer may know it if the exporter's log does not show it.
   private static String outcome(Migration it) {
-    return it.outcome.equals("interrupted")
+    return it.outcome.matches("interrupted|unknown")
             && it.other != null
             && it.other.outcome.matches("moved|cancelled")
         ? it.other.outcome
@@ -109,7 +113,9 @@ public record LogReport(
 
   private static String row(Migration it) {
     var phases = new ArrayList<String>();
-    it.phases().forEach((phase, micros) -> phases.add(phase + " " + duration(micros)));
+    boolean timed = it.first.micros() != 0;
+    it.phases()
+        .forEach((phase, micros) -> phases.add(timed ? phase + " " + duration(micros) : phase));
     return time(it.first)
         + "  "
         + name(it.exporter())
@@ -140,7 +146,8 @@ public record LogReport(
             : "not known to be stuck: "
                 + (needsLevel10(it)
                     ? "only debug_mds 10 shows every wait and cancel in this phase"
-                    : "the log shows only the next " + duration(it.waited())));
+                    : "the log has detail for only %s after that step"
+                        .formatted(duration(it.waited()))));
     for (var finding : candidates(it)) {
       var text = "candidate %s: %s".formatted(finding.name(), finding.production().confirmation());
       lines.addAll(Paper.wrap(text, Paper.PLAIN.width() - 2, 2));

@@ -60,6 +60,9 @@ final class Migration {
   /// The same migration in the peer's log.
   @Nullable Migration other;
 
+  /// The microseconds from the last step to the rank's failure, as far as the log shows them.
+  private long idle;
+
   private final Consumer<Migration> ended;
 
   Migration(boolean isExport, DirPrint dir, LogEntry entry, Consumer<Migration> ended) {
@@ -120,13 +123,15 @@ final class Migration {
     }
   }
 
-  /// Ends the migration, because its own rank has failed.
-  void interrupt() {
-    reason = name(first.rank()) + " failed";
+  /// Ends the migration, because its own rank has failed by the time `micros`. If the log lacks
+  /// detail, the migration may have ended long before.
+  void interrupt(long micros) {
+    boolean known = phase() != Phase.BEGUN && last.log().hasDetail(first.rank(), micros);
+    reason = known ? name(first.rank()) + " failed" : reason;
+    idle = Math.min(waited(), micros - last.micros());
     switch (phase()) {
-      case BEGUN -> end(last, "unknown");
       case NOTIFYING, FINISHING -> end(last, "moved");
-      default -> end(last, "interrupted");
+      default -> end(last, known ? "interrupted" : "unknown");
     }
   }
 
@@ -160,7 +165,7 @@ final class Migration {
 
   /// Returns the time for which the log shows that nothing has happened since the last step.
   long waited() {
-    return isOpen() ? last.log().detailAfter(last.micros()) : 0;
+    return isOpen() ? last.log().detailAfter(last) : idle;
   }
 
   /// Returns the microseconds in each phase.

@@ -98,7 +98,7 @@ final class Migrations {
   private void interrupt(int rank, LogEntry entry, Predicate<Migration> affected) {
     for (var it : rank(rank).open()) {
       if (it.last.micros() <= entry.micros() && affected.test(it)) {
-        it.interrupt();
+        it.interrupt(entry.micros());
       }
     }
   }

@@ -106,7 +106,7 @@ final class RankLog {
     if (entry != null) {
       var message = entry.text().substring(entry.text().indexOf(' ') + 1).strip();
       var dir = DirPrint.in(message).orElse(null);
-      var words = words(message);
+      var words = words(message.replace('\u00a0', ' ').strip());
       if (dir == null || !(readExport(entry, words, dir) || readImport(entry, words, dir))) {
         readOther(entry, message);
       }
@@ -132,7 +132,7 @@ final class RankLog {
     switch (words) {
       case "export_dir Starting export to mds." -> step.to(Phase.BEGUN, "to mds.");
       case "nicely exporting to mds." -> {
-        if (!entry.log().hasDetail(entry.micros())) {
+        if (!entry.log().hasDetail(entry.rank(), entry.micros())) {
           step.to(Phase.BEGUN, "to mds.");
         }
       }
@@ -192,9 +192,12 @@ final class RankLog {
       case "sending ack for", "import_logged_start sending ack for" ->
           step.to(Phase.ACKING, "auth mds.");
       case "handle_export_finish", "handle_export_finish on" -> {
-        var it = step.to(Phase.FINISHING, "");
         if (entry.text().contains("] last")) {
-          it.end(entry, "moved");
+          step.to(Phase.FINISHING, "").end(entry, "moved");
+        } else if (dir.details().contains("]")) {
+          step.to(Phase.FINISHING, "");
+        } else { // the line is cut off, and may have ended in "last"
+          open.ifPresent(it -> it.end(entry, "moved"));
         }
       }
       case "ambiguous import succeeded on" -> open.ifPresent(it -> it.end(entry, "moved"));

@@ -119,6 +119,7 @@ final class DiagnosisTest {
         "mds_kill_export_at was set to 4", "Assertion `g_conf()->mds_kill_export_at != 4' failed.");
     assertReason(
         "mds_kill_import_at was set to 7 or 8", abort, frame("Migrator::import_logged_start"));
+    assertReason("if the option was not set", abort, frame("Migrator::import_logged_start"));
     assertEquals("unknown", diagnose(abort, frame("Migrator::audit")).summary());
     // An exception reaches abort through more functions.
     assertEquals(
@@ -144,6 +145,7 @@ final class DiagnosisTest {
     assertEquals(List.of("rejoin-ends-twice"), search("open_snaprealms"));
     assertEquals(
         List.of("rejoin-ends-twice"), search("MDCache.cc: 1: FAILED ceph_assert(rejoin_done)"));
+    assertEquals(List.of("answered-twice"), search("MDCache.cc: 1: FAILED ceph_assert(cur)"));
     assertEquals(List.of(), search("behind on trimming"));
     assertEquals(List.of(), search(" ?"));
   }

@@ -121,6 +121,54 @@ final class LogReportTest {
   }
 
   @Test
+  void aMigrationIsNotStuckBecauseAnotherRankLogsToTheSameFile() throws IOException {
+    var lines = lines(STUCK);
+    var other = lines.stream().skip(1164).map(line -> line.replace(" mds.1.", " mds.0."));
+    assertHas(reportOf(Stream.concat(lines.stream().limit(1164), other)), "not known to be stuck");
+  }
+
+  @Test
+  void anImportIsNotStuckBecauseItsLastLineIsShortened() throws IOException {
+    var report =
+        reportOf(lines(STUCK).stream().map(line -> line.replaceFirst(" hs=.*] last$", "")));
+    assertHas(report, "4 migrations: 3 moved, 1 unfinished");
+  }
+
+  @Test
+  void aFailureLongAfterTheLastDetailIsNoReason() throws IOException {
+    var replay =
+        "2026-12-26T%s.000+0000 7f0000000700  1 mds.1.9 handle_mds_map state change up:boot --> up:replay";
+    var lines = new ArrayList<>(lines(STUCK).subList(0, 1164));
+    lines.add(replay.formatted("18:27:30"));
+    assertHas(reportOf(lines.stream()), "r1 -> r0  /a  interrupted (r1 failed): ");
+    lines.set(1164, replay.formatted("23:00:00"));
+    assertHas(reportOf(lines.stream()), "r1 -> r0  /a  unknown: ");
+  }
+
+  @Test
+  void aPhaseLastsUntilItsRankFails() throws IOException {
+    var failure = "2026-12-26T18:27:40.000+0000 7f0000000700 -1 *** Caught signal (Aborted) **";
+    assertHas(
+        reportOf(Stream.concat(lines(STUCK).stream(), Stream.of(failure))),
+        "/a  interrupted (r1 failed): ",
+        "warning 13 s\n");
+  }
+
+  @Test
+  void aLogThatBeginsAfterTheLastStepSaysWhatItCannotShow() throws IOException {
+    assertHas(reportOf(lines(STUCK).stream().skip(1200)), "0 migrations", "get subtrees");
+    assertHas(
+        reportOf(Stream.of("2024-01-01 00:00:00.001 7f0000000700 -1 mds.a stops")), "0 migrations");
+  }
+
+  @Test
+  void linesWithoutTimesGiveNoDurations() throws IOException {
+    assertHas(
+        reportOf(lines(STUCK).stream().map(line -> line.replaceFirst("^\\S+ \\w+ +\\d+ ", ""))),
+        "no time  r1 -> r2  /a/b  moved: locking, discovering, ");
+  }
+
+  @Test
   void theRestartOfARanksFormerDaemonInterruptsNothing() throws IOException {
     var former =
         """

@@ -49,12 +49,16 @@ final class LogsTest {
             "%s\r",
             "\ufeff%s",
             "debug %s",
+            "\033[0;31m%s\033[0m",
             "> %s",
             "   -12> %s",
             "mds.b.log:7:%s",
             "Mar  2 10:00:00 host bash[12]: debug %s",
             "2030-01-01T00:00:00.123456789Z stderr F debug %s")) {
       assertEquals(expected, report(write("my mds.log", lines, format::formatted)), format);
+    }
+    for (var spaces : List.of("\u00a0 ", " \u00a0")) {
+      assertEquals(expected, report(write("my mds.log", lines, it -> it.replace("  ", spaces))));
     }
   }
 
