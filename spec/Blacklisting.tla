@@ -37,7 +37,8 @@ LOCAL KillAll(t, S) == LET kill(x, c) == LogEnd(x, c, "killing") IN FoldClients(
 
 LOCAL Bar(t, c) ==
     LET listed == [t EXCEPT !.mds.sessionMap = Put(@, "blacklist", Blacklist(t.mds) \cup {c})]
-        killed == KillAll(listed, {x \in Spared(listed.mds) : Reef \/ x = c})
+        killed == IF Reef THEN KillAll(listed, Spared(listed.mds))
+                  ELSE IF IsKillable(t.mds, c) THEN LogEnd(listed, c, "killing") ELSE listed
     IN IF MayTick(t.mds, c) THEN ReconnectGathered(killed, c) ELSE killed
 
 ApplyBlacklist(r, c) ==

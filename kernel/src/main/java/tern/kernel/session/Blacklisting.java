@@ -34,7 +34,8 @@ public final class Blacklisting {
   /// TLA+: `Bar`.
   private static Step bar(Step t, Client c) {
     var listed = Sessions.with(t, map -> map.withBlacklist(map.blacklist().add(c)));
-    var killed = killAll(listed, spared(listed.mds()).filter(x -> t.rules().reef() || x.equals(c)));
+    var checked = t.rules().reef() ? listed.mds().sessionMap().blacklist() : TreeSet.of(c);
+    var killed = killAll(listed, checked.filter(t.mds().sessionMap()::isKillable));
     return Reconnecting.mayTick(t.mds(), c)
         ? killed.then(x -> Reconnecting.gathered(x, c))
         : killed;

@@ -85,11 +85,11 @@ class RunCommandTest {
   }
 
   @Test
-  void theLessonMatchesTheOutputOfRunLead() {
-    var lesson = TextFiles.read(Path.of("../page/src/main/lessons/11-real.md"));
+  void aLeadCrashesTheProcessUnlessItIsRepaired() {
     says(
-        lesson.replaceAll("pid \\d+ +", ""),
-        tern(0, "run --lead stopped-with-import").replaceAll("pid \\d+ +", ""));
+        tern(0, "run --lead stopped-with-import"),
+        "the process dies in step 6: r1 aborts on assertion ShutdownPassMigration",
+        "1 of 1, as expected");
     says(
         tern(0, "run --lead stopped-with-import --protocol sound"),
         "step 6, ShutdownPass(r1), is not enabled",
