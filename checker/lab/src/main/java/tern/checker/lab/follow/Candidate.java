@@ -16,6 +16,7 @@ import tern.kernel.Step;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Network;
+import tern.kernel.journal.Entry;
 
 /// A run of the kernel that accounts for the logs so far.
 ///
@@ -24,13 +25,15 @@ import tern.kernel.cluster.Network;
 /// @param unsent the kernel's messages that the log has yet to show as sent
 /// @param flying the kernel's messages for each logged message that has yet to be handled. One
 ///   expire of Ceph stands for any number of the kernel's.
+/// @param written the entries that have become durable in each rank's journal
 record Candidate(
     Model model,
     Cluster cluster,
     List<Taken> taken,
     List<Found> departures,
     Vector<Mail> unsent,
-    Map<Wire, Vector<Message>> flying) {
+    Map<Wire, Vector<Message>> flying,
+    Map<Rank, Vector<Entry>> written) {
   /// A step, which either a line shows or its effects imply.
   record Taken(Event event, boolean shown) {}
 
@@ -41,7 +44,13 @@ record Candidate(
 
   static Candidate initial(Model model) {
     return new Candidate(
-        model, Cluster.initial(model), List.empty(), List.empty(), Vector.empty(), HashMap.empty());
+        model,
+        Cluster.initial(model),
+        List.empty(),
+        List.empty(),
+        Vector.empty(),
+        HashMap.empty(),
+        HashMap.empty());
   }
 
   Mds mds(Rank r) {
@@ -76,7 +85,23 @@ record Candidate(
 
   private Candidate after(Taken step, Cluster next) {
     var mail = step.event() instanceof Event.AtRank at ? sent(at.r(), next) : unsent;
-    return new Candidate(model, next, taken.prepend(step), departures, mail, flying);
+    return new Candidate(
+        model, next, taken.prepend(step), departures, mail, flying, written(step.event(), next));
+  }
+
+  /// Adds the entries that a step completes. A new incarnation discards those that are pending.
+  private Map<Rank, Vector<Entry>> written(Event event, Cluster next) {
+    if (!(event instanceof Event.AtRank at)
+        || (mds(at.r()).halted() && !(event instanceof Event.SurviveJournal))) {
+      return written;
+    }
+    var before = mds(at.r()).journal().reject(Entry.ExportGo.class::isInstance);
+    var after = next.mds().get(at.r()).get().journal().reject(Entry.ExportGo.class::isInstance);
+    int done = 0;
+    while (!after.startsWith(before.drop(done))) {
+      done++;
+    }
+    return done == 0 ? written : written.put(at.r(), before.take(done), Vector::appendAll);
   }
 
   private Vector<Mail> sent(Rank r, Cluster next) {
@@ -94,11 +119,11 @@ record Candidate(
   }
 
   Candidate with(Vector<Mail> nextUnsent, Map<Wire, Vector<Message>> nextFlying) {
-    return new Candidate(model, cluster, taken, departures, nextUnsent, nextFlying);
+    return new Candidate(model, cluster, taken, departures, nextUnsent, nextFlying, written);
   }
 
   Candidate under(Model other) {
-    return new Candidate(other, cluster, taken, departures, unsent, flying);
+    return new Candidate(other, cluster, taken, departures, unsent, flying, written);
   }
 
   /// Notes a departure, and changes a rank as no event of the kernel does.
@@ -114,7 +139,8 @@ record Candidate(
         taken,
         departures.prepend(new Found(kind, at, taken.size())),
         sent(r, next),
-        flying);
+        flying,
+        written);
   }
 
   /// Moves a message to the head of its channel.
@@ -122,7 +148,7 @@ record Candidate(
     var row = cluster.net().get(mail.from()).get();
     var channel = row.get(mail.to()).get().remove(mail.message()).prepend(mail.message());
     var next = cluster(mds(mail.to()), cluster.net().put(mail.from(), row.put(mail.to(), channel)));
-    return new Candidate(model, next, taken, departures, unsent, flying)
+    return new Candidate(model, next, taken, departures, unsent, flying, written)
         .correct(Departure.MESSAGE_ORDER, at, mail.to(), t -> t);
   }
 
@@ -137,6 +163,7 @@ record Candidate(
     return cluster.mds().equals(other.cluster.mds())
         && cluster.net().equals(other.cluster.net())
         && cluster.monitor().equals(other.cluster.monitor())
+        && written.equals(other.written)
         && unsent.equals(other.unsent)
         && flying.equals(other.flying);
   }

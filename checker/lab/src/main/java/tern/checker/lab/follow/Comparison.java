@@ -50,11 +50,12 @@ record Comparison(Recording recording, Span span, Set<Departure> allowed) {
                   () -> new Mismatch(cue.at, "only Ceph has %s in its cache".formatted(d)));
       require(cue.at, "the state of " + d, state(print), state(d, f));
       var replicas =
-          replicas(print).merge(f.replicas().filterKeys(q -> d.equals(Dir.ROOT) && isNew(q, cue)));
+          replicas(print, cue.at)
+              .merge(f.replicas().filterKeys(q -> d.equals(Dir.ROOT) && isNew(q, cue)));
       int nonce =
           f.auth()
               ? f.nonce()
-              : Integer.parseInt("0" + print.field("rep@").replaceAll(".*\\.|\\D", ""));
+              : number("0" + print.field("rep@").replaceAll(".*\\.|\\D", ""), cue.at);
       if (!replicas.equals(f.replicas()) || nonce != f.nonce()) {
         c =
             replica(
@@ -109,10 +110,17 @@ record Comparison(Recording recording, Span span, Set<Departure> allowed) {
     return flag.name().toLowerCase(Locale.ROOT);
   }
 
-  private static TreeMap<Rank, Integer> replicas(DirPrint print) {
+  private static int number(String digits, LogEntry at) {
+    if (digits.length() > 9) {
+      throw new Mismatch(at, "the line is altered: a rank or a nonce is too large");
+    }
+    return Integer.parseInt(digits);
+  }
+
+  private static TreeMap<Rank, Integer> replicas(DirPrint print, LogEntry at) {
     return Vector.of(print.field("auth{").split("\\D+", -1))
         .reject(String::isEmpty)
-        .map(Integer::parseInt)
+        .map(it -> number(it, at))
         .grouped(2)
         .foldLeft(TreeMap.empty(), (all, pair) -> all.put(new Rank(pair.head()), pair.last()));
   }
@@ -212,15 +220,12 @@ record Comparison(Recording recording, Span span, Set<Departure> allowed) {
         "the subtree map after this line",
         (opening ? real.put(Dir.ROOT, "0,-2") : real).toJavaMap(),
         roots.toJavaMap());
-    var trimmed =
-        Vector.ofAll(span.cues)
-            .filter(it -> it.kind == Kind.TRIM_INODE)
-            .map(it -> recording.dir(it.ino));
+    var trimmed = trimmed(Kind.TRIM_INODE);
     var lost = earlier.inodes().keySet().removeAll(m.inodes().keySet()).removeAll(trimmed);
     if (earlier.map().isActiveOrStopping(r()) && !earlier.halted() && !lost.isEmpty()) {
       throw new Mismatch(span.at, "only the kernel drops the inode of %s".formatted(lost.head()));
     }
-    var c = start;
+    var c = earlier.map().isActiveOrStopping(r()) ? gains(drops(start, earlier), earlier) : start;
     for (var d :
         Vector.ofAll(span.inodes).map(recording::dir).removeAll(trimmed.append(Dir.NONE))) {
       if (!m.inodes().containsKey(d)) {
@@ -235,7 +240,10 @@ record Comparison(Recording recording, Span span, Set<Departure> allowed) {
     for (var entry : span.nonces.entrySet()) {
       var d = recording.dir(entry.getKey());
       int nonce = entry.getValue();
-      if (m.holds(d) && m.dirfrag(d).nonce() != nonce) {
+      if (!m.holds(d)
+          && !trimmed.appendAll(trimmed(Kind.TRIM_DIRFRAG)).append(Dir.NONE).contains(d)) {
+        c = replica(c, span.at, "only Ceph gets a replica of the dirfrag " + d, t -> t);
+      } else if (m.holds(d) && m.dirfrag(d).nonce() != nonce) {
         c =
             replica(
                 c,
@@ -243,6 +251,44 @@ record Comparison(Recording recording, Span span, Set<Departure> allowed) {
                 "%s gets the nonce %d in Ceph, but %d in the kernel"
                     .formatted(d, nonce, m.dirfrag(d).nonce()),
                 t -> t.with(x -> x.withDirfrag(d, f -> f.withNonce(nonce))));
+      }
+    }
+    return c;
+  }
+
+  private Vector<Dir> trimmed(Kind kind) {
+    return Vector.ofAll(span.cues).filter(it -> it.kind == kind).map(it -> recording.dir(it.ino));
+  }
+
+  /// Checks that Ceph gets each replica of a dirfrag that the kernel gets in the span.
+  private Candidate gains(Candidate c, Mds earlier) {
+    var real = Vector.ofAll(span.nonces.keySet()).map(recording::dir);
+    return c.mds(r())
+        .cache()
+        .filterValues(f -> !f.auth())
+        .keySet()
+        .reject(d -> earlier.holds(d) || real.contains(d))
+        .foldLeft(
+            c,
+            (x, d) ->
+                replica(x, span.at, "only the kernel gets a replica of the dirfrag " + d, t -> t));
+  }
+
+  /// Checks that the kernel held all that Ceph trims in the span, unless Ceph also gets it there.
+  private Candidate drops(Candidate start, Mds earlier) {
+    var c = start;
+    for (var cue : span.cues) {
+      var d = recording.dir(cue.ino);
+      boolean lacks =
+          switch (cue.kind) {
+            case TRIM_INODE -> !earlier.inodes().containsKey(d) && !span.inodes.contains(cue.ino);
+            case TRIM_DIRFRAG -> !earlier.holds(d) && !span.nonces.containsKey(cue.ino);
+            default -> false;
+          };
+      if (lacks && !d.equals(Dir.NONE)) {
+        c =
+            replica(
+                c, cue.at, "Ceph trims %s, which the kernel does not hold".formatted(d), t -> t);
       }
     }
     return c;

@@ -2,6 +2,7 @@ package tern.checker.lab.follow;
 
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
+import io.vavr.control.Option;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -40,6 +41,9 @@ final class Follower {
   /// The reason why no exact step was possible, by the number of earlier departures.
   final Map<Integer, String> reasons = new HashMap<>();
 
+  /// The crash that ends the check, because the kernel fails an assertion there too.
+  @Nullable LogEntry end;
+
   private List<Candidate> candidates;
 
   /// The failure of the search that got furthest in the current span.
@@ -68,6 +72,7 @@ final class Follower {
       }
       follow(span);
       if (!best().cluster().isAlive()) {
+        end = span.owner.crash;
         return;
       }
     }
@@ -77,8 +82,7 @@ final class Follower {
           recording.incarnations.stream()
               .filter(it -> it.address.equals(wire.from) || it.address.equals(wire.to))
               .toList();
-      if (ends.stream()
-          .allMatch(it -> !it.ends && it.line.micros() > wire.at.micros() + MICROS_TO_DELIVER)) {
+      if (ends.stream().allMatch(it -> it.line.micros() > wire.at.micros() + MICROS_TO_DELIVER)) {
         candidates = List.of(best().correct(Departure.UNDELIVERED, wire.at, wire.peer, t -> t));
       }
     }
@@ -125,7 +129,12 @@ final class Follower {
           case Event.PublishStopped(Rank r) -> Moves.see(c, r, Integer.MAX_VALUE);
           default -> c;
         };
-    return seen.take(event, true, span.at);
+    // Targets, and the maps that wake an export, are inferred from the exports that they explain.
+    boolean inferred =
+        event instanceof Event.PublishTarget
+            || event instanceof Event.DropTarget
+            || event instanceof Event.PublishEpoch;
+    return seen.take(event, !inferred, span.at);
   }
 
   private void follow(Span span) {
@@ -147,35 +156,44 @@ final class Follower {
       reasons.put(best().departures().size(), String.valueOf(exact.getMessage()));
     }
     if (span == span.owner.cutOff && span.owner.crash != null && !next.isEmpty()) {
-      next = crash(span, span.owner.crash, next);
+      next = crash(span, Death.of(span.owner.crash, span.owner.report), next);
     }
     accept(next);
   }
 
   /// Accounts for the crash that ends a span. The kernel has taken the whole step, and will halt
-  /// before the rest of its messages arrive. A rank's first incarnation can also be given the kill
-  /// point, and must then send exactly what Ceph has sent.
-  private List<Candidate> crash(Span span, LogEntry line, List<Candidate> next) {
+  /// before the rest of its messages arrive, unless it fails an assertion in the same function.
+  private List<Candidate> crash(Span span, Death death, List<Candidate> next) {
     var r = span.owner.rank;
-    var aborted = next.stream().filter(c -> !c.cluster().isAlive()).toList();
-    if (!aborted.isEmpty()) {
-      return aborted;
-    } else if (line.text().contains("(Aborted)")) {
-      return next; // Before Reef, many kill points log only this signal.
+    var live = next.stream().filter(c -> c.cluster().isAlive()).toList();
+    var points = Vector.of(KillPoint.values());
+    var named = points.filter(death::names);
+    if (!named.isEmpty() && (live.isEmpty() || !reaches(span, named.head()))) {
+      throw new Mismatch(
+          death.at(), "the kernel does not reach this kill point with the same messages sent");
+    } else if (!named.isEmpty()
+        || (!live.isEmpty() && points.exists(it -> death.suggests(it) && reaches(span, it)))) {
+      return live;
     }
-    for (var point : KillPoint.values()) {
-      var role = point.role() == KillPoint.Role.EXPORTER ? "export" : "import";
-      if (line.text().contains("mds_kill_%s_at != %d)".formatted(role, point.number()))) {
-        var killing = model.killingAt(TreeSet.of(point));
-        if (span.owner.isFirst()
-            && search(span, Set.of(), killing).stream().noneMatch(c -> c.mds(r).halted())) {
-          throw new Mismatch(
-              line, "the kernel does not reach this kill point with the same messages sent");
-        }
-        return next;
-      }
+    var aborted =
+        next.stream().filter(c -> Option.of(c.mds(r).assertion()).exists(death::fails)).toList();
+    if (aborted.isEmpty() && live.isEmpty()) {
+      throw new Mismatch(
+          death.at(),
+          "Ceph crashes elsewhere than the kernel, which fails the assertion %s"
+              .formatted(next.getFirst().mds(r).assertion()));
     }
-    return next.stream().map(c -> c.correct(Departure.OTHER_CRASH, line, r, t -> t)).toList();
+    return aborted.isEmpty()
+        ? live.stream().map(c -> c.correct(Departure.OTHER_CRASH, death.at(), r, t -> t)).toList()
+        : aborted;
+  }
+
+  /// Whether the kernel can die at a kill point in a span, having sent exactly what Ceph has sent.
+  /// Only a rank's first incarnation has kill points in the kernel, so a later one passes.
+  private boolean reaches(Span span, KillPoint point) {
+    return !span.owner.isFirst()
+        || search(span, Set.of(), model.killingAt(TreeSet.of(point))).stream()
+            .anyMatch(c -> c.cluster().isAlive() && c.mds(span.owner.rank).halted());
   }
 
   private void accept(List<Candidate> next) {

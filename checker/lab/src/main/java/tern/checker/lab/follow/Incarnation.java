@@ -18,6 +18,7 @@ import tern.kernel.Rank;
 
 /// The time in which one daemon holds one rank. Reads the daemon's lines, and cuts them into spans.
 final class Incarnation {
+  private static final int REPORT_LINES = 60;
   private static final Pattern PART = Pattern.compile("mds\\.\\d+\\.(\\w+)\\S* +");
   private static final Pattern MESSAGE =
       Pattern.compile(
@@ -64,8 +65,9 @@ final class Incarnation {
         "handle_mds_failure(?:_or_stop)? (?:mds\\.)?(\\d{1,3})$",
         (it, m) -> it.losses.add(new Loss(rank(m.group(1)), it.epoch)));
     RULES.on(
-        "(E(?:Export|ImportStart|ImportFinish))\\.replay (0x\\w+)",
-        (it, m) -> it.replayed.add(m.group(1) + " " + m.group(2)));
+        "(E(?:Export|ImportStart|ImportFinish))\\.replay (0x\\w+)( success=0)?",
+        (it, m) ->
+            it.replayed.add(m.group(1) + (m.group(3) == null ? " " : "(failure) ") + m.group(2)));
   }
 
   /// A report that a rank has failed or stopped by the map of an epoch.
@@ -83,7 +85,8 @@ final class Incarnation {
 
   final ExportLines exports = new ExportLines(this);
 
-  /// The epochs of the last map that the daemon has handled as this rank, and has received.
+  /// The epochs of the last map that the daemon has handled as this rank, and of the last that it
+  /// received before it respawned.
   int epoch;
 
   int offered;
@@ -101,6 +104,9 @@ final class Incarnation {
 
   /// The line that reports the daemon's crash.
   @Nullable LogEntry crash;
+
+  /// The first lines of that report, with the stack.
+  final List<String> report = new ArrayList<>();
 
   private final Map<String, Wire> unhandled = new HashMap<>();
   private final List<String> replicas = new ArrayList<>();
@@ -143,6 +149,9 @@ final class Incarnation {
 
   /// Reads a line, with the first dirfrag that it prints.
   void read(LogEntry next, @Nullable DirPrint dirfrag) {
+    if (report.size() < REPORT_LINES && isOfCrash(next)) {
+      report.add(next.text());
+    }
     if (crash != null) {
       return;
     }
@@ -156,10 +165,20 @@ final class Incarnation {
       handle(part.group(1), text.substring(part.end()));
     } else if (text.startsWith("-- ")) {
       message(MESSAGE.matcher(text));
-    } else if (text.contains("FAILED ceph_assert(") || text.startsWith("*** Caught signal")) {
+    } else if (isCrash(text)) {
       receive(); // An assertion can precede a handler's first line.
       crash = next;
     }
+  }
+
+  private static boolean isCrash(String text) {
+    return text.contains("FAILED ceph_assert(") || text.startsWith("*** Caught signal");
+  }
+
+  private boolean isOfCrash(LogEntry next) {
+    return crash != null
+        ? next.thread().equals(crash.thread())
+        : isCrash(next.text()) || next.text().contains(": In function '");
   }
 
   /// Reads a line of the rank. An arrival is logged before the daemon takes its lock, so the

@@ -12,6 +12,7 @@ import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.checker.lab.follow.Candidate.Found;
 import tern.checker.lab.follow.Candidate.Taken;
+import tern.checker.lab.log.LogEntry;
 import tern.checker.lab.log.Logs;
 import tern.kernel.Dir;
 import tern.kernel.Event;
@@ -31,12 +32,15 @@ import tools.jackson.databind.node.ObjectNode;
 public final class LogCheck {
   private static final int UNLIMITED = 1 << 30;
   private static final String NOT_COMPARED =
-      "sessions, caps, files, system directories, and the messages of locks";
+      "sessions, caps, files, system directories, the messages of locks, and the contents of expires and recovery messages";
+  private static final String UNKNOWN_RELEASE =
+      "Tern knows only clusters that run one of Ceph 14, 16 and 18 throughout; these logs are not of such a cluster";
 
   private final Recording recording;
   private final Candidate run;
   private final Map<Integer, String> reasons;
   private final @Nullable Mismatch lost;
+  private final @Nullable LogEntry end;
 
   /// Reads and follows the logs. Throws a `UserError` if they are not of the kind that it needs.
   public LogCheck(Logs logs) {
@@ -49,6 +53,7 @@ public final class LogCheck {
       mismatch = e;
     }
     lost = mismatch;
+    end = follower.end;
     run = follower.best();
     reasons = follower.reasons;
     if (isExact() && !replay(run.model()).last().cluster().equals(run.cluster())) {
@@ -152,6 +157,11 @@ public final class LogCheck {
     return recording.isReef() ? "reef" : "seed";
   }
 
+  /// Returns the words for a check that an assertion has ended, or else an empty string.
+  private String extent() {
+    return end == null ? "" : " up to the crash at " + end.place();
+  }
+
   public List<String> text() {
     var lines = new ArrayList<String>();
     var subject =
@@ -160,7 +170,8 @@ public final class LogCheck {
                 recording.version.isEmpty() ? "of unknown release" : recording.version, protocol());
     lines.add(
         switch (verdict()) {
-          case "exact" -> "exact: the run is a behaviour of the kernel (%s)".formatted(subject);
+          case "exact" ->
+              "exact%s: the run is a behaviour of the kernel (%s)".formatted(extent(), subject);
           case "followed" -> "followed with departures from the kernel (%s)".formatted(subject);
           default -> "lost: the kernel cannot follow the run (%s)".formatted(subject);
         });
@@ -194,6 +205,9 @@ public final class LogCheck {
             lines.add(
                 "Rank %s crashes in the step in which the kernel fails %s; later lines are not checked."
                     .formatted(m.rank(), m.assertion())));
+    if (!recording.isOfKnownRelease()) {
+      lines.add(UNKNOWN_RELEASE + ".");
+    }
     lines.add(
         "%,d steps, of which the logs show %,d and imply the others; %d kinds of event confirmed."
             .formatted(run.taken().size(), run.taken().count(Taken::shown), confirmed().size()));
@@ -227,6 +241,9 @@ public final class LogCheck {
         .values()
         .filter(m -> m.assertion() != null)
         .forEach(m -> json.put("assertion", String.valueOf(m.assertion())));
+    if (!recording.isOfKnownRelease()) {
+      json.put("warning", UNKNOWN_RELEASE);
+    }
     confirmed().forEach(json.putArray("confirmed")::add);
     return json.put("notCompared", NOT_COMPARED);
   }

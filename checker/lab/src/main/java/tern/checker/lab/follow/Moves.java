@@ -75,6 +75,11 @@ record Moves(Recording recording, Span span, Set<Departure> allowed, int epoch) 
     return ready(c, event, at).take(event, true, at);
   }
 
+  /// Takes a step of an anonymous request, which no line shows.
+  private Candidate imply(Candidate c, Event event, LogEntry at) {
+    return ready(c, event, at).take(event, false, at);
+  }
+
   /// Takes the steps that must precede an event, but that the log does not show.
   private Candidate ready(Candidate start, Event event, LogEntry at) {
     var c = start.mds(r()).draining() ? runQuiet(start, _ -> false) : start;
@@ -95,7 +100,7 @@ record Moves(Recording recording, Span span, Set<Departure> allowed, int epoch) 
     while (c.cluster().isAlive()
         && c.mds(r()).contexts().headOption().filter(wanted.negate()).exists(isQuiet(c.mds(r())))) {
       var head = c.mds(r()).contexts().head();
-      c = c.take(Enabled.run(r(), head), !(head instanceof Context.EndLookUp), span.at);
+      c = c.take(Enabled.run(r(), head), false, span.at);
     }
     return c;
   }
@@ -203,31 +208,13 @@ record Moves(Recording recording, Span span, Set<Departure> allowed, int epoch) 
     }
     var event = Enabled.map(start.mds(r()), k);
     var c = start;
-    for (int n = start.mds(r()).halted() ? survivors(start.mds(r()).journal()) : 0; n > 0; n--) {
-      c = c.take(new Event.SurviveJournal(r()), true, at);
+    for (int n =
+            start.mds(r()).halted() ? new Replay(recording, span.owner).survivors(start, at) : 0;
+        n > 0;
+        n--) {
+      c = c.take(new Event.SurviveJournal(r()), false, at);
     }
     return take(c, trims ? trimming(event, at) : event, at);
-  }
-
-  /// Returns how many of a dead rank's pending entries end the journal that its successor replays.
-  private int survivors(Vector<Entry> pending) {
-    var replayed =
-        Vector.ofAll(span.owner.replayed)
-            .map(it -> it.split(" ", 2))
-            .map(it -> it[0] + recording.dir(it[1]));
-    return Vector.rangeClosed(0, pending.size())
-        .findLast(n ->
-            replayed.endsWith(
-                pending
-                    .take(n)
-                    .flatMap(entry ->
-                        switch (entry) {
-                          case Entry.EExport e -> List.of("EExport" + e.dir());
-                          case Entry.EImportStart e -> List.of("EImportStart" + e.dir());
-                          case Entry.EImportFinish e -> List.of("EImportFinish" + e.dir());
-                          default -> List.of();
-                        })))
-        .get();
   }
 
   /// Takes the step of the environment that sends a discover or a dentry's link.
@@ -272,7 +259,7 @@ record Moves(Recording recording, Span span, Set<Departure> allowed, int epoch) 
     }
     return requests().stalls(cue.attempts.getFirst().outcome)
         ? start
-        : take(start, new Event.ScatterAcked(r(), d, peers.head()), cue.at);
+        : imply(start, new Event.ScatterAcked(r(), d, peers.head()), cue.at);
   }
 
   /// Ends the requests that keep the subtree at `d` from freezing.
@@ -280,7 +267,7 @@ record Moves(Recording recording, Span span, Set<Departure> allowed, int epoch) 
     var m = start.mds(r());
     return m.clientPins()
         .filter(x -> x.equals(d) || m.dirfrag(x).freeze().equals(d))
-        .foldLeft(start, (c, x) -> take(c, new Event.AuthUnpin(r(), x), at));
+        .foldLeft(start, (c, x) -> imply(c, new Event.AuthUnpin(r(), x), at));
   }
 
   /// Ends a span: runs its last continuations, and ends the requests that have served their

@@ -72,6 +72,13 @@ final class Recording {
     return !version.matches("1[0-4]\\..*");
   }
 
+  /// Whether all daemons that hold a rank run the same release, and it is one that the lab runs.
+  boolean isOfKnownRelease() {
+    return version.matches("1[468]\\..*")
+        && incarnations.stream()
+            .allMatch(it -> it.line.log().version().startsWith(version.substring(0, 3)));
+  }
+
   /// Returns the directory with an inode number, or [Dir#NONE] for a file or a system directory.
   Dir dir(String ino) {
     return dirs.getOrDefault(ino, Dir.NONE);
@@ -90,7 +97,11 @@ final class Recording {
     Incarnation current = null;
     int epoch = 0;
     var address = "";
-    Predicate<LogLine> needed = it -> it.level() <= LEVEL && !it.contains(" osd_op");
+    Predicate<LogLine> needed =
+        it ->
+            it.level() <= LEVEL
+                && !it.contains(" -- osd_op(")
+                && !it.contains(" ==== osd_op_reply(");
     for (var line = log.next(needed); line != null; line = log.next(needed)) {
       var map = MAP.matcher(line.text());
       if (!map.lookingAt()) {
@@ -99,9 +110,6 @@ final class Recording {
         }
       } else if (map.group(1) != null) {
         epoch = Integer.parseInt(map.group(1));
-        if (current != null && current.address.equals(address)) {
-          current.offered = epoch;
-        }
       } else if (map.group(2) != null) {
         address = map.group(2);
       } else if (current != null && current.address.equals(address)) {
@@ -110,7 +118,12 @@ final class Recording {
         current = new Incarnation(new Rank(Integer.parseInt(map.group(3))), address, epoch, line);
         incarnations.add(current);
       }
-      address = line.text().endsWith(" respawn!") ? "" : address;
+      if (line.text().endsWith(" respawn!")) {
+        if (current != null && current.address.equals(address)) {
+          current.offered = epoch;
+        }
+        address = "";
+      }
     }
   }
 
@@ -121,10 +134,12 @@ final class Recording {
       return print;
     }
     var earlier = paths.putIfAbsent(print.id(), print.path());
-    if (print.path().startsWith("/") && earlier == null) {
-      dirs.put(print.id(), new Dir(escaped(print.path())));
-    }
     boolean moved = earlier != null && !earlier.equals(print.path());
+    if (print.path().startsWith("/") && earlier == null) {
+      var dir = new Dir(escaped(print.path()));
+      moved = dirs.containsValue(dir) && !dirs.containsKey(print.id()) && !print.id().endsWith("*");
+      dirs.put(print.id(), dir);
+    }
     if (dirs.containsKey(print.id()) && (moved || print.id().endsWith("*"))) {
       throw new UserError(
           "%s: %s is %s, and --check cannot follow that, because the kernel's tree is constant"

@@ -32,7 +32,7 @@ final class DamagedLogsTest {
   void noDamagedCopyIsExactAndEachReportNamesALine() {
     var originals =
         Stream.of(
-                System.getProperty("damage.logs", "reef-kill:pacific-kill-import-10")
+                System.getProperty("damage.logs", "reef-kill:pacific-kill-import-10:nautilus-stop")
                     .split(File.pathSeparator, -1))
             .map(RecordedLogs::named)
             .toList();

@@ -36,7 +36,7 @@ final class LogCheckTest {
     Map.of(
             "nautilus-stop", List.of("ShutdownPass", "PublishStarting", "ShutdownTrimDirfrag"),
             "pacific-kill-import-10", List.of("Halt", "HandleResolve", "HandleCacheRejoinAck"),
-            "reef-failures", List.of("HandleExportCancel", "HandleTableQuery", "ScatterAcked"),
+            "reef-failures", List.of("HandleExportCancel", "HandleTableQuery"),
             "reef-pins", List.of("PinSubtree", "ExportSessionsFlushed"))
         .forEach((name, events) -> {
           var check = named(name).check(directory);
