@@ -55,7 +55,9 @@ function message(seen, letter) {
   const note = arrives ? (letter.delivered ? 'again' : arrives.note) : waiting(seen, letter);
   const content = html`<small class="from"><span class="near">from </span>${letter.from}<span class="far"> → <span class="name ${colour(letter.to)}">${letter.to}</span></span>${letter.attempt ? html`, <span title="Attempt ${letter.attempt.slice(1)}">${letter.attempt}</span>` : nothing}</small>
     <span>${call(letter.says)}</span>${note ? html` <small>${note}</small>` : nothing}`;
-  const style = `letter ${colour(letter.from)} ${letter.sentIn === state.place.at ? 'sent' : ''}`;
+  const previous = seen.letters.findLast(it => it.id < letter.id && it.to === letter.to && !it.delivered);
+  const queued = !arrives && !letter.attempt && previous?.from === letter.from;
+  const style = `letter ${colour(letter.from)} ${queued ? 'queued' : ''} ${letter.sentIn === state.place.at ? 'sent' : ''}`;
   const name = `${letter.name} ${letter.about}`.trim();
   return html`${arrives ? button(arrives, style, content, arrives.reason ? `${name}: ${arrives.reason}` : arrives.title) : html`<span class=${style} title=${name}>${content}</span>`}
     ${offers.filter(it => it !== arrives).map(it => button(it, it.mishap ? 'mishap' : 'offer', it.mishap ?? it.title, it.reason || it.title))}`;
@@ -67,6 +69,6 @@ function waiting(seen, letter) {
   if (seen.partial || !seen.offers.length || receiver?.down) return '';
   if (!receiver?.rank && seen.letters.some(it => it.id < letter.id && it.from === letter.from && it.to === letter.to && it.says === letter.says)) return 'a second copy';
   const first = seen.letters.find(it => it.from === letter.from && it.to === letter.to);
-  if (receiver?.ordered && first !== letter) return receiver.rank ? 'waits its turn' : `must follow ${first?.says}`;
+  if (receiver?.ordered && first !== letter) return receiver.rank ? 'later' : `must follow ${first?.says}`;
   return receiver?.rank ? held(letter, state.place.at) : 'not wanted now';
 }
