@@ -115,7 +115,7 @@ final class Span {
     /// The dirfrags and inodes that a reply to a discover replicates, such as `dir 0x1`.
     final List<String> replicas = new ArrayList<>();
 
-    /// The same message in the log of the other end.
+    /// The record of this message in the log of its other end: the sender or the receiver.
     @Nullable Wire twin;
 
     /// The text to compare, as [Wording] defines it; empty if the kernel has no such message.

@@ -57,7 +57,7 @@ final class Migration {
   String lockedObject = "";
   @Nullable LogEntry lock;
 
-  /// The same migration in the peer's log.
+  /// The record of this migration in the log of the other rank: the exporter or the importer.
   @Nullable Migration other;
 
   /// The microseconds from the last step to the rank's failure, as far as the log shows them.
