@@ -84,7 +84,8 @@ QuietSubtreesInv ==
     Quiet =>
         \A r \in Up_ : \A d \in Held(mds[r]) \ {Root} :
             mds[r].cache[d].dirAuth = InodeAuthority(mds[r], d) =>
-                (Tree.settings.thrashExports \/ MaxRepins > 0) /\ "AUXSUBTREE" \in mds[r].cache[d].state
+                /\ Tree.settings.thrashExports \/ (MaxRepins > 0 /\ mds[r].cache[d].auth)
+                /\ "AUXSUBTREE" \in mds[r].cache[d].state
 
 (* Whether m is a later incarnation that has not sent a rejoin to every    *)
 (* other rank. That happens if either of the two was started after a stop. *)

@@ -260,10 +260,10 @@ HandleCacheRejoinAck(r, p) == /\ Receive(r, p, "MMDSCacheRejoinAck", HandleRejoi
 (* RejoinOpenSessionsFinish(r)      WHO: authority                         *)
 (* CEPH: MDCache::rejoin_open_sessions_finish                              *)
 (* The sessions of the clients whose caps came with rejoins are durable.   *)
-(* If no rejoin is missing, the authority answers all of them. In Nautilus *)
-(* it fails an assertion if it is already serving, or if it has answered   *)
-(* in the meantime because another rank failed and rejoined again. Reef    *)
-(* does nothing if it has answered.                                        *)
+(* If no rejoin is missing, the authority answers all of them. It fails an *)
+(* assertion if it is already serving. Nautilus also fails one if it has   *)
+(* answered in the meantime, because another rank failed and rejoined      *)
+(* again; Reef then does nothing.                                          *)
 (***************************************************************************)
 LOCAL AnswerNoted(t) ==
     LET r == t.mds.recovery

@@ -106,7 +106,8 @@ public final class QuietInvariants {
             .forAll(held ->
                 held._1.equals(Dir.ROOT)
                     || !held._2.isSubtreeRoot()
-                    || ((model.rules().settings().thrashExports() || model.bounds().repins() > 0)
+                    || ((model.rules().settings().thrashExports()
+                            || (model.bounds().repins() > 0 && held._2.auth()))
                         && held._2.state().contains(Dirfrag.Flag.AUXSUBTREE))
                     || !held._2.dirAuth().equals(Authority.inodeAuthority(tree, m, held._1)));
   }
