@@ -295,6 +295,13 @@
         <module>checker/page</module>
       </modules>
     </profile>
+    <!-- `-Pspark` adds the optional module for Apache Spark. -->
+    <profile>
+      <id>spark</id>
+      <modules>
+        <module>checker/spark</module>
+      </modules>
+    </profile>
     <!-- javac's warnings, Error Prone and NullAway, on sources and tests. -->
     <profile>
       <id>lint</id>

@@ -7,9 +7,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,7 @@ public final class Cleanup {
 
   private static final Set<Process> CHILDREN = ConcurrentHashMap.newKeySet();
   private static final Set<Path> TEMPORARY = ConcurrentHashMap.newKeySet();
+  private static final List<Runnable> ACTIONS = new CopyOnWriteArrayList<>();
   private static volatile boolean exiting;
   private static volatile boolean interrupted;
 
@@ -43,6 +46,11 @@ public final class Cleanup {
   /// handler. The text that it returns is appended to the message `tern: interrupted`.
   public static void onInterrupt(Supplier<String> act) {
     interruptHandler = act;
+  }
+
+  /// Adds an action that runs when this JVM exits, before temporary files are deleted.
+  public static void atExit(Runnable action) {
+    ACTIONS.add(action);
   }
 
   /// Starts a child process that is killed when this JVM exits.
@@ -132,6 +140,7 @@ public final class Cleanup {
         System.err.println(Progress.CLEAR + "tern: interrupted" + more);
       }
     }
+    ACTIONS.forEach(Runnable::run);
     synchronized (Cleanup.class) {
       shutDown = true;
       CHILDREN.forEach(Cleanup::kill);

@@ -128,7 +128,9 @@ final class CephFuzzTarget implements FuzzTarget {
         .put("transitions", reach.searched().transitions());
     reach.never(campaign).forEach(coverage.putArray("never")::add);
     var lines = new ArrayList<String>();
-    if (!early) {
+    if (campaign.isRemote()) { // a census counts only the steps of its own JVM
+      coverage.putNull("states").putNull("steps");
+    } else if (!early) {
       lines.addAll(Paper.wrap("Reached " + reach.text(campaign) + ".", Paper.LEAST, 2));
     }
     var advice =
@@ -140,7 +142,9 @@ final class CephFuzzTarget implements FuzzTarget {
 
   @Override
   public String progress(Campaign campaign) {
-    return reach == null ? FuzzTarget.super.progress(campaign) : reach.text(campaign);
+    return reach == null || campaign.isRemote()
+        ? FuzzTarget.super.progress(campaign)
+        : reach.text(campaign);
   }
 
   @Override

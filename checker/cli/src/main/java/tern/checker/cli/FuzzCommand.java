@@ -93,11 +93,16 @@ final class FuzzCommand extends BindingCommand {
 
   @Mixin FuzzOptions options = new FuzzOptions();
 
+  @Mixin SparkOption spark = new SparkOption();
+
   @Mixin private ModelOptions models = new ModelOptions();
 
   @Override
   boolean run() {
     Units.within("--scale", scale, 1, MAX_SCALE);
+    if (spark.wanted()) {
+      refuse(it -> it.matches("--findings|--ranks|--replay"), "%s does not run on Spark");
+    }
     if (findings) {
       allowOnly("--findings", "--events --scheduler --json");
       return benchmark();

@@ -55,8 +55,12 @@ final class FuzzOptions {
               + "is printed).")
   private @Nullable Long seed;
 
-  @Option(names = "--threads", paramLabel = "N", description = "Fuzz with N threads (default: 1).")
-  private int threads = 1;
+  @Option(
+      names = "--threads",
+      paramLabel = "N",
+      description =
+          "Fuzz with N threads, or with N tasks on Spark (default: 1; on Spark, one per core).")
+  private @Nullable Integer threads;
 
   @Option(
       names = {"--steps", "--max-steps"},
@@ -140,12 +144,18 @@ final class FuzzOptions {
           seed,
           events(Long.MAX_VALUE),
           all.dividedBy(models),
-          threads,
+          threads == null ? 1 : threads,
           steps == null ? longest : steps,
           strategy);
     } catch (IllegalArgumentException e) {
       throw new UserError("--" + e.getMessage(), e);
     }
+  }
+
+  /// Returns `plan` with a thread for each of a cluster's cores, unless `--threads` is given.
+  Plan spread(Plan plan, int cores) {
+    int tasks = threads == null ? Math.min(cores, Plan.MOST_THREADS) : threads;
+    return new Plan(plan.seed(), plan.events(), plan.time(), tasks, plan.steps(), plan.strategy());
   }
 
   long events(long otherwise) {

@@ -78,10 +78,16 @@ final class FuzzRun {
   /// satisfies the user's predicate.
   ///
   /// @param log the file for the longest walk, or null
-  boolean run(Plan plan, @Nullable Path log) {
+  boolean run(Plan given, @Nullable Path log) {
     var corpus =
         options.corpus(binding.name(), target.corpusKeys()).map(CorpusDirectory::ofSettings);
-    var campaign = new Campaign(target.subject(), plan, corpus.orElse(null));
+    var spark = command.spark;
+    var workers =
+        spark.wanted()
+            ? spark.commands().fuzz(spark.master(), binding, situation, faults, scale)
+            : null;
+    var plan = workers == null ? given : options.spread(given, workers.count());
+    var campaign = new Campaign(target.subject(), plan, corpus.orElse(null), workers);
     var triage = target.triage();
     var report = new FuzzReport(binding, plan, command, campaign::events);
     options.output().ifPresent(it -> checkTests(it.directory(), report));
@@ -102,7 +108,7 @@ final class FuzzRun {
         }
       }
       report.show(() -> traces.size() + " found, " + target.progress(campaign));
-      return isDone() || target.isExhausted();
+      return isDone() || (workers == null && target.isExhausted());
     });
     report.stopClock();
     showNewNotes(campaign, report);

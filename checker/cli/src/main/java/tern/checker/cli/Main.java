@@ -209,6 +209,9 @@ public final class Main {
     } else if (e instanceof UnmatchedArgumentException
         && String.valueOf(message).contains("'--class-path")) {
       message = "this command does not accept a class; " + BindingCommand.FOR_CLASSES;
+    } else if (e instanceof UnmatchedArgumentException
+        && String.valueOf(message).matches(".*'--spark['=].*")) {
+      message = "only explore and fuzz run on Spark; to divide a check, use tern check --shard K/N";
     }
     return message + " (see " + command.getCommandSpec().qualifiedName() + " --help)";
   }

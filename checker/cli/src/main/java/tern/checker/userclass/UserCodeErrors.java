@@ -2,7 +2,6 @@ package tern.checker.userclass;
 
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import tern.checker.engine.ExplorationException;
@@ -21,9 +20,9 @@ public final class UserCodeErrors {
   /// for example), throws a [UserError] so that the failure is not reported as a bug in Tern.
   ///
   /// @param loaded returns the name of the user's class, or an empty string if none was loaded
-  public static int guard(Supplier<String> loaded, IntSupplier command) {
+  public static <T> T guard(Supplier<String> loaded, Supplier<T> command) {
     try {
-      return command.getAsInt();
+      return command.get();
     } catch (UserError e) {
       throw e;
     } catch (RuntimeException | Error e) {

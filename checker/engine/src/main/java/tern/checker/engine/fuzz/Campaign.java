@@ -20,7 +20,7 @@ import tern.checker.engine.Subject;
 /// not depend on thread timing.
 public final class Campaign {
   private static final int FIRST_ROUND = 250;
-  private static final int ROUND = 8_000;
+  static final int ROUND = 8_000;
   private static final int RESERVE = 4 << 20;
 
   /// The number of stored steps that are replayed before the first walk. The rest of a larger
@@ -32,6 +32,7 @@ public final class Campaign {
   private final List<Fuzzer> fuzzers = new ArrayList<>();
   private final @Nullable CorpusDirectory directory;
   private final CorpusReplay replay;
+  private final @Nullable RemoteRounds remote;
 
   private final List<String> notes = new ArrayList<>();
 
@@ -49,13 +50,24 @@ public final class Campaign {
   /// @param directory the corpus on disk, from which the campaign loads earlier results and to
   ///   which it saves the states that give new coverage; null for none
   public Campaign(Subject subject, Plan plan, @Nullable CorpusDirectory directory) {
+    this(subject, plan, directory, null);
+  }
+
+  /// Creates a campaign that leaves the walks to `workers`, unless that is null. Each of the plan's
+  /// threads is then a batch in every round.
+  public Campaign(
+      Subject subject,
+      Plan plan,
+      @Nullable CorpusDirectory directory,
+      Batch.@Nullable Workers workers) {
+    this.remote = workers == null ? null : new RemoteRounds(workers, subject, plan);
     this.subject = subject;
     this.plan = plan;
     this.directory = directory;
     // Each thread's generator is split off, rather than seeded with seed + i, so that runs with
     // neighbouring seeds share no walks.
     var random = new SplittableRandom(plan.seed());
-    for (int thread = 0; thread < plan.threads(); thread++) {
+    for (int thread = 0; thread < (workers == null ? plan.threads() : 1); thread++) {
       long share =
           plan.events() / plan.threads() + (thread < plan.events() % plan.threads() ? 1 : 0);
       fuzzers.add(new Fuzzer(subject.fork(), plan, share, random.split()));
@@ -100,11 +112,16 @@ public final class Campaign {
       boolean done = handOver(enough) || stuck;
       for (int size = FIRST_ROUND; !done; size = Math.min(2 * size, ROUND)) {
         subject.tidy();
-        round(pool, size, late);
+        int replayed = ROUND;
+        if (remote == null) {
+          round(pool, size, late);
+        } else {
+          replayed = remote.run(fuzzers.getFirst());
+        }
         shareNovelStates();
         boolean last = events() >= plan.events();
         if (!last) {
-          replayMore(ROUND, late);
+          replayMore(replayed, late);
         }
         done = handOver(enough) || last || late.getAsBoolean();
       }
@@ -213,6 +230,11 @@ public final class Campaign {
       directory.keep(found.get().schedule());
     }
     return found;
+  }
+
+  /// Whether other JVMs take the steps, so that the subject sees few of them.
+  public boolean isRemote() {
+    return remote != null;
   }
 
   /// Whether the heap has been full, so that the protocol should not be run again.

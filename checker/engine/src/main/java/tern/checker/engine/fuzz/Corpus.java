@@ -74,6 +74,18 @@ final class Corpus {
     return features.containsKey(feature);
   }
 
+  long[] features() {
+    return features.keySet().stream().mapToLong(it -> it).toArray();
+  }
+
+  /// Marks coverage as known, without an entry that could be drawn.
+  void exclude(long[] known) {
+    var absent = new Entry(0, Trail.START, null);
+    for (long feature : known) {
+      features.putIfAbsent(feature, absent);
+    }
+  }
+
   /// Adds a copy of an entry, unless the corpus already has an entry with the same coverage hash.
   void add(Entry entry) {
     if (!has(entry.feature)) {

@@ -1,5 +1,6 @@
 package tern.checker.engine.fuzz;
 
+import java.io.Serializable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,4 +10,5 @@ import org.jspecify.annotations.Nullable;
 /// @param events an estimate of the steps that the campaign had taken when the violation was found:
 ///   one thread's count times the number of threads
 /// @param exception the exception behind the violation, or null
-public record Hit(String name, List<String> schedule, long events, @Nullable Throwable exception) {}
+public record Hit(String name, List<String> schedule, long events, @Nullable Throwable exception)
+    implements Serializable {}

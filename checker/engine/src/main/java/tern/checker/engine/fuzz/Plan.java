@@ -1,5 +1,6 @@
 package tern.checker.engine.fuzz;
 
+import java.io.Serializable;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -11,8 +12,8 @@ import tern.checker.engine.Strategy;
 ///
 /// @param events the total number of steps to take, over all threads
 /// @param steps the maximum length of a walk
-public record Plan(
-    long seed, long events, Duration time, int threads, int steps, Strategy strategy) {
+public record Plan(long seed, long events, Duration time, int threads, int steps, Strategy strategy)
+    implements Serializable {
   /// The default maximum length of a walk.
   public static final int STEPS = 400;
 

@@ -1,0 +1,32 @@
+package tern.checker.cli;
+
+import java.util.Objects;
+import java.util.ServiceLoader;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import tern.tla.UserError;
+
+/// The option `--spark`.
+final class SparkOption {
+  @Option(
+      names = "--spark",
+      paramLabel = "MASTER",
+      description =
+          "Run on Apache Spark, where MASTER is spark://HOST:PORT, local[THREADS] or "
+              + "local-cluster[WORKERS,CORES,MIB]; see docs/clusters.md (default: without Spark).")
+  private @Nullable String master = System.getProperty("spark.master"); // set by spark-submit
+
+  boolean wanted() {
+    return master != null;
+  }
+
+  String master() {
+    return Objects.requireNonNull(master);
+  }
+
+  SparkCommands commands() {
+    return ServiceLoader.load(SparkCommands.class)
+        .findFirst()
+        .orElseThrow(() -> new UserError("--spark needs the launcher checker/tern of a clone"));
+  }
+}

@@ -1,0 +1,18 @@
+package tern.checker.spark;
+
+import java.util.List;
+import tern.checker.bind.Binding;
+import tern.checker.cli.SparkCommands;
+import tern.checker.engine.fuzz.Batch;
+import tern.harness.Fault;
+
+/// Provides this module's services to the command line.
+public final class Commands implements SparkCommands {
+  @Override
+  public Batch.Workers fuzz(
+      String master, Binding<?, ?, ?> binding, String situation, List<Fault> faults, int times) {
+    var session = Session.of(master);
+    return new FuzzJobs(
+        session, new FuzzJobs.Target(session.ship(binding), situation, faults, times));
+  }
+}

@@ -1,0 +1,143 @@
+package tern.checker.spark;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.Serializable;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.apache.spark.SparkFiles;
+import org.apache.spark.api.java.JavaSparkContext;
+import tern.checker.bind.Binding;
+import tern.checker.ceph.CephBinding;
+import tern.checker.model.ModelFile;
+import tern.checker.model.SpecProperties;
+import tern.checker.userclass.ClassBinding;
+import tern.checker.userclass.ClassPath;
+import tern.checker.userclass.UserCodeErrors;
+import tern.checker.value.Value;
+import tern.tla.Cleanup;
+import tern.tla.UserError;
+import tern.tla.config.Config;
+import tern.tla.trace.TraceHead;
+import tern.tla.trace.ValueReader;
+
+/// A model or a user's class in a form that tasks can carry. An executor reads none of the driver's
+/// files.
+record ShippedBinding(UUID id, Recipe recipe) implements Serializable {
+  private static final Map<UUID, Binding<?, ?, ?>> BUILT = new ConcurrentHashMap<>();
+
+  /// Builds the binding in an executor.
+  interface Recipe extends Serializable {
+    Binding<?, ?, ?> build();
+  }
+
+  static ShippedBinding of(Binding<?, ?, ?> binding, JavaSparkContext context) {
+    return new ShippedBinding(
+        UUID.randomUUID(),
+        binding instanceof ClassBinding own ? recipe(own, context) : recipe((CephBinding) binding));
+  }
+
+  /// Returns the binding, which each JVM builds once.
+  Binding<?, ?, ?> get() {
+    return BUILT.computeIfAbsent(id, _ -> recipe.build());
+  }
+
+  /// Applies `work` to the binding, and reports an exception of a user's class as a command does.
+  <T> T apply(Function<Binding<?, ?, ?>, T> work) {
+    var binding = get();
+    try {
+      return UserCodeErrors.guard(
+          () -> binding instanceof ClassBinding ? binding.name() : "", () -> work.apply(binding));
+    } catch (UserError e) { // the driver may be unable to deserialise its cause
+      throw new UserError(
+          e.getCause() instanceof NoClassDefFoundError missing
+              ? lacks("the class " + String.valueOf(missing.getMessage()).replace('/', '.'))
+              : String.valueOf(e.getMessage()));
+    }
+  }
+
+  static String lacks(String what) {
+    return "the executors lack " + what + "; name its directory or jar in --class-path";
+  }
+
+  private static Recipe recipe(CephBinding ceph) {
+    var name = ceph.name();
+    var texts = new LinkedHashMap<String, String>();
+    ceph.config().constants().forEach((key, value) -> texts.put(key, value.toString()));
+    var model = ceph.head().model();
+    var protocol = ceph.head().protocol();
+    var repairs = ceph.head().repairs();
+    var set = new TreeMap<>(ceph.head().set());
+    return () -> {
+      var constants = new LinkedHashMap<String, Value>();
+      texts.forEach((key, text) -> constants.put(key, ValueReader.parse(text)));
+      var none = SpecProperties.NONE;
+      var config = new Config(none.behaviours(), constants, List.of(), List.of(), false);
+      var file = new ModelFile(name, Path.of(name), config, none, Map.of(), "");
+      var head = new TraceHead(model, protocol, repairs, set, null);
+      return new CephBinding(file, config, file.model(config), head);
+    };
+  }
+
+  private static Recipe recipe(ClassBinding own, JavaSparkContext context) {
+    var name = own.name();
+    var set = new TreeMap<>(own.set());
+    boolean symmetry = own.symmetry();
+    var jars = new ArrayList<String>();
+    boolean builtIn =
+        Binding.class.getClassLoader().equals(own.system().getClass().getClassLoader());
+    for (var entry : builtIn ? List.<Path>of() : own.classPath().entries()) {
+      if (Files.exists(entry)) {
+        var jar = pack(entry);
+        context.addFile(jar.toString());
+        jars.add(String.valueOf(jar.getFileName()));
+      }
+    }
+    return () -> {
+      var entries = jars.stream().map(jar -> Path.of(SparkFiles.get(jar))).toList();
+      try {
+        var loaded = ClassBinding.load(name, new ClassPath("the shipped files", entries), set);
+        return symmetry ? loaded.withSymmetry() : loaded;
+      } catch (UserError e) {
+        throw new UserError("an executor cannot load %s: %s".formatted(name, e.getMessage()));
+      }
+    };
+  }
+
+  /// Copies an entry of a class path to a jar with a unique name. Of the working directory, which
+  /// is the default class path and may hold anything, it takes only the class files.
+  private static Path pack(Path entry) {
+    var jar = Cleanup.temporaryDirectory().resolve(UUID.randomUUID() + ".jar");
+    try {
+      if (!Files.isDirectory(entry)) {
+        return Files.copy(entry, jar);
+      }
+      var suffix = Files.isSameFile(entry, Path.of("")) ? ".class" : "";
+      try (var zip = new ZipOutputStream(Files.newOutputStream(jar));
+          var files = Files.walk(entry, FileVisitOption.FOLLOW_LINKS)) {
+        for (var file : files.filter(it -> it.toString().endsWith(suffix)).toList()) {
+          if (Files.isRegularFile(file) && !Files.isSameFile(file, jar)) {
+            var path = entry.relativize(file).toString();
+            zip.putNextEntry(new ZipEntry(path.replace(File.separatorChar, '/')));
+            Files.copy(file, zip);
+          }
+        }
+      }
+      return jar;
+    } catch (IOException | UncheckedIOException e) {
+      throw new UserError("cannot pack %s for the executors: %s".formatted(entry, e), e);
+    }
+  }
+}
