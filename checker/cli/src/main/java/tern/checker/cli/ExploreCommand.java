@@ -135,7 +135,8 @@ final class ExploreCommand extends BindingCommand {
     if (stop.isPresent() && !json) {
       var hint = continuationHint(binding, stop.get(), effectiveLimits);
       var report = formats.printsDiagram() ? out() : err();
-      report.println("%nStopped by %s. %s".formatted(limits.limitName(stop.get()), hint));
+      report.println(
+          "%nStopped by %s. %s".formatted(limits.limitName(stop.get(), effectiveLimits), hint));
       report.println(conclusion(false, holds));
     } else if (binding instanceof CephBinding && !json && (holds || formats.printsDiagram())) {
       print(conclusion(true, holds));
@@ -144,7 +145,7 @@ final class ExploreCommand extends BindingCommand {
       out().flush();
       throw new UserError(
           "--require-complete: the search was stopped by %s after %,d states"
-              .formatted(limits.limitName(stop.get()), graph.size()));
+              .formatted(limits.limitName(stop.get(), effectiveLimits), graph.size()));
     }
     return holds;
   }
@@ -177,6 +178,9 @@ final class ExploreCommand extends BindingCommand {
 
   /// Returns a sentence on how to continue after a limit was reached.
   private String continuationHint(Binding<?, ?, ?> binding, Stop why, Limits reached) {
+    if (ExploreLimits.isFinal(why, reached)) {
+      return "Lower a bound with --set, or use tern fuzz.";
+    }
     var further = " " + limits.raisedOption(why, reached);
     return checkpointOptions
         .resumeHint()

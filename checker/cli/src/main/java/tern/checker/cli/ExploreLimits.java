@@ -15,8 +15,8 @@ final class ExploreLimits {
       names = "--max-states",
       paramLabel = "NUMBER",
       description =
-          "Stop after finding more than NUMBER states (default: no limit for a model; "
-              + "10,000,000 for your own Java class).")
+          "Stop after finding more than NUMBER states (default: 2,000,000,000, the explorer's "
+              + "limit, for a model; 10,000,000 for your own Java class).")
   private @Nullable Integer maxStates;
 
   @Mixin private TimeOption time = new TimeOption();
@@ -54,7 +54,7 @@ final class ExploreLimits {
   /// Returns a command-line option that doubles the limit that stopped the exploration.
   String raisedOption(Stop why, Limits reached) {
     return switch (why) {
-      case STATES -> "--max-states " + (int) Math.min(2L * reached.states(), Integer.MAX_VALUE);
+      case STATES -> "--max-states " + Math.min(2L * reached.states(), Limits.MAX_STATES);
       case TIME -> "--time " + 2 * Math.max(1, reached.time().toSeconds()) + "s";
       case MEMORY -> "--max-memory " + (Math.max(2 * memory(), MIN_MEMORY) >> 20) + "m";
     };
@@ -64,8 +64,16 @@ final class ExploreLimits {
     return maxMemory == null ? Runtime.getRuntime().maxMemory() : maxMemory;
   }
 
+  /// Whether the exploration stopped at the explorer's own limit, which no option raises.
+  static boolean isFinal(Stop why, Limits reached) {
+    return why == Stop.STATES && reached.states() >= Limits.MAX_STATES;
+  }
+
   /// Returns the name of the limit that stopped the exploration, for use in a message.
-  String limitName(Stop why) {
+  String limitName(Stop why, Limits reached) {
+    if (isFinal(why, reached)) {
+      return "the explorer's limit of %,d states".formatted(Limits.MAX_STATES);
+    }
     return switch (why) {
       case STATES -> "--max-states";
       case TIME -> "--time";

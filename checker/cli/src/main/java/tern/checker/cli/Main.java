@@ -14,6 +14,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.UnmatchedArgumentException;
 import tern.checker.engine.CheckpointException;
+import tern.checker.engine.TooLargeException;
 import tern.harness.OneLine;
 import tern.harness.Plain;
 import tern.runtime.StopException;
@@ -193,7 +194,11 @@ public final class Main {
     return fail(
         command,
         switch (e) {
-          case UserError _, BadTrace _, CheckpointException _, StopException _ ->
+          case UserError _,
+              BadTrace _,
+              CheckpointException _,
+              StopException _,
+              TooLargeException _ ->
               String.valueOf(e.getMessage());
           case StackOverflowError _ ->
               "the input is nested too deeply; simplify it, or enlarge the stack with TERN_OPTS=-Xss...";

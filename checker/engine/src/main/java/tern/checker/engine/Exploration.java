@@ -16,7 +16,6 @@ final class Exploration<S, N, M, E> {
   private final TransitionCache<S, N, M, E> cache;
   private final PropertyEvaluator<S, N> evaluator;
   private final StateGraph<S, E> graph;
-  private final Limits limits;
   private final ExploreProgress progress;
   private final int threads;
   private final boolean untilTrue;
@@ -48,7 +47,6 @@ final class Exploration<S, N, M, E> {
     this.cache = cache;
     this.evaluator = evaluator;
     this.graph = graph;
-    this.limits = limits;
     this.limitMonitor = new LimitMonitor(limits, cache.tree);
     this.progress = progress;
     this.threads = threads;
@@ -60,7 +58,7 @@ final class Exploration<S, N, M, E> {
   }
 
   void run() {
-    if (graph.size() > limits.states()) {
+    if (limitMonitor.isTooMany(graph.size())) {
       graph.stop(Stop.STATES);
       return;
     }
@@ -71,6 +69,9 @@ final class Exploration<S, N, M, E> {
     join(workers);
     if (thrown instanceof ExplorationException e) {
       throw e.after(graph.eventsTo(e.state()));
+    }
+    if (thrown instanceof TooLargeException e) {
+      throw e;
     }
     if (thrown instanceof Error error) {
       throw error;
@@ -166,7 +167,7 @@ final class Exploration<S, N, M, E> {
   private boolean add(Chunk chunk) {
     for (int state = 0; state < chunk.states(); state++) {
       graph.addSteps(chunk, state);
-      if (graph.size() > limits.states()) {
+      if (limitMonitor.isTooMany(graph.size())) {
         graph.addCounts(state + 1 == chunk.states() ? chunk : expandPrefix(chunk, state + 1));
         graph.stop(Stop.STATES);
         return true;

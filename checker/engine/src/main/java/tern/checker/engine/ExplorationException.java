@@ -27,6 +27,9 @@ public final class ExplorationException extends RuntimeException {
     if (getCause() instanceof InvalidProtocolException invalid) {
       return invalid.after(steps);
     }
+    if (getCause() instanceof TooLargeException tooLarge) {
+      return tooLarge;
+    }
     var path = steps.isEmpty() ? "no step" : steps;
     return new ExplorationException(state, getMessage() + ", after " + path, getCause());
   }

@@ -79,7 +79,7 @@ public final class Explorer {
         : graph;
   }
 
-  private <S, N, M, E> StateGraph<S, E> explore(
+  <S, N, M, E> StateGraph<S, E> explore(
       TransitionCache<S, N, M, E> cache,
       List<Question<S, N>> questions,
       Limits limits,

@@ -2,7 +2,7 @@ package tern.checker.engine;
 
 import java.util.Optional;
 
-/// Detects when an exploration reaches its time or memory limit.
+/// Detects when an exploration reaches one of its [Limits].
 final class LimitMonitor {
   private static final long INTERVAL_NANOS = 50_000_000;
 
@@ -12,6 +12,7 @@ final class LimitMonitor {
   private final Limits limits;
   private final VectorTree tree;
   private final Heap heap;
+  private final int maxStates;
   private final long begin = System.nanoTime();
   private long next = begin;
 
@@ -19,9 +20,14 @@ final class LimitMonitor {
     this.limits = limits;
     this.tree = tree;
     this.heap = new Heap(limits.heap());
+    this.maxStates = Math.min(limits.states(), tree.root().limit());
   }
 
-  /// Returns the limit that has been reached, if any. The heap is checked at most once per
+  boolean isTooMany(int states) {
+    return states > maxStates;
+  }
+
+  /// Returns the time or memory limit if it has been reached. The heap is checked at most once per
   /// interval.
   Optional<Stop> check() {
     long now = System.nanoTime();

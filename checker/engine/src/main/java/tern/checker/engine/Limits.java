@@ -13,7 +13,10 @@ public record Limits(int states, Duration time, long heap) {
   /// The `heap` value that sets no memory limit, so that a full heap throws an [OutOfMemoryError].
   public static final long WHOLE_HEAP = Long.MAX_VALUE;
 
-  /// Limits that are too high to be reached in practice.
+  /// The state limit that applies if `states` is higher, because state numbers are ints.
+  public static final int MAX_STATES = 2_000_000_000;
+
+  /// No limits but [#MAX_STATES] and a year.
   public static final Limits NONE = new Limits(Integer.MAX_VALUE, Duration.ofDays(365));
 
   public Limits {

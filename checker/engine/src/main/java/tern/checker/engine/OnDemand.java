@@ -9,7 +9,6 @@ public final class OnDemand<S, N, E> {
   private final TransitionCache<S, N, ?, E> cache;
   private final Worker<S, N, ?, E> worker;
   private final StateGraph<S, E> graph;
-  private final Limits limits;
   private final LimitMonitor limitMonitor;
 
   /// Creates a graph of the initial states.
@@ -19,7 +18,6 @@ public final class OnDemand<S, N, E> {
     var evaluator = new PropertyEvaluator<>(questions, cache);
     this.worker = new Worker<>(cache, evaluator);
     this.graph = new StateGraph<>(cache, evaluator, questions);
-    this.limits = limits;
     this.limitMonitor = new LimitMonitor(limits, cache.tree);
   }
 
@@ -33,7 +31,7 @@ public final class OnDemand<S, N, E> {
   ///
   /// @throws ExplorationException if the system or a question throws
   public boolean expand(int number) {
-    if (graph.size() > limits.states() || limitMonitor.check().isPresent()) {
+    if (limitMonitor.isTooMany(graph.size()) || limitMonitor.check().isPresent()) {
       return false;
     }
     try {

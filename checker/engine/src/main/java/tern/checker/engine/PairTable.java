@@ -1,7 +1,8 @@
 package tern.checker.engine;
 
-import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// A hash set of pairs of ints that assigns ids, from 1, in insertion order. Each pair takes 8
 /// bytes, plus 5 to 11 in the index.
@@ -11,18 +12,18 @@ final class PairTable {
   /// The result of a lookup for a pair that is not in the table.
   static final int ABSENT = 0;
 
-  private static final VarHandle ENTRY = MethodHandles.arrayElementVarHandle(int[].class);
-  private static final int MIN_BITS = 4;
-  private static final int MAX_BITS = 30;
-
   private final Longs pairs = new Longs();
 
-  /// The hash index, with open addressing. If the array has `2^n` entries, the low `n` bits of an
-  /// entry hold a pair's id. The remaining bits hold part of the pair's hash, so that most
-  /// mismatches are detected without reading the pair.
-  private int[] index = new int[1 << MIN_BITS];
+  /// The index of the pairs, or null while a thread that holds the lock rebuilds it.
+  private volatile @Nullable PairIndex index;
 
   PairTable() {
+    this(PairIndex.SEGMENT);
+  }
+
+  /// Creates a table whose index has segments of `segment` slots, a power of two.
+  PairTable(int segment) {
+    index = new PairIndex(segment);
     pairs.add(0);
   }
 
@@ -51,56 +52,61 @@ final class PairTable {
   /// Returns the id of a pair, or [#ABSENT]. May miss a pair that another thread is adding
   /// concurrently.
   int find(long pair) {
-    int[] table = index;
-    int mask = table.length - 1;
+    var table = index();
+    int number = find(table, pair);
+    return number != ABSENT || table == index ? number : findAfterGrowth(pair);
+  }
+
+  private int find(PairIndex table, long pair) {
     long hash = hash(pair);
-    int tag = tag(hash, mask);
-    for (int slot = (int) hash & mask; ; slot = (slot + 1) & mask) {
-      int entry = (int) ENTRY.getAcquire(table, slot);
+    int[] slots = table.segment(hash);
+    int mask = table.idMask;
+    for (int slot = (int) hash; ; slot++) {
+      int entry = PairIndex.entry(slots, slot);
       if (entry == 0) {
         return ABSENT;
       }
-      if ((entry & ~mask) == tag && pairs.get(entry & mask) == pair) {
+      if (table.hasTag(entry, hash) && pairs.get(entry & mask) == pair) {
         return entry & mask;
       }
     }
   }
 
+  /// Repeats a lookup that may have failed only because the index was rebuilt during it.
+  private synchronized int findAfterGrowth(long pair) {
+    return find(index(), pair);
+  }
+
+  private PairIndex index() {
+    var table = index;
+    return table != null ? table : indexAfterGrowth();
+  }
+
+  private synchronized PairIndex indexAfterGrowth() {
+    return Objects.requireNonNull(index);
+  }
+
   /// Looks up every pair of a batch. It first reads the index entries of all pairs, and then the
   /// stored pairs, so that the CPU can overlap the cache misses.
   void find(PairBatch batch) {
-    int[] table = index;
-    int mask = table.length - 1;
+    var table = index();
     long[] wanted = batch.wanted;
     int[] found = batch.found;
     long[] there = batch.there;
     for (int i = 0; i < batch.size; i++) {
-      found[i] = (int) ENTRY.getAcquire(table, (int) hash(wanted[i]) & mask);
+      long hash = hash(wanted[i]);
+      found[i] = PairIndex.entry(table.segment(hash), (int) hash);
     }
     for (int i = 0; i < batch.size; i++) {
-      found[i] = candidate(table, hash(wanted[i]), found[i]);
+      found[i] = table.candidate(hash(wanted[i]), found[i]);
       there[i] = pairs.get(found[i]);
     }
+    boolean hasGrown = table != index;
     for (int i = 0; i < batch.size; i++) {
-      if (found[i] != ABSENT && there[i] != wanted[i]) {
+      if (hasGrown || (found[i] != ABSENT && there[i] != wanted[i])) {
         found[i] = find(wanted[i]);
       }
     }
-  }
-
-  /// Probes the hash index `table` for a pair with the given hash, without reading any stored pair.
-  /// Returns the id of the first pair that may match, or [#ABSENT].
-  ///
-  /// @param entry the content of the first slot to probe, which the caller has already read
-  private static int candidate(int[] table, long hash, int entry) {
-    int mask = table.length - 1;
-    int tag = tag(hash, mask);
-    int slot = (int) hash & mask;
-    while (entry != 0 && (entry & ~mask) != tag) {
-      slot = (slot + 1) & mask;
-      entry = (int) ENTRY.getAcquire(table, slot);
-    }
-    return entry & mask;
   }
 
   /// Finds the id of every pair of a batch, adding the pairs that are missing.
@@ -126,44 +132,33 @@ final class PairTable {
   /// Returns the id of a pair, adding the pair if it is missing. Takes the lock immediately, which
   /// suits pairs that are probably new.
   synchronized int add(long pair) {
-    int known = find(pair);
+    var table = index();
+    int known = find(table, pair);
     if (known != ABSENT) {
       return known;
     }
     int number = pairs.size();
-    if (number > index.length - (index.length >> 2)) {
-      grow();
+    if (number > table.capacity) {
+      table = grow(table);
     }
     pairs.add(pair);
-    enter(index, pair, number);
+    table.enter(hash(pair), number);
     return number;
   }
 
-  private void grow() {
-    if (index.length == 1 << MAX_BITS) {
-      throw new IllegalStateException(
-          "the model is too large: a table of states is full at %,d entries; lower its bounds"
-              .formatted(pairs.size()));
-    }
-    var larger = new int[2 * index.length];
+  /// Rebuilds the index from the pairs, in its own segments and some new ones. A lookup that is
+  /// still reading the old index may then miss its pair, and is repeated. It cannot return a wrong
+  /// id, because it compares the stored pair.
+  private PairIndex grow(PairIndex table) {
+    var larger = table.larger();
+    index = null;
+    VarHandle.storeStoreFence(); // a thread that sees a cleared slot must also see the null
+    larger.clear();
     for (int number = 1; number < pairs.size(); number++) {
-      enter(larger, pairs.get(number), number);
+      larger.enter(hash(pairs.get(number)), number);
     }
     index = larger;
-  }
-
-  private static void enter(int[] table, long pair, int number) {
-    int mask = table.length - 1;
-    long hash = hash(pair);
-    int slot = (int) hash & mask;
-    while (table[slot] != 0) {
-      slot = (slot + 1) & mask;
-    }
-    ENTRY.setRelease(table, slot, tag(hash, mask) | number);
-  }
-
-  private static int tag(long hash, int mask) {
-    return (int) (hash >>> 32) & ~mask;
+    return larger;
   }
 
   private static long hash(long pair) {
@@ -172,14 +167,16 @@ final class PairTable {
     return hash ^ (hash >>> 32);
   }
 
-  /// Returns the number of bytes that a resize of the hash index would allocate if `more` pairs
-  /// were added, or 0 if they fit. This is the full size of the new index, because the old one
-  /// stays in memory during the resize.
+  /// Returns the number of bytes that the index would allocate if `more` pairs were added, or 0 if
+  /// they fit.
   synchronized long growth(int more) {
-    long filled = (long) pairs.size() + more;
-    return filled > index.length - (index.length >> 2)
-        ? Layout.array(2L * index.length, Integer.BYTES)
-        : 0;
+    return (long) pairs.size() + more > index().capacity ? index().growth() : 0;
+  }
+
+  /// Returns [Limits#MAX_STATES], or proportionally less for a table with smaller segments. The
+  /// table has room for slightly more pairs, so that a search can finish the state it is expanding.
+  int limit() {
+    return Limits.MAX_STATES / (PairIndex.SEGMENT / index().segmentLength);
   }
 
   /// Returns the table's heap usage in bytes.
@@ -192,6 +189,6 @@ final class PairTable {
   }
 
   long indexBytes() {
-    return Layout.array(index.length, Integer.BYTES);
+    return index().bytes();
   }
 }

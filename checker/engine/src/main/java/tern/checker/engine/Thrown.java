@@ -19,11 +19,12 @@ public record Thrown(String property, Throwable exception, String origin) {
     return new Thrown(property, first, Origin.of(first));
   }
 
-  /// Whether an exception from a user's code is a violation. It is not if the protocol is invalid,
-  /// if a class cannot be loaded, or if the JVM has run out of memory.
+  /// Whether an exception from a user's code is a violation. It is not if the protocol is invalid
+  /// or too large, if a class cannot be loaded, or if the JVM has run out of memory.
   public static boolean isViolation(Throwable e) {
     return switch (e) {
       case InvalidProtocolException unused -> false;
+      case TooLargeException unused -> false;
       case StackOverflowError unused -> true;
       case ExceptionInInitializerError unused -> true;
       case LinkageError unused -> e.getCause() instanceof ExceptionInInitializerError;

@@ -91,6 +91,12 @@ final class VectorTree {
     return IntStream.iterate(first, i -> i < list.size(), i -> i + 2).mapToObj(list::get).toList();
   }
 
+  /// Replaces the tables, which must be unused, by ones with segments of `segment` slots. Tests
+  /// thereby reach the boundaries of segments with a small model.
+  void useSegmentsOf(int segment) {
+    Arrays.setAll(tables, unused -> new PairTable(segment));
+  }
+
   /// Returns the bit of an inner cell in a set of cells.
   long bit(int cell) {
     return 1L << (cell >> shift);

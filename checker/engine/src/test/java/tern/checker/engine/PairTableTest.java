@@ -2,8 +2,12 @@ package tern.checker.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class PairTableTest {
@@ -64,6 +68,54 @@ class PairTableTest {
       for (int i = 0; i < batch.size; i++) {
         assertEquals(from + i + 1, batch.found[i]);
       }
+    }
+  }
+
+  @Test
+  void growthAllocatesOnlyTheNewSegmentsUntilTheTableIsFull() {
+    var table = new PairTable(1024);
+    long segment = Layout.array(1024, Integer.BYTES);
+    var segments = new ArrayList<Long>();
+    for (int i = 0; i < 30_720; i++) {
+      long before = table.indexBytes();
+      long growth = table.growth(1);
+      table.add(pair(i));
+      if (before >= segment && table.indexBytes() > before) {
+        assertEquals(table.indexBytes() - before, growth);
+        segments.add(table.indexBytes() / segment);
+      }
+    }
+    assertEquals(List.of(2L, 4L, 8L, 16L, 24L, 32L, 40L), segments);
+    assertEquals(0, table.growth(1));
+    var full = assertThrows(TooLargeException.class, () -> table.add(-1));
+    assertEquals(
+        "the model is too large: a table of states is full at 30,720 entries; lower its bounds",
+        full.getMessage());
+    assertFalse(Thrown.isViolation(full));
+    assertEquals(30_720, table.add(pair(30_719)));
+    assertEquals(Limits.MAX_STATES, new PairTable().limit());
+  }
+
+  @Test
+  void aPairIsFoundWhileAnotherThreadRebuildsTheIndex() {
+    for (int round = 0; round < 30; round++) {
+      var table = new PairTable(1024);
+      var batch = batch(0, PairBatch.MAX);
+      table.number(batch);
+      var adding =
+          CompletableFuture.runAsync(() -> {
+            for (int i = 0; i < 30_000; i++) {
+              table.add(pair(i));
+            }
+          });
+      do {
+        table.find(batch);
+        for (int i = 0; i < batch.size; i++) {
+          assertEquals(i + 1, batch.found[i]);
+          assertEquals(i + 1, table.find(pair(i)));
+        }
+      } while (!adding.isDone());
+      adding.join();
     }
   }
 

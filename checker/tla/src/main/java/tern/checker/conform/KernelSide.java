@@ -129,7 +129,7 @@ final class KernelSide<S, E> {
 
   private GraphHash.Digest digest(int number) {
     if (number >= digests.length) {
-      digests = Arrays.copyOf(digests, 2 * graph.size());
+      digests = Arrays.copyOf(digests, graph.size() + Math.min(graph.size(), 100_000_000));
     }
     if (digests[number] == null) {
       digests[number] = hash.state(value(number));

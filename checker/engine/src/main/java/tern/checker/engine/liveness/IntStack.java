@@ -1,17 +1,31 @@
 package tern.checker.engine.liveness;
 
 import java.util.Arrays;
+import tern.checker.engine.Limits;
+import tern.checker.engine.TooLargeException;
 
 /// A growable stack of ints.
 final class IntStack {
+  /// The greatest size. It exceeds the number of states, so only a stack of steps can reach it.
+  private static final int MAX = Limits.MAX_STATES + 100_000_000;
+
   private int[] numbers = new int[8];
   private int size;
 
   void push(int number) {
     if (size == numbers.length) {
-      numbers = Arrays.copyOf(numbers, 2 * size);
+      numbers = Arrays.copyOf(numbers, longer(size));
     }
     numbers[size++] = number;
+  }
+
+  /// Returns the length to which a full array grows.
+  static int longer(int length) {
+    if (length == MAX) {
+      throw new TooLargeException(
+          "the liveness check would have to hold more than %,d steps at once".formatted(MAX));
+    }
+    return (int) Math.min(2L * length, MAX);
   }
 
   int pop() {

@@ -1,0 +1,102 @@
+package tern.checker.engine;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.Arrays;
+
+/// The hash index of a [PairTable], with linear probing. The high half of a pair's hash selects a
+/// segment, and the low half a slot. Probing wraps around within the segment, which is far too long
+/// to fill up by chance while the index is at most three quarters full.
+///
+/// The low bits of an entry hold a pair's id. The remaining bits, called the tag, hold part of the
+/// pair's hash, so that mismatches can be detected without reading the pair.
+final class PairIndex {
+  /// The slots of a full-sized segment. Segments are few, so their headers stay in the CPU cache.
+  static final int SEGMENT = 1 << 26;
+
+  /// The index doubles until it has this many segments, and then grows by this many at a time.
+  private static final int STEP = 8;
+
+  private static final int MAX_SEGMENTS = 40;
+  private static final int MIN_SLOTS = 16;
+  private static final VarHandle ENTRY = MethodHandles.arrayElementVarHandle(int[].class);
+
+  final int segmentLength;
+  final int capacity;
+  final int idMask;
+  private final int[][] segments;
+
+  PairIndex(int segmentLength) {
+    this(segmentLength, new int[1][MIN_SLOTS]);
+  }
+
+  private PairIndex(int segmentLength, int[][] segments) {
+    this.segmentLength = segmentLength;
+    this.segments = segments;
+    this.capacity = segments[0].length / 4 * 3 * segments.length;
+    this.idMask = -1 >>> Integer.numberOfLeadingZeros(capacity);
+  }
+
+  int[] segment(long hash) {
+    return segments[(int) (((hash >>> 32) * segments.length) >>> 32)];
+  }
+
+  /// Returns the entry in a slot of a segment, or 0. The slot's number wraps around.
+  static int entry(int[] segment, int slot) {
+    return (int) ENTRY.getAcquire(segment, slot & (segment.length - 1));
+  }
+
+  boolean hasTag(int entry, long hash) {
+    return ((entry ^ (int) hash) & ~idMask) == 0;
+  }
+
+  /// Returns the id of the first pair that may have the given hash, or [PairTable#ABSENT].
+  ///
+  /// @param entry the content of the first slot to probe, which the caller has already read
+  int candidate(long hash, int entry) {
+    for (int slot = (int) hash; entry != 0 && !hasTag(entry, hash); ) {
+      entry = entry(segment(hash), ++slot);
+    }
+    return entry & idMask;
+  }
+
+  /// Adds the id of a pair with the given hash. One thread at a time may add.
+  void enter(long hash, int number) {
+    int[] slots = segment(hash);
+    int slot = (int) hash & (slots.length - 1);
+    while (slots[slot] != 0) {
+      slot = (slot + 1) & (slots.length - 1);
+    }
+    ENTRY.setRelease(slots, slot, ((int) hash & ~idMask) | number);
+  }
+
+  /// Returns an index of the next size, which shares the full-sized segments of this one. It must
+  /// be [cleared][#clear] before use.
+  PairIndex larger() {
+    if (segments.length == MAX_SEGMENTS) {
+      throw new TooLargeException("a table of states is full at %,d entries".formatted(capacity));
+    }
+    if (segments[0].length < segmentLength) {
+      return new PairIndex(segmentLength, new int[1][2 * segments[0].length]);
+    }
+    var more = new int[segments.length + Math.min(segments.length, STEP)][];
+    Arrays.setAll(more, i -> i < segments.length ? segments[i] : new int[segmentLength]);
+    return new PairIndex(segmentLength, more);
+  }
+
+  void clear() {
+    for (int[] slots : segments) {
+      Arrays.fill(slots, 0);
+    }
+  }
+
+  /// Returns the number of bytes that [#larger] allocates.
+  long growth() {
+    int added = Math.min(Math.min(segments.length, STEP), MAX_SEGMENTS - segments.length);
+    return added * Layout.array(Math.min(2 * segments[0].length, segmentLength), Integer.BYTES);
+  }
+
+  long bytes() {
+    return segments.length * Layout.array(segments[0].length, Integer.BYTES);
+  }
+}

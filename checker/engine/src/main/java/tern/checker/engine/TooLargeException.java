@@ -1,0 +1,12 @@
+package tern.checker.engine;
+
+/// Thrown when a model exceeds a fixed limit of the engine, which a larger heap would not lift.
+///
+/// Internal: this class may change with any release.
+public final class TooLargeException extends IllegalStateException {
+  private static final long serialVersionUID = 1;
+
+  public TooLargeException(String reason) {
+    super("the model is too large: " + reason + "; lower its bounds");
+  }
+}
