@@ -310,7 +310,7 @@ public final class Check<S, E> {
   /// Internal: this method may change with any release.
   public Result<S, E> requireEnded(Result<S, E> result) {
     if (!result.graph().complete() && result.violations().isEmpty()) {
-      throw new UnboundedException(result.graph().expanded(), limits);
+      throw new UnboundedException(result.graph().extent().expanded(), limits);
     }
     return result;
   }
@@ -321,6 +321,14 @@ public final class Check<S, E> {
   public Check<S, E> onlyLiveness() {
     var wanted = properties.stream().filter(it -> it.kind().isLiveness()).toList();
     return new Check<>(protocol.withoutQuestions()).check(wanted);
+  }
+
+  /// Removes the liveness properties.
+  ///
+  /// Internal: this method may change with any release.
+  public Check<S, E> withoutLiveness() {
+    properties = properties.stream().filter(it -> !it.kind().isLiveness()).toList();
+    return this;
   }
 
   /// Builds the result from a graph that the caller has already explored. The graph's list of

@@ -87,21 +87,23 @@ public record Result<S, E>(
   /// a summary line with the size of the graph.
   @Override
   public String toString() {
+    long cuts = graph.extent().outside();
+    long states = graph.extent().size() - cuts;
     return violations.stream().map(it -> it + "\n").collect(joining())
         + warnings.stream().map(it -> "Warning: " + Plain.of(it) + ".\n").collect(joining())
         + (fairness.isEmpty() ? "" : "Liveness assumes " + Plain.of(fairness) + ".\n")
-        + (cuts() == 0
+        + (cuts == 0
             ? ""
             : "The bound cut the search at %,d further state%s, checked but not explored.\n"
-                .formatted(cuts(), cuts() == 1 ? "" : "s"))
+                .formatted(cuts, cuts == 1 ? "" : "s"))
         + (symmetrySample == 0
             ? ""
             : "States are counted up to symmetry, which was tested on a sample of %,d, not proved.\n"
                 .formatted(symmetrySample))
         + "%,d state%s, %,d step%s, depth %d%s: %s"
             .formatted(
-                states(),
-                states() == 1 ? "" : "s",
+                states,
+                states == 1 ? "" : "s",
                 graph.transitions(),
                 graph.transitions() == 1 ? "" : "s",
                 graph.depth(),

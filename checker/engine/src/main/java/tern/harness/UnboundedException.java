@@ -7,7 +7,7 @@ import tern.checker.engine.Limits;
 public final class UnboundedException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  UnboundedException(int states, Limits limits) {
+  UnboundedException(long states, Limits limits) {
     super(
         "the search is incomplete after %,d states (limits: %,d states, %d s and the heap); bound values that keep growing, such as counters and lists, or raise the limits"
             .formatted(states, limits.states(), limits.time().toSeconds()));

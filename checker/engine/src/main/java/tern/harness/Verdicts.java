@@ -134,7 +134,7 @@ final class Verdicts<S, E> {
       undecided.add(name);
     } else if (!verdict.holds() && verdict.kind() == Question.Kind.REACH) {
       var scope = graph.outside() == 0 ? "complete" : "within the bound";
-      int states = graph.size() - graph.outside();
+      long states = graph.extent().size() - graph.extent().outside();
       var what = line("%s is not reachable: %,d states, %s".formatted(name, states, scope));
       var nowhere = real(new Path<>(graph.state(StateGraph.INITIAL), List.of()));
       violations.add(new Violation<>(name, what, nowhere, List.of(), what + "\n"));

@@ -17,6 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ExploreReport {
 
   private final StateGraph<Cluster, Event> graph;
+  private final StateGraph.Extent extent;
   private final double seconds;
   private final List<PropertyReport> properties;
   private final List<Violation> violations;
@@ -24,6 +25,7 @@ public final class ExploreReport {
 
   public ExploreReport(StateGraph<Cluster, Event> graph, double seconds) {
     this.graph = graph;
+    this.extent = graph.extent();
     this.seconds = seconds;
     this.properties = PropertyResults.properties(graph);
     this.violations = PropertyResults.violations(graph, new EventCodec());
@@ -47,7 +49,7 @@ public final class ExploreReport {
     var lines = new ArrayList<String>();
     lines.add(
         "%s: %,d states, %,d transitions, depth %d, %s"
-            .formatted(name, graph.size(), graph.transitions(), graph.depth(), extent()));
+            .formatted(name, extent.size(), graph.transitions(), graph.depth(), completeness()));
     for (var violation : violations) {
       lines.add("");
       lines.addAll(violation.lines());
@@ -68,10 +70,10 @@ public final class ExploreReport {
   }
 
   private String pace() {
-    return graph.resumed() == 0
-        ? "%.1f s, %,.0f states per second".formatted(seconds, graph.size() / seconds)
+    return extent.resumed() == 0
+        ? "%.1f s, %,.0f states per second".formatted(seconds, extent.size() / seconds)
         : "%.1f s, %,d states resumed from the checkpoint and %,d new"
-            .formatted(seconds, graph.resumed(), graph.size() - graph.resumed());
+            .formatted(seconds, extent.resumed(), extent.size() - extent.resumed());
   }
 
   private static void section(List<String> lines, String title, List<String> content) {
@@ -88,11 +90,11 @@ public final class ExploreReport {
     return property.decided() ? outcome : outcome + " so far";
   }
 
-  private String extent() {
+  private String completeness() {
     return graph.complete()
         ? "complete"
         : "stopped: complete to depth %d, %,d states not expanded"
-            .formatted(graph.completeDepth(), graph.size() - graph.expanded());
+            .formatted(graph.completeDepth(), extent.size() - extent.expanded());
   }
 
   /// Adds this report's duration, property results, memory usage and violations to `json`, and

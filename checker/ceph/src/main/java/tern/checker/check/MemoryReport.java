@@ -15,14 +15,14 @@ final class MemoryReport {
   private static final int OF_STATES = 3;
 
   private final List<Footprint> parts;
-  private final int states;
+  private final long states;
   private final long heap;
   private final long peak;
 
   /// Measures the memory in use. Triggers a garbage collection.
   MemoryReport(StateGraph<?, ?> graph) {
     this.parts = graph.footprints();
-    this.states = graph.size();
+    this.states = graph.extent().size();
     System.gc();
     this.heap = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     this.peak = ResidentSet.peak().orElse(0);

@@ -41,6 +41,7 @@ import tern.words.format.Dot;
       "  tern explore handover --set MaxPins=4 --max-states 1000000 --time 5m",
       "  tern explore bound-all --set MaxExports=3 --max-memory 8g --checkpoint b.ckpt",
       "  tern explore --resume b.ckpt",
+      "  tern explore late-large --spark spark://head:7077 --work-dir hdfs:///tern/late",
     })
 final class ExploreCommand extends BindingCommand {
   /// The upper limit for `--threads`, chosen to exceed any useful value.
@@ -80,11 +81,19 @@ final class ExploreCommand extends BindingCommand {
   @Mixin private SymmetryOption symmetry = new SymmetryOption();
   @Mixin private ExploreLimits limits = new ExploreLimits();
   @Mixin private CheckpointOptions checkpointOptions = new CheckpointOptions();
+  @Mixin private SparkExploreOptions spark = new SparkExploreOptions();
   @Mixin private ModelOptions models = new ModelOptions();
   @Mixin private FormatOptions formats = new FormatOptions();
 
+  private boolean onSpark;
+
   @Override
   boolean run() {
+    onSpark = spark.check();
+    if (onSpark) {
+      refuse(
+          it -> it.matches(SparkExploreOptions.LOCAL_ONLY), "%s cannot be combined with --spark");
+    }
     Units.within("--threads", threads, 1, MAX_THREADS);
     formats.check(json);
     OutputFile.checkAny(dot);
@@ -104,7 +113,7 @@ final class ExploreCommand extends BindingCommand {
   }
 
   private <S, N, E> boolean explore(Binding<S, N, E> binding) {
-    var effectiveLimits = limits.limits(binding.limits());
+    var effectiveLimits = limits.limits(onSpark ? Limits.NONE : binding.limits());
     if (dot != null) {
       OutputFile.write(
           dot,
@@ -128,24 +137,32 @@ final class ExploreCommand extends BindingCommand {
                   size.get().depth()));
     }
     long begin = System.nanoTime();
-    var graph = graph(binding, binding.searched(), effectiveLimits);
+    var graph =
+        onSpark
+            ? spark.explore(binding, effectiveLimits)
+            : graph(binding, binding.searched(), effectiveLimits);
     boolean holds =
         print(binding.evaluate(graph, effectiveLimits, (System.nanoTime() - begin) / 1e9), formats);
     var stop = graph.stopped();
     if (stop.isPresent() && !json) {
-      var hint = continuationHint(binding, stop.get(), effectiveLimits);
+      var hint =
+          onSpark
+              ? spark.continuationHint()
+              : continuationHint(binding, stop.get(), effectiveLimits);
       var report = formats.printsDiagram() ? out() : err();
       report.println(
           "%nStopped by %s. %s".formatted(limits.limitName(stop.get(), effectiveLimits), hint));
       report.println(conclusion(false, holds));
-    } else if (binding instanceof CephBinding && !json && (holds || formats.printsDiagram())) {
+    } else if ((onSpark || binding instanceof CephBinding)
+        && !json
+        && (holds || formats.printsDiagram())) {
       print(conclusion(true, holds));
     }
     if (requireComplete && holds && stop.isPresent()) {
       out().flush();
       throw new UserError(
           "--require-complete: the search was stopped by %s after %,d states"
-              .formatted(limits.limitName(stop.get(), effectiveLimits), graph.size()));
+              .formatted(limits.limitName(stop.get(), effectiveLimits), graph.extent().size()));
     }
     return holds;
   }

@@ -2,8 +2,11 @@ package tern.checker.cli;
 
 import java.util.List;
 import tern.checker.bind.Binding;
+import tern.checker.engine.Limits;
+import tern.checker.engine.StateGraph;
 import tern.checker.engine.fuzz.Batch;
 import tern.harness.Fault;
+import tern.tla.Progress;
 
 /// The parts of commands that run on Apache Spark. The optional module `spark` provides them
 /// through [java.util.ServiceLoader], so that this module does not depend on Spark.
@@ -11,4 +14,13 @@ public interface SparkCommands {
   /// Returns the executors of `master`, prepared as by [Binding#fuzz].
   Batch.Workers fuzz(
       String master, Binding<?, ?, ?> binding, String situation, List<Fault> faults, int times);
+
+  /// Explores a protocol on the executors of `master`, and returns an
+  /// [excerpt][StateGraph#isExcerpt] of its graph.
+  ///
+  /// @param directory the path or URI at which the levels are stored, and from which the search
+  ///   continues
+  /// @param limits the limits on states and time, which are tested after each level
+  <S, E> StateGraph<S, E> explore(
+      String master, Binding<S, ?, E> binding, String directory, Limits limits, Progress progress);
 }

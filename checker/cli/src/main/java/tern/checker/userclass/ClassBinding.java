@@ -193,9 +193,15 @@ public record ClassBinding(
     return state -> predicate.test(new StateView(state));
   }
 
-  /// Returns the verdicts on the class's properties, including liveness if the graph is complete.
+  /// Returns the verdicts on the class's properties, including liveness if the graph has every
+  /// state.
   @Override
   public CommandResult evaluate(StateGraph<Object, Object> graph, Limits limits, double seconds) {
+    if (graph.isExcerpt()) {
+      var safety = properties().stream().filter(it -> !it.kind().isLiveness()).toList();
+      return new ClassResult(this, safety, check().within(limits).withoutLiveness(), graph)
+          .forCommand();
+    }
     return new ClassResult(this, properties(), check().within(limits), graph).forCommand();
   }
 

@@ -102,8 +102,10 @@ record ClassResult(
     if (!result.fairness().isEmpty()) {
       json.put("fairness", result.fairness());
     }
-    if (result.cuts() > 0) {
-      json.put("cuts", result.cuts()).withObjectProperty("kernel").put("distinct", result.states());
+    var extent = result.graph().extent();
+    if (extent.outside() > 0) {
+      json.put("cuts", extent.outside());
+      json.withObjectProperty("kernel").put("distinct", extent.size() - extent.outside());
     }
     if (result.symmetrySample() > 0) {
       json.put("symmetrySample", result.symmetrySample());

@@ -112,6 +112,23 @@ final class Expander<S, N, M, E> implements StateView<S> {
     asleep = 0;
   }
 
+  /// Makes a state that is not stored the current state. Call [#identifyNodes] before evaluating
+  /// properties in it.
+  void load(int[] vector) {
+    System.arraycopy(vector, 0, cells, 0, vector.length);
+    System.arraycopy(vector, 0, next, 0, vector.length);
+    asleep = 0;
+  }
+
+  /// Computes [#together] for a state that is not stored, without storing the rest of the state.
+  void identifyNodes() {
+    long above = 0;
+    for (int node = 0; node < nodes && !hasInboxes && machine == null; node++) {
+      above |= tree.above(node);
+    }
+    var unused = writer.write(cells, above);
+  }
+
   /// Compresses the state vector of a successor with the [VectorTree], and returns the compressed
   /// form. The arguments are those that a [Visitor] receives.
   long root(int[] next, long changed) {

@@ -39,6 +39,9 @@ public final class StateGraph<S, E> {
   private int outside;
   private @Nullable Stop stop;
 
+  /// The results of the whole search if this graph is an [excerpt][#isExcerpt], or else null.
+  private @Nullable Overall overall;
+
   // Caches the last state evaluated by `isTrue`, because callers ask all questions about one state
   // in a row.
   private int answeredState = -1;
@@ -119,6 +122,17 @@ public final class StateGraph<S, E> {
     return sleepSets;
   }
 
+  /// Makes this graph an [excerpt][#isExcerpt] of a larger search.
+  void setOverall(Overall overall) {
+    this.overall = overall;
+    stop = overall.stop();
+    totals.transitions = overall.counts().transitions();
+    totals.levels = overall.depth();
+    totals.expanded = stop == null ? size : 0;
+    totals.levelEnd = totals.expanded;
+    outside = Math.clamp(overall.counts().outside(), 0, Integer.MAX_VALUE);
+  }
+
   // Methods that checkpoints use.
 
   /// Records that all states added so far were restored from a checkpoint.
@@ -143,6 +157,46 @@ public final class StateGraph<S, E> {
   }
 
   // Sizes and counts.
+
+  /// The results of a search that several processes have made.
+  ///
+  /// Internal: this record may change with any release.
+  ///
+  /// @param unexpanded the number of states whose successors have not been stored
+  /// @param stop the limit that stopped the search, or null if it is complete
+  public record Overall(
+      SharedCounts counts,
+      int depth,
+      long unexpanded,
+      long resumed,
+      @Nullable Stop stop,
+      List<Footprint> footprints) {}
+
+  /// The numbers of states that a report gives. They mean the same as the graph's methods [#size],
+  /// [#expanded], [#outside] and [#resumed], but cover the whole search.
+  ///
+  /// Internal: this record may change with any release.
+  public record Extent(long size, long expanded, long outside, long resumed) {}
+
+  /// Whether this graph has the results of a whole search, but only a few of its states; see
+  /// [SharedSystem#excerpt].
+  ///
+  /// Internal: this method may change with any release.
+  public boolean isExcerpt() {
+    return overall != null;
+  }
+
+  /// Returns the numbers of states of the whole search.
+  ///
+  /// Internal: this method may change with any release.
+  public Extent extent() {
+    if (overall == null) {
+      return new Extent(size, totals.expanded, outside, resumed);
+    }
+    long all = overall.counts().states();
+    return new Extent(
+        all, all - overall.unexpanded(), overall.counts().outside(), overall.resumed());
+  }
 
   /// Returns the number of distinct states found.
   public int size() {
@@ -198,6 +252,9 @@ public final class StateGraph<S, E> {
 
   /// Returns the number of transitions of each action, by action name.
   public SortedMap<String, Long> actionCounts() {
+    if (overall != null) {
+      return new TreeMap<>(overall.counts().actions());
+    }
     var counts = new TreeMap<String, Long>();
     for (int event = 0; event < totals.events.length; event++) {
       if (totals.events[event] > 0) {
@@ -210,6 +267,9 @@ public final class StateGraph<S, E> {
   /// Returns the heap usage of each data structure of the exploration. The first three in the list
   /// grow with every state found.
   public List<Footprint> footprints() {
+    if (overall != null) {
+      return overall.footprints();
+    }
     var footprints = new ArrayList<Footprint>();
     footprints.add(new Footprint("visited set", size, roots.pairBytes()));
     footprints.add(new Footprint("index", size, roots.indexBytes()));
@@ -313,7 +373,14 @@ public final class StateGraph<S, E> {
 
   /// Returns the verdict of each question, in the order of [#questions].
   public List<Verdict> verdicts() {
-    return totals.tally.verdicts(questions);
+    var verdicts = totals.tally.verdicts(questions);
+    if (overall != null) {
+      var truths = overall.counts().truths();
+      verdicts.replaceAll(it ->
+          new Verdict(
+              it.name(), it.kind(), it.holds(), truths.getOrDefault(it.name(), 0L), it.witness()));
+    }
+    return verdicts;
   }
 
   /// Returns a shortest counterexample or example for a property, if there is one. For an

@@ -383,6 +383,17 @@ final class TransitionCache<S, N, M, E> {
     return place == budgetPlace() ? budgets.find(value) : contentNumber((List<?>) value);
   }
 
+  /// Like [#numberAt], but assigns an id to a value that has none.
+  @SuppressWarnings("unchecked") // the caller passes the kind of value that `valueAt` returns
+  int intern(int place, Object value) {
+    if (place < nodeCount) {
+      return values.get(place).number((N) value);
+    }
+    return place == budgetPlace()
+        ? budgets.number((List<Integer>) value)
+        : contents.number(((List<M>) value).stream().map(messages::number).toList());
+  }
+
   private int contentNumber(List<?> messages) {
     var numbers = new ArrayList<Integer>();
     for (var message : messages) {

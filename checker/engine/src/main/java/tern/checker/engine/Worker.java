@@ -81,6 +81,23 @@ final class Worker<S, N, M, E> {
     return falses.get(0, evaluator.size());
   }
 
+  Expander<S, N, M, E> expander() {
+    return expander;
+  }
+
+  /// Returns the questions that are false in the state that the [#expander] has loaded from a
+  /// vector, and passes each step to `visitor`. The result is valid until the next call.
+  BitSet checkLoaded(boolean initial, Expander.Visitor visitor) {
+    expander.identifyNodes();
+    check(
+        initial,
+        (event, owed, next, changed) -> {
+          judgeStep(next);
+          visitor.step(event, owed, next, changed);
+        });
+    return falses;
+  }
+
   /// Evaluates all properties in the expander's current state, and leaves the results in `falses`.
   /// Each step from the state is passed to `visitor`, which must call [#judgeStep] so that the
   /// properties of steps are checked.

@@ -3,8 +3,11 @@ package tern.checker.spark;
 import java.util.List;
 import tern.checker.bind.Binding;
 import tern.checker.cli.SparkCommands;
+import tern.checker.engine.Limits;
+import tern.checker.engine.StateGraph;
 import tern.checker.engine.fuzz.Batch;
 import tern.harness.Fault;
+import tern.tla.Progress;
 
 /// Provides this module's services to the command line.
 public final class Commands implements SparkCommands {
@@ -14,5 +17,11 @@ public final class Commands implements SparkCommands {
     var session = Session.of(master);
     return new FuzzJobs(
         session, new FuzzJobs.Target(session.ship(binding), situation, faults, times));
+  }
+
+  @Override
+  public <S, E> StateGraph<S, E> explore(
+      String master, Binding<S, ?, E> binding, String directory, Limits limits, Progress progress) {
+    return new Search<>(Session.of(master), binding, directory).run(limits, progress);
   }
 }

@@ -65,6 +65,7 @@ final class Master {
     }
     return conf.setMaster(master)
         .setIfMissing("spark.app.name", "tern")
+        .setIfMissing("spark.locality.wait", "1h") // a moved task must read its visited set again
         .setIfMissing("spark.ui.enabled", "false")
         .setIfMissing(PATIENCE, master.startsWith("spark://") ? "30s" : "5min");
   }

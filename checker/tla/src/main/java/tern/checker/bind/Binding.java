@@ -147,7 +147,7 @@ public interface Binding<S, N, E> {
     head().set().forEach(json.putObject("set")::put);
     json.put("complete", graph.complete()).put("completeDepth", graph.completeDepth());
     graph.stopped().ifPresent(why -> json.put("stopped", why.name().toLowerCase(Locale.ROOT)));
-    var counts = json.putObject("kernel").put("distinct", graph.size());
+    var counts = json.putObject("kernel").put("distinct", graph.extent().size());
     counts.put("transitions", graph.transitions()).put("depth", graph.depth());
     graph.actionCounts().forEach(json.putObject("actions")::put);
     return json;

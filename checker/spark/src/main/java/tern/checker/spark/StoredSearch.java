@@ -1,0 +1,121 @@
+package tern.checker.spark;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import tern.checker.bind.Binding;
+import tern.checker.ceph.CephBinding;
+import tern.checker.engine.Encoding;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.SharedCounts;
+import tern.checker.engine.SharedCounts.Witness;
+import tern.checker.engine.SharedSystem;
+import tern.checker.engine.SharedSystem.Value;
+import tern.checker.explore.ClusterEncoding;
+
+/// One process's view of a search: the finished levels that it has read, and a system that has the
+/// ids of their values.
+final class StoredSearch<S, E> {
+  final SharedSystem<S, ?, ?, E> system;
+  final WorkDirectory directory;
+  private final List<Level> levels = new CopyOnWriteArrayList<>();
+
+  @SuppressWarnings("unchecked") // each encoding is for the values of its binding
+  <N> StoredSearch(Binding<S, N, E> binding, WorkDirectory directory) {
+    Encoding<?, ?, ?> encoding =
+        binding instanceof CephBinding
+            ? new ClusterEncoding()
+            : new SerialEncoding(binding.system().getClass().getClassLoader());
+    this.system =
+        new SharedSystem<>(
+            (NodeSystem<S, N, Object, E>) binding.searched(),
+            binding.questions(),
+            (Encoding<N, Object, E>) encoding);
+    this.directory = directory;
+  }
+
+  /// Returns the levels from 0 on.
+  List<Level> levels() {
+    return levels;
+  }
+
+  /// Reads the stored levels below `end` that this process has not read yet.
+  synchronized void readUpTo(int end) {
+    while (levels.size() < end && directory.has(levels.size())) {
+      var level = directory.read(levels.size());
+      if (!levels.isEmpty() && !level.previous().equals(levels.getLast().id())) {
+        throw directory.inUse();
+      }
+      if (!level.values().stream().allMatch(system::add)) {
+        throw SharedSystem.differs();
+      }
+      levels.add(level);
+    }
+  }
+
+  /// Stores the next level. `values` may have duplicates.
+  void finish(List<Level.Part> parts, List<Value> values, SharedCounts counts) {
+    var id = UUID.randomUUID();
+    var previous = levels.isEmpty() ? id : levels.getLast().id();
+    var level =
+        new Level(id, previous, parts, values.stream().filter(system::add).toList(), counts);
+    directory.commit(levels.size(), level);
+    levels.add(level);
+  }
+
+  int partitions() {
+    return levels.getFirst().parts().size();
+  }
+
+  /// Returns the blocks of one partition of a level.
+  Iterator<byte[]> blocks(int depth, int partition) {
+    return directory.read(depth, levels.get(depth).parts().get(partition));
+  }
+
+  /// A stored state, with the fingerprint of a predecessor.
+  @SuppressWarnings("ArrayRecordComponent") // instances are never compared
+  private record Entry(int[] state, int predecessor) {}
+
+  /// Returns the states of a shortest path to a witness. It reads one partition of each level.
+  List<int[]> path(Witness witness) {
+    var packed = new Block();
+    packed.set(witness.state(), 0);
+    int fingerprint = Block.fingerprint(packed.bytes(), 0);
+    var entry = find(witness.depth(), fingerprint, it -> Arrays.equals(it, witness.state()));
+    var path = new ArrayList<>(List.of(entry.state));
+    var worker = system.worker();
+    for (int depth = witness.depth() - 1; depth > 0; depth--) {
+      Predicate<int[]> leadsOn =
+          state -> {
+            var matches = new ArrayList<Boolean>();
+            worker.expand(state, next -> matches.add(Arrays.equals(next, path.getLast())));
+            return matches.contains(true);
+          };
+      entry = find(depth, entry.predecessor, leadsOn);
+      path.add(entry.state);
+    }
+    return path.reversed();
+  }
+
+  /// Returns a state of a level that has a fingerprint and passes a test.
+  private Entry find(int depth, int fingerprint, Predicate<int[]> test) {
+    var found = new ArrayList<Entry>();
+    blocks(depth, Block.partition(fingerprint, partitions()))
+        .forEachRemaining(block -> {
+          for (int at = 0; at < block.length; at = Block.next(block, at)) {
+            if (Block.fingerprint(block, at) == fingerprint) {
+              int[] state = Block.read(block, at, new int[system.places()]);
+              found.add(new Entry(state, Block.predecessor(block, at)));
+            }
+          }
+        });
+    return found.stream()
+        .filter(it -> test.test(it.state))
+        .findFirst()
+        .orElseThrow(SharedSystem::differs);
+  }
+}

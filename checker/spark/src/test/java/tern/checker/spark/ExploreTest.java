@@ -1,0 +1,226 @@
+package tern.checker.spark;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.spark.TaskContext;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tern.checker.engine.Bounded;
+import tern.checker.engine.Step;
+import tern.harness.Promises;
+import tern.harness.Property;
+import tern.harness.StateMachine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+final class ExploreTest {
+  private static final String HERE = "tern.checker.spark.ExploreTest$";
+
+  @TempDir Path temporary;
+
+  record Bag(Set<Integer> items, Optional<String> last) {}
+
+  /// Has two initial states, a bound, a step that throws, a violation, a deadlock and two goals.
+  public record Bags() implements StateMachine<Bag, String>, Promises<Bag>, Bounded<Bag> {
+    @Override
+    public Bag initial() {
+      return new Bag(Set.of(), Optional.empty());
+    }
+
+    @Override
+    public List<Bag> initialStates() {
+      return List.of(initial(), new Bag(Set.of(5), Optional.of("given")));
+    }
+
+    @Override
+    public List<Step<Bag, String>> steps(Bag bag) {
+      if (bag.items.equals(Set.of(1, 2))) {
+        throw new IllegalStateException("both");
+      }
+      var steps = new ArrayList<Step<Bag, String>>();
+      for (int item = 0; item < 5 && !bag.items.equals(Set.of(0, 5)); item++) {
+        var items = new HashSet<>(bag.items);
+        if (items.add(item)) {
+          steps.add(new Step<>("Add", new Bag(Set.copyOf(items), Optional.of("item " + item))));
+        }
+      }
+      return steps;
+    }
+
+    @Override
+    public List<Predicate<Bag>> bounds() {
+      return List.of(bag -> bag.items.size() < 4);
+    }
+
+    @Override
+    public List<Property<Bag>> properties() {
+      return List.of(
+          Property.always("Apart", bag -> !bag.items.containsAll(Set.of(0, 3, 4))),
+          Property.noDeadlock(),
+          Property.sometimes("Three", bag -> bag.items.size() == 3),
+          Property.sometimes("Nine", bag -> bag.items.contains(9)));
+    }
+  }
+
+  /// A value that is neither a record nor `Serializable`.
+  static final class Opaque {
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Opaque;
+    }
+
+    @Override
+    public int hashCode() {
+      return 1;
+    }
+  }
+
+  /// Has a value that cannot be encoded, but not in its initial state.
+  public record Hides() implements StateMachine<List<Opaque>, String> {
+    @Override
+    public List<Opaque> initial() {
+      return List.of();
+    }
+
+    @Override
+    public List<Step<List<Opaque>, String>> steps(List<Opaque> state) {
+      return List.of(new Step<>("Hide", List.of(new Opaque())));
+    }
+  }
+
+  /// Counts to 5, and fails one task while [#FAILS] is set.
+  public record Counts() implements StateMachine<Integer, String> {
+    static final AtomicBoolean FAILS = new AtomicBoolean();
+
+    @Override
+    public Integer initial() {
+      return 0;
+    }
+
+    @Override
+    public List<Step<Integer, String>> steps(Integer count) {
+      if (count == 3 && TaskContext.get() != null && FAILS.getAndSet(false)) {
+        throw new NoClassDefFoundError("org/example/Missing");
+      }
+      return count < 5 ? List.of(new Step<>("Count", count + 1)) : List.of();
+    }
+  }
+
+  private static Cli local(String arguments) {
+    return Cli.run(("explore " + arguments).split(" "));
+  }
+
+  private static Cli onSpark(String arguments) {
+    return local(arguments + " --spark local[2]");
+  }
+
+  /// Returns a report without the parts that may differ between equally correct searches.
+  private static JsonNode comparable(Cli run) {
+    var json = (ObjectNode) JsonMapper.shared().readTree(run.out());
+    assertTrue(json.has("kernel"), run.err());
+    json.remove("memory");
+    json.withObjectProperty("kernel").remove("seconds");
+    for (var violation : json.path("violations")) {
+      ((ObjectNode) violation).put("trace", violation.path("trace").size());
+    }
+    return json;
+  }
+
+  private static void assertRefused(Cli run, String reason) {
+    assertEquals(2, run.status(), run.out());
+    assertEquals(1, run.err().lines().count(), run.err());
+    assertTrue(run.err().contains(reason), run.err());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cancel", HERE + "Bags", "paxos --set skipsFirstPhase=true"})
+  void givesTheLocalCountsViolationsAndLengthsOfTraces(String model) {
+    var expected = local(model + " --json");
+    var actual = onSpark(model + " --json");
+    assertEquals(1, expected.status(), expected.err());
+    assertEquals(comparable(expected), comparable(actual));
+    assertEquals(1, actual.status());
+  }
+
+  @Test
+  void saysThatLivenessIsNotChecked() {
+    var run = onSpark("two-phase-commit --set managers=2");
+    assertEquals(0, run.status(), run.err());
+    assertTrue(run.out().contains("; not checked: "), run.out());
+    assertTrue(run.out().contains("Liveness was not checked"), run.out());
+  }
+
+  @Test
+  void continuesFromTheLastWholeLevel() throws IOException {
+    var command = HERE + "Bags --json --work-dir " + temporary;
+    var stopped = comparable(onSpark(command + " --max-states 20"));
+    assertEquals("states", stopped.path("stopped").asString());
+    assertEquals(3, stopped.path("completeDepth").asInt());
+    // The driver was lost before it had marked level 3 as finished.
+    Files.move(temporary.resolve("level-3.done"), temporary.resolve("draft-1"));
+    var first = Files.getLastModifiedTime(temporary.resolve("level-2.done"));
+    assertEquals(comparable(local(HERE + "Bags --json")), comparable(onSpark(command)));
+    assertEquals(first, Files.getLastModifiedTime(temporary.resolve("level-2.done")));
+  }
+
+  @Test
+  void continuesAfterATaskHasFailed() {
+    var command = HERE + "Counts --work-dir " + temporary;
+    Counts.FAILS.set(true);
+    assertRefused(onSpark(command), "the executors lack the class org.example.Missing");
+    assertFalse(Files.exists(temporary.resolve("level-4.done")));
+    var run = onSpark(command);
+    assertTrue(run.out().startsWith("6 states, 5 steps, depth 6"), run.out() + run.err());
+  }
+
+  @Test
+  void refusesTheDirectoryOfAnotherSearch() throws IOException {
+    var directory = " --max-states 1 --work-dir " + temporary;
+    assertEquals(0, onSpark("cancel" + directory).status());
+    assertRefused(onSpark("handover" + directory), "the model is cancel (seed) there");
+    assertRefused(onSpark("cancel --set MaxPins=7" + directory), "MaxPins is");
+    Files.delete(temporary.resolve("search"));
+    assertRefused(onSpark("cancel" + directory), "holds other files");
+  }
+
+  @Test
+  void refusesADamagedLevel() throws IOException {
+    var command = HERE + "Counts --work-dir " + temporary;
+    assertRefused(onSpark(command + " --max-states 2"), "incomplete");
+    try (Stream<Path> files = Files.list(temporary.resolve("level-2"))) {
+      var file = files.findFirst().orElseThrow();
+      byte[] bytes = Files.readAllBytes(file);
+      bytes[bytes.length - 5] ^= 1;
+      Files.write(file, bytes);
+    }
+    assertRefused(onSpark(command), "is damaged");
+  }
+
+  @Test
+  void refusesAClassWhoseStatesCannotBeEncoded() {
+    assertRefused(onSpark(HERE + "Hides"), "it holds a " + HERE + "Opaque");
+  }
+
+  @Test
+  void refusesOptionsThatDoNotApply() {
+    assertRefused(onSpark("cancel --threads 2"), "--threads cannot be combined with --spark");
+    assertRefused(local("cancel --work-dir levels"), "--work-dir requires --spark");
+    assertRefused(local("cancel --spark spark://127.0.0.1:1"), "needs --work-dir");
+  }
+}
