@@ -8,6 +8,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tern.checker.lab.cluster.Blocked;
 import tern.checker.lab.cluster.Cluster;
 import tern.kernel.KillPoint;
@@ -16,8 +17,9 @@ import tern.kernel.KillPoint;
 /// symptom. Its seed fixes its random choices, but not Ceph's timing.
 public final class Scenarios {
   private static final int RANKS = 3;
-  private static final List<String> DIRS = List.of("/a", "/a/b", "/a/b/c", "/a/d", "/e", "/e/f");
-  private static final List<Integer> PAUSES_IN_MILLISECONDS = List.of(0, 0, 10, 100);
+  private static final int MAX_EXPORTS = 200;
+  private static final List<String> DIRS =
+      List.of("/src", "/src/lib", "/src/lib/io", "/src/lib/net", "/doc", "/doc/api", "/out");
   private static final Map<String, Consumer<Scenarios>> SCRIPTS = new LinkedHashMap<>();
 
   static {
@@ -70,20 +72,22 @@ public final class Scenarios {
 
   private void nested() {
     start(0);
-    c.mds("a").move("/a", 1);
-    c.mds("b").move("/a/b", 2);
-    c.mds("c").move("/a/b/c", 0);
-    c.mds("b").move("/a", 2);
-    c.mds("c").move("/a", 0);
+    c.mds("a").move("/src/lib", 2);
+    c.mds("c").move("/src/lib/io", 1);
+    c.mds("a").move("/src", 1);
+    c.mds("c").move("/src/lib", 1);
+    c.mds("b").move("/src", 0);
   }
 
-  /// Stops one or two ranks that own subtrees, and starts rank 1 or 2 again.
+  /// Stops one or two ranks, in two runs of three while exports go on, and starts one again.
   private void stop() {
     start(0);
     exports(12);
-    c.pass(1);
     int left = 1 + random.nextInt(2);
+    boolean quiet = random.nextInt(3) == 0;
+    c.pass(quiet ? 1 : 0);
     c.set("max_mds", left);
+    exports(quiet ? 0 : 20);
     for (int rank = RANKS - 1; rank >= left; rank--) {
       c.awaitState(rank, Cluster.NONE);
     }
@@ -93,48 +97,63 @@ public final class Scenarios {
     exports(6);
   }
 
+  /// Sets four export pins and then removes them, with exports after each change.
   private void pins() {
-    start(1);
-    for (int i = 0; i < 4; i++) {
-      var dir = any(DIRS);
+    start(0);
+    // This client asks a random rank first, which then learns of the new directory by a link.
+    c.client("c1").mount();
+    c.client("c1").call("mkdir", "/new");
+    var dirs = Stream.generate(() -> any(DIRS)).limit(4).toList();
+    for (var dir : dirs) {
       int rank = random.nextInt(RANKS);
       c.client("c1").call("pin", dir, rank);
-      c.within(5, () -> c.holder(rank).owns(dir));
+      exports(3);
+      c.within(3, () -> c.holder(rank).owns(dir));
     }
+    c.pass(1);
+    for (var dir : dirs) {
+      c.client("c1").call("pin", dir, -1);
+      exports(3);
+    }
+    c.until(
+        "the end of a subtree that a pin has made",
+        () -> IntStream.range(0, RANKS).anyMatch(r -> c.holder(r).hasLogged("clear auxsubtree")));
     c.client("c1").call("unmount");
   }
 
+  /// Exports while two clients work. They make directories only in the root and in the leaves,
+  /// since a split would make any other new directory a subtree, which is a departure.
   private void load() {
+    var parents = List.of("", "/src/lib/io", "/doc/api", "/out");
     start(2);
     var clients = List.of(c.client("c1"), c.client("c2"));
-    for (int i = 0; i < 30; i++) {
-      for (var client : clients) {
-        var operation = any(List.of("create", "stat", "unlink", "chmod"));
-        client.begin(
-            operation, any(DIRS) + (operation.equals("chmod") ? "" : "/f" + random.nextInt(2)));
-      }
-      exports(1);
-    }
+    clients.forEach(client -> client.call("start_work", random.nextInt(), DIRS, parents));
+    exports(30);
+    clients.forEach(client -> client.call("stop_work"));
     clients.forEach(client -> client.call("unmount"));
   }
 
-  /// Fails two ranks in turn amid migrations, each at a kill point or by the monitor's decision.
+  /// Twice, exports until a rank dies at a random kill point. Half of the time, the monitor also
+  /// fails a second rank, while migrations wait for the first or while the first recovers.
   private void failures() {
     start(0);
-    for (int i = 0; i < 2; i++) {
+    var points =
+        Stream.of(KillPoint.values()).filter(it -> it != KillPoint.ImportAborting).toList();
+    for (int round = 0; round < 2; round++) {
       int rank = random.nextInt(RANKS);
-      var victim = c.holder(rank);
-      exports(8);
-      if (random.nextInt(3) > 0) {
-        arm(rank, any(List.of(KillPoint.values())));
-        exports(8);
+      var victim = c.holder(rank).name();
+      exports(6);
+      arm(rank, any(points));
+      for (int i = 0; i < MAX_EXPORTS && c.isRunning(victim); i++) {
+        exports(1);
       }
-      c.fail(rank);
-      c.standby();
+      exports(3);
+      replace(rank);
+      if (random.nextBoolean()) {
+        c.within(random.nextInt(2), () -> !c.state(rank).matches(Cluster.NONE + "|replay"));
+        c.fail((rank + 1 + random.nextInt(RANKS - 1)) % RANKS);
+      }
       recover();
-      if (!c.isRunning(victim.name())) {
-        c.diesWith(victim.name(), "mds_kill_");
-      }
     }
     exports(4);
   }
@@ -147,16 +166,18 @@ public final class Scenarios {
     var points =
         point == KillPoint.ImportAborting ? List.of(KillPoint.ExportWarned, point) : List.of(point);
     points.forEach(it -> arm(rankOf(it), it));
-    export(0, "/a", 1);
-    for (var each : points) {
-      int rank = rankOf(each);
-      if (c.diesWith(c.holder(rank).name(), "mds_kill_").isEmpty()) {
-        throw new Blocked("rank %d does not die at its kill point".formatted(rank));
-      }
-      c.fail(rank);
-      c.standby();
-    }
+    export("/a", 1);
+    points.forEach(it -> replace(rankOf(it)));
     recover();
+  }
+
+  /// Waits until a rank has died at its kill point, fails it, and starts a standby.
+  private void replace(int rank) {
+    if (c.diesWith(c.holder(rank).name(), "mds_kill_").isEmpty()) {
+      throw new Blocked("rank %d does not die at its kill point".formatted(rank));
+    }
+    c.fail(rank);
+    c.standby();
   }
 
   private static int rankOf(KillPoint point) {
@@ -182,23 +203,21 @@ public final class Scenarios {
 
   /// Begins exports of random directories to random ranks, without waiting for their ends.
   private void exports(int count) {
-    int ranks = c.state(2).equals(Cluster.NONE) ? 2 : RANKS;
     for (int i = 0; i < count; i++) {
-      var dir = any(DIRS);
-      int distance = 1 + random.nextInt(ranks - 1);
-      IntStream.range(0, ranks)
-          .filter(rank -> c.holder(rank).serves(dir))
-          .findFirst()
-          .ifPresent(rank -> export(rank, dir, (rank + distance) % ranks));
-      LockSupport.parkNanos(any(PAUSES_IN_MILLISECONDS) * 1_000_000L);
+      export(any(DIRS), 1 + random.nextInt(RANKS - 1));
+      LockSupport.parkNanos(Math.max(0, random.nextInt(-80, 80)) * 1_000_000L);
     }
   }
 
-  private void export(int from, String dir, int to) {
+  /// Asks a directory's authority to export it to the rank that is `distance` further on.
+  private void export(String dir, int distance) {
     try {
-      c.holder(from).export(dir, to);
+      IntStream.range(0, RANKS)
+          .filter(rank -> c.holder(rank).serves(dir))
+          .findFirst()
+          .ifPresent(rank -> c.holder(rank).export(dir, (rank + distance) % RANKS));
     } catch (Blocked _) {
-      // A daemon that dies at a kill point does not answer. Any other crash is in the run's result.
+      // A rank that has stopped or died does not answer. A crash is in the run's result.
     }
   }
 

@@ -1,8 +1,12 @@
 """A Ceph client that Tern controls. Each line of input is a JSON array: the name of a method of
 Client, and its arguments. Each line of output is a JSON object with the "value" or the "error"."""
+import contextlib
 import json
+import random
 import sys
+import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 
 import cephfs
 import rados
@@ -13,6 +17,8 @@ class Client:
         self.name = name
         self.cluster = None
         self.fs = None
+        self.worker = None
+        self.stopping = threading.Event()
 
     def connect(self):
         self.cluster = rados.Rados(conffile="", conf={"admin_socket": ""})
@@ -71,6 +77,25 @@ class Client:
 
     def sync(self):
         self.fs.sync_fs()
+
+    def start_work(self, seed, directories, parents):
+        """Makes random requests in the background, at most 20 ms apart, until stop_work.
+        New directories are made in the parents."""
+        self.worker = ThreadPoolExecutor().submit(self.work, random.Random(seed), directories, parents)
+
+    def work(self, choices, directories, parents):
+        while not self.stopping.wait(choices.random() / 50):
+            old = choices.choice(directories)
+            new = "%s/d%d" % (choices.choice(parents), choices.randrange(2))
+            file = "%s/f%d" % (choices.choice([old, old, new]), choices.randrange(2))
+            operation, path = choices.choice([(self.create, file), (self.stat, file), (self.unlink, file),
+                                              (self.chmod, old), (self.mkdir, new)])
+            with contextlib.suppress(cephfs.ObjectNotFound, cephfs.ObjectExists):
+                operation(path)
+
+    def stop_work(self):
+        self.stopping.set()
+        self.worker.result()
 
     def probe(self, path=b"/"):
         """Creates a file in every directory, and returns the number of other files."""
