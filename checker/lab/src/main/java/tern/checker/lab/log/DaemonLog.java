@@ -44,6 +44,7 @@ public final class DaemonLog implements AutoCloseable {
   private int debugMds = -1;
   private boolean debugMs;
   private boolean isLive;
+  private boolean endsLinesWithCr;
   final List<String> notes = new ArrayList<>();
   long shift;
 
@@ -111,6 +112,10 @@ public final class DaemonLog implements AutoCloseable {
     try {
       int length = file.read(buffer, kept);
       block = new String(buffer, 0, kept + Math.max(length, 0), ISO_8859_1);
+      if (number == 0) {
+        endsLinesWithCr = block.indexOf('\n') < 0 && block.indexOf('\r') < block.lastIndexOf('\r');
+      }
+      block = endsLinesWithCr ? block.replace('\r', '\n') : block;
       return length >= 0;
     } catch (IOException _) {
       notes.add("%s is cut off or damaged after line %d".formatted(file.name, number));

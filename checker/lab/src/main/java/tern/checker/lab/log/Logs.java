@@ -41,7 +41,6 @@ public final class Logs implements AutoCloseable {
     for (var path : paths.stream().flatMap(Logs::expand).toList()) {
       var whole = path.toAbsolutePath().normalize();
       if (seen.add(whole)) {
-        size += path.toFile().length();
         rotations
             .computeIfAbsent(
                 ROTATED.matcher(whole.toString()).replaceFirst("$1"), _ -> new ArrayList<>())
@@ -57,11 +56,26 @@ public final class Logs implements AutoCloseable {
       }
     }
     for (var files : rotations.values()) {
-      files.sort(comparingLong(Logs::rotation));
+      files.sort(comparingLong(Logs::rotation).thenComparing(it -> it.name));
+      var notes = new ArrayList<String>();
+      for (int i = files.size() - 1; i > 0; i--) {
+        var first = files.get(i - 1);
+        if (rotation(first) == rotation(files.get(i)) && start(first).equals(start(files.get(i)))) {
+          notes.add("%s is skipped as a copy of %s".formatted(files.remove(i).name, first.name));
+        }
+      }
+      size += files.stream().mapToLong(it -> it.path.toFile().length()).sum();
       daemons.add(new DaemonLog(files));
+      daemons.getLast().notes.addAll(notes);
     }
     if (daemons.size() > 1) {
       alignTimeZones();
+    }
+  }
+
+  private static String start(LogFile file) {
+    try (var again = new LogFile(file.path, _ -> {})) {
+      return again.start();
     }
   }
 
@@ -163,7 +177,8 @@ public final class Logs implements AutoCloseable {
     return daemons;
   }
 
-  /// Returns a line for each file that was cut off, and for each log whose times were shifted.
+  /// Returns a line for each file that was cut off or skipped, and for each log whose times were
+  /// shifted.
   public List<String> notes() {
     return daemons.stream().flatMap(log -> log.notes.stream()).toList();
   }

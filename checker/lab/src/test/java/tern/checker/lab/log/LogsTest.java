@@ -63,6 +63,24 @@ final class LogsTest {
   }
 
   @Test
+  void linesMayEndWithACarriageReturnAlone() throws IOException {
+    var file = write("log", lines(STUCK), line -> line);
+    var expected = report(file);
+    assertEquals(expected, report(Files.writeString(file, String.join("\r", lines(STUCK)))));
+  }
+
+  @Test
+  void aCompressedCopyBesideALogIsSkipped() throws IOException {
+    var file = write("mds.b.log", lines(STUCK), line -> line);
+    var expected = report(directory);
+    var copy = Files.copy(HOME.resolve(STUCK + ".log.xz"), directory.resolve("mds.b.log.xz"));
+    var note = "\n" + copy + " is skipped as a copy of " + file;
+    assertEquals(expected.replace("\nSTUCK", note + "\nSTUCK"), report(directory));
+    write("mds.b.log", List.of("another line"), line -> line);
+    assertEquals(entries(copy).size() + 1, entries(directory).size());
+  }
+
+  @Test
   void theJournalsHeaderCanReplaceCephs() throws IOException {
     var lines =
         lines(STUCK).stream().map(line -> line.replaceAll("(rc\\S+) ", "$1 b10000000 ")).toList();
