@@ -52,15 +52,16 @@ export function free() {
 function protocols() {
   const { place } = state;
   const graph = graphOf(packedOf(place));
-  const current = graph ? named(place) : place.model;
-  const about = graph ? `This page holds ${plural(graph.states.length, 'state')} of ${current}.` : model(place.model)?.purpose ?? '';
+  const ownTree = !graph && /^Shape=\[/m.test(place.set);
+  const current = graph ? named(place) : ownTree ? 'The tree of the trace' : place.model;
+  const about = graph ? `This page holds ${plural(graph.states.length, 'state')} of ${current}.` : model(current)?.purpose ?? '';
   const group = (/** @type {string} */ label, /** @type {string[][]} */ all) => (all.length ? html`<optgroup label=${label}>${all.map(([value, text]) => option(value, text, current))}</optgroup>` : nothing);
   return html`${GRAPHS.length + data.models.length > 1 ? html`<label>Model<select data-key="model" @change=${choose}>
       ${model(current) || GRAPHS.some(it => named(it) === current) ? nothing : option(current, current, current)}
       ${group(data.title || 'From the textbook', GRAPHS.map(it => [named(it), named(it)]))}
       ${group('Ceph: good first models', [...FIRST].filter(([it]) => model(it)))}
       ${group('Ceph: all other models', data.models.filter(it => !FIRST.has(it.name)).map(it => [it.name, `${it.name}: ${it.purpose.replace(/^(.{60}\S*).+/, '$1 …')}`]))}</select></label>` : nothing}
-    <p class="quiet">${about} ${graph ? nothing : html`<code>${place.set}</code>`}</p>`;
+    <p class="quiet">${ownTree ? 'This trace has its own ranks, directories and bounds.' : about} ${graph || ownTree ? nothing : html`<code>${place.set}</code>`}</p>`;
 }
 
 /** @param {Event} event */

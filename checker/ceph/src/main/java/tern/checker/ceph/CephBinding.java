@@ -254,7 +254,8 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
   public CephTrace view(Behaviour behaviour, Ending ending) {
     var traceHead = traceHead();
     var legend = Legend.of(traceHead, file.purpose().replace('\n', ' '), behaviour);
-    return new CephTrace(new Account(traceHead, config, behaviour, legend, ending));
+    return new CephTrace(
+        new Account(traceHead, config, behaviour, legend, Account.cautioned(head, ending)));
   }
 
   @Override

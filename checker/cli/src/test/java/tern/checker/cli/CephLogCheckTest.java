@@ -4,8 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tern.tla.trace.TraceHead;
+import tern.words.format.Account;
+import tern.words.why.Ending;
 import tools.jackson.databind.json.JsonMapper;
 
 final class CephLogCheckTest {
@@ -40,6 +46,15 @@ final class CephLogCheckTest {
     assertTrue(
         validated.out().contains("all allowed by kernel and spec"),
         validated.out() + validated.err());
+  }
+
+  @Test
+  void aViolationInATraceWithItsOwnTreeIsNotClaimedOfCeph() {
+    var head =
+        new TraceHead("handover", "reef", List.of(), new TreeMap<>(Map.of("Shape", "[]")), null);
+    var ending = new Ending(true, "", List.of(), List.of("SessionsAccountedInv"));
+    assertTrue(Account.cautioned(head, ending).lines().getFirst().contains("compares no sessions"));
+    assertEquals(ending, Account.cautioned(TraceHead.of("reef"), ending));
   }
 
   @Test

@@ -59,6 +59,15 @@ public record Account(
     return Optional.ofNullable(head.model()).filter(_ -> !hasOwnTree(head));
   }
 
+  /// Adds a caution to an ending that violates an invariant, if the trace may be a real cluster's.
+  public static Ending cautioned(TraceHead head, Ending ending) {
+    return hasOwnTree(head) && ending.violated().stream().anyMatch(it -> it.endsWith("Inv"))
+        ? ending.with(
+            List.of(
+                "The violation is in the kernel's state. If the trace is from tern ceph log --check, which compares no sessions, caps or locks, the real cluster may not have it."))
+        : ending;
+  }
+
   /// Whether a header spells out a topology, as that of a real cluster's trace does.
   static boolean hasOwnTree(TraceHead head) {
     return head.set().getOrDefault("Shape", "").startsWith("[");
