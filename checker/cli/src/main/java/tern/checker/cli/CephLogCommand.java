@@ -66,7 +66,7 @@ final class CephLogCommand extends Subcommand {
     try (var progress = new Progress();
         var logs = new Logs(files, done -> progress.show(() -> CephInstallCommand.bar(done)))) {
       if (check) {
-        var result = new LogCheck(logs);
+        var result = check(logs);
         progress.clear();
         logs.notes().forEach(line -> note(Plain.of(line)));
         return report(result);
@@ -85,6 +85,15 @@ final class CephLogCommand extends Subcommand {
             progress.clear();
             note(Plain.of(line));
           });
+    }
+  }
+
+  private static LogCheck check(Logs logs) {
+    try {
+      return new LogCheck(logs);
+    } catch (OutOfMemoryError _) {
+      throw new UserError(
+          "out of memory, since --check keeps every step of the logs; enlarge the heap with TERN_OPTS=-Xmx..., or record a shorter run");
     }
   }
 

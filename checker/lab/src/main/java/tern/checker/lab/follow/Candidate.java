@@ -122,6 +122,11 @@ record Candidate(
     return new Candidate(model, cluster, taken, departures, nextUnsent, nextFlying, written);
   }
 
+  Candidate with(Mds m) {
+    return new Candidate(
+        model, cluster(m, cluster.net()), taken, departures, unsent, flying, written);
+  }
+
   Candidate under(Model other) {
     return new Candidate(other, cluster, taken, departures, unsent, flying, written);
   }

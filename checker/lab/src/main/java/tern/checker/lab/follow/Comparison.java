@@ -2,6 +2,7 @@ package tern.checker.lab.follow;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.Vector;
+import io.vavr.control.Option;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -133,6 +134,7 @@ record Comparison(Recording recording, Span span, Set<Departure> allowed) {
   Candidate sends(Candidate start, Vector<Mail> earlier, boolean partial) {
     var unsent = start.unsent();
     var flying = start.flying();
+    var c = start;
     for (var wire : span.sends) {
       var channel =
           unsent.filter(
@@ -142,6 +144,21 @@ record Comparison(Recording recording, Span span, Set<Departure> allowed) {
           wire.says.equals(Wording.EXPIRE)
               ? same.filter(it -> isTrimmedBefore(it, wire))
               : same.take(1);
+      // A look-up of a file also gets the file's dirfrag, where the kernel's ends at its inode.
+      for (var mail : channel) {
+        if (same.isEmpty()
+            && mail.message() instanceof Message.MDiscoverReply reply
+            && wire.says.replace("dir " + reply.want() + ", ", "").equals(Wording.of(reply))
+            && c.mds(r()).holds(reply.want())) {
+          same = Vector.of(mail);
+          c =
+              replica(
+                  c,
+                  wire.at,
+                  "only Ceph replies to a look-up with the dirfrag " + reply.want(),
+                  t -> Discovery.replicateDir(t, reply.want(), wire.peer));
+        }
+      }
       // Ceph also expires files, and asks for the snapshot table outside recoveries.
       if (same.isEmpty()
           && !wire.says.isEmpty()
@@ -160,15 +177,15 @@ record Comparison(Recording recording, Span span, Set<Departure> allowed) {
       unsent = same.foldLeft(unsent, Vector::remove);
       flying = same.isEmpty() ? flying : flying.put(wire, same.map(Mail::message));
     }
-    var c = start.with(unsent.reject(it -> partial && it.from().equals(r())), flying);
+    c = c.with(unsent.reject(it -> partial && it.from().equals(r())), flying);
     var extra = c.unsent().removeAll(earlier).filter(it -> it.from().equals(r()) && !mayFollow(it));
-    if (!extra.isEmpty() && !allowed.contains(Departure.LATE_STEP)) {
+    if (!extra.isEmpty()) {
       throw new Mismatch(
           span.at,
           "only the kernel sends %s to rank %s"
               .formatted(Wording.of(extra.head().message()), extra.head().to()));
     }
-    return extra.isEmpty() ? c : c.correct(Departure.LATE_STEP, span.at, r(), t -> t);
+    return c;
   }
 
   /// Whether a message is from and for the incarnations that the rank knows, or is a reply.
@@ -242,7 +259,16 @@ record Comparison(Recording recording, Span span, Set<Departure> allowed) {
       int nonce = entry.getValue();
       if (!m.holds(d)
           && !trimmed.appendAll(trimmed(Kind.TRIM_DIRFRAG)).append(Dir.NONE).contains(d)) {
-        c = replica(c, span.at, "only Ceph gets a replica of the dirfrag " + d, t -> t);
+        var from = Vector.ofAll(span.cues).headOption().flatMap(it -> Option.of(it.wire));
+        c =
+            replica(
+                c,
+                span.at,
+                "only Ceph gets a replica of the dirfrag " + d,
+                t ->
+                    from.isDefined() && t.mds().inodes().containsKey(d)
+                        ? Discovery.addReplicaDir(t, d, nonce, from.get().peer)
+                        : t);
       } else if (m.holds(d) && m.dirfrag(d).nonce() != nonce) {
         c =
             replica(

@@ -1,19 +1,23 @@
 package tern.checker.lab.follow;
 
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Set;
 
 /// The ways in which Ceph can depart from the kernel without the run being lost. `docs/scope.md`
 /// explains each.
 public enum Departure {
-  STEP_ORDER("Ceph takes a step before a continuation that the kernel must run first"),
   MESSAGE_ORDER("a message overtakes one that the kernel sent earlier"),
   JOURNAL_ORDER("a sync of the journal ends before an earlier sync or entry"),
-  LATE_STEP("Ceph puts off work that the kernel does at once"),
-  EXTRA_TRIM("Ceph drops a replica that the kernel must keep"),
-  EXTRA_REFUSAL("Ceph gives a migration up for a lock or pin that the kernel gets"),
+  LATE_DIRECTORY("Ceph creates this directory only after an export of its ancestor has begun"),
   REPLICA_STATE("a replica, its nonce or its list of holders differs"),
   UNDELIVERED("a running rank never handles a message"),
   OTHER_CRASH("Ceph crashes in a step in which the kernel fails no assertion");
+
+  /// The departures that the search for a span's steps may make.
+  static final Set<Departure> OF_STEPS =
+      Collections.unmodifiableSet(EnumSet.of(MESSAGE_ORDER, JOURNAL_ORDER, REPLICA_STATE));
 
   final String meaning;
 

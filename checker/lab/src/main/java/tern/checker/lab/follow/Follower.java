@@ -4,7 +4,6 @@ import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import io.vavr.control.Option;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,6 +69,7 @@ final class Follower {
       } else if (span.has(Kind.MAP)) {
         publish(span);
       }
+      candidates = candidates.stream().map(c -> recording.late.adjust(c, span)).toList();
       follow(span);
       if (!best().cluster().isAlive()) {
         end = span.owner.crash;
@@ -146,10 +146,10 @@ final class Follower {
     furthest = null;
     var next = search(span, Set.of(), model);
     var exact = furthest;
-    for (var kind : Departure.values()) {
+    for (var kind : Departure.OF_STEPS) {
       next = next.isEmpty() ? search(span, Set.of(kind), model) : next;
     }
-    next = next.isEmpty() ? search(span, EnumSet.allOf(Departure.class), model) : next;
+    next = next.isEmpty() ? search(span, Departure.OF_STEPS, model) : next;
     furthest = exact;
     if (exact != null
         && next.stream().allMatch(c -> c.departures().size() > best().departures().size())) {

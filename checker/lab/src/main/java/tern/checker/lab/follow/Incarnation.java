@@ -23,6 +23,8 @@ final class Incarnation {
   private static final Pattern MESSAGE =
       Pattern.compile(
           "-- \\S+ (?:--> \\[?([^,\\] ]+)\\S* --|<== (\\w+)\\.(\\S+) \\[?([^,\\] ]+)\\S* \\d+ ====) (.*?)(?: v\\d+)? (?:--|====) ");
+  private static final Pattern BETWEEN_RANKS =
+      Pattern.compile(" <== mds| --> .* (?:export|discover|dentry_link|cache_|mds_resolve)");
   private static final Pattern HANDLER = Pattern.compile("mig|migrator|cache|server|table\\w+");
   private static final LineRules<Incarnation> RULES = new LineRules<>();
 
@@ -207,6 +209,9 @@ final class Incarnation {
 
   private void message(Matcher m) {
     if (!m.lookingAt()) {
+      if (BETWEEN_RANKS.matcher(line.text()).find() && span().flaw == null) {
+        span().flaw = new Mismatch(line, "this message's line is cut off or in an unknown format");
+      }
       return;
     }
     var text = m.group(5);

@@ -157,6 +157,12 @@ public final class LogCheck {
     return recording.isReef() ? "reef" : "seed";
   }
 
+  private String notCompared() {
+    int omitted = recording.late.omitted;
+    return NOT_COMPARED
+        + (omitted == 0 ? "" : "; also directories created amid exports (%,d)".formatted(omitted));
+  }
+
   /// Returns the words for a check that an assertion has ended, or else an empty string.
   private String extent() {
     return end == null ? "" : " up to the crash at " + end.place();
@@ -211,7 +217,7 @@ public final class LogCheck {
     lines.add(
         "%,d steps, of which the logs show %,d and imply the others; %d kinds of event confirmed."
             .formatted(run.taken().size(), run.taken().count(Taken::shown), confirmed().size()));
-    lines.add("Not compared: " + NOT_COMPARED + ".");
+    lines.add("Not compared: " + notCompared() + ".");
     return lines;
   }
 
@@ -245,6 +251,6 @@ public final class LogCheck {
       json.put("warning", UNKNOWN_RELEASE);
     }
     confirmed().forEach(json.putArray("confirmed")::add);
-    return json.put("notCompared", NOT_COMPARED);
+    return json.put("notCompared", notCompared());
   }
 }

@@ -16,7 +16,6 @@ import tern.kernel.Event;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.Rank;
-import tern.kernel.cache.Trimming;
 import tern.kernel.cluster.Enabled;
 import tern.kernel.cluster.Network;
 import tern.kernel.journal.Entry;
@@ -72,20 +71,17 @@ record Moves(Recording recording, Span span, Set<Departure> allowed, int epoch) 
   }
 
   private Candidate take(Candidate c, Event event, LogEntry at) {
-    return ready(c, event, at).take(event, true, at);
+    return ready(c, event).take(event, true, at);
   }
 
   /// Takes a step of an anonymous request, which no line shows.
   private Candidate imply(Candidate c, Event event, LogEntry at) {
-    return ready(c, event, at).take(event, false, at);
+    return ready(c, event).take(event, false, at);
   }
 
   /// Takes the steps that must precede an event, but that the log does not show.
-  private Candidate ready(Candidate start, Event event, LogEntry at) {
+  private Candidate ready(Candidate start, Event event) {
     var c = start.mds(r()).draining() ? runQuiet(start, _ -> false) : start;
-    if (c.mds(r()).draining() && allowed.contains(Departure.STEP_ORDER)) {
-      c = c.correct(Departure.STEP_ORDER, at, r(), t -> t.with(m -> m.withDraining(false)));
-    }
     while ((event instanceof Event.Completes || event instanceof Event.ShutdownPass)
         && Enabled.completedBy(c.mds(r()), event).isEmpty()
         && c.can(new Event.JournalSafe(r()))) {
@@ -118,26 +114,16 @@ record Moves(Recording recording, Span span, Set<Departure> allowed, int epoch) 
   private Candidate run(Candidate start, Predicate<Context> wanted, LogEntry at) {
     var c = runQuiet(start, wanted);
     var queue = c.mds(r()).contexts();
-    int i = queue.indexWhere(wanted);
-    if (i < 0 && allowed.contains(Departure.LATE_STEP)) {
-      return c.correct(Departure.LATE_STEP, at, r(), t -> t);
-    } else if (i < 0 || (i > 0 && !allowed.contains(Departure.STEP_ORDER))) {
+    if (!queue.headOption().exists(wanted)) {
       throw new Mismatch(
-          at, "the kernel has not queued this work%s".formatted(i < 0 ? "" : " first"));
-    } else if (i > 0) {
-      c =
-          c.correct(
-              Departure.STEP_ORDER,
-              at,
-              r(),
-              t -> t.with(m -> m.withContexts(queue.removeAt(i).prepend(queue.get(i)))));
+          at, "the kernel has not queued this work" + (queue.exists(wanted) ? " first" : ""));
     }
-    return c.take(Enabled.run(r(), queue.get(i)), true, at);
+    return c.take(Enabled.run(r(), queue.head()), true, at);
   }
 
   private Candidate sync(Candidate start, Dir d, LogEntry at) {
     var event = new Event.ExportGoSynced(r());
-    var c = ready(start, event, at);
+    var c = ready(start, event);
     var journal = c.mds(r()).journal();
     int i = journal.indexWhere(it -> it instanceof Entry.ExportGo go && go.dir().equals(d));
     if (i > 0 && !allowed.contains(Departure.JOURNAL_ORDER)) {
@@ -170,7 +156,7 @@ record Moves(Recording recording, Span span, Set<Departure> allowed, int epoch) 
     for (var message : messages) {
       var event = Enabled.deliveries(r(), from, message).head();
       // A reply can overtake the map that its sender has seen.
-      c = ready(see(c, r(), message.epoch()), event, cue.at);
+      c = ready(see(c, r(), message.epoch()), event);
       while (!Network.channel(c.cluster().net(), from, r()).headOption().forAll(message::equals)) {
         var drop = new Event.DropStale(r(), from);
         if (!c.can(drop) && !allowed.contains(Departure.MESSAGE_ORDER)) {
@@ -237,15 +223,7 @@ record Moves(Recording recording, Span span, Set<Departure> allowed, int epoch) 
         start.mds(r).state() == MdsMap.State.STOPPING
             ? inode ? new Event.ShutdownTrimInode(r, d) : new Event.ShutdownTrimDirfrag(r, d)
             : inode ? new Event.TrimInode(r, d) : new Event.TrimDirfrag(r, d);
-    var c = ready(start, event, at);
-    boolean isReplica = !c.mds(r).cache().get(d).exists(it -> it.auth());
-    return allowed.contains(Departure.EXTRA_TRIM) && isReplica && !c.can(event)
-        ? c.correct(
-            Departure.EXTRA_TRIM,
-            at,
-            r,
-            t -> inode ? Trimming.trimInodeNow(t, d) : Trimming.trimDirfragNow(t, d))
-        : c.take(event, true, at);
+    return take(start, event, at);
   }
 
   private Candidate retry(Candidate start, Cue cue, Dir d) {
@@ -257,7 +235,7 @@ record Moves(Recording recording, Span span, Set<Departure> allowed, int epoch) 
     if (m.contexts().exists(wanted) || peers.isEmpty()) {
       return run(start, wanted, cue.at);
     }
-    return requests().stalls(cue.attempts.getFirst().outcome)
+    return cue.attempts.getFirst().outcome == Span.Outcome.AWAITS_LOCK
         ? start
         : imply(start, new Event.ScatterAcked(r(), d, peers.head()), cue.at);
   }
@@ -284,6 +262,6 @@ record Moves(Recording recording, Span span, Set<Departure> allowed, int epoch) 
   }
 
   Requests requests() {
-    return new Requests(recording, r(), allowed);
+    return new Requests(recording, r());
   }
 }

@@ -44,6 +44,7 @@ final class Recording {
   final Map<String, Dir> dirs = new HashMap<>(Map.of("0x1", Dir.ROOT));
 
   final List<Span> spans = new ArrayList<>();
+  final LateDirs late = new LateDirs();
   final MapHistory maps;
   final String version;
   private final Map<String, String> paths = new HashMap<>();
@@ -63,6 +64,7 @@ final class Recording {
     }
     version = incarnations.getFirst().line.log().version();
     maps = new MapHistory(incarnations, NEEDS);
+    late.select(this);
     pair();
     order();
   }
@@ -140,6 +142,7 @@ final class Recording {
       moved = dirs.containsValue(dir) && !dirs.containsKey(print.id()) && !print.id().endsWith("*");
       dirs.put(print.id(), dir);
     }
+    late.mention(dir(print.id()), line);
     if (dirs.containsKey(print.id()) && (moved || print.id().endsWith("*"))) {
       throw new UserError(
           "%s: %s is %s, and --check cannot follow that, because the kernel's tree is constant"

@@ -2,20 +2,17 @@ package tern.checker.lab.follow;
 
 import io.vavr.collection.Vector;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import tern.checker.lab.follow.Span.Cue;
 import tern.checker.lab.follow.Span.Outcome;
-import tern.checker.lab.log.LogEntry;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.Rank;
-import tern.kernel.exporting.Cancel;
 import tern.kernel.exporting.Export;
 
 /// The kernel's anonymous requests at one rank, which stand for all that delays or refuses a
 /// migration in Ceph.
-record Requests(Recording recording, Rank r, Set<Departure> allowed) {
+record Requests(Recording recording, Rank r) {
   /// Starts the requests that will delay the exports of a later cue, as far as they can start yet.
   Candidate prepare(Candidate start, Cue cue) {
     var c = start;
@@ -26,10 +23,11 @@ record Requests(Recording recording, Rank r, Set<Departure> allowed) {
       } else if (attempt.outcome == Outcome.AWAITS_PIN) {
         c =
             Vector.ofAll(attempt.remotePins)
-                .foldLeft(c, (x, ino) -> lock(x, Vector.of(recording.dir(ino)), cue.at));
+                .foldLeft(c, (x, ino) -> lock(x, Vector.of(recording.dir(ino))));
       }
       for (var peer : List.of(attempt.lockPeer, r)) {
-        if (stalls(attempt.outcome) && c.mds(r).remoteRequests().unanswered(d).isEmpty()) {
+        if (attempt.outcome == Outcome.AWAITS_LOCK
+            && c.mds(r).remoteRequests().unanswered(d).isEmpty()) {
           c = c.infer(new Event.ScatterLock(r, d, peer));
         }
       }
@@ -40,38 +38,21 @@ record Requests(Recording recording, Rank r, Set<Departure> allowed) {
   /// Starts a request that holds a lock for which a later cue gives up its migration.
   Candidate refuse(Candidate c, Cue cue) {
     var busy = recording.dir(cue.busy);
-    return busy.equals(Dir.NONE)
-        ? c
-        : lock(c, c.model().rules().tree().path(busy).reverse(), cue.at);
+    return busy.equals(Dir.NONE) ? c : lock(c, c.model().rules().tree().path(busy).reverse());
   }
 
   /// Has a request hold the first of some locks that it can take.
-  private Candidate lock(Candidate start, Vector<Dir> dirs, LogEntry at) {
+  private Candidate lock(Candidate start, Vector<Dir> dirs) {
     Predicate<Candidate> holds = c -> dirs.exists(c.mds(r).locked()::containsKey);
-    var c = dirs.foldLeft(start, (x, d) -> holds.test(x) ? x : x.infer(new Event.TakeLock(r, d)));
-    return holds.test(c) || !allowed.contains(Departure.EXTRA_REFUSAL)
-        ? c
-        : c.correct(
-            Departure.EXTRA_REFUSAL,
-            at,
-            r,
-            t -> t.with(m -> m.withLocked(m.locked().put(dirs.head(), false))));
-  }
-
-  boolean stalls(Outcome outcome) {
-    return outcome == Outcome.AWAITS_LOCK
-        || (outcome == Outcome.ENDS && allowed.contains(Departure.EXTRA_REFUSAL));
+    return dirs.foldLeft(start, (x, d) -> holds.test(x) ? x : x.infer(new Event.TakeLock(r, d)));
   }
 
   /// Checks that each export of a cue is still in LOCKING exactly if Ceph's is.
-  Candidate confirm(Candidate start, Cue cue) {
-    var c = start;
+  Candidate confirm(Candidate c, Cue cue) {
     for (var attempt : Vector.ofAll(cue.attempts).reverse().distinctBy(it -> it.ino)) {
       var d = recording.dir(attempt.ino);
       boolean waits = c.mds(r).exports().get(d).exists(Export.Locking.class::isInstance);
-      if (waits && attempt.outcome == Outcome.ENDS && allowed.contains(Departure.EXTRA_REFUSAL)) {
-        c = c.correct(Departure.EXTRA_REFUSAL, cue.at, r, t -> Cancel.exportTryCancel(t, d, true));
-      } else if (waits == (attempt.outcome == Outcome.GOES || attempt.outcome == Outcome.ENDS)) {
+      if (waits == (attempt.outcome == Outcome.GOES || attempt.outcome == Outcome.ENDS)) {
         throw new Mismatch(
             cue.at,
             "the export of %s stays in LOCKING only in %s"

@@ -7,29 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static tern.checker.lab.follow.RecordedLogs.named;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tern.checker.lab.log.Logs;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
 import tern.tla.UserError;
 
 /// Makes one change to an exact log for each comparison.
-final class EditedLogsTest {
+final class EditedLogsTest extends LogCheckCase {
   private static final String PACIFIC = "pacific-kill-import-10";
   private static final String LATER = "2026-12-26T18:58:52.000+0000 7f9f7a14f6c0  1 mds.c ";
-
-  @TempDir private Path directory = Path.of("");
-
-  private void assertSays(String verdict, String text, RecordedLogs logs) {
-    var check = logs.check(directory);
-    var report = String.join("\n", check.text());
-    assertEquals(verdict, check.verdict(), report);
-    assertTrue(report.contains(text), report);
-  }
 
   private static List<String> lines(RecordedLogs logs, String daemon) {
     return requireNonNull(logs.files().get("mds." + daemon + ".log"));
@@ -158,6 +147,16 @@ final class EditedLogsTest {
     assertSays("exact", "Tern knows only", named("reef-kill").replace("18\\.2\\.7", "19.2.1"));
     assertTrue(
         edit("c", it -> it.replace("18.2.7", "16.2.15")).check(directory).json().has("warning"));
+  }
+
+  @Test
+  void aMessageThatCannotBeReadIsReportedWithItsLine() {
+    for (var arrow : List.of("-->", "<==")) {
+      assertSays(
+          "lost",
+          "cut off or in an unknown format",
+          edit("b", it -> it.replaceFirst("( " + arrow + " .* export_\\w+\\(0x).*", "$1")));
+    }
   }
 
   @Test

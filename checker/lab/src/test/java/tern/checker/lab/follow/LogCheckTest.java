@@ -7,24 +7,13 @@ import static tern.checker.lab.follow.RecordedLogs.named;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tern.checker.model.Installation;
 import tern.tla.UserError;
 
-final class LogCheckTest {
-  @TempDir private Path directory = Path.of("");
-
-  private void assertSays(String verdict, String text, RecordedLogs logs) {
-    var check = logs.check(directory);
-    var report = String.join("\n", check.text());
-    assertEquals(verdict, check.verdict(), report);
-    assertTrue(report.contains(text), report);
-  }
-
+final class LogCheckTest extends LogCheckCase {
   private void assertRefused(String text, RecordedLogs logs) {
     var message =
         String.valueOf(assertThrows(UserError.class, () -> logs.check(directory)).getMessage());
@@ -37,7 +26,13 @@ final class LogCheckTest {
             "nautilus-stop", List.of("ShutdownPass", "PublishStarting", "ShutdownTrimDirfrag"),
             "pacific-kill-import-10", List.of("Halt", "HandleResolve", "HandleCacheRejoinAck"),
             "reef-failures", List.of("HandleExportCancel", "HandleTableQuery"),
-            "reef-pins", List.of("PinSubtree", "ExportSessionsFlushed"))
+            "reef-pins",
+                List.of(
+                    "PinSubtree",
+                    "UnpinSubtree",
+                    "SendDentryLink",
+                    "HandleDentryLink",
+                    "LookUpDirfrag"))
         .forEach((name, events) -> {
           var check = named(name).check(directory);
           assertTrue(check.isExact(), name + check.text());
@@ -54,6 +49,22 @@ final class LogCheckTest {
     assertEquals("followed", json.path("verdict").asString());
     assertEquals(List.of("message-order"), json.path("departures").findValuesAsString("name"));
     assertTrue(json.path("accepted").asInt() < json.path("steps").asInt());
+  }
+
+  @Test
+  void aDirectoryThatIsCreatedAmidExportsAndALookUpOfAFileAreDepartures() {
+    var json = named("reef-mkdirs").check(directory).json();
+    assertEquals("followed", json.path("verdict").asString(), json.toString());
+    assertEquals(
+        List.of("late-directory", "replica-state"),
+        json.path("departures").findValuesAsString("name").stream().distinct().toList());
+  }
+
+  @Test
+  void anAssertionThatCephAndTheKernelFailInOneStepEndsTheCheck() {
+    var check = named("pacific-failures").check(directory);
+    assertTrue(check.text().getFirst().startsWith("exact up to the crash at "));
+    assertEquals("OpenSnaprealmsRejoinDone", check.json().path("assertion").asString());
   }
 
   @Test
