@@ -1,6 +1,7 @@
 package tern.checker.spark;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ public final class Launch {
   private static Path unpackSpec() throws IOException {
     var jar = Launch.class.getProtectionDomain().getCodeSource().getLocation();
     var home = Cleanup.temporaryDirectory();
-    try (var zip = FileSystems.newFileSystem(Path.of(java.net.URI.create(jar.toString())));
+    try (var zip = FileSystems.newFileSystem(Path.of(URI.create(jar.toString())));
         var files = Files.walk(zip.getPath("spec"))) {
       for (var file : files.toList()) {
         Files.copy(file, home.resolve(file.toString()));

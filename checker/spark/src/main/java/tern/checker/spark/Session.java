@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import org.apache.hadoop.util.ShutdownHookManager;
 import org.apache.logging.log4j.Level;
 import org.apache.logging.log4j.core.config.Configurator;
+import org.apache.spark.SparkConf;
 import org.apache.spark.SparkException;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,7 @@ final class Session {
       return current;
     }
     if (!Boolean.getBoolean(DEBUG)) {
+      new SparkConf(false).initializeLogIfNecessary(false, true); // or Spark would reset the levels
       Configurator.setAllLevels("", Level.OFF);
     }
     var conf = Master.settings(master);
