@@ -136,6 +136,25 @@ final class LauncherTest {
   }
 
   @Test
+  void theJarForSparkIsBuiltOnlyForExploreAndFuzzOnSpark() throws Exception {
+    for (var name : List.of("spec/a.tla", "checker/spark/pom.xml", "checker/spark/src/main/A")) {
+      script(home().resolve(name).toString(), "");
+    }
+    run();
+    var target = home().resolve("checker/spark/target");
+    script("bin/mvn", "mkdir -p '%s/home/jars'; touch '%1$s/tern-spark.jar'".formatted(target));
+    script("jdk/bin/java", "[[ $* == *SparkSubmit* ]] && echo Spark || echo plain");
+    assertEquals(new Outcome(0, "plain\n", ""), outcome(start("fuzz", "cancel")));
+    assertEquals(new Outcome(0, "plain\n", ""), outcome(start("check", "--spark", "local")));
+    assertEquals(
+        new Outcome(
+            0, "Spark\n", "building Tern for Spark (the first build downloads 220 MB) ...\n"),
+        outcome(start("fuzz", "cancel", "--spark", "local")));
+    assertEquals(
+        new Outcome(0, "Spark\n", ""), outcome(start("--debug", "explore", "--spark=local")));
+  }
+
+  @Test
   void thePageIsBuiltWhenItIsAskedForAndOutOfDate() throws Exception {
     for (var name :
         List.of(
