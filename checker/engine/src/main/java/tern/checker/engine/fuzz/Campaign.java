@@ -104,6 +104,7 @@ public final class Campaign {
     boolean stuck = subject.steps() == 0 && subject.calm() < 0;
     addHits(List.of());
     var late = plan.clock();
+    long begin = System.nanoTime();
     if (directory != null) {
       load(directory);
       replayMore(FIRST_REPLAY, late);
@@ -116,7 +117,7 @@ public final class Campaign {
         if (remote == null) {
           round(pool, size, late);
         } else {
-          replayed = remote.run(fuzzers.getFirst());
+          replayed = remote.run(fuzzers.getFirst(), begin);
         }
         shareNovelStates();
         boolean last = events() >= plan.events();

@@ -22,7 +22,6 @@ final class RemoteRounds {
   private final Subject subject;
   private final Plan plan;
   private final SplittableRandom seeds;
-  private final long begin = System.nanoTime();
 
   /// The names of the steps that have been replayed on `subject`.
   private final Set<String> replayed = new HashSet<>();
@@ -37,8 +36,10 @@ final class RemoteRounds {
   }
 
   /// Runs a round, and adds its results to `total` as if that fuzzer had taken the steps. Returns
-  /// the number of steps in a batch.
-  int run(Fuzzer total) {
+  /// the number of steps in a batch of the next round.
+  ///
+  /// @param begin the value of [System#nanoTime] at the start of the campaign
+  int run(Fuzzer total, long begin) {
     var time = plan.time().minus(Duration.ofNanos(System.nanoTime() - begin));
     long events = Math.min(plan.events() - total.events, (long) size * plan.threads());
     var batches = new ArrayList<Batch>();
