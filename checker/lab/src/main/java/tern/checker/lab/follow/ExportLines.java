@@ -83,6 +83,13 @@ final class ExportLines {
     endAttempt();
   }
 
+  /// Notes that the daemon dies in the current attempt, which therefore waits for no lock.
+  void crashInAttempt() {
+    if (attempt != null && attempt.outcome == Outcome.AWAITS_LOCK) {
+      attempt.outcome = Outcome.GOES;
+    }
+  }
+
   private void begin(Matcher m) {
     log.span();
     peers.put(log.ino, rank(m.group(m.group(1) == null ? 2 : 1)));

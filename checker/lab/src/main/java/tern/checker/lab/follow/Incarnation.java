@@ -153,6 +153,9 @@ final class Incarnation {
   void read(LogEntry next, @Nullable DirPrint dirfrag) {
     if (report.size() < REPORT_LINES && isOfCrash(next)) {
       report.add(next.text());
+      if (next.text().contains("Migrator::dispatch_export_dir(")) {
+        exports.crashInAttempt();
+      }
     }
     if (crash != null) {
       return;

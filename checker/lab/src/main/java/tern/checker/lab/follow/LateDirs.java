@@ -15,14 +15,17 @@ import tern.kernel.cluster.Cluster;
 /// constant, so they would migrate before they exist. Such a directory is left out, like a file. If
 /// it later holds the root of a subtree, it is instead a departure.
 final class LateDirs {
-  /// The first line of each directory, and after [#select] of each late one in the tree.
+  /// The line that creates each directory, and after [#select] of each late one in the tree.
   private final Map<Dir, LogEntry> created = new TreeMap<>();
 
   /// The number of directories that are left out.
   int omitted;
 
+  /// Notes a line that prints a dirfrag. A mkdir first marks it dirty as it links it into the tree.
   void mention(Dir d, LogEntry line) {
-    created.merge(d, line, (one, other) -> one.micros() <= other.micros() ? one : other);
+    if (line.text().contains(" _mark_dirty ")) {
+      created.merge(d, line, (one, other) -> one.micros() <= other.micros() ? one : other);
+    }
   }
 
   /// Finds the late directories, and removes those that hold no subtree root from the recording.
@@ -35,8 +38,6 @@ final class LateDirs {
       }
     }
     roots.remove(Dir.NONE);
-    // The first line of a mkdir marks the new dirfrag dirty.
-    created.values().removeIf(line -> !line.text().contains(" _mark_dirty "));
     created
         .entrySet()
         .removeIf(it ->

@@ -262,6 +262,6 @@ record Moves(Recording recording, Span span, Set<Departure> allowed, int epoch) 
   }
 
   Requests requests() {
-    return new Requests(recording, r());
+    return new Requests(recording, r(), allowed.contains(Departure.SHARED_LOCK));
   }
 }

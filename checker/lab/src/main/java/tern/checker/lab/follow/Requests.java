@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import tern.checker.lab.follow.Span.Cue;
 import tern.checker.lab.follow.Span.Outcome;
+import tern.checker.lab.log.LogEntry;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.Rank;
@@ -12,7 +13,9 @@ import tern.kernel.exporting.Export;
 
 /// The kernel's anonymous requests at one rank, which stand for all that delays or refuses a
 /// migration in Ceph.
-record Requests(Recording recording, Rank r) {
+///
+/// @param shares whether a request may share a lock with a migration, as a departure
+record Requests(Recording recording, Rank r, boolean shares) {
   /// Starts the requests that will delay the exports of a later cue, as far as they can start yet.
   Candidate prepare(Candidate start, Cue cue) {
     var c = start;
@@ -21,9 +24,9 @@ record Requests(Recording recording, Rank r) {
       if (attempt.outcome == Outcome.GOES && attempt.freezesLate) {
         c = c.infer(new Event.AuthPin(r, d));
       } else if (attempt.outcome == Outcome.AWAITS_PIN) {
-        c =
-            Vector.ofAll(attempt.remotePins)
-                .foldLeft(c, (x, ino) -> lock(x, Vector.of(recording.dir(ino))));
+        for (var ino : attempt.remotePins) {
+          c = lockReplica(c, recording.dir(ino), cue.at);
+        }
       }
       for (var peer : List.of(attempt.lockPeer, r)) {
         if (attempt.outcome == Outcome.AWAITS_LOCK
@@ -39,6 +42,15 @@ record Requests(Recording recording, Rank r) {
   Candidate refuse(Candidate c, Cue cue) {
     var busy = recording.dir(cue.busy);
     return busy.equals(Dir.NONE) ? c : lock(c, c.model().rules().tree().path(busy).reverse());
+  }
+
+  /// Has a request hold the lock of a replica, which makes an export ask for a remote auth pin.
+  private Candidate lockReplica(Candidate start, Dir d, LogEntry at) {
+    var c = lock(start, Vector.of(d));
+    return shares && c.mds(r).inodes().containsKey(d) && !c.mds(r).locked().containsKey(d)
+        ? c.correct(
+            Departure.SHARED_LOCK, at, r, t -> t.with(m -> m.withLocked(m.locked().put(d, false))))
+        : c;
   }
 
   /// Has a request hold the first of some locks that it can take.
