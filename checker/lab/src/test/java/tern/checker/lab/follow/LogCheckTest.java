@@ -25,6 +25,7 @@ final class LogCheckTest extends LogCheckCase {
     Map.of(
             "nautilus-stop", List.of("ShutdownPass", "PublishStarting", "ShutdownTrimDirfrag"),
             "pacific-kill-import-10", List.of("Halt", "HandleResolve", "HandleCacheRejoinAck"),
+            "pacific-kill-export-1", List.of("DispatchExportDir", "Halt"),
             "reef-failures", List.of("HandleExportCancel", "HandleTableQuery"),
             "reef-pins",
                 List.of(
@@ -65,6 +66,11 @@ final class LogCheckTest extends LogCheckCase {
     var check = named("pacific-failures").check(directory);
     assertTrue(check.text().getFirst().startsWith("exact up to the crash at "));
     assertEquals("OpenSnaprealmsRejoinDone", check.json().path("assertion").asString());
+  }
+
+  @Test
+  void aLockThatANestedExportSharesIsADeparture() {
+    assertSays("followed", "shared-lock: the export of /src", named("reef-shared-lock"));
   }
 
   @Test

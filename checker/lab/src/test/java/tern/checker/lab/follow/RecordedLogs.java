@@ -15,8 +15,8 @@ import tern.checker.lab.log.Logs;
 import tern.checker.model.Installation;
 
 /// Logs that `tern ceph record` wrote, without many lines that the check does not read. Each
-/// directory names the release and the scenario. `reef-load` and `reef-mkdirs` end early; the
-/// clients of the latter also make directories outside the leaves.
+/// directory names the release, and the scenario or its point of interest. `reef-load`,
+/// `reef-mkdirs` and `reef-shared-lock` end early.
 ///
 /// @param files the lines of each daemon's log, which a test may change
 record RecordedLogs(SortedMap<String, List<String>> files) {
