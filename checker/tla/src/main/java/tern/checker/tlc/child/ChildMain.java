@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.rmi.server.RMISocketFactory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,6 +33,7 @@ public final class ChildMain {
     // Standard output is reserved for frames.
     System.setOut(new Console());
     System.setIn(InputStream.nullInputStream());
+    RMISocketFactory.setSocketFactory(new LoopbackSockets());
     // A signal to the process group also ends this JVM, so clean up in that case too.
     Runtime.getRuntime().addShutdownHook(new Thread(ChildMain::deleteDirectory, "delete"));
     // TLC exits by itself after some errors.
