@@ -8,6 +8,7 @@ import java.util.Set;
 /// The ways in which Ceph can depart from the kernel without the run being lost. `docs/scope.md`
 /// explains each.
 public enum Departure {
+  STEP_ORDER("Ceph handles a message before a continuation that the kernel must run first"),
   MESSAGE_ORDER("a message overtakes one that the kernel sent earlier"),
   JOURNAL_ORDER("a sync of the journal ends before an earlier sync or entry"),
   SHARED_LOCK("an export needs a lock that only a migration holds in the kernel"),
@@ -19,7 +20,7 @@ public enum Departure {
   /// The departures that the search for a span's steps may make.
   static final Set<Departure> OF_STEPS =
       Collections.unmodifiableSet(
-          EnumSet.of(MESSAGE_ORDER, JOURNAL_ORDER, SHARED_LOCK, REPLICA_STATE));
+          EnumSet.of(STEP_ORDER, MESSAGE_ORDER, JOURNAL_ORDER, SHARED_LOCK, REPLICA_STATE));
 
   final String meaning;
 

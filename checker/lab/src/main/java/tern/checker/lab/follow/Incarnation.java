@@ -50,7 +50,8 @@ final class Incarnation {
         "handle_discover mds\\.\\d+ wants basedir",
         (it, _) -> it.inDiscover(wire -> wire.wantsBaseDir = true));
     RULES.on(
-        "dentry .* dne, returning null in", (it, _) -> it.inDiscover(wire -> wire.missing = true));
+        "handle_discover added dentry \\[dentry .*/(.*?) \\[\\S+\\] auth\\S* NULL ",
+        (it, m) -> it.inDiscover(wire -> wire.missing = m.group(1)));
     RULES.on(
         "handle_discover added (dir|inode) \\[\\w+ (\\w+)",
         (it, m) -> it.replicas.add(m.group(1) + " " + m.group(2)));

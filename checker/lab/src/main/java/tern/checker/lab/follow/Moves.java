@@ -157,6 +157,9 @@ record Moves(Recording recording, Span span, Set<Departure> allowed, int epoch) 
       var event = Enabled.deliveries(r(), from, message).head();
       // A reply can overtake the map that its sender has seen.
       c = ready(see(c, r(), message.epoch()), event);
+      if (c.mds(r()).draining() && allowed.contains(Departure.STEP_ORDER)) {
+        c = c.correct(Departure.STEP_ORDER, cue.at, r(), t -> t.with(m -> m.withDraining(false)));
+      }
       while (!Network.channel(c.cluster().net(), from, r()).headOption().forAll(message::equals)) {
         var drop = new Event.DropStale(r(), from);
         if (!c.can(drop) && !allowed.contains(Departure.MESSAGE_ORDER)) {
@@ -193,11 +196,13 @@ record Moves(Recording recording, Span span, Set<Departure> allowed, int epoch) 
       return start;
     }
     var event = Enabled.map(start.mds(r()), k);
-    var c = start;
-    for (int n =
-            start.mds(r()).halted() ? new Replay(recording, span.owner).survivors(start, at) : 0;
-        n > 0;
-        n--) {
+    boolean boots = start.mds(r()).halted();
+    var replay = new Replay(recording, span.owner, allowed.contains(Departure.JOURNAL_ORDER));
+    var c =
+        boots && replay.anyOrder()
+            ? start.correct(Departure.JOURNAL_ORDER, at, r(), t -> t)
+            : start;
+    for (int n = boots ? replay.survivors(start, at) : 0; n > 0; n--) {
       c = c.take(new Event.SurviveJournal(r()), false, at);
     }
     return take(c, trims ? trimming(event, at) : event, at);

@@ -8,7 +8,9 @@ import tern.kernel.journal.Entry;
 
 /// Compares the migration entries that an incarnation replays with its rank's journal in the
 /// kernel.
-record Replay(Recording recording, Incarnation log) {
+///
+/// @param anyOrder whether the same entries may be in another order, as a departure
+record Replay(Recording recording, Incarnation log, boolean anyOrder) {
   /// Returns how many of the dead rank's pending entries are durable. Throws a [Mismatch] unless a
   /// finished replay is the end of the kernel's journal; earlier segments may have expired.
   int survivors(Candidate c, LogEntry at) {
@@ -23,14 +25,18 @@ record Replay(Recording recording, Incarnation log) {
     return Vector.rangeClosed(0, pending.size())
         .findLast(n -> {
           var last = words(pending.take(n));
-          return replayed.endsWith(last)
-              && (!finished || written.appendAll(last).endsWith(replayed));
+          return endsWith(replayed, last)
+              && (!finished || endsWith(written.appendAll(last), replayed));
         })
         .getOrElseThrow(() ->
             new Mismatch(
                 at,
                 "the replay after this line has %s, but the kernel's journal has %s and then, pending, %s"
                     .formatted(replayed.asJava(), written.asJava(), words(pending).asJava())));
+  }
+
+  private boolean endsWith(Vector<String> all, Vector<String> end) {
+    return anyOrder ? all.takeRight(end.size()).sorted().equals(end.sorted()) : all.endsWith(end);
   }
 
   private static Vector<String> words(Vector<Entry> entries) {

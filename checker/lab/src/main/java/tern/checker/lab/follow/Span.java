@@ -123,10 +123,11 @@ final class Span {
 
     Rank peer = Rank.NONE;
 
-    /// Whether a discover asks for its base dirfrag, and whether its name does not exist yet.
+    /// Whether a discover asks for its base dirfrag.
     boolean wantsBaseDir;
 
-    boolean missing;
+    /// The name on a discover's path that does not exist, or an empty string.
+    String missing = "";
 
     Wire(String from, String to, String text, LogEntry at) {
       this.from = from;

@@ -69,12 +69,12 @@ final class Wording {
           requests.contains(words[1].replaceFirst("\\.\\d+$", "")) ? "request " + words[2] : "";
       case String _ when dir == null -> "";
       case "dentry_link" -> {
-        var child = below(dir, wire.text.replaceFirst("\\S+ (.*)\\)", "$1"));
+        var child = below(dir, wire.text.replaceFirst("\\S+ (.*)\\)", "$1"), "");
         yield child.equals(dir) ? "" : type + " " + child;
       }
       case "discover" -> {
         var name = wire.text.replaceFirst("\\S+ \\S+ (.*)\\)", "$1");
-        var want = wire.twin != null && wire.twin.missing ? dir : below(dir, name);
+        var want = below(dir, name, wire.twin == null ? "" : wire.twin.missing);
         discovers.put(wire.from + " " + words[1], wire);
         boolean forFile = want.equals(dir) && !name.isEmpty();
         yield opening || (forFile && !(wire.twin != null && wire.twin.wantsBaseDir))
@@ -95,12 +95,12 @@ final class Wording {
     };
   }
 
-  /// Returns the deepest directory on a path from `base`.
-  private Dir below(Dir base, String path) {
+  /// Returns the deepest directory on a path from `base`, before the name `missing`.
+  private Dir below(Dir base, String path, String missing) {
     var dir = base;
     for (var name : path.split("/", -1)) {
       var next = new Dir((dir.equals(Dir.ROOT) ? "" : dir.path()) + "/" + Recording.escaped(name));
-      if (!paths.contains(next)) {
+      if (!paths.contains(next) || name.equals(missing)) {
         break;
       }
       dir = next;

@@ -74,6 +74,16 @@ final class LogCheckTest extends LogCheckCase {
   }
 
   @Test
+  void aMessageThatPrecedesQueuedContinuationsIsADeparture() {
+    assertSays("followed", "step-order: ", named("reef-step-order"));
+  }
+
+  @Test
+  void aReplayInAnotherOrderIsADeparture() {
+    assertSays("followed", "journal-order: the replay", named("pacific-replay-order"));
+  }
+
+  @Test
   void aDifferentNonceIsADeparture() {
     assertSays(
         "followed",

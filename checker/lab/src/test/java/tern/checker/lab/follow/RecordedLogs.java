@@ -16,7 +16,7 @@ import tern.checker.model.Installation;
 
 /// Logs that `tern ceph record` wrote, without many lines that the check does not read. Each
 /// directory names the release, and the scenario or its point of interest. `reef-load`,
-/// `reef-mkdirs` and `reef-shared-lock` end early.
+/// `reef-mkdirs`, `reef-shared-lock` and `reef-step-order` end early.
 ///
 /// @param files the lines of each daemon's log, which a test may change
 record RecordedLogs(SortedMap<String, List<String>> files) {
