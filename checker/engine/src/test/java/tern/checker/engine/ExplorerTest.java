@@ -166,6 +166,7 @@ class ExplorerTest {
   @Test
   void aLimitOnTheHeapEndsIt() {
     var runtime = Runtime.getRuntime();
+    System.gc(); // the garbage of earlier tests would raise the limit
     long heap = runtime.totalMemory() - runtime.freeMemory() + (24 << 20);
     var limits = new Limits(1 << 28, Duration.ofMinutes(2), heap);
     var graph = explore(Counters.of(9, 50), 2, limits, List.of());
