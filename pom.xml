@@ -248,8 +248,9 @@
           <argLine>-Xmx4g -XX:+UseParallelGC ${tests.compiler}</argLine>
           <systemPropertyVariables>
             <tern.home>${maven.multiModuleProjectDirectory}</tern.home>
-            <!-- Tests start TLC for small models. It then needs no optimising compiler, and sizes its tables by a smaller heap. -->
-            <tern.tlc.options>-XX:CompileThresholdScaling=1 -XX:TieredStopAtLevel=1 -XX:MaxRAM=2g</tern.tlc.options>
+            <!-- Tests start TLC for small models. It then needs no optimising compiler, and sizes its tables by a smaller heap.
+                 It starts sooner without the flight recorder, whose option would print a warning. -->
+            <tern.tlc.options>-XX:CompileThresholdScaling=1 -XX:TieredStopAtLevel=1 -XX:MaxRAM=2g -XX:-PrintWarnings -XX:-FlightRecorder</tern.tlc.options>
             <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
           </systemPropertyVariables>
           <!-- Methods run concurrently only with @Execution(CONCURRENT). -->

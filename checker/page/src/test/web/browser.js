@@ -3,8 +3,11 @@ import assert from 'node:assert/strict';
 import { execSync } from 'node:child_process';
 import { chromium } from 'playwright-core';
 
+/** The headless shell comes first, because it needs about half the processor time of the whole browser. */
+const NAMES = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome'];
+
 export const launch = () => chromium.launch({
-  executablePath: process.env.CHROMIUM ?? execSync('command -v chromium || command -v chromium-browser || command -v google-chrome').toString().trim(),
+  executablePath: process.env.CHROMIUM ?? execSync(NAMES.map(name => `command -v ${name}`).join(' || ')).toString().trim(),
 });
 
 /** Opens an address in a new tab, and passes the tab to `use`. */

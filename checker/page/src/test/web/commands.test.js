@@ -14,8 +14,8 @@ const cwd = mkdtempSync(join(tmpdir(), 'tern-'));
 after(() => browser.close());
 after(() => rmSync(cwd, { recursive: true }));
 
-/** An environment in which Tern prints as on a terminal and does not open a real browser. */
-const env = { TERN: home('checker/tern'), ...process.env, TERN_OPTS: '-Dtern.paper=100', BROWSER: 'true' };
+/** An environment in which Tern prints as on a terminal and does not open a real browser. Its commands end before the optimising compiler pays off. */
+const env = { TERN: home('checker/tern'), ...process.env, TERN_OPTS: '-Dtern.paper=100 -XX:TieredStopAtLevel=1', BROWSER: 'true' };
 
 function tern(words, expected) {
   const { stdout, stderr } = spawnSync('bash', ['-c', `"$TERN" ${words}`], { cwd, env, encoding: 'utf8' });
