@@ -78,7 +78,8 @@ public final class Commentary {
 
   /// Returns the node that took a step. The candidates are, in order of preference: the first node
   /// whose state changed, the sender of a new message, the node at which the event happened, and
-  /// the monitor.
+  /// the monitor. A step that only spends budget thus falls to the monitor, unless the trace names
+  /// its action.
   private static Node actor(Cluster before, Cluster after, DeliveryLog.Delivery delivery) {
     var nodes = Node.all(before);
     Predicate<Node> changed =
@@ -96,7 +97,9 @@ public final class Commentary {
 
   private static List<String> changes(Cluster before, Cluster after, Node actor) {
     if (actor.isMonitor()) {
-      return List.of(Words.map(after.monitor().map()));
+      return before.monitor().equals(after.monitor())
+          ? List.of()
+          : List.of(Words.map(after.monitor().map()));
     }
     return actor.isClient()
         ? ClientChanges.between(actor.clientState(before), actor.clientState(after))

@@ -10,10 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -141,6 +143,20 @@ final class TraceProperties {
     }
   }
 
+  @Example
+  void anUnnamedStepThatOnlySpendsBudgetChangesNothing() {
+    var walk =
+        IntStream.range(0, 1_000)
+            .mapToObj(seed -> Walk.of(MACHINES.get(2), 25, new Random(seed)))
+            .filter(it -> Story.of(it.behaviour()).scenes().stream().anyMatch(this::isUnheardSnapshot))
+            .findFirst();
+    aStoryNeedsNoActionNames(walk.orElseThrow());
+  }
+
+  private boolean isUnheardSnapshot(Scene scene) {
+    return scene.title().startsWith("SendSnapUpdate") && scene.sent().isEmpty();
+  }
+
   /// Checks that actions deduced from the states alone are correct, and that every step is
   /// described.
   @Property(tries = 25)
@@ -163,7 +179,10 @@ final class TraceProperties {
       assertTrue(
           deduced.equals(scene.title()) || deduced.startsWith("("), deduced + " " + scene.title());
       assertEquals(Node.at(steps.get(i).event()), scene.actor());
-      assertEquals(scene.actor(), nameless.get(i).actor());
+      // Nothing in the states tells which node took a step that only spends budget.
+      if (scene.arrival() != null || !scene.changes().equals(List.of(Story.NOTHING))) {
+        assertEquals(scene.actor(), nameless.get(i).actor());
+      }
       assertEquals(scene.changes(), nameless.get(i).changes());
       assertTrue(
           scene.changes().stream().noneMatch(line -> line.contains(" vs ")), scene.toString());
