@@ -26,9 +26,8 @@ final class PagedArray<T> {
   @Nullable T get(int index) {
     @Nullable Object[][] pages = this.pages;
     int page = index >>> PAGE_BITS;
-    return page < pages.length && pages[page] != null
-        ? (T) VALUE.getAcquire(pages[page], index & (PAGE - 1))
-        : null;
+    var values = page < pages.length ? pages[page] : null;
+    return values == null ? null : (T) VALUE.getAcquire(values, index & (PAGE - 1));
   }
 
   void set(int index, T value) {
@@ -77,9 +76,7 @@ final class PagedArray<T> {
       pages = Arrays.copyOf(pages, Math.max(2 * pages.length, page + 1));
     }
     if (pages[page] == null) {
-      var longer = pages.clone();
-      longer[page] = new Object[PAGE];
-      pages = longer;
+      pages[page] = new Object[PAGE]; // needs no safe publication, since it holds only nulls
     }
     return pages[page];
   }

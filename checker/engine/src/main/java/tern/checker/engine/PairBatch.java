@@ -10,9 +10,8 @@ final class PairBatch {
   /// The result of the lookup: the id of each pair in `wanted`.
   final int[] found = new int[MAX];
 
-  /// Scratch space in which a lookup verifies its matches. The table's hash index gives a possible
-  /// id for each pair in `wanted`. This array receives the pair that really has that id, so that
-  /// the two pairs can be compared.
+  /// Scratch space for a lookup. It holds the hashes of the pairs in `wanted`, for which the index
+  /// gives possible ids, and then the pairs that really have those ids.
   final long[] there = new long[MAX];
 
   int size;

@@ -3,6 +3,7 @@ package tern.checker.engine;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /// The hash index of a [PairTable], with linear probing. The high half of a pair's hash selects a
 /// segment, and the low half a slot. Probing wraps around within the segment, which is far too long
@@ -26,6 +27,10 @@ final class PairIndex {
   final int idMask;
   private final int[][] segments;
 
+  /// The segment, if there is just one. Most tables are small, and selecting a segment would take a
+  /// large part of their lookups' time.
+  private final int @Nullable [] only;
+
   PairIndex(int segmentLength) {
     this(segmentLength, new int[1][MIN_SLOTS]);
   }
@@ -33,12 +38,13 @@ final class PairIndex {
   private PairIndex(int segmentLength, int[][] segments) {
     this.segmentLength = segmentLength;
     this.segments = segments;
+    this.only = segments.length == 1 ? segments[0] : null;
     this.capacity = segments[0].length / 4 * 3 * segments.length;
     this.idMask = -1 >>> Integer.numberOfLeadingZeros(capacity);
   }
 
   int[] segment(long hash) {
-    return segments[(int) (((hash >>> 32) * segments.length) >>> 32)];
+    return only != null ? only : segments[(int) (((hash >>> 32) * segments.length) >>> 32)];
   }
 
   /// Returns the entry in a slot of a segment, or 0. The slot's number wraps around.
@@ -50,14 +56,23 @@ final class PairIndex {
     return ((entry ^ (int) hash) & ~idMask) == 0;
   }
 
-  /// Returns the id of the first pair that may have the given hash, or [PairTable#ABSENT].
-  ///
-  /// @param entry the content of the first slot to probe, which the caller has already read
-  int candidate(long hash, int entry) {
-    for (int slot = (int) hash; entry != 0 && !hasTag(entry, hash); ) {
-      entry = entry(segment(hash), ++slot);
+  /// For each of the first `size` hashes, writes to `ids` the id of the first pair that may have
+  /// it, or [PairTable#ABSENT]. The first loop has no branch that depends on a slot, so that the CPU
+  /// can overlap its cache misses.
+  void candidates(long[] hashes, int size, int[] ids) {
+    for (int i = 0; i < size; i++) {
+      int[] slots = segment(hashes[i]);
+      ids[i] = slots[(int) hashes[i] & (slots.length - 1)];
     }
-    return entry & idMask;
+    for (int i = 0; i < size; i++) {
+      int entry = ids[i];
+      for (int slot = (int) hashes[i]; entry != 0 && !hasTag(entry, hashes[i]); ) {
+        int[] slots = segment(hashes[i]);
+        entry = slots[++slot & (slots.length - 1)];
+      }
+      ids[i] = entry & idMask;
+    }
+    VarHandle.acquireFence(); // pairs with the release in `enter`
   }
 
   /// Adds the id of a pair with the given hash. One thread at a time may add.

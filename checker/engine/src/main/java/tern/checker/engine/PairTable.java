@@ -93,16 +93,16 @@ final class PairTable {
     long[] wanted = batch.wanted;
     int[] found = batch.found;
     long[] there = batch.there;
-    for (int i = 0; i < batch.size; i++) {
-      long hash = hash(wanted[i]);
-      found[i] = PairIndex.entry(table.segment(hash), (int) hash);
+    int size = batch.size;
+    for (int i = 0; i < size; i++) {
+      there[i] = hash(wanted[i]);
     }
-    for (int i = 0; i < batch.size; i++) {
-      found[i] = table.candidate(hash(wanted[i]), found[i]);
+    table.candidates(there, size, found);
+    for (int i = 0; i < size; i++) {
       there[i] = pairs.get(found[i]);
     }
     boolean hasGrown = table != index;
-    for (int i = 0; i < batch.size; i++) {
+    for (int i = 0; i < size; i++) {
       if (hasGrown || (found[i] != ABSENT && there[i] != wanted[i])) {
         found[i] = find(wanted[i]);
       }
