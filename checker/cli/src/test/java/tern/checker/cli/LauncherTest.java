@@ -69,6 +69,10 @@ final class LauncherTest {
   }
 
   private Process start(String... words) throws IOException {
+    return launcher(words).start();
+  }
+
+  private ProcessBuilder launcher(String... words) {
     var command = new ArrayList<>(List.of("bash", home().resolve("checker/tern").toString()));
     command.addAll(List.of(words));
     var builder = new ProcessBuilder(command);
@@ -76,7 +80,7 @@ final class LauncherTest {
     environment.put("JAVA_HOME", directory.resolve("jdk").toString());
     environment.put("PATH", directory.resolve("bin") + ":" + environment.get("PATH"));
     environment.put("LC_ALL", "C");
-    return builder.start();
+    return builder;
   }
 
   private Outcome run() throws Exception {
@@ -245,16 +249,25 @@ final class LauncherTest {
   @Test
   void anOptionThatJavaDoesNotKnowIsBadInput() throws Exception {
     script("jdk/bin/java", "[[ $* == -Xfoo* ]] && echo 'Unrecognized option: -Xfoo' && exit 1");
-    var builder = new ProcessBuilder("bash", home().resolve("checker/tern").toString(), "version");
-    builder.environment().put("JAVA_HOME", directory.resolve("jdk").toString());
-    builder.environment().put("TERN_OPTS", "-Xfoo");
-    builder.environment().merge("PATH", directory.resolve("bin") + ":", (path, bin) -> bin + path);
     assertEquals(
         new Outcome(
             2,
             "",
             "building Tern (first use) ...\ntern: TERN_OPTS=-Xfoo: Unrecognized option: -Xfoo\n"),
-        outcome(builder.start()));
+        withOptions("-Xfoo"));
+  }
+
+  @Test
+  void theUsersCollectorReplacesTheDefault() throws Exception {
+    script("jdk/bin/java", "printf '%s\\n' \"$@\" | grep 'GC$' || true");
+    assertEquals("-XX:+UseParallelGC\n", withOptions("-Xss8m").out());
+    assertEquals("-XX:+UseSerialGC\n", withOptions("-XX:+UseSerialGC -Xss8m").out());
+  }
+
+  private Outcome withOptions(String options) throws Exception {
+    var builder = launcher("version");
+    builder.environment().put("TERN_OPTS", options);
+    return outcome(builder.start());
   }
 
   @Test
