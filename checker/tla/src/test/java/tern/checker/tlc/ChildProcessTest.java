@@ -10,12 +10,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import tern.checker.tlc.child.ChildMain;
 import tern.checker.tlc.wire.Fault.Kind;
 
@@ -62,6 +67,43 @@ final class ChildProcessTest {
       assertFalse(child.isAlive());
       assertFalse(Files.exists(directory));
     }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aChildListensOnLoopbackOnly() throws InterruptedException, IOException {
+    try (TlcRun run = running()) {
+      var addresses = listeningAddresses(child(ProcessHandle.current()));
+      run.cancel();
+      assertFalse(addresses.isEmpty());
+      // Linux prints 127.0.0.1 in the machine's byte order, for IPv6 sockets after a prefix.
+      assertTrue(
+          addresses.stream().allMatch(it -> it.matches(".*(0100007F|7F000001):.*")),
+          addresses.toString());
+    }
+  }
+
+  private static List<String> listeningAddresses(ProcessHandle process) throws IOException {
+    var proc = Path.of("/proc", String.valueOf(process.pid()));
+    var open = new HashSet<String>();
+    try (var descriptors = Files.newDirectoryStream(proc.resolve("fd"))) {
+      for (var descriptor : descriptors) {
+        try {
+          open.add(Files.readSymbolicLink(descriptor).toString());
+        } catch (NoSuchFileException closed) {
+          // TLC opens and closes files as it runs.
+        }
+      }
+    }
+    var sockets = new ArrayList<>(Files.readAllLines(proc.resolve("net/tcp")));
+    if (Files.exists(proc.resolve("net/tcp6"))) {
+      sockets.addAll(Files.readAllLines(proc.resolve("net/tcp6")));
+    }
+    return sockets.stream()
+        .map(line -> line.strip().split(" +", -1))
+        .filter(row -> row[3].equals("0A") && open.contains("socket:[" + row[9] + "]"))
+        .map(row -> row[1])
+        .toList();
   }
 
   @Test
