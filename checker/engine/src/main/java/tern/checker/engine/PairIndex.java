@@ -57,8 +57,8 @@ final class PairIndex {
   }
 
   /// For each of the first `size` hashes, writes to `ids` the id of the first pair that may have
-  /// it, or [PairTable#ABSENT]. The first loop has no branch that depends on a slot, so that the CPU
-  /// can overlap its cache misses.
+  /// it, or [PairTable#ABSENT]. The first loop has no branch that depends on a slot, so that the
+  /// CPU can overlap its cache misses.
   void candidates(long[] hashes, int size, int[] ids) {
     for (int i = 0; i < size; i++) {
       int[] slots = segment(hashes[i]);

@@ -6,8 +6,11 @@ import tern.checker.cli.SparkCommands;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.fuzz.Batch;
+import tern.checker.userclass.ClassBinding;
+import tern.harness.ActorSystem;
 import tern.harness.Fault;
 import tern.tla.Progress;
+import tern.tla.UserError;
 
 /// Provides this module's services to the command line.
 public final class Commands implements SparkCommands {
@@ -22,6 +25,12 @@ public final class Commands implements SparkCommands {
   @Override
   public <S, E> StateGraph<S, E> explore(
       String master, Binding<S, ?, E> binding, String directory, Limits limits, Progress progress) {
+    if (binding instanceof ClassBinding own
+        && own.symmetry()
+        && own.system() instanceof ActorSystem) {
+      throw new UserError(
+          "--symmetry for actors does not run on Spark, since every process would hold every state; leave out --symmetry or --spark");
+    }
     return new Search<>(Session.of(master), binding, directory).run(limits, progress);
   }
 }

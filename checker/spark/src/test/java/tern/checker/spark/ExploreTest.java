@@ -12,19 +12,23 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.hadoop.conf.Configuration;
 import org.apache.spark.TaskContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tern.checker.cli.ModelOptions;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.Step;
 import tern.harness.Promises;
 import tern.harness.Property;
 import tern.harness.StateMachine;
+import tern.harness.Symmetric;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -75,6 +79,33 @@ final class ExploreTest {
           Property.noDeadlock(),
           Property.sometimes("Three", bag -> bag.items.size() == 3),
           Property.sometimes("Nine", bag -> bag.items.contains(9)));
+    }
+  }
+
+  record Pair(int left, int right) {}
+
+  /// Two interchangeable counters, which may drift too far apart.
+  public record Dials() implements StateMachine<Pair, String>, Promises<Pair>, Symmetric<Pair> {
+    @Override
+    public Pair initial() {
+      return new Pair(0, 0);
+    }
+
+    @Override
+    public List<Step<Pair, String>> steps(Pair it) {
+      return List.of(
+          new Step<>("Turn", new Pair((it.left + 1) % 5, it.right)),
+          new Step<>("Turn", new Pair(it.left, (it.right + 1) % 5)));
+    }
+
+    @Override
+    public Pair representative(Pair it) {
+      return new Pair(Math.min(it.left, it.right), Math.max(it.left, it.right));
+    }
+
+    @Override
+    public List<Property<Pair>> properties() {
+      return List.of(Property.always("Close", it -> Math.abs(it.left - it.right) < 3));
     }
   }
 
@@ -149,7 +180,13 @@ final class ExploreTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"cancel", HERE + "Bags", "paxos --set skipsFirstPhase=true"})
+  @ValueSource(
+      strings = {
+        "cancel",
+        HERE + "Bags",
+        "paxos --set skipsFirstPhase=true",
+        HERE + "Dials --symmetry"
+      })
   void givesTheLocalCountsViolationsAndLengthsOfTraces(String model) {
     var expected = local(model + " --json");
     var actual = onSpark(model + " --json");
@@ -200,6 +237,28 @@ final class ExploreTest {
   }
 
   @Test
+  void refusesTheDirectoryOfAnotherVersion() {
+    var identity = Identity.of(ModelOptions.with("cancel", new TreeMap<>()));
+    identity.replace("the version of Tern", "0-old");
+    new WorkDirectory(temporary.toString(), new Configuration()).open(identity);
+    assertRefused(onSpark("cancel --work-dir " + temporary), "the version of Tern is 0-old there");
+  }
+
+  @Test
+  void continuesAfterTheDiskWasFull() {
+    var hadoop = Session.of("local[2]").context().hadoopConfiguration();
+    hadoop.set("fs.small.impl", SmallDisk.class.getName());
+    var command = HERE + "Bags --json --work-dir small://" + temporary;
+    for (int files : new int[] {0, 1, 1, 4, 3}) {
+      SmallDisk.ROOM.set(files);
+      assertRefused(onSpark(command), temporary + ": No space left on device");
+    }
+    assertTrue(Files.exists(temporary.resolve("level-1.done")));
+    SmallDisk.ROOM.set(Integer.MAX_VALUE);
+    assertEquals(comparable(local(HERE + "Bags --json")), comparable(onSpark(command)));
+  }
+
+  @Test
   void refusesADamagedLevel() throws IOException {
     var command = HERE + "Counts --work-dir " + temporary;
     assertRefused(onSpark(command + " --max-states 2"), "incomplete");
@@ -220,6 +279,7 @@ final class ExploreTest {
   @Test
   void refusesOptionsThatDoNotApply() {
     assertRefused(onSpark("cancel --threads 2"), "--threads cannot be combined with --spark");
+    assertRefused(onSpark("paxos --symmetry"), "--symmetry for actors does not run on Spark");
     assertRefused(local("cancel --work-dir levels"), "--work-dir requires --spark");
     assertRefused(local("cancel --spark spark://127.0.0.1:1"), "needs --work-dir");
   }

@@ -148,7 +148,8 @@ final class TraceProperties {
     var walk =
         IntStream.range(0, 1_000)
             .mapToObj(seed -> Walk.of(MACHINES.get(2), 25, new Random(seed)))
-            .filter(it -> Story.of(it.behaviour()).scenes().stream().anyMatch(this::isUnheardSnapshot))
+            .filter(
+                it -> Story.of(it.behaviour()).scenes().stream().anyMatch(this::isUnheardSnapshot))
             .findFirst();
     aStoryNeedsNoActionNames(walk.orElseThrow());
   }
