@@ -25,6 +25,8 @@
         <include>checker/*/src/main/java/**</include>
         <include>checker/examples/src/**</include>
         <include>checker/lab/src/main/resources/**/ceph.conf</include>
+        <include>checker/lab/src/test/resources/logs/warned-stopped/*</include>
+        <include>checker/lab/src/test/resources/recorded/nautilus-stop/*</include>
         <include>checker/page/src/main/lessons/**</include>
         <include>checker/ceph/src/test/java/tern/checker/spec/**</include>
         <include>checker/ceph/src/test/resources/traces/cancel-*.ndjson</include>

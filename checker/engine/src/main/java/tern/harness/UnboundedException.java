@@ -9,7 +9,7 @@ public final class UnboundedException extends RuntimeException {
 
   UnboundedException(long states, Limits limits) {
     super(
-        "the search is incomplete after %,d states (limits: %,d states, %d s and the heap); bound values that keep growing, such as counters and lists, or raise the limits"
+        "the search is incomplete after expanding %,d states (limits: %,d states, %d s and the heap); bound values that keep growing, such as counters and lists, or raise the limits"
             .formatted(states, limits.states(), limits.time().toSeconds()));
   }
 }

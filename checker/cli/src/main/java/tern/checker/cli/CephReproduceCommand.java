@@ -126,9 +126,8 @@ final class CephReproduceCommand extends Subcommand {
   }
 
   private static String noPlan(String finding) {
-    return "%1$s has no plan for real Ceph; tern findings %1$s shows it in the model"
-            .formatted(finding)
-        + Plans.whyNoPlan(finding).map(". "::concat).orElse("");
+    return "%1$s has no plan for real Ceph. %2$sTo see it in the model, run tern findings %1$s"
+        .formatted(finding, Plans.whyNoPlan(finding).map(reason -> reason + " ").orElse(""));
   }
 
   private void printWrapped(String text) {

@@ -96,7 +96,7 @@ final class CheckCommand extends BindingCommand {
       description =
           "Check only the variant PROTOCOL: "
               + ModelOptions.PROTOCOLS
-              + " (default: 'seed' and 'sound', and with --all also 'reef' for the small models; "
+              + " (default: 'seed' and 'sound', and with --all also 'reef' where the manifest has it; "
               + "only 'seed' if --repair is given).")
   private @Nullable Protocol protocol;
 

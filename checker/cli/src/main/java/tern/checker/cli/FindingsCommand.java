@@ -34,11 +34,11 @@ import tern.tla.trace.TraceHead;
 import tern.words.why.Endings;
 
 /// The command `tern findings`, which lists, shows or regenerates the counterexamples found in the
-/// model of Ceph Nautilus.
+/// model of Ceph.
 @Command(
     name = "findings",
     description = {
-      "Lists the bugs found in the model of Ceph Nautilus, or shows one.",
+      "Lists the bugs found in the model of Ceph, or shows one.",
       "Each such bug is called a finding. The list groups the findings by their evidence on real"
           + " Ceph (see tern ceph reproduce), and then by likelihood in production, as estimated by"
           + " a language model. The command then replays each finding's trace, and checks that each"

@@ -84,7 +84,7 @@ final class ManualTest {
         Page.all().stream()
             .flatMap(page -> ShownCommand.on(page).stream())
             .flatMap(command -> command.arguments().stream())
-            .filter(word -> word.matches("(spec|checker)/.*\\.\\w+"))
+            .filter(word -> word.matches("(spec|checker)/.*\\.\\w+|checker/.*/resources/.*"))
             .map(Path::of);
     assertEquals(
         List.of(),

@@ -39,7 +39,7 @@ public final class FindingsList {
   public static List<String> of(Findings findings) {
     var list = new FindingsList(findings.all());
     list.add(
-        "Findings are bugs in Tern's model of subtree migration in Ceph Nautilus. They are grouped"
+        "Findings are bugs in Tern's model of subtree migration in Ceph. They are grouped"
             + " by their evidence on unmodified Ceph, and then by likelihood in production. Each"
             + " line gives the finding, the Ceph component, and the symptom that an operator would"
             + " see.",
