@@ -11,7 +11,7 @@
   </parent>
   <artifactId>engine</artifactId>
   <name>Tern engine</name>
-  <description>A model checker and fuzzer for any protocol of pure state machines and channels; depends only on the JDK</description>
+  <description>A model checker and fuzzer for any protocol of pure state machines and channels; needs only the JDK at run time</description>
 
   <properties>
     <!-- A user's project may still be on Java 21. -->

@@ -40,9 +40,9 @@ public final class BuiltPage {
     var built = home.resolve("checker/page/target/page");
     if (!Files.isRegularFile(built.resolve(FILE))) {
       throw new UserError(
-          "the browser page was not found in "
-              + home
-              + "; in a clone, run checker/tern page to build it");
+          Files.isDirectory(home.resolve("checker/page"))
+              ? "the browser page is not built; run checker/tern page in " + home
+              : "this copy of Tern does not contain the browser page; use checker/tern in a clone");
     }
     return built;
   }
