@@ -12,6 +12,7 @@ public enum Departure {
   MESSAGE_ORDER("a message overtakes one that the kernel sent earlier"),
   JOURNAL_ORDER("a sync of the journal ends before an earlier sync or entry"),
   SHARED_LOCK("an export needs a lock that only a migration holds in the kernel"),
+  CHANGED_PIN("an export pin that was set during the run forbids the rest of a split export"),
   LATE_DIRECTORY("Ceph creates this directory only after an export of its ancestor has begun"),
   REPLICA_STATE("a replica, its nonce or its list of holders differs"),
   UNDELIVERED("a running rank never handles a message"),
@@ -20,7 +21,8 @@ public enum Departure {
   /// The departures that the search for a span's steps may make.
   static final Set<Departure> OF_STEPS =
       Collections.unmodifiableSet(
-          EnumSet.of(STEP_ORDER, MESSAGE_ORDER, JOURNAL_ORDER, SHARED_LOCK, REPLICA_STATE));
+          EnumSet.of(
+              STEP_ORDER, MESSAGE_ORDER, JOURNAL_ORDER, SHARED_LOCK, CHANGED_PIN, REPLICA_STATE));
 
   final String meaning;
 

@@ -40,6 +40,7 @@ final class ExportLines {
     RULES.on("sub \\[dir ", (it, _) -> it.part());
     RULES.on("child_export_finish requeue", (it, _) -> it.requeued.add(it.log.ino));
     RULES.on("nicely exporting to", (it, _) -> it.dequeue());
+    RULES.on("(?:Cannot export to .*: )?dir is export pinned", (it, _) -> it.refuseForPin());
     RULES.on("export_try_cancel \\[", (it, _) -> it.cancel());
     RULES.on("(export_dir )?couldn't acquire all needed locks, failing", (it, _) -> it.busy());
     RULES.on("_freeze_tree \\[.*,head\\] auth", (it, _) -> it.freeze());
@@ -58,6 +59,9 @@ final class ExportLines {
 
   /// The directories whose export the kernel begins by itself: the parts of a split, and its rest.
   private final Set<String> automatic = new HashSet<>();
+
+  /// The directory whose export was last taken from the queue.
+  private String dequeued = "";
 
   private @Nullable Attempt attempt;
   private Rank peerOfSplit = Rank.NONE;
@@ -97,8 +101,15 @@ final class ExportLines {
 
   private void dequeue() {
     log.span();
+    dequeued = log.ino;
     if (requeued.remove(log.ino)) {
       automatic.add(log.ino);
+    }
+  }
+
+  private void refuseForPin() {
+    if (automatic.remove(dequeued)) {
+      log.span().pinned.put(dequeued, log.line);
     }
   }
 

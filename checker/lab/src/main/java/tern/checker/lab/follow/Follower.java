@@ -214,7 +214,8 @@ final class Follower {
     var cues = Vector.ofAll(span.cues).filter(recording::concerns);
     var done = new ArrayList<Candidate>();
     for (var start : candidates) {
-      Map<Vector<Cue>, List<Candidate>> layer = Map.of(cues, List.of(start.under(rules)));
+      Map<Vector<Cue>, List<Candidate>> layer =
+          Map.of(cues, List.of(moves.dropPinned(start.under(rules))));
       for (int depth = 0; depth < cues.size(); depth++) {
         layer = advance(layer, depth, moves, comparison);
       }

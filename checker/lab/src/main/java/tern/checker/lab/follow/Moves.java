@@ -19,6 +19,8 @@ import tern.kernel.Rank;
 import tern.kernel.cluster.Enabled;
 import tern.kernel.cluster.Network;
 import tern.kernel.journal.Entry;
+import tern.kernel.queue.ExportBase;
+import tern.kernel.queue.ExportQueue;
 
 /// The kernel's events for the cues of one span.
 ///
@@ -64,6 +66,37 @@ record Moves(Recording recording, Span span, Set<Departure> allowed, int epoch) 
       case FREEZE -> List.of(c -> unpin(c, d, at));
       case SEND -> List.of(c -> c, c -> send(c, requireNonNull(cue.wire)));
     };
+  }
+
+  /// Keeps the kernel from exporting the rest of a split directory, if an export pin forbids that
+  /// in Ceph. The kernel's pins forbid exports only if they are part of the topology.
+  Candidate dropPinned(Candidate start) {
+    var c = start;
+    if (allowed.contains(Departure.CHANGED_PIN)) {
+      for (var refusal : span.pinned.entrySet()) {
+        var queue = withoutRest(c.mds(r()).exportQueue(), recording.dir(refusal.getKey()));
+        c =
+            c.correct(
+                Departure.CHANGED_PIN,
+                refusal.getValue(),
+                r(),
+                t -> t.with(m -> m.withExportQueue(queue)));
+      }
+    }
+    return c;
+  }
+
+  private static ExportQueue withoutRest(ExportQueue q, Dir d) {
+    // The rest of a split is not queued if the split belongs to an earlier generation of the queue.
+    var splits =
+        q.splits()
+            .mapValues(it ->
+                it.dir().equals(d)
+                    ? new ExportBase(d, it.dest(), it.pending(), q.gen() - 1, false)
+                    : it);
+    var entries = q.entries().reject(it -> it.dir().equals(d));
+    return new ExportQueue(
+        entries, q.gen(), q.locking(), q.exporting(), q.maxSize(), q.sizes(), q.parents(), splits);
   }
 
   private List<UnaryOperator<Candidate>> only(Event event, LogEntry at) {

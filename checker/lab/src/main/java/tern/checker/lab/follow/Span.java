@@ -151,6 +151,10 @@ final class Span {
   /// The directories whose exports have begun to flush client sessions.
   final Set<String> flushes = new TreeSet<>();
 
+  /// For each split directory whose rest Ceph refuses to export because of an export pin, the line
+  /// that says so.
+  final java.util.Map<String, LogEntry> pinned = new HashMap<>();
+
   /// The authority of each subtree root at the end of the span.
   Map<String, String> subtrees;
 

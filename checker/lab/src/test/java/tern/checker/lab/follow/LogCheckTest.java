@@ -79,6 +79,22 @@ final class LogCheckTest extends LogCheckCase {
   }
 
   @Test
+  void anExportPinThatForbidsTheRestOfASplitIsADeparture() {
+    var text = "changed-pin: only the kernel sends export_discover /src to rank 1";
+    assertSays("followed", text, named("pacific-changed-pin"));
+    // Nautilus does not name the directory.
+    assertSays(
+        "followed",
+        text,
+        named("pacific-changed-pin")
+            .replace("export_dir Cannot export to .*: (dir is export pinned)", "$1"));
+    assertSays(
+        "lost",
+        "export_discover /src",
+        named("pacific-changed-pin").replace(".*dir is export pinned", ""));
+  }
+
+  @Test
   void aReplayInAnotherOrderIsADeparture() {
     assertSays("followed", "journal-order: the replay", named("pacific-replay-order"));
   }

@@ -15,8 +15,8 @@ import tern.checker.lab.log.Logs;
 import tern.checker.model.Installation;
 
 /// Logs that `tern ceph record` wrote, without many lines that the check does not read. Each
-/// directory names the release, and the scenario or its point of interest. `reef-load`,
-/// `reef-mkdirs`, `reef-shared-lock` and `reef-step-order` end early.
+/// directory names the release, and the scenario or its point of interest. `pacific-changed-pin`,
+/// `reef-load`, `reef-mkdirs`, `reef-shared-lock` and `reef-step-order` end early.
 ///
 /// @param files the lines of each daemon's log, which a test may change
 record RecordedLogs(SortedMap<String, List<String>> files) {
