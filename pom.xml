@@ -38,10 +38,22 @@
     <lombok.version>1.18.48</lombok.version>
     <!-- `-Dmaven.javadoc.skip=false` adds a Javadoc jar beside each jar, as .ci/run does. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- Tests with this tag run only in the profile of the same name. -->
+    <!-- Plain `mvn verify` leaves out the tests with this tag, and the next three parts. `-Pfull` adds them all. -->
     <excludedGroups>exhaustive</excludedGroups>
-    <!-- The tests of most modules end before the optimising compiler pays off. -->
+    <page.skip>true</page.skip>
+    <browser.skip>true</browser.skip>
+    <distribution.skip>true</distribution.skip>
+    <!-- The phase in which old class files are deleted. Maven would take them for up to date, and skip the lint. -->
+    <relint.phase>none</relint.phase>
+    <lint.javac>-Xlint:all,-processing,-classfile,-requires-automatic</lint.javac>
+    <!-- NullAway over all that is @NullMarked, picocli sets some fields, and no kernel result may be dropped. -->
+    <lint.error-prone>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec -XepOpt:CheckReturnValue:Packages=tern.kernel</lint.error-prone>
+    <!-- Most tests end before the optimising compiler pays off. Modules with long exhaustive tests use the second option. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
+    <tests.long-compiler>-XX:TieredStopAtLevel=1</tests.long-compiler>
+    <!-- The time limits of one JUnit test, and of a module in seconds. jqwik has no limit of its own. -->
+    <tests.timeout>10m</tests.timeout>
+    <surefire.timeout>2400</surefire.timeout>
     <!-- Whether the test classes of a module run concurrently. -->
     <tests.classes>same_thread</tests.classes>
     <!-- `-Djava21=JDK/bin/java` runs the tests of the modules for Java 21 on that JVM, as .ci/run does. -->
@@ -201,8 +213,39 @@
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseParallelGC</arg>
             <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
+            <!-- Error Prone needs the rest. -->
+            <arg>-XDcompilePolicy=simple</arg>
+            <arg>--should-stop=ifError=FLOW</arg>
+            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
           </compilerArgs>
         </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>relint</id>
+            <phase>${relint.phase}</phase>
+            <goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset><directory>${project.build.outputDirectory}</directory></fileset>
+                <fileset><directory>${project.build.testOutputDirectory}</directory></fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <!-- Sources and Javadoc beside each jar, for whoever programs against it. -->
       <plugin>
@@ -246,7 +289,10 @@
           <jvm>${tests.jvm}</jvm>
           <!-- One fork: with more, Surefire loads the tests into Maven's own JVM, which may be too old. -->
           <argLine>-Xmx4g -XX:+UseParallelGC ${tests.compiler}</argLine>
+          <!-- As in checker/tern: Java can name a file with any letter only in a UTF-8 locale. -->
+          <environmentVariables><LC_ALL>C.UTF-8</LC_ALL><LANGUAGE>C</LANGUAGE></environmentVariables>
           <systemPropertyVariables>
+            <excludedGroups>${excludedGroups}</excludedGroups>
             <tern.home>${maven.multiModuleProjectDirectory}</tern.home>
             <!-- Tests start TLC for small models. It then needs no optimising compiler, and sizes its tables by a smaller heap.
                  It starts sooner without the flight recorder, whose option would print a warning. -->
@@ -257,6 +303,9 @@
           <properties>
             <configurationParameters>
               jqwik.database = target/jqwik-database
+              junit.jupiter.execution.timeout.default = ${tests.timeout}
+              junit.jupiter.execution.timeout.thread.mode.default = separate_thread
+              junit.jupiter.execution.timeout.mode = disabled_on_debug
               junit.jupiter.execution.parallel.enabled = true
               junit.jupiter.execution.parallel.mode.classes.default = ${tests.classes}
               junit.jupiter.execution.parallel.config.strategy = dynamic
@@ -269,32 +318,85 @@
   </build>
 
   <profiles>
-    <!-- `-Dquick` builds only the libraries and the commands: no tests, no lint, no page. The class files are the same. -->
+    <!-- `mvn verify -Pfull` runs everything. One profile cannot activate another, so it repeats the next five. -->
     <profile>
-      <id>quick</id>
-      <activation><property><name>quick</name></property></activation>
+      <id>full</id>
+      <modules>
+        <module>checker/spark</module>
+      </modules>
       <properties>
-        <maven.test.skip>true</maven.test.skip>
+        <relint.phase>initialize</relint.phase>
+        <excludedGroups/>
+        <tests.long-compiler>-XX:InlineSmallCode=1000</tests.long-compiler>
+        <page.skip>false</page.skip>
+        <browser.skip>false</browser.skip>
+        <distribution.skip>false</distribution.skip>
       </properties>
       <build>
         <plugins>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <!-- The plugin creates this directory before it compiles; the profile `relint` looks for it. -->
-              <generatedSourcesDirectory>${project.build.directory}/unlinted</generatedSourcesDirectory>
+              <fork>true</fork>
+              <compilerArgs combine.children="append"><arg>-Werror</arg><arg>${lint.javac}</arg><arg>${lint.error-prone}</arg></compilerArgs>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+              </annotationProcessorPaths>
             </configuration>
           </plugin>
         </plugins>
       </build>
     </profile>
-    <!-- The browser page and the distribution. -->
+    <!-- `-Plint` adds javac's warnings, Error Prone (common bugs) and NullAway (nullness), on sources and tests. -->
     <profile>
-      <id>page</id>
-      <activation><property><name>!quick</name></property></activation>
+      <id>lint</id>
+      <properties>
+        <relint.phase>initialize</relint.phase>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <fork>true</fork>
+              <compilerArgs combine.children="append"><arg>-Werror</arg><arg>${lint.javac}</arg><arg>${lint.error-prone}</arg></compilerArgs>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- `-Pexhaustive` adds the slow tests, and the page that some of them read. For InlineSmallCode, see checker/tern. -->
+    <profile>
+      <id>exhaustive</id>
+      <properties>
+        <excludedGroups/>
+        <tests.long-compiler>-XX:InlineSmallCode=1000</tests.long-compiler>
+        <page.skip>false</page.skip>
+      </properties>
+    </profile>
+    <!-- `-Pbrowser` lints the page's scripts and tests the page in a browser. Needs Node.js 20 and Chromium. -->
+    <profile>
+      <id>browser</id>
+      <properties>
+        <page.skip>false</page.skip>
+        <browser.skip>false</browser.skip>
+      </properties>
+    </profile>
+    <!-- `mvn package -Dquick -Pdistribution` builds checker/target/tern-VERSION.tar.gz. -->
+    <profile>
+      <id>distribution</id>
       <modules>
         <module>checker/page</module>
       </modules>
+      <properties>
+        <page.skip>false</page.skip>
+        <distribution.skip>false</distribution.skip>
+      </properties>
     </profile>
     <!-- `-Pspark` adds the optional module for Apache Spark. -->
     <profile>
@@ -303,91 +405,28 @@
         <module>checker/spark</module>
       </modules>
     </profile>
-    <!-- javac's warnings, Error Prone and NullAway, on sources and tests. -->
-    <profile>
-      <id>lint</id>
-      <activation><property><name>!quick</name></property></activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <fork>true</fork>
-              <showWarnings>true</showWarnings>
-              <compilerArgs combine.children="append">
-                <arg>-Xlint:all,-processing,-classfile,-requires-automatic</arg>
-                <arg>-Werror</arg>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <!-- One argument: NullAway over all that is @NullMarked, picocli sets some fields, and no kernel result may be dropped. -->
-                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec -XepOpt:CheckReturnValue:Packages=tern.kernel</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-              </compilerArgs>
-              <annotationProcessorPaths>
-                <!-- Bugs found at compile time. -->
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${error-prone.version}</version>
-                </path>
-                <!-- No null where the types say so; a check of Error Prone. -->
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- Deletes the classes of a quick build. Maven would take them for up to date, and skip the lint. -->
+    <!-- `-Prelint` compiles every class again. -->
     <profile>
       <id>relint</id>
-      <activation>
-        <property><name>!quick</name></property>
-        <file><exists>${basedir}/target/unlinted</exists></file>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-clean-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>relint</id>
-                <phase>initialize</phase>
-                <goals><goal>clean</goal></goals>
-                <configuration>
-                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
-                  <filesets>
-                    <fileset><directory>${project.build.outputDirectory}</directory></fileset>
-                    <fileset><directory>${project.build.testOutputDirectory}</directory></fileset>
-                    <fileset><directory>${project.build.directory}/unlinted</directory></fileset>
-                  </filesets>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- `mvn verify -Pexhaustive` adds the tests that explore every model, for the coverage tables and the generated docs. -->
-    <profile>
-      <id>exhaustive</id>
       <properties>
-        <excludedGroups/>
+        <relint.phase>initialize</relint.phase>
       </properties>
+    </profile>
+    <!-- `-Dquick` builds only the libraries and the commands, without tests. -->
+    <profile>
+      <id>quick</id>
+      <activation><property><name>quick</name></property></activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+    </profile>
+    <!-- The module of the browser page. -->
+    <profile>
+      <id>page</id>
+      <activation><property><name>!quick</name></property></activation>
+      <modules>
+        <module>checker/page</module>
+      </modules>
     </profile>
     <!-- Runs inside Maven's own JVM, so on a JDK 25: `JAVA_HOME=... mvn -Pformat spotless:check` (or spotless:apply). -->
     <profile>
@@ -413,6 +452,9 @@
       <id>mutants</id>
       <properties>
         <test>MutationAnalysis</test>
+        <tests.long-compiler>-XX:InlineSmallCode=1000</tests.long-compiler>
+        <tests.timeout>7d</tests.timeout>
+        <surefire.timeout>0</surefire.timeout>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
       <build>
@@ -429,6 +471,7 @@
       <id>replay</id>
       <properties>
         <test>TraceReplayProperties</test>
+        <excludedGroups/>
         <maven.test.skip>false</maven.test.skip>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
@@ -446,6 +489,9 @@
       <id>kills</id>
       <properties>
         <test>FieldTrials</test>
+        <tests.long-compiler>-XX:InlineSmallCode=1000</tests.long-compiler>
+        <tests.timeout>7d</tests.timeout>
+        <surefire.timeout>0</surefire.timeout>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
       <build>

@@ -14,8 +14,7 @@
   <description>The commands, for the model of Ceph and for protocols written in Java</description>
 
   <properties>
-    <!-- These tests run long enough for the optimising compiler. For InlineSmallCode, see checker/tern. -->
-    <tests.compiler>-XX:InlineSmallCode=1000</tests.compiler>
+    <tests.compiler>${tests.long-compiler}</tests.compiler>
     <tests.classes>concurrent</tests.classes>
   </properties>
 

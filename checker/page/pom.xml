@@ -80,7 +80,7 @@
         <artifactId>maven-toolchains-plugin</artifactId>
         <configuration><useJdk>Never</useJdk></configuration>
       </plugin>
-      <!-- Runs the programs that generate sources and build the page, on the toolchain's JDK. -->
+      <!-- Runs the programs that generate sources and build the page, on the toolchain's JDK, and then the browser tests. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
@@ -105,6 +105,7 @@
             <phase>process-classes</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
+              <skip>${page.skip}</skip>
               <executable>java</executable>
               <classpathScope>compile</classpathScope>
               <arguments>
@@ -117,6 +118,39 @@
                 <argument>${maven.multiModuleProjectDirectory}</argument>
                 <argument>${project.build.directory}</argument>
               </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>tools</id>
+            <phase>integration-test</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${browser.skip}</skip>
+              <executable>npm</executable>
+              <toolchain>none</toolchain>
+              <commandlineArgs>ci --no-audit --no-fund</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>scripts</id>
+            <phase>integration-test</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${browser.skip}</skip>
+              <executable>npm</executable>
+              <toolchain>none</toolchain>
+              <commandlineArgs>run check</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>browser</id>
+            <phase>integration-test</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${browser.skip}</skip>
+              <executable>npm</executable>
+              <toolchain>none</toolchain>
+              <commandlineArgs>test</commandlineArgs>
             </configuration>
           </execution>
         </executions>
@@ -143,6 +177,7 @@
             <phase>package</phase>
             <goals><goal>single</goal></goals>
             <configuration>
+              <skipAssembly>${distribution.skip}</skipAssembly>
               <descriptors><descriptor>src/main/assembly/distribution.xml</descriptor></descriptors>
               <outputDirectory>${project.basedir}/../target</outputDirectory>
               <finalName>tern-${project.version}</finalName>
@@ -157,49 +192,12 @@
   </build>
 
   <profiles>
-    <!-- `mvn verify -Pbrowser`: lints the scripts and tests the page in a browser. Needs Node.js 20 and Chromium. -->
+    <!-- The browser tests repeat the calls that the exhaustive tests of this module record. -->
     <profile>
       <id>browser</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>tools</id>
-                <phase>integration-test</phase>
-                <goals><goal>exec</goal></goals>
-                <configuration>
-                  <executable>npm</executable>
-                  <toolchain>none</toolchain>
-                  <commandlineArgs>ci --no-audit --no-fund</commandlineArgs>
-                </configuration>
-              </execution>
-              <execution>
-                <id>scripts</id>
-                <phase>integration-test</phase>
-                <goals><goal>exec</goal></goals>
-                <configuration>
-                  <executable>npm</executable>
-                  <toolchain>none</toolchain>
-                  <commandlineArgs>run check</commandlineArgs>
-                </configuration>
-              </execution>
-              <execution>
-                <id>browser</id>
-                <phase>integration-test</phase>
-                <goals><goal>exec</goal></goals>
-                <configuration>
-                  <executable>npm</executable>
-                  <toolchain>none</toolchain>
-                  <commandlineArgs>test</commandlineArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
+      <properties>
+        <excludedGroups/>
+      </properties>
     </profile>
   </profiles>
 </project>

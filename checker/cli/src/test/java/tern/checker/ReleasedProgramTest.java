@@ -9,6 +9,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ final class ReleasedProgramTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void itsSourceCompilesAndRuns() throws Exception {
     var messages = new StringWriter();
     var compiler = ToolProvider.getSystemJavaCompiler();

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.Effect;
 import tern.checker.engine.InvalidProtocolException;
@@ -227,6 +228,7 @@ class FairnessTest {
   /// Each rung is fair only once the rung above it is known not to be, so a check that needs one
   /// pass for each rung would not end in a test's time.
   @Test
+  @Tag("exhaustive")
   void aLongChainOfStrongConditionsIsDecidedInOnePass() {
     int top = 30_000;
     var ladder =

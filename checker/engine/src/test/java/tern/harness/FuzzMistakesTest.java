@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import tern.checker.engine.Effect;
@@ -106,6 +107,7 @@ class FuzzMistakesTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aPropertyThatThrowsIsAViolationAndTheWalkGoesOn() {
     var fuzz =
         Fuzz.of(new Counter(FuzzMistakesTest::up))
@@ -139,6 +141,7 @@ class FuzzMistakesTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anExceptionFromANotificationOrFromTheGlobalStateIsAViolation() {
     var telling = new Counter(n -> up(n, 30, new Effect.Tell<>(1, "note")));
     assertEquals(Map.of("Small", 2, "throws IllegalStateException", 30), lengths(Fuzz.of(telling)));

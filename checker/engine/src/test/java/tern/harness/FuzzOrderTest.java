@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Effect;
@@ -179,6 +180,7 @@ class FuzzOrderTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void outcomesThatDifferOnlyInTheirMessagesHaveAFixedOrder() {
     assertSameForEverySalt(
         salt -> Fuzz.of(new Senders(salt)).check(always("NotFive", it -> !it.contains("5"))));

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Step;
@@ -28,6 +29,7 @@ class FuzzTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aSystemTooWideForTheExplorerGivesAReducedScheduleThatReplays() {
     var result = pipe(40).run();
     var found = result.violations().firstEntry().getValue();

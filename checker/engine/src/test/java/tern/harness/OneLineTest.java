@@ -3,6 +3,7 @@ package tern.harness;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class OneLineTest {
@@ -21,6 +22,7 @@ final class OneLineTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aLongMessageKeepsItsLocationAndCause() {
     String word = OneLine.of("a.cfg:3: " + "x".repeat(5_000_000) + " is no number");
     assertTrue(word.matches("a\\.cfg:3: x+\\.\\.\\.x+ is no number"), word);

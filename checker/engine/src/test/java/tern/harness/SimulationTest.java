@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -208,6 +209,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void everyInstanceIsClosedOnce(@TempDir Path corpus) {
     var fuzz = adding(sum -> assertTrue(sum != 301)).threads(2).corpus(corpus);
     var schedule = fuzz.run().violations().firstEntry().getValue();

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -256,6 +257,7 @@ class SimulatorTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theKindsOfMessageGuideTheFuzzerWithoutAnOutline() {
     var fuzz =
         Fuzz.simulate(SimulatorTest::handshake)

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ class CounterServerTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aCounterMigratesAndSurvivesAKill(@TempDir Path home) throws IOException {
     try {
       start(home, "monitor");
@@ -67,6 +69,7 @@ class CounterServerTest {
 
   @Test
   @Timeout(120)
+  @Tag("exhaustive")
   void aRankOfAReleasedClusterStopsIfItHasLostItsFiles(@TempDir Path home) throws IOException {
     copyReleased(home);
     Files.delete(home.resolve("r0.journal"));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.conform.SameGraph;
 import tern.checker.engine.Step;
@@ -30,12 +31,14 @@ class LeaseLockTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void randomWalksFindItAmongManyClients() {
     var result = Fuzz.of(new LeaseLock(8, 2)).seed(1).untilFirst().run();
     assertEquals(8, result.violations().firstEntry().getValue().steps().size());
   }
 
   @Test
+  @Tag("exhaustive")
   void javaAndTlaHaveTheSameGraph() {
     SameGraph.require(LOCK, Path.of("src/main/tla/LeaseLock.tla"));
   }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.examples.TwoPhaseCommit.Message.Prepared;
 import tern.examples.TwoPhaseCommit.State;
@@ -38,6 +39,7 @@ class SymmetryTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void eightManagersHave1461States() {
     var result = Check.of(new TwoPhaseCommit(8)).symmetry(SymmetryTest::sorted).requireHolds();
     assertEquals(1461, result.states());

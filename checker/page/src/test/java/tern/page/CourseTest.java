@@ -13,6 +13,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import tern.checker.findings.Finding;
@@ -59,6 +60,7 @@ final class CourseTest {
   }
 
   @TestFactory
+  @Tag("exhaustive")
   Stream<DynamicTest> theHintsEndInACrashOnlyIfTheConclusionSaysSo() {
     return each(
         CourseTest::hasHintsOnCeph,
@@ -70,6 +72,7 @@ final class CourseTest {
   }
 
   @TestFactory
+  @Tag("exhaustive")
   Stream<DynamicTest> theHintsHaveAtMostThreeStepsInARowWithoutAChoice() {
     return each(
         CourseTest::hasHintsOnCeph,

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import tern.checker.lesson.Lesson;
@@ -19,19 +20,24 @@ import tern.checker.page.PageFile;
 import tern.checker.userclass.Examples;
 import tern.kernel.Repair;
 import tern.page.build.Exercise;
+import tern.page.build.PageData;
 import tern.words.play.Search;
 import tern.words.play.Setting;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Tests the built course for the properties that the check of a lesson file does not cover.
+/// Tests the built-in course for the properties that the check of a lesson file does not cover.
 final class LessonsTest {
-  private static final JsonNode DATA = PageFile.dataOf(PageFile.lessons());
-  static final List<Lesson> LESSONS = read("lessons", Lesson.class);
-  private static final List<Exercise> EXERCISES = read("findings", Exercise.class);
+  static final List<Lesson> LESSONS =
+      read(PageData.course(Clone.HOME).data(), "lessons", Lesson.class);
 
-  private static <T> List<T> read(String key, Class<T> type) {
-    return DATA.path(key)
+  /// Reads a list from the built page, which only the exhaustive tests have.
+  private static <T> List<T> built(String key, Class<T> type) {
+    return read(PageFile.dataOf(PageFile.lessons()), key, type);
+  }
+
+  private static <T> List<T> read(JsonNode data, String key, Class<T> type) {
+    return data.path(key)
         .valueStream()
         .map(it -> JsonMapper.shared().treeToValue(it, type))
         .toList();
@@ -56,10 +62,11 @@ final class LessonsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void thePageCanShowEachStepOfEachSolution() {
     Stream.concat(
             LESSONS.stream().flatMap(it -> it.parts().values().stream()),
-            EXERCISES.stream().map(Exercise::task))
+            built("findings", Exercise.class).stream().map(Exercise::task))
         .filter(task -> isOnCeph(task) && task.steps() != Task.NEVER)
         .forEach(task -> {
           var session = begun(task, task.repairs(), task.rules());
@@ -101,15 +108,23 @@ final class LessonsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void eachRepairHasAnExerciseAndEachGroupGrowsHarder() {
+    var exercises = built("findings", Exercise.class);
     assertEquals(
         Arrays.stream(Repair.values()).map(Repair::toString).sorted().toList(),
-        EXERCISES.stream().map(Exercise::id).sorted().toList());
-    for (int i = 1; i < EXERCISES.size(); i++) {
-      var before = EXERCISES.get(i - 1);
-      var next = EXERCISES.get(i);
+        exercises.stream().map(Exercise::id).sorted().toList());
+    for (int i = 1; i < exercises.size(); i++) {
+      var before = exercises.get(i - 1);
+      var next = exercises.get(i);
       assertFalse(before.group().equals(next.group()) && before.level() > next.level(), next.id());
     }
-    assertEquals(3, EXERCISES.stream().map(Exercise::level).distinct().count());
+    assertEquals(3, exercises.stream().map(Exercise::level).distinct().count());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void theBuiltPageHasTheLessons() {
+    assertEquals(LESSONS, built("lessons", Lesson.class));
   }
 }

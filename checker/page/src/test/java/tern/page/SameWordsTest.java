@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Witness;
@@ -83,6 +84,7 @@ final class SameWordsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void everyFindingHasTheKernelsStatesAndTheTerminalsTexts() throws Exception {
     for (var witness : Witness.all(SPEC, Findings.of(SPEC))) {
       var finding = witness.finding();

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.page.PageFile;
 import tern.checker.page.PageServer;
@@ -37,6 +38,7 @@ final class ServedPageTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theServerAnswersItsOwnPageAlone() throws IOException {
     try (var server = PageServer.start(0)) {
       assertTrue(
@@ -69,14 +71,15 @@ final class ServedPageTest {
 
   @Test
   void aPortInUseIsBadInput() {
-    try (var server = PageServer.start(0)) {
+    try (var server = PageServer.start(0, "")) {
       int port = server.address().getPort();
-      var error = assertThrows(UserError.class, () -> PageServer.start(port));
+      var error = assertThrows(UserError.class, () -> PageServer.start(port, ""));
       assertTrue(String.valueOf(error.getMessage()).startsWith("cannot listen on port " + port));
     }
   }
 
   @Test
+  @Tag("exhaustive")
   void theFileIsSmallEnoughToMail() throws IOException {
     var page = PageFile.lessons().getBytes(UTF_8);
     var packed = new ByteArrayOutputStream();

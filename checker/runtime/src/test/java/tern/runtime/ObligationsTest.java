@@ -9,6 +9,7 @@ import io.vavr.control.Option;
 import java.util.HashMap;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -66,6 +67,7 @@ class ObligationsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aPowerLossLosesNoAcknowledgedWrite() {
     for (int seed = 0; seed < 20; seed++) {
       assertEquals("none", harm(seed, Option.none()), "seed " + seed);
@@ -74,6 +76,7 @@ class ObligationsTest {
 
   @ParameterizedTest
   @EnumSource(Fault.class)
+  @Tag("exhaustive")
   void eachBrokenObligationIsNoticed(Fault fault) {
     var expected = fault == Fault.LOSSY ? "stuck" : "lost";
     assertTrue(

@@ -12,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -143,6 +144,7 @@ final class OutputFileTest {
   }
 
   @RepeatedTest(3)
+  @Tag("exhaustive")
   void aSignalLeavesAWholeFileAndNothingElse() throws Exception {
     var file = directory.resolve("x");
     var run =

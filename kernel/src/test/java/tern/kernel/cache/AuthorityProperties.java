@@ -17,6 +17,7 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.PropertyDefaults;
+import net.jqwik.api.Tag;
 import net.jqwik.api.domains.Domain;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
@@ -59,6 +60,7 @@ final class AuthorityProperties {
   }
 
   @Property
+  @Tag("exhaustive")
   void theRegionsOfTheRootsPartitionTheTree(@ForAll World w) {
     var m = w.some().foldLeft(w.begin(), (t, d) -> adjustSubtreeAuth(t, d, NEW)).mds();
     var regions =

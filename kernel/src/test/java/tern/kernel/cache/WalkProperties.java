@@ -10,6 +10,7 @@ import io.vavr.collection.TreeSet;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import tern.kernel.Dir;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Budget;
@@ -23,6 +24,7 @@ class WalkProperties {
   private static final List<String> NAMES = List.of("a", "a-", "a.", "a0", "b");
 
   @Property(tries = 300)
+  @Tag("exhaustive")
   void aScanFindsWhatLookUpsFind(@ForAll long seed) {
     var random = new Random(seed);
     var parent = TreeMap.of(Dir.ROOT, Dir.NONE);

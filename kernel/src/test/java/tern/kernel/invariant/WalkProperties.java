@@ -11,6 +11,7 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import tern.kernel.Event;
 import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Cluster;
@@ -54,6 +55,7 @@ final class WalkProperties {
   }
 
   @Property(edgeCases = EdgeCasesMode.NONE, tries = 300)
+  @Tag("exhaustive")
   void aStepIsOwedExactlyIfAnEnabledEventIs(
       @ForAll("shapes") String shape, @ForAll("choices") List<Integer> choices) {
     var model = Model.of(Shapes.named(shape), GENEROUS, TreeSet.empty());

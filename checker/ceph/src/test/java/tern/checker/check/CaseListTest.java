@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.model.Manifest.Protocol;
@@ -35,6 +36,7 @@ class CaseListTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void onlyACheckOfAllModelsIncludesReef() {
     assertEquals(List.of("seed", "sound"), protocols(List.of(), false));
     assertEquals(List.of("seed", "sound"), protocols(List.of("cancel"), true));

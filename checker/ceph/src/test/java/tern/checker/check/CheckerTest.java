@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.model.Manifest.Protocol;
@@ -52,6 +53,7 @@ class CheckerTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aViolationEndsTlcButNotTheComparison() {
     var report = check(supposedlySound("cancel"), Duration.ofHours(1));
     var spec = Objects.requireNonNull(report.spec());
@@ -62,6 +64,7 @@ class CheckerTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aKernelThatDiffersFromTheCachedGraphIsComparedWithTlcAgain(@TempDir Path directory) {
     var use = new TlcUse.Cached(new TlcCache(directory), false);
     var work = supposedlySound("client");

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.conform.GraphDigest;
@@ -78,6 +79,7 @@ final class TlcCacheTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void concurrentUsersReadTheRightEntryOrNone() {
     IntStream.range(0, 2_000)
         .parallel()

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.ExploreProgress;
@@ -110,6 +111,7 @@ class ConformanceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void equalMachinesGetACertificate() {
     var outcome = compare(new Jugs(), QUESTIONS, specFile());
     var certificate = assertInstanceOf(Outcome.Equal.class, outcome).certificate();
@@ -143,6 +145,7 @@ class ConformanceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aStepThatTheKernelDropsIsNamed() {
     var extra =
         onlyExtra(
@@ -157,6 +160,7 @@ class ConformanceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aStepThatTheKernelAddsIsNamed() {
     var extra =
         onlyExtra(
@@ -174,6 +178,7 @@ class ConformanceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aStepThatTheKernelAltersIsReportedOnceFieldByField() {
     var extra =
         onlyExtra(
@@ -191,6 +196,7 @@ class ConformanceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aStepThatTheSpecDropsIsNamed() {
     var extra =
         onlyExtra(
@@ -201,6 +207,7 @@ class ConformanceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aStepThatTheSpecAddsIsNamed() {
     var spill = "Spill == big = 4 /\\ small' = 1 /\\ big' = 4\n";
     var extra =
@@ -213,6 +220,7 @@ class ConformanceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aStepThatTheSpecAltersIsReportedFieldByField() {
     var extra =
         onlyExtra(mismatch("big' = big + moved", "big' = Min(big + moved, 4)"), "[Fill(\"big\")]");
@@ -220,6 +228,7 @@ class ConformanceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aPredicateWithTwoValuesIsNamed() {
     var truth =
         assertInstanceOf(
@@ -231,6 +240,7 @@ class ConformanceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aDifferentInitialStateIsReported() {
     var beginning =
         assertInstanceOf(
@@ -239,6 +249,7 @@ class ConformanceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aStepThatTheSpecAllowsTwiceIsOneStep() {
     var outcome =
         compareWith("\\/ \\E j \\in Jars : Fill(j)", "\\/ \\E j \\in Jars : (Fill(j) \\/ Fill(j))");
@@ -248,6 +259,7 @@ class ConformanceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anEvaluationErrorInTheSpecIsReportedWithItsPath() {
     var unevaluated =
         assertInstanceOf(
@@ -257,6 +269,7 @@ class ConformanceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aCancelledComparisonStopsTlc() {
     var graph = new Explorer(2).explore(new Jugs(), QUESTIONS, Limits.NONE, ExploreProgress.NONE);
     var spec = new TlcSpec(specFile(), "SPECIFICATION Spec\n");
@@ -274,6 +287,7 @@ class ConformanceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aStateThatOnlyTheSpecReachesIsTheEndOfAStepThatOnlyTheSpecTakes() {
     var extra =
         onlyExtra(
@@ -286,6 +300,7 @@ class ConformanceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aStateThatOnlyTheKernelLeavesIsReported() throws IOException {
     var file = directory.resolve("Jugs.tla");
     var stuck = "$1(j) == (small # 3 \\\\/ big # 5) /\\\\";

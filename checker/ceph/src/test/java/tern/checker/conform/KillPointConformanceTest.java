@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ class KillPointConformanceTest {
   @ParameterizedTest
   @Execution(ExecutionMode.CONCURRENT)
   @EnumSource
+  @Tag("exhaustive")
   void specAndKernelAgreeAfterEachKillPoint(KillPoint point) {
     var model = model(point);
     var graph =

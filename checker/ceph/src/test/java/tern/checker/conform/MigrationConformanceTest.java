@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.ExploreProgress;
@@ -85,6 +86,7 @@ class MigrationConformanceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theKernelConformsToTheSpec() {
     var outcome = compare((_, steps) -> steps, SmallModel.SPEC);
     var certificate = assertInstanceOf(Outcome.Equal.class, outcome).certificate();
@@ -93,6 +95,7 @@ class MigrationConformanceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anEventThatTheKernelForgetsIsNamed() {
     var outcome =
         compare(
@@ -107,6 +110,7 @@ class MigrationConformanceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anEventThatTheKernelInventsIsNamed() {
     var outcome =
         compare(
@@ -152,6 +156,7 @@ class MigrationConformanceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aFieldThatTheSpecGetsWrongIsNamed() throws IOException {
     var wrong = altered("Dispatching", "!.mds.lastTid = tid]", "!.mds.lastTid = tid + 1]");
     var outcome = compare((_, steps) -> steps, wrong);
@@ -160,6 +165,7 @@ class MigrationConformanceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anActionThatTheSpecForgetsIsNamed() throws IOException {
     var wrong = altered("Migration", "    \\/ \\E r \\in Ranks : ImportLoggedStart(r)\n", NOTHING);
     var outcome = compare((_, steps) -> steps, wrong);
@@ -168,6 +174,7 @@ class MigrationConformanceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anActionThatTheSpecInventsIsNamed() throws IOException {
     var wrong =
         altered(
@@ -194,6 +201,7 @@ class MigrationConformanceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aPropertyThatTheSpecDefinesDifferentlyIsNamed() throws IOException {
     var wrong =
         altered(

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,6 +67,7 @@ class ClusterDiffTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"cancel", "drain", "late", "stopping-exporter"})
+  @Tag("exhaustive")
   void statesAndStepsDifferAsValuesDo(String name) {
     var seed = graph(name);
     var sound = graph(name, Repair.values());

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.explore.ClusterEncoding;
@@ -57,6 +58,7 @@ class SmallSegmentsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aSearchAcrossSegmentsHasTheManifestsCountsEvenIfResumedFromAFullTable() {
     var whole = explore(SEGMENT, 1, null);
     assertHasTheManifestsCounts(whole);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.HashSet;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +55,7 @@ class ClusterSystemTest {
         "client-resets",
         "client-stops"
       })
+  @Tag("exhaustive")
   void everyStateHasTheStepsOfTheWholeCluster(String name) {
     var model = model(name);
     var graph = explore(model);
@@ -82,11 +84,13 @@ class ClusterSystemTest {
         "client-resets",
         "client-stops"
       })
+  @Tag("exhaustive")
   void everyPropertyIsTrueWhereItIsTrueOfTheWholeCluster(String name) {
     assertSameProperties(model(name));
   }
 
   @Test
+  @Tag("exhaustive")
   void aClientsMessageToAStoppedRankIsNotInFlight() {
     assertSameProperties(model("client-back", "MaxStops=1"));
   }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +54,7 @@ final class ApproximationsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"laggy", "renamed", "renamed-away"})
+  @Tag("exhaustive")
   void approximationsAddOnlyAbortedStates(String name) {
     for (var protocol : Protocol.USUAL) {
       var model = model(name, protocol);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
 import tern.kernel.client.ClientState.Standing;
@@ -21,6 +22,7 @@ final class FindingsOnReefTest {
   private static final Path SPEC = SmallModel.SPEC;
 
   @Test
+  @Tag("exhaustive")
   void aFindingsTraceEndsInItsViolationExactlyIfReefHasTheFinding() {
     var disagreements = new TreeMap<String, String>();
     for (var witness : Witness.all(SPEC, Findings.of(SPEC))) {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.model.Manifest;
@@ -80,6 +81,7 @@ final class FindingsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aTraceThatIsCalledShortestIsShortestAcrossAllModels() {
     for (var witness : Witness.all(SPEC, FINDINGS)) {
       var finding = witness.finding();
@@ -97,6 +99,7 @@ final class FindingsTest {
   /// If a trace survives its repair, it shows a different bug from the one that the finding
   /// describes.
   @Test
+  @Tag("exhaustive")
   void eachFindingsRepairPreventsItsViolation() {
     var left = new TreeSet<String>();
     for (var finding : FINDINGS.all()) {

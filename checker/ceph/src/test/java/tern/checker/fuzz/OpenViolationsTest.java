@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,7 @@ final class OpenViolationsTest {
   private static final Path HOME = Path.of(System.getProperty("tern.home", ".."));
 
   @Test
+  @Tag("exhaustive")
   void eachTraceShowsItsViolationAndIsInTheManual() throws IOException {
     var manual = Files.readString(HOME.resolve("docs/findings.md"));
     try (var files = Files.list(HOME.resolve("spec/open"))) {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.Step;
 import tern.checker.engine.Strategy;
@@ -26,6 +27,7 @@ final class TrialTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void guidedWalksFindAndReduceWhatIsPinned() {
     var report =
         new TrialReport(

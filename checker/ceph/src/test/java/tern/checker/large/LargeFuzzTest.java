@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Dir;
 import tern.kernel.Event;
@@ -38,6 +39,7 @@ final class LargeFuzzTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aRunnerTakesKernelStepsAndStopsOnlyWhenNoFairStepIsEnabled() {
     var model =
         MODEL.within(

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -82,6 +83,7 @@ class KernelLivenessTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aRankThatHasLeakedAPinNeverStops() {
     assertEquals(
         Answer.VIOLATED, ends(check("client-recovers-stops", SEED), "StopEndsProp").answer());

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,6 +77,7 @@ final class TraceEndingTest {
     "client, CHANNELS",
     "client, JOURNALS"
   })
+  @Tag("exhaustive")
   void aWrittenLivenessCounterexampleGetsTheSameExplanation(String name, FairSource without) {
     Set<FairSource> unfair = without == null ? Set.of() : Set.of(without);
     var counterexamples = counterexamples(name, unfair);

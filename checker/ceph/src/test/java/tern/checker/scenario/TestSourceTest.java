@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Step;
@@ -123,6 +124,7 @@ final class TestSourceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theTestFailsUnderAnotherProtocol() throws Exception {
     var seed = cancel("cancel-unknown.ndjson");
     var repaired =

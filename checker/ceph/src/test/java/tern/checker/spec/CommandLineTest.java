@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -54,6 +55,7 @@ final class CommandLineTest {
   @ParameterizedTest
   @Execution(ExecutionMode.CONCURRENT)
   @MethodSource("small")
+  @Tag("exhaustive")
   void aModelRuns(String model) throws Exception {
     assertHolds(states(model), tlc("-config", model + ".cfg", "MCMigration"));
   }
@@ -61,6 +63,7 @@ final class CommandLineTest {
   /// Runs a model file that sets every bound, as all models of the first release did.
   @Test
   @Execution(ExecutionMode.CONCURRENT)
+  @Tag("exhaustive")
   void aModelMayNameEveryBound() throws Exception {
     var file = Path.of("../cli/src/test/resources/released/own.cfg").toAbsolutePath();
     assertHolds(states("cancel"), tlc("-deadlock", "-config", file.toString(), "MCMigration"));
@@ -68,12 +71,14 @@ final class CommandLineTest {
 
   @Test
   @Execution(ExecutionMode.CONCURRENT)
+  @Tag("exhaustive")
   void withoutAModelEverythingIsChecked() throws Exception {
     assertHolds(states("handover"), tlc("MCMigration"));
   }
 
   @Test
   @Execution(ExecutionMode.CONCURRENT)
+  @Tag("exhaustive")
   void aPathThatEndsInASlashIsRefused() throws Exception {
     var module = directory.resolve("Home.tla");
     Files.writeString(

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -29,6 +30,7 @@ final class DurabilityTest {
   private static final Path SPEC = Path.of(System.getProperty("tern.home"), "spec");
 
   @Test
+  @Tag("exhaustive")
   void durabilityHoldsForTheJournals() throws IOException {
     var result = run("Durability", Files.readString(SPEC.resolve("Durability.cfg")));
     assertEquals(new Verdict.Holds(), result.verdict());
@@ -37,6 +39,7 @@ final class DurabilityTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ReplyWhenSafe", "DrainPins", "StayFrozen", "LogData", "MatchAttempt"})
+  @Tag("exhaustive")
   void eachRuleIsNecessary(String rule) throws IOException {
     var config = Files.readString(SPEC.resolve("Durability.cfg"));
     assertViolated(
@@ -49,12 +52,14 @@ final class DurabilityTest {
 
   @ParameterizedTest
   @MethodSource("models")
+  @Tag("exhaustive")
   void durabilityHoldsForTheRepairedProtocol(String model) {
     var result = run("Updates", withUpdates(Specs.sound(Specs.model(model))));
     assertEquals(new Verdict.Holds(), result.verdict());
   }
 
   @Test
+  @Tag("exhaustive")
   void nautilusCanLoseAnUpdate() {
     assertViolated(run("Updates", withUpdates(Specs.model("recovers-again").config())));
   }

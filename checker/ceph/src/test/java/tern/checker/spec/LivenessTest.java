@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -33,6 +34,7 @@ class LivenessTest {
   @ParameterizedTest
   @Execution(ExecutionMode.CONCURRENT)
   @MethodSource("tern.checker.spec.FairModels#allEnd")
+  @Tag("exhaustive")
   void everyMigrationEndsWhenEverySourceOfStepsIsFair(String model) {
     assertEquals(new Verdict.Holds(), check(model, "FairSpec", ENDS).verdict());
   }
@@ -40,6 +42,7 @@ class LivenessTest {
   @ParameterizedTest
   @Execution(ExecutionMode.CONCURRENT)
   @MethodSource("tern.checker.spec.FairModels#twins")
+  @Tag("exhaustive")
   void aMigrationNeedNotEndWhenOneSourceOfStepsIsNotFair(
       String model, FairSource without, String property) {
     var verdict = check(model, FairModels.specWithout(without), List.of(property)).verdict();
@@ -49,6 +52,7 @@ class LivenessTest {
   @ParameterizedTest
   @Execution(ExecutionMode.CONCURRENT)
   @MethodSource("tern.checker.spec.FairModels#seeds")
+  @Tag("exhaustive")
   void underSeedAMigrationNeedNotEnd(String model, String property, boolean holds) {
     var config =
         Specs.model(model)
@@ -62,6 +66,7 @@ class LivenessTest {
 
   @Test
   @Execution(ExecutionMode.CONCURRENT)
+  @Tag("exhaustive")
   void migrationRefinesOwnership() {
     assertEquals(
         new Verdict.Holds(), check("bystander", "Spec", List.of("OwnershipProp")).verdict());
@@ -69,6 +74,7 @@ class LivenessTest {
 
   @Test
   @Execution(ExecutionMode.CONCURRENT)
+  @Tag("exhaustive")
   void anImporterThatDoesNotWaitForItsJournalBreaksOwnership() {
     var verdict = check("bystander", "WithoutWaiting", List.of("OwnershipProp")).verdict();
     assertInstanceOf(Verdict.StepPropertyViolated.class, verdict);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -36,12 +37,14 @@ final class RefinementTest {
   @ParameterizedTest
   @Execution(ExecutionMode.CONCURRENT)
   @ValueSource(strings = {"client", "exporter-recovers"})
+  @Tag("exhaustive")
   void migrationRefinesHandover(String model) {
     assertEquals(new Verdict.Holds(), check(Specs.sound(Specs.model(model))).verdict());
   }
 
   @Test
   @Execution(ExecutionMode.CONCURRENT)
+  @Tag("exhaustive")
   void withoutItsRepairsMigrationDoesNotRefineHandover() {
     var verdict = check(Specs.model("recovers-again").config()).verdict();
     assertInstanceOf(Verdict.StepPropertyViolated.class, verdict);

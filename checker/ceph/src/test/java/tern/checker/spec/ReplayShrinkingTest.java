@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import net.jqwik.api.Shrinkable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.model.ModelFile;
 
@@ -33,6 +34,7 @@ final class ReplayShrinkingTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aTraceOfTheKernelShrinksAndPrintsAsADiagram() {
     assertShrinks(REPLAYS::kernelTrace, REPLAYS::onSpec);
   }

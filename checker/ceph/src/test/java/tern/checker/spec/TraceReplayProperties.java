@@ -19,6 +19,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.PropertyDefaults;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import tern.checker.engine.ExploreProgress;
@@ -41,12 +42,17 @@ import tern.words.codec.ModelCodec;
 /// Run them alone with `mvn -Preplay -Dquick test`.
 @PropertyDefaults(shrinking = ShrinkingMode.FULL)
 class TraceReplayProperties {
+  private static final boolean EXHAUSTIVE = System.getProperty("excludedGroups", "").isEmpty();
   private static final Set<String> ACTIONS = new EventCodec().names().keySet();
   private static final Map<String, Replays> REPLAYS = new ConcurrentHashMap<>();
 
-  /// Every action occurs in one of these models.
+  /// Every action occurs in one of these models. Each needs a TLC process of its own, so plain `mvn
+  /// verify` takes only the first, and the model of Reef.
   private static final List<ModelFile> MODELS =
-      Stream.concat(Specs.reaching(ACTIONS).stream(), Stream.of(Specs.ofReef())).toList();
+      Stream.concat(
+              Specs.reaching(ACTIONS).stream().limit(EXHAUSTIVE ? Long.MAX_VALUE : 1),
+              Stream.of(Specs.ofReef()))
+          .toList();
 
   @BeforeContainer
   static void startTlc() {
@@ -82,6 +88,7 @@ class TraceReplayProperties {
   /// Checks a shortest kernel trace for each action against the spec, because random traces may
   /// miss a rare action.
   @Example
+  @Tag("exhaustive")
   void theSpecAllowsATraceWithEachAction() {
     var missing = new TreeSet<>(ACTIONS);
     for (var file : MODELS) {

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tern.checker.model.Installation;
@@ -34,6 +35,7 @@ final class ValidatorTest {
 
   @ParameterizedTest
   @MethodSource("findings")
+  @Tag("exhaustive")
   void completeStatesMatchAndEveryViolationIsFoundAtItsFirstStep(Path path) {
     var trace = TraceFile.read(path);
     var head = trace.head();

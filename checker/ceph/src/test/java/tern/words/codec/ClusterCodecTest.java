@@ -3,6 +3,7 @@ package tern.words.codec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
@@ -31,6 +32,7 @@ class ClusterCodecTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void defaultConstantsMatchTheSpec() {
     var model = SmallModel.of("one").spec(SmallModel.SPEC, "Properties");
     try (var spec = SpecService.open(TlcJar.bundled(), model, 1)) {
@@ -39,6 +41,7 @@ class ClusterCodecTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theKernelHasTheSpecsShapesAndInitialStates() {
     var model = SmallModel.of("oneWaits").with("Exports", 2).with("Drains", 1);
     try (var spec =

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.model.ModelFile;
@@ -26,6 +27,7 @@ final class TlcTextTest {
   private static final Path SPEC = Path.of(System.getProperty("tern.home", ".."), "spec");
 
   @Test
+  @Tag("exhaustive")
   void aCounterexampleOfTlcIsReplayedAndExplained(@TempDir Path directory) throws Exception {
     ModelFile model = ModelFile.find(SPEC.resolve("models"), "cancel");
     Trace trace = TraceFile.parse("tlc.out", tlc(directory, model));

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.model.ModelFile;
@@ -93,6 +94,7 @@ final class TraceFormatTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void tlcFindsTheViolationOfATraceModuleAgain() throws Exception {
     Account account = account("cancel-unknown.ndjson");
     String report = tlc(account);
@@ -104,12 +106,14 @@ final class TraceFormatTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void tlcGetsToTheEndOfATraceInWhichNothingIsWrong() throws Exception {
     String report = tlc(account("declined-prep.ndjson"));
     assertTrue(report.contains("Invariant TraceUnfinished is violated"), report);
   }
 
   @Test
+  @Tag("exhaustive")
   void tlcFindsNothingWhereTheSpecDoesNotAllowTheTrace() throws Exception {
     Account account = account("cancel-unknown.ndjson");
     List<Behaviour.Move> moves = new ArrayList<>(account.behaviour().moves());

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -81,6 +82,7 @@ final class EveryStateTest {
 
   @ParameterizedTest
   @MethodSource("models")
+  @Tag("exhaustive")
   void everyStateOfAModelIsReportedCorrectly(String name) {
     var allRepairs = Arrays.stream(Repair.values()).map(Repair::toString).toList();
     for (var repairs : List.of(List.<String>of(), allRepairs)) {
@@ -91,6 +93,7 @@ final class EveryStateTest {
 
   @ParameterizedTest
   @MethodSource("findings")
+  @Tag("exhaustive")
   void everyStateOfAFindingIsReportedCorrectly(String name) {
     var finding = FINDINGS.get(findings().indexOf(name));
     assertReports(Witness.model(SmallModel.SPEC, finding.finding()), states(finding));
@@ -159,6 +162,7 @@ final class EveryStateTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theseStatesCoverEveryPhase() {
     var missing = new HashSet<String>();
     Role.EXPORTER.phases().forEach(phase -> missing.add("EXPORT " + phase));

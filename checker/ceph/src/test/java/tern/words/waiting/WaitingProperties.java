@@ -10,6 +10,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import org.jspecify.annotations.Nullable;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
@@ -45,6 +46,7 @@ final class WaitingProperties {
 
   /// Checks that a wait that the search calls endless remains until the environment takes a step.
   @Property(tries = 60)
+  @Tag("exhaustive")
   void aWaitReportedAsEndlessDoesNotEnd(@ForAll("shapes") String shape, @ForAll long seed) {
     var model = model(shape);
     var random = new Random(seed);

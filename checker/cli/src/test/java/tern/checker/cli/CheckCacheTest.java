@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -67,6 +68,7 @@ final class CheckCacheTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aViolationOfANamedPropertyIsNotCached() {
     home.replace(
         "spec/Reachability.tla",
@@ -78,6 +80,7 @@ final class CheckCacheTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aResultWithAWarningIsNotCached() {
     home.replace(
         "spec/Reachability.tla",
@@ -90,6 +93,7 @@ final class CheckCacheTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aCacheThatCannotBeWrittenChangesNoVerdict() throws IOException {
     Files.createFile(home.file("cache"));
     var outcome = check(0);

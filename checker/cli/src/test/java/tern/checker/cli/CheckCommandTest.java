@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -53,6 +54,7 @@ class CheckCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void checksAgainstTheManifest() {
     var first = MainTest.tern("check", "tiny", "--protocol", "seed", "--json");
     assertEquals(0, first.status(), first.toString());
@@ -93,6 +95,7 @@ class CheckCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void reportsWhereSpecAndKernelDiffer() {
     home.replace("spec/Dispatching.tla", "!.mds.lastTid = tid]", "!.mds.lastTid = tid + 1]");
     var outcome = MainTest.tern("check", "tiny", "--protocol", "sound");
@@ -102,6 +105,7 @@ class CheckCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aSyntaxErrorInTheSpecIsOneLine() {
     home.replace("spec/Dispatching.tla", "!.mds.lastTid = tid]", "!.mds.lastTid = = tid]");
     var outcome = MainTest.tern("check", "tiny", "--protocol", "seed");
@@ -111,6 +115,7 @@ class CheckCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aFileWithoutAModuleIsNamed() {
     home.write("spec/Exporting.tla", "");
     assertRefused(
@@ -164,6 +169,7 @@ class CheckCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void tlcChecksTheInvariantsThatAModelNames() {
     home.replace(
         "spec/Reachability.tla",
@@ -193,6 +199,7 @@ class CheckCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void otherBoundsAreNotComparedWithTheManifest() {
     expect(
         JSON.readTree("{\"kernel\": {\"distinct\": 1, \"transitions\": 1}, \"graphHash\": \"\"}"),

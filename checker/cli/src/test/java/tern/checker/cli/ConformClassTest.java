@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.check.Verdict;
@@ -40,6 +41,7 @@ final class ConformClassTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void checkDoesNotCallEqualGraphsDifferentIfTheSpecViolatesItsInvariant() throws IOException {
     Files.writeString(
         directory.resolve("Clock.cfg"), "SPECIFICATION Spec\nCONSTANT first = 1\nINVARIANT Still");
@@ -54,6 +56,7 @@ final class ConformClassTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aViolatedInvariantOfTheSpecExitsWithOne() throws IOException {
     var outcome = conform("CONSTANT first = 1\nINVARIANT Still");
     assertEquals(1, outcome.status(), outcome.toString());
@@ -75,6 +78,7 @@ final class ConformClassTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aSpecThatTlcCannotEvaluateGivesOneLine() throws IOException {
     var outcome = conform("CONSTANT first = \"one\"");
     assertEquals(2, outcome.status(), outcome.toString());

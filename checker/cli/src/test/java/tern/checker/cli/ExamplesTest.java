@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ final class ExamplesTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anExampleFindsItsSpec() {
     var outcome = tern("conform", "two-phase-commit", "--set", "managers=2");
     assertEquals(0, outcome.status(), outcome.toString());

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,7 @@ class ExploreCheckpointTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"cancel", "stopping-bystander", "late", "stopping-importer"})
+  @Tag("exhaustive")
   void aResumedExplorationMatchesAnUninterruptedOne(String model) {
     var stopped = MainTest.tern("explore", model, "--max-states", "400", "--checkpoint", file());
     assertTrue(
@@ -186,6 +188,7 @@ class ExploreCheckpointTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aSignalSavesACheckpointAndPrintsTheResumeCommand() throws Exception {
     var run = start(List.of(), with(LARGE, "--checkpoint", file(), "--checkpoint-interval", "1s"));
     while (run.isAlive() && savedBytes() < 100_000) {
@@ -211,6 +214,7 @@ class ExploreCheckpointTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aFullHeapStopsTheExplorationCleanly() throws Exception {
     var run = start(List.of("-Xmx40m", "-XX:+UseParallelGC"), with(LARGE, "--checkpoint", file()));
     try (var out = run.inputReader();

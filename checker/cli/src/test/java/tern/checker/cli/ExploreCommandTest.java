@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.check.Verdict;
@@ -53,6 +54,7 @@ class ExploreCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aStoppedExplorationNamesTheLimitAndHowToRaiseIt() {
     assertContains(
         "\nStopped by --max-states. To explore further: tern explore late --protocol sound"

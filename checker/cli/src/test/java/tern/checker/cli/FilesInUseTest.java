@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.cli.MainTest.Outcome;
@@ -140,6 +141,7 @@ final class FilesInUseTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aCheckpointIsNotOverwrittenByTheDotFile() throws IOException {
     var explored =
         MainTest.tern("explore", at("my.cfg"), "--max-states", "50", "--checkpoint", at("x.ckpt"));

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.findings.Findings;
@@ -16,6 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 final class FindingsCommandTest {
   @Test
+  @Tag("exhaustive")
   void everyFindingIsDrawnAndTheStoredDiagramsAreCurrent() throws IOException {
     int stored = 0;
     for (var finding : Findings.of(ModelOptions.spec()).all()) {
@@ -52,6 +54,7 @@ final class FindingsCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void withoutItsRepairEachViolationComesBack() {
     var told = MainTest.tern("findings");
     assertEquals(0, told.status(), told.err());

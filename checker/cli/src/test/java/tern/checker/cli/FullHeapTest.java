@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,6 +25,7 @@ final class FullHeapTest {
         "diff attempts-all seed sound",
         "check attempts-large --protocol sound",
       })
+  @Tag("exhaustive")
   void aFullHeapIsReportedInOneLine(String command) throws Exception {
     var words = (command + (command.startsWith("check") ? "" : LARGER)).split(" ");
     var run = TernProcess.start(List.of("-Xmx20m", "-XX:+UseParallelGC"), List.of(words));

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.cli.MainTest.Outcome;
@@ -27,6 +28,7 @@ final class FuzzCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theSameSeedGivesTheSameOutputOnSeveralThreads() {
     var command = "fuzz cancel --events 5000 --threads 3 --random-seed 7";
     var out = tern(1, command).out();
@@ -73,6 +75,7 @@ final class FuzzCommandTest {
   /// A delayed message and the message that overtakes it may be received by events of the same
   /// name.
   @Test
+  @Tag("exhaustive")
   void messagesOfOneTypeOvertakeEachOther() {
     says(
         "Delay(r0, r1)",
@@ -81,6 +84,7 @@ final class FuzzCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void logsAreValid() {
     tern(0, "fuzz client --protocol sound --events 500 --log TMP/small");
     says("all allowed by kernel and spec", 0, "validate TMP/small");
@@ -109,6 +113,7 @@ final class FuzzCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theBenchmarkFailsWhereAFindingIsMissed() {
     says("0 of 1 found", 1, "fuzz --findings early-ack --scheduler uniform --events 100000");
   }

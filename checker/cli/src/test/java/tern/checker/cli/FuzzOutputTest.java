@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.example.Drift;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -135,6 +136,7 @@ final class FuzzOutputTest {
 
   @Test
   @Timeout(300)
+  @Tag("exhaustive")
   void aKilledCampaignOnAGeneratedClusterKeepsItsViolation() throws Exception {
     var command =
         "fuzz --ranks 3 --directories 10 --set MaxFailures=9 --set MaxStops=9 --set MaxStandbys=9 --check-every 0 --time 1h --random-seed 59 --output";
@@ -186,6 +188,7 @@ final class FuzzOutputTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aViolationOfAnActorSystemIsSavedAsATraceAndAsATest() {
     tern(1, "fuzz org.example.Mailer --set restarts=1 --events 300 --random-seed 1 --output TMP");
     assertContains(tern(0, "explain TMP/Mailer-Kept.ndjson").out(), "store restarts");

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -108,6 +109,7 @@ final class LauncherTest {
 
   /// Truncates and then deletes each file that a build produces.
   @Test
+  @Tag("exhaustive")
   void anIncompleteBuildIsRepeated() throws Exception {
     var made = new ArrayList<>(List.of("checker/target/lib/c.jar"));
     PARTS.forEach(part -> made.add(part + "/target/classes/A.class"));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.words.TraceRun;
@@ -34,6 +35,7 @@ final class LivenessModuleTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void tlcConfirmsACounterexampleThatNeverReachesRest() throws Exception {
     String report = tlc("crossing-for-ever");
     assertTrue(report.contains("Temporal properties were violated"), report);

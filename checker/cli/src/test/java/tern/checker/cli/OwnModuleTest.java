@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -83,6 +84,7 @@ final class OwnModuleTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void tlcChecksTheInvariantAndBothSidesAreEqual() {
     var outcome = tern("conform", "--json");
     assertEquals(1, outcome.status(), outcome.toString());
@@ -116,6 +118,7 @@ final class OwnModuleTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Chain", "Released"}) // Released has only an earlier release's settings
+  @Tag("exhaustive")
   void aTopologyBuiltFromPathsEqualsTheNamedShape(String name) {
     home.replace("Home.cfg", "HomeTree", name);
     var file = ModelFile.read(home.file("Home.cfg"), home.file("spec"));
@@ -137,12 +140,14 @@ final class OwnModuleTest {
           Number  | :4: Shape: not a string: 7
           HomTree | :4: Home.tla does not define HomTree, did you mean HomeTree?
           """)
+  @Tag("exhaustive")
   void anInvalidTopologyIsReportedWithItsLine(String name, String message) {
     home.replace("Home.cfg", "HomeTree", name);
     assertRefused("Home.cfg" + message, tern("explore"));
   }
 
   @Test
+  @Tag("exhaustive")
   void aSyntaxErrorInTheModuleIsReportedWithItsLine() {
     home.replace("Home.tla", "HomeTree == Topology(2,", "HomeTree == Topology(2");
     assertRefused("Home.cfg:4: HomeTree: Home.tla:3:24: Encountered \"{\"", tern("explore"));
@@ -165,6 +170,7 @@ final class OwnModuleTest {
           my-home | is not a valid name for a TLA+ module: use letters, digits and _
           State   | has the same name as a module of the spec or of TLC; choose another name
           """)
+  @Tag("exhaustive")
   void anUnusableModuleNameIsReportedWithItsLine(String name, String message) throws IOException {
     // Caches the value of HomeTree, which the renamed module must not reuse.
     assertEquals(0, tern("explore").status());

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +100,7 @@ final class ReleasedFilesTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aTraceThatALaterRepairForbidsIsReadWithoutThatRepair() {
     assertContains(tern(0, "replay @client-back.ndjson").err(), "sound-FlushUnconnected");
     assertContains(tern(0, "explain @client-back.ndjson").out(), "FlushUnconnected");
@@ -113,6 +115,7 @@ final class ReleasedFilesTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aModelWithItsOwnTreeReplaysItsTrace() {
     var replayed =
         tern(0, "replay --model @cd61b71b/own-tree/Home.cfg @cd61b71b/own-tree/home.ndjson");
@@ -125,6 +128,7 @@ final class ReleasedFilesTest {
     "attempts-complete.ckpt, attempts --protocol sound, 0",
     "cd61b71b/checkpoint/cancel.ckpt, cancel, 1",
   })
+  @Tag("exhaustive")
   void aCheckpointIsExploredAgainWithTheSameSettings(String file, String model, int status)
       throws IOException {
     var resumed = tern(status, "explore --json --resume @" + file);
@@ -178,11 +182,13 @@ final class ReleasedFilesTest {
     "validate, cancel-walk, 'cancel (seed), 23 steps'",
     "validate --kernel-only, cancel-HandleExportCancelUnknown, 'cancel (seed), 7 steps'",
   })
+  @Tag("exhaustive")
   void aLogIsAccepted(String command, String log, String summary) {
     assertContains(tern(0, "%s @cd61b71b/log/%s.ndjson".formatted(command, log)).out(), summary);
   }
 
   @Test
+  @Tag("exhaustive")
   void theTraceOfARunReplaysUpToItsFirstRecovery() {
     var result = json(1, "replay @cd61b71b/log/client-gather-run.ndjson");
     assertEquals(38, result.required("steps").asInt());

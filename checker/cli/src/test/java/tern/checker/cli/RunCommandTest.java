@@ -33,6 +33,7 @@ class RunCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aClusterSurvivesEachKindOfFailure() {
     says(
         tern(
@@ -58,6 +59,7 @@ class RunCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void onlyTheFileCheckDetectsWritesInAFrozenDirectory() {
     says(
         tern(
@@ -69,6 +71,7 @@ class RunCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aRunThatDidNothingIsInconclusive() {
     says(
         tern(2, "run --ranks 2 --clients 0 --files 1 --handovers 0 --kill 0 --json"),
@@ -77,6 +80,7 @@ class RunCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aRunWhoseFaultCouldNotActIsInconclusive() {
     says(
         tern(2, "run --ranks 2 --clients 0 --files 1 --handovers 0 --kill 1 --fault lossy"),
@@ -85,6 +89,7 @@ class RunCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aLeadCrashesTheProcessUnlessItIsRepaired() {
     says(
         tern(0, "run --lead stopped-with-import"),
@@ -97,6 +102,7 @@ class RunCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aFindingWithAKillAndAClientIsReproduced() {
     says(tern(0, "run --lead refused-cap"), "BootStart", "1 of 1");
   }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.value.Value;
 import tern.tla.UserError;
@@ -45,6 +46,7 @@ final class SavedModelTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aCheckpointOfEachEarlierSoundIsExploredAgainWithAllRepairs() {
     for (var former : InForce.formerlySound()) {
       var model = choose(savedWith("sound", former));

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.cli.MainTest.Outcome;
@@ -51,6 +52,7 @@ final class TestFileTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void everyFindingIsATest() throws Exception {
     List<Path> traces;
     try (var files = Files.list(SPEC.resolve("findings"))) {

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// recorded text.
 ///
 /// A line that begins with `$ tern` is a command, and the lines after it are its output. Lines
-/// before the first command are a comment. `mvn test -Dtest=TranscriptTest -Drewrite=true` records
+/// before the first command are a comment. `mvn test -Pexhaustive -Dtest=TranscriptTest -Drewrite=true` records
 /// the output again, for review as a diff. `TMP` stands for a temporary directory, `TRACES` for
 /// `checker/ceph/src/test/resources/traces`, and `FINDINGS` for `spec/findings`.
 final class TranscriptTest {
@@ -28,6 +29,8 @@ final class TranscriptTest {
       HOME.resolve("checker/cli/src/test/resources/transcripts");
   private static final Path TRACES = HOME.resolve("checker/ceph/src/test/resources/traces");
   private static final Path FINDINGS = HOME.resolve("spec/findings");
+  private static final List<String> SLOW =
+      List.of("diff.txt", "own.txt", "own-spec.txt", "own-options.txt", "own-mistakes.txt");
   private static final boolean REWRITE = Boolean.getBoolean("rewrite");
   private static final String PROMPT = "$ tern ";
   private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");
@@ -35,10 +38,20 @@ final class TranscriptTest {
   @TempDir private Path directory = Path.of("");
 
   @TestFactory
-  Stream<DynamicTest> transcripts() throws Exception {
+  Stream<DynamicTest> quickTranscripts() throws Exception {
+    return transcripts(false);
+  }
+
+  @TestFactory
+  @Tag("exhaustive")
+  Stream<DynamicTest> slowTranscripts() throws Exception {
+    return transcripts(true);
+  }
+
+  private Stream<DynamicTest> transcripts(boolean slow) throws Exception {
     List<Path> files;
     try (Stream<Path> all = Files.list(TRANSCRIPTS)) {
-      files = all.sorted().toList();
+      files = all.filter(it -> SLOW.contains(it.getFileName().toString()) == slow).sorted().toList();
     }
     return files.stream()
         .map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> check(file)));

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +93,7 @@ final class ValidateCommandTest {
         "{}",
         "null",
       })
+  @Tag("exhaustive")
   void aRightStateIsAcceptedInEachNotation(String state) throws IOException {
     assertEquals(ONE_STEP, validate(afterExport(state)));
   }
@@ -315,6 +317,7 @@ final class ValidateCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theSpecAllowsWhatTheKernelAllows() throws IOException {
     var log =
         afterExport("{'mds':[{'cache':{'/a':{'state':['EXPORTING']}}},{}]}")
@@ -379,6 +382,7 @@ final class ValidateCommandTest {
 
   /// The log is larger than the heap.
   @Test
+  @Tag("exhaustive")
   void aLongLogFromStandardInputFailsAtItsLastLine() throws Exception {
     var run =
         TernProcess.start(

@@ -12,6 +12,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.lifecycle.AfterTry;
 import net.jqwik.api.lifecycle.BeforeTry;
@@ -37,6 +38,7 @@ final class WrittenTraceProperties {
   }
 
   @Property(tries = 12, seed = "1", shrinking = ShrinkingMode.OFF)
+  @Tag("exhaustive")
   void everyTraceOfAGeneratedProtocolIsRead(@ForAll @IntRange(max = 1_000_000) int seed)
       throws IOException {
     var protocol = "org.example.Generated.Protocol --set seed=" + seed;

@@ -19,6 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -328,6 +329,7 @@ final class CourseTest {
               managers=3 | managers=3\\n- model: paxo | 26: model: no model paxo; did you mean the example paxos?
               - rule: | - rules: | 26: rules: applies only to a model of Ceph
           """)
+  @Tag("exhaustive")
   void anErrorNamesItsLine(String old, String changed, String error) throws IOException {
     assertError(EXAMPLE, old, changed, error);
   }
@@ -382,6 +384,7 @@ final class CourseTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aLateStartMakesALargeProtocolFit() throws IOException {
     var course = new Course(load(Counter.class.getName(), new TreeMap<>()), CourseTest::load);
     var text = "# Count\n## Try it\n- goal: n > 1000000\n\nCount.";

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ class CheckpointKillTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aRunThatIsKilledAgainAndAgainEndsWithTheRightCounts() throws Exception {
     var file = directory.resolve("checkpoint");
     int ends = 0;
@@ -62,6 +64,7 @@ class CheckpointKillTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aRunWithAFullDiskContinuesAndKeepsTheLastCheckpoint() throws Exception {
     var file = directory.resolve("checkpoint");
     var errors = directory.resolve("errors");

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,6 +159,7 @@ class CheckpointTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void whateverByteIsChangedTheCountsAreRightOrTheFileIsRefused() throws IOException {
     save(100);
     resume();
@@ -175,6 +177,7 @@ class CheckpointTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aTruncatedFileIsRefused() throws IOException {
     save(100);
     resume();

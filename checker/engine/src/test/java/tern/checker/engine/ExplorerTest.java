@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ExplorerTest {
@@ -164,6 +165,7 @@ class ExplorerTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aLimitOnTheHeapEndsIt() {
     var runtime = Runtime.getRuntime();
     System.gc(); // the garbage of earlier tests would raise the limit

@@ -7,11 +7,13 @@ import java.util.SplittableRandom;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /// Compares a [PairTable] with a `HashMap`, while its index grows to as many as 40 segments.
 class PairTableProperties {
   @Property(tries = 25, shrinking = ShrinkingMode.OFF)
+  @Tag("exhaustive")
   void aTableNumbersPairsAsAHashMapDoes(
       @ForAll long seed,
       @ForAll @IntRange(min = 10, max = 13) int segmentBits,

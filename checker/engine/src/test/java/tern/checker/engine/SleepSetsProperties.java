@@ -14,6 +14,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import net.jqwik.api.statistics.Statistics;
 import tern.harness.StateMachine;
 
@@ -59,6 +60,7 @@ class SleepSetsProperties {
   }
 
   @Property(tries = 500, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
+  @Tag("exhaustive")
   void aSystemHasTheSameGraphAsWithoutThem(@ForAll long seed) {
     var system = RandomSystem.of(seed);
     var plain = new PlainSearch<>(system, MAX);
@@ -75,6 +77,7 @@ class SleepSetsProperties {
   }
 
   @Property(tries = 100, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
+  @Tag("exhaustive")
   void aSystemWithAllKindsOfChannelHasTheSameGraphAsWithoutThem(@ForAll long seed) {
     var system = RandomSystem.varied(seed);
     var plain = new PlainSearch<>(system, MAX);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ class TwoPhaseCommitTest {
 
   @ParameterizedTest
   @CsvSource({"3, 288", "5, 8832", "7, 296448"})
+  @Tag("exhaustive")
   void hasAsManyStatesAsPublished(int managers, int states) {
     var graph = explore(managers);
     assertEquals(states, graph.size());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.conform.SameGraph;
 import tern.harness.Check;
@@ -39,6 +40,7 @@ class TwoPhaseTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void javaAndTlaHaveTheSameGraph() {
     SameGraph.require(new TwoPhase(3, 1, false), Path.of("src/main/tla/TwoPhase.tla"));
   }

@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Collects the page's static data: lessons, models, findings, the source locations of actions, and
 /// the glossary.
-final class PageData {
+public final class PageData {
   static final String LESSONS = "checker/page/src/main/lessons";
 
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
@@ -54,7 +54,7 @@ final class PageData {
   }
 
   /// Checks and returns the built-in lessons: the textbook's with letters, and Ceph's with numbers.
-  private static Course course(Path home) {
+  public static Course course(Path home) {
     var course =
         new Course(
             null,

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Step;
@@ -99,6 +100,7 @@ final class ActionNamesTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aCounterexampleNamesTheLabelsOfAnInstance() throws IOException {
     write("Door.tla", DOOR);
     write("Top.cfg", "SPECIFICATION Spec INVARIANT Outside");
@@ -110,6 +112,7 @@ final class ActionNamesTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anEventMayTakeItsParameterFromTheStateOrBeNamedNext() throws IOException {
     var module = write("Mail.tla", MAIL);
     var inner = SameGraph.require(new Mail(Read::new), module);
@@ -120,6 +123,7 @@ final class ActionNamesTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aParameterFromTheStateIsCompared() throws IOException {
     var module = write("Mail.tla", MAIL);
     var swapped = new Mail(m -> new Read(3 - m));

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.harness.Actor;
@@ -111,6 +112,7 @@ final class ActorSpecTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theDefaultVariablesAreTheActorsAndTheNetwork() throws IOException {
     var certificate = SameGraph.of(new Poll(0), spec(DEFAULT)).require();
     assertEquals(7, certificate.states());
@@ -118,6 +120,7 @@ final class ActorSpecTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aFunctionGivesOtherVariables() throws IOException {
     var module = spec(NATURAL);
     assertEquals(

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Step;
@@ -101,6 +102,7 @@ final class BoundsAndMappingsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aClassMayHaveTheBoundInItsStepsOrDeclareIt() throws IOException {
     var inSteps = new Climb(x -> List.of(0, 1, 2).subList(0, Math.clamp(4 - x, 0, 3)));
     var declared =
@@ -115,6 +117,7 @@ final class BoundsAndMappingsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aConstraintExcusesNoStepThatTheSpecLacks() throws IOException {
     // The first extra step ends within the constraint, and the second beyond it.
     var climb = new Climb(x -> x == 2 ? List.of(0, 1, 2, -1, 5) : List.of(0, 1, 2));
@@ -126,6 +129,7 @@ final class BoundsAndMappingsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theSpecMustStayWithinTheBoundOfTheClass() throws IOException {
     var hint = "The spec reaches a state outside the class's bound: give the spec the same bound";
     var low = new Climb(x -> List.of(0, 1, 2), List.of(it -> it.x <= 3), List.of());
@@ -144,6 +148,7 @@ final class BoundsAndMappingsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void statesAndEventsCanBeMapped() throws IOException {
     record Down(int n) {}
     var climb = new Climb(x -> List.of(0, 1, 2), List.of(it -> it.x <= 3), List.of());
@@ -154,6 +159,7 @@ final class BoundsAndMappingsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void withoutNamesOnlyStepsThatChangeNothingAreLeftOut() throws IOException {
     var climb = new Climb(x -> x == 1 ? List.of(1, -1) : List.of(1, 2));
     assertFails(
@@ -168,6 +174,7 @@ final class BoundsAndMappingsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aMappingThatHidesAStepIsRefused() throws IOException {
     // The step from 3 to 4 would look like one that changes nothing.
     var climb = new Climb(x -> List.of(0, 1, 2).subList(0, Math.clamp(x == 3 ? 2 : 4 - x, 0, 3)));

@@ -14,6 +14,7 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import net.jqwik.api.statistics.Statistics;
 import tern.checker.engine.Step;
 import tern.checker.tlc.TlcJar;
@@ -103,6 +104,7 @@ class LivenessVerdictsProperties {
   }
 
   @Property(tries = 1, edgeCases = EdgeCasesMode.NONE, shrinking = ShrinkingMode.OFF)
+  @Tag("exhaustive")
   void theVerdictsAreThoseOfTlc(@ForAll long seed) throws IOException {
     var random = new Random(seed);
     var all =

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Step;
@@ -131,6 +132,7 @@ final class PublishedStyleTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theGraphsAreEqualWithoutSymmetryAndView() {
     var certificate = comparison(Town.values(), 0).require();
     assertEquals(16 * 5, certificate.states());
@@ -148,6 +150,7 @@ final class PublishedStyleTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aDifferenceIsToldInTheNotationOfTheSpec() {
     var comparison = comparison(new String[] {"east", "west"}, 1);
     var message = assertThrows(AssertionError.class, comparison::require).getMessage() + "";
@@ -161,6 +164,7 @@ final class PublishedStyleTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aPropertyOfTheSpecIsCheckedInTheStatesThatItsViewHides() throws IOException {
     Files.writeString(
         directory.resolve("Post.tla"), MODULE.replace("====", "Parked == van = <<>>\n===="));

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -193,6 +194,7 @@ final class SpecComparisonTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aViolatedInvariantOfTheSpecIsShownBesideALaterDifference() throws IOException {
     assertEquals(
         """
@@ -213,6 +215,7 @@ final class SpecComparisonTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aViolatedTemporalPropertyOfTheSpecFailsThoughTheGraphsAreEqual() throws IOException {
     var message = failure(count(3), spec(UP_TO_THREE + "Moves == <>(x = 1)", "PROPERTY Moves"));
     assertTrue(message.startsWith("Count and Count.tla have the same state graph: 4 "), message);
@@ -226,6 +229,7 @@ final class SpecComparisonTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aDeadlockFailsIfTheConfigurationAsksForThat() throws IOException {
     var message = failure(count(3), spec(UP_TO_THREE, "CHECK_DEADLOCK TRUE"));
     assertTrue(message.contains("The spec has a deadlock"), message);
@@ -233,6 +237,7 @@ final class SpecComparisonTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anEndlessClassShowsItsFirstDifference() throws IOException {
     var message = failure(count(Integer.MAX_VALUE), spec(UP_TO_THREE.replace("3", "1500"), ""));
     assertTrue(message.startsWith("Count and Count.tla differ, after 1,500 equal states"));
@@ -240,6 +245,7 @@ final class SpecComparisonTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void twoEndlessSidesEndAtTheLimitWithoutACertificate() throws IOException {
     var result =
         new SpecComparison<>(count(Integer.MAX_VALUE), spec(ENDLESS, ""), ComparisonOptions.DEFAULT)
@@ -248,6 +254,7 @@ final class SpecComparisonTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theInitialStateOfADifferenceIsNamed() throws IOException {
     var module = spec(UP_TO_THREE.replace("x = 0", "x \\in {0, 2, 7}"), "");
     assertEquals(

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.tlc.wire.Fault;
@@ -29,6 +30,7 @@ final class ChildErrorsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aFullHeapIsNotBlamedOnTheSpec() throws IOException {
     String error = error("Spec == x = <<0>> /\\ [][x' = x \\o x \\o x \\o x]_x", "", 64);
     assertTrue(error.startsWith("TLC ran out of memory"), error);
@@ -47,6 +49,7 @@ final class ChildErrorsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anErrorAfterWhichTlcExitsIsReported() throws IOException {
     // TLC cannot reconstruct a counterexample whose states depend on a counter.
     String definitions =

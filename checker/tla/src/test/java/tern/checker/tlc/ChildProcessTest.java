@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -120,6 +121,7 @@ final class ChildProcessTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aSignalledChildDeletesItsDirectory() throws InterruptedException {
     try (TlcRun run = running()) {
       ProcessHandle child = child(ProcessHandle.current());
@@ -143,6 +145,7 @@ final class ChildProcessTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aChildEndsWithItsParent() throws IOException {
     Process parent =
         new ProcessBuilder(
@@ -176,6 +179,7 @@ final class ChildProcessTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void nothingIsWrittenNextToTheSpec() throws IOException {
     List<Path> before = files();
     assertEquals(

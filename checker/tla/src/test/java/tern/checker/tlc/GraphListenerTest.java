@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.tlc.wire.Fault;
@@ -113,6 +114,7 @@ final class GraphListenerTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anActionThatTlcTakesApartFurtherKeepsItsNameAndParameters() {
     TlcSpec spec = Specs.spec("Split", "", LINES);
     Recorder recorder = all();

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.tlc.wire.KnownBug;
@@ -26,6 +27,7 @@ final class KnownBugsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theBundledTlcHasEachBugAndWarnsOfIt() {
     for (KnownBug bug : KnownBug.values()) {
       TlcResult result =

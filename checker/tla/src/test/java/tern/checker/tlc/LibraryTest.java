@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.conform.SameGraph;
@@ -86,6 +87,7 @@ final class LibraryTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aComparisonUsesOverridesUnlessTheyNeedANewerTlcAndSaysSo() throws IOException {
     Path module = module("spec", "Own", "EXTENDS Packed\n" + STILL.replace("0", "Twice(4)"));
     Path jar = jar("IntValue");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ final class TlcPoolTest {
 
   /// A small heap forces full collections between the runs.
   @Test
+  @Tag("exhaustive")
   void aJvmChecksLivenessRepeatedlyAcrossFullCollections(@TempDir Path directory)
       throws IOException {
     var module = Files.writeString(directory.resolve("Ring.tla"), RING);

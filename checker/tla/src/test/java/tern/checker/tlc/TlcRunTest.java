@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Fault.Kind;
@@ -39,6 +40,7 @@ final class TlcRunTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aSpecThatHoldsIsCounted() {
     TlcResult result =
         run(Specs.couriers(true, SPEC + "INVARIANT KeptInv\nPROPERTY SentGrowsProp"));
@@ -50,6 +52,7 @@ final class TlcRunTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void twoWorkersCountTheSame() {
     TlcSpec spec = Specs.couriers(false, SPEC);
     TlcResult one = run(spec);
@@ -86,6 +89,7 @@ final class TlcRunTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aBehaviourMayEndInStuttering() {
     var violated =
         verdict(Verdict.TemporalViolated.class, Specs.couriers(true, FAIR + "PROPERTY BusyProp"));
@@ -103,6 +107,7 @@ final class TlcRunTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aDeadlockIsAnErrorWhenAskedFor() {
     TlcSpec spec = Specs.couriers(true, SPEC);
     TlcResult result = TlcRun.run(Specs.TLC, spec, new TlcOptions(1, true, 0));
@@ -145,6 +150,7 @@ final class TlcRunTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aConfigurationThatDoesNotFitIsReported() {
     Fault fault =
         verdict(Verdict.Failed.class, Specs.couriers(true, SPEC + "INVARIANT NoSuchInv")).fault();
@@ -161,6 +167,7 @@ final class TlcRunTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aFalseAssumptionIsNamed() {
     Fault fault = verdict(Verdict.Failed.class, Specs.grid(0, "INIT Init\nNEXT Next")).fault();
     assertEquals(Kind.ASSUMPTION, fault.kind());
@@ -190,6 +197,7 @@ final class TlcRunTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anInvariantWithoutValueAtTheStartHasItsPlaceAndState() {
     var failed = verdict(Verdict.Failed.class, Specs.couriers(true, SPEC + "INVARIANT BrokenInv"));
     assertEquals(Kind.EVALUATION, failed.fault().kind());
@@ -198,6 +206,7 @@ final class TlcRunTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void progressIsReported() {
     List<Progress> reports = Collections.synchronizedList(new ArrayList<>());
     try (TlcRun run =

@@ -13,6 +13,7 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.PropertyDefaults;
+import net.jqwik.api.Tag;
 import net.jqwik.api.domains.Domain;
 import net.jqwik.api.domains.DomainContext;
 
@@ -63,6 +64,7 @@ final class ValueProperties {
   }
 
   @Property
+  @Tag("exhaustive")
   void aSetHasNoOrder(@ForAll List<Value> elements) {
     Value set = Value.set(elements);
     Collections.reverse(elements);
@@ -71,6 +73,7 @@ final class ValueProperties {
   }
 
   @Property
+  @Tag("exhaustive")
   void aSequenceIsAFunction(@ForAll List<Value> elements) {
     Map<Value, Value> mappings = new HashMap<>();
     for (int i = 0; i < elements.size(); i++) {

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.cli.InProcess;
 import tern.tla.TextFiles;
@@ -57,6 +58,7 @@ final class ManualTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void everyRelativeLinkLeadsToAFileAndAHeading() {
     var links = links();
     assertEquals(

@@ -116,6 +116,7 @@ final class SamplesTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void everyJavaSampleCompilesOrIsAnExcerpt() throws IOException {
     for (var page : Page.all()) {
       createFiles(page);

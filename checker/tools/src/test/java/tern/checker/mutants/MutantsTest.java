@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.coverage.AllModels;
@@ -80,6 +81,7 @@ final class MutantsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void mutantsOfTheKernelAreJudged(@TempDir Path directory) throws Exception {
     var expected =
         Map.of(
@@ -107,6 +109,7 @@ final class MutantsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aRunEndsAtItsTimeLimit(@TempDir Path directory) throws IOException {
     var mutants = mutants(directory, RULE);
     assertThrows(

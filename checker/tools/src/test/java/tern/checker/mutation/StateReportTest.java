@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.coverage.AllModels;
@@ -34,6 +35,7 @@ final class StateReportTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void exactlyTheComponentsWithoutAReasonAreDetected() {
     var models =
         Detector.MODELS.stream().map(name -> ModelFile.find(SPEC.resolve("models"), name)).toList();

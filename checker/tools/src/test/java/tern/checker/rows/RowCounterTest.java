@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.coverage.AllModels;
 import tern.checker.coverage.Coverage;
@@ -31,11 +32,13 @@ final class RowCounterTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void withoutFailuresAndStopsNothingIsLost() {
     assertEquals(List.of(), startingWith(rowsOf("handover"), "loss.", "failure.", "map."));
   }
 
   @Test
+  @Tag("exhaustive")
   void aFailureCoversEveryImportPhase() {
     var rows = rowsOf(MODEL);
     for (var phase : List.of("discovered", "prepping", "prepped", "logging-start", "acking")) {
@@ -44,6 +47,7 @@ final class RowCounterTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void noRankRecoversWithoutAStandby() {
     assertEquals(
         List.of(),

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ final class CommandsTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void coverageReportsABadModelFileInOneLine(@TempDir Path directory) throws Exception {
     var model = Files.writeString(directory.resolve("bad.cfg"), "CONSTANTS MaxExports = = 1\n");
     var output = directory.resolve("output");

@@ -13,6 +13,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Cluster.Outcome;
@@ -30,6 +31,7 @@ final class CausalityProperties {
   /// Checks that happens-before has enough edges: if one were missing, some step's past could not
   /// be replayed alone.
   @Property(tries = 40)
+  @Tag("exhaustive")
   void thePastOfAStepIsABehaviourInWhichItsNodeDoesTheSame(@ForAll("walks") Walks walk) {
     var causality = Causality.of(walk.path());
     for (int step = 1; step <= walk.path().length(); step++) {
@@ -58,6 +60,7 @@ final class CausalityProperties {
   }
 
   @Property(tries = 40)
+  @Tag("exhaustive")
   void aVectorClockIsBelowAnotherExactlyIfItsStepComesBefore(@ForAll("walks") Walks walk) {
     var causality = Causality.of(walk.path());
     for (int earlier = 1; earlier <= causality.steps(); earlier++) {
@@ -73,6 +76,7 @@ final class CausalityProperties {
   }
 
   @Property(tries = 40)
+  @Tag("exhaustive")
   void aViolatingWalkIsReducedToAMinimalOneWithTheSameViolation(@ForAll("walks") Walks walk) {
     var reduced = Reducer.reduce(walk.model(), walk.path());
     if (reduced.isEmpty()) {

@@ -18,6 +18,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import tern.checker.value.Value;
 import tern.tla.trace.BadTrace;
@@ -122,6 +123,7 @@ final class JsonTraceProperties {
   }
 
   @Property(tries = 30, seed = "1")
+  @Tag("exhaustive")
   void aChangeOfLayoutChangesNothing(
       @ForAll("behaviours") Behaviour behaviour, @ForAll Change change, @ForAll boolean states) {
     String text = NdjsonTrace.write(HEAD, behaviour, states);
@@ -169,6 +171,7 @@ final class JsonTraceProperties {
   }
 
   @Property(tries = 60, seed = "1")
+  @Tag("exhaustive")
   void aTruncatedTraceIsReadAsAPrefixOrReportedWithItsLastLine(
       @ForAll("behaviours") Behaviour behaviour, @ForAll @IntRange(max = 999) int where) {
     String text = NdjsonTrace.write(HEAD, behaviour, false);

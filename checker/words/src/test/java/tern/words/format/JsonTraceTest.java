@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -149,6 +150,7 @@ final class JsonTraceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void oversizedInputIsRefusedQuicklyWithAShortMessage() {
     String brackets = "[".repeat(100_000);
     String letters = "x".repeat(5_000_000);

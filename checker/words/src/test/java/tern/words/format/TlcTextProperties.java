@@ -19,6 +19,7 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import tern.checker.value.Value;
 import tern.tla.trace.BadTrace;
@@ -149,6 +150,7 @@ final class TlcTextProperties {
   }
 
   @Property(seed = "1", tries = 50, edgeCases = EdgeCasesMode.NONE)
+  @Tag("exhaustive")
   void aReformattedTextGivesTheSameTrace(@ForAll("pasted") Pasted pasted) {
     Trace original = TraceFile.parse("t", pasted.original());
     Trace changed = TraceFile.parse("t", pasted.changed());
@@ -161,6 +163,7 @@ final class TlcTextProperties {
   }
 
   @Property(seed = "1", tries = 50, edgeCases = EdgeCasesMode.NONE)
+  @Tag("exhaustive")
   void aTextThatIsCutOffIsAShorterTraceOrRefused(
       @ForAll("pasted") Pasted pasted, @ForAll @IntRange(max = 9999) int where) {
     List<Step> whole = steps(TraceFile.parse("t", pasted.changed()));

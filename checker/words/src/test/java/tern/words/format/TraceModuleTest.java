@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.value.Value;
@@ -96,18 +97,21 @@ final class TraceModuleTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aCycleThatIsNotFairViolatesNothing() throws Exception {
     String report = cycle("ExportEndsProp", List.of("Channels"), "Start", "Turn", "Turn");
     assertTrue(report.contains("No error has been found"), report);
   }
 
   @Test
+  @Tag("exhaustive")
   void aCycleThatTheSpecDoesNotAllowViolatesNothing() throws Exception {
     String report = cycle("ExportEndsProp", List.of(), "Start", "Turn", "Start");
     assertTrue(report.contains("No error has been found"), report);
   }
 
   @Test
+  @Tag("exhaustive")
   void tlcFindsAPathToRestIfOneExists() throws Exception {
     var account =
         account("light", OptionalInt.empty(), "RestReachable", List.of(), "Start", "Turn");
@@ -116,6 +120,7 @@ final class TraceModuleTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aNameCannotBreakOutOfItsComment() throws Exception {
     for (String name :
         List.of("a*)b", "a(*b", "(*)", "*)(*)*)", "a\\b\\* c", "a\n*)\n====\nb", "\\")) {

@@ -19,6 +19,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import tern.checker.value.Difference;
 import tern.checker.value.Int;
@@ -73,6 +74,7 @@ final class TraceProperties {
   }
 
   @Property(tries = 25)
+  @Tag("exhaustive")
   void everyFormatIsReplayed(@ForAll("walks") Walk walk) {
     Replay.Agreement agreement = new Replay.Agreement(walk.behaviour());
     assertEquals(agreement, walk.replay(NdjsonTrace.write(HEAD, walk.behaviour(), true)));
@@ -98,6 +100,7 @@ final class TraceProperties {
   }
 
   @Property(tries = 25)
+  @Tag("exhaustive")
   void aStateThatIsAlteredIsFound(
       @ForAll("walks") Walk walk, @ForAll @IntRange(max = 1000) int where) {
     if (walk.moves().isEmpty()) {
@@ -131,6 +134,7 @@ final class TraceProperties {
   }
 
   @Property(tries = 25)
+  @Tag("exhaustive")
   void aTextThatIsCutOffIsNotReadAsALongerTrace(
       @ForAll("walks") Walk walk, @ForAll @IntRange(min = 1, max = 999) int where) {
     for (String text : List.of(Written.tlc(walk.behaviour()), Written.itf(walk.behaviour()))) {
@@ -161,6 +165,7 @@ final class TraceProperties {
   /// Checks that actions deduced from the states alone are correct, and that every step is
   /// described.
   @Property(tries = 25)
+  @Tag("exhaustive")
   void aStoryNeedsNoActionNames(@ForAll("walks") Walk walk) {
     var steps = KernelMachine.path(walk.behaviour()).steps();
     List<Scene> named = Story.of(walk.behaviour()).scenes();
@@ -195,6 +200,7 @@ final class TraceProperties {
   }
 
   @Property(tries = 20)
+  @Tag("exhaustive")
   void aDiagramKeepsToItsWidth(
       @ForAll("walks") Walk walk, @ForAll @IntRange(min = 80, max = 160) int width) {
     Ending ending = Endings.of(walk.behaviour(), "The end.");

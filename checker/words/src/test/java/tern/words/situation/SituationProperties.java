@@ -19,6 +19,7 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
@@ -187,6 +188,7 @@ final class SituationProperties {
   }
 
   @Property(seed = "1", tries = 300, edgeCases = EdgeCasesMode.NONE)
+  @Tag("exhaustive")
   void andOrAndNotObeyTheirLaws(
       @ForAll("predicates") String a, @ForAll("predicates") String b, @ForAll("claims") String c) {
     String notA = meaning("not (" + a + ")");

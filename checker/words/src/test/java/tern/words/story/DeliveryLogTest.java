@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
@@ -14,6 +15,7 @@ import tern.words.codec.SmallModel;
 /// Follows random walks in which ranks crash and recover, and a client unmounts.
 final class DeliveryLogTest {
   @Test
+  @Tag("exhaustive")
   void aStepReceivesFromTheSenderOfItsEventAndEveryMessageIsAccountedFor() {
     var model =
         SmallModel.of("client")

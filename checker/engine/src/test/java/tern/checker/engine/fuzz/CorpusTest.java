@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,6 +131,7 @@ class CorpusTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aLargeCorpusDoesNotDelayTheFirstWalk() throws IOException {
     var result = largeCorpus().events(1).run();
     assertEquals(1, result.events());
@@ -139,6 +141,7 @@ class CorpusTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theRestOfALargeCorpusIsReplayedBetweenTheWalks() throws IOException {
     assertEquals(
         List.of(

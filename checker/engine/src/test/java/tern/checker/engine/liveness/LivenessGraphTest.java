@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
@@ -164,6 +165,7 @@ class LivenessGraphTest {
   // The graph traversal itself.
 
   @Test
+  @Tag("exhaustive")
   void aLongPathDoesNotOverflowTheStack() {
     int states = 200_000;
     var line = new Line(states);

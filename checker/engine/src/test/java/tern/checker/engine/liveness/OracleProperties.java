@@ -10,6 +10,7 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.statistics.Statistics;
 
 /// Tests on random graphs that the liveness check agrees with the brute-force [Oracle].
@@ -25,6 +26,7 @@ class OracleProperties {
   }
 
   @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
+  @Tag("exhaustive")
   void restIsReachedFromTheSameStates(@ForAll("graphs") SmallGraph graph) {
     var oracle = new Oracle(graph, SmallGraphs.STATES);
     var rest = graph.check().rest();
@@ -35,12 +37,14 @@ class OracleProperties {
   }
 
   @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
+  @Tag("exhaustive")
   void aTaskGoesOnForEverWhereSomeSetOfStatesLetsIt(@ForAll("graphs") SmallGraph graph) {
     compare(graph);
     requireEveryOutcome("A");
   }
 
   @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
+  @Tag("exhaustive")
   void soItDoesWithStrongFairnessAPremiseAndABound(@ForAll("withAssumptions") SmallGraph graph) {
     compare(graph);
     requireEveryOutcome("A");

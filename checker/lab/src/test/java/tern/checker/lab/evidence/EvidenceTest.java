@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.findings.Evidence.Verdict;
 import tern.checker.findings.Finding;
@@ -109,6 +110,7 @@ final class EvidenceTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theStepsOfEachReportAreInCephsTerms() {
     var names = Actions.all().stream().map(Actions.Action::name).toList();
     var ofTheModel = Pattern.compile("\\b([rct]\\d|\\w+Inv|" + String.join("|", names) + ")\\b");

@@ -11,6 +11,7 @@ import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ final class DamagedLogsTest {
   @TempDir private Path directory = Path.of("");
 
   @Test
+  @Tag("exhaustive")
   void noDamagedCopyIsExactAndEachReportNamesALine() {
     var originals =
         Stream.of(

@@ -9,6 +9,7 @@ import static tern.checker.lab.follow.RecordedLogs.named;
 
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.lab.log.Logs;
 import tern.kernel.Assertion;
@@ -32,6 +33,7 @@ final class EditedLogsTest extends LogCheckCase {
   }
 
   @Test
+  @Tag("exhaustive")
   void anAbortWithoutAConditionIsAKillPointOnlyWhereAnOldReleaseHasOne() {
     assertSays("followed", "other-crash", named("reef-kill").replace(".*FAILED.*", ""));
     assertSays("followed", "other-crash", named(PACIFIC).replace("16\\.2\\.15", "18.2.7"));
@@ -56,6 +58,7 @@ final class EditedLogsTest extends LogCheckCase {
   }
 
   @Test
+  @Tag("exhaustive")
   void aCrashMatchesOnlyTheAssertionsOfItsFunction() {
     var assertion = Assertion.ExportGoSyncedRoot;
     var failed = death(named("reef-kill").replace("g_conf\\(\\)->mds_kill_\\w+ != 7", "frozen"));

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.model.Installation;
 import tern.tla.UserError;
@@ -21,6 +22,7 @@ final class LogCheckTest extends LogCheckCase {
   }
 
   @Test
+  @Tag("exhaustive")
   void theStoredRunsAreExactAndConfirmTheEventsOfTheirScenarios() {
     Map.of(
             "nautilus-stop", List.of("ShutdownPass", "PublishStarting", "ShutdownTrimDirfrag"),
@@ -79,6 +81,7 @@ final class LogCheckTest extends LogCheckCase {
   }
 
   @Test
+  @Tag("exhaustive")
   void anExportPinThatForbidsTheRestOfASplitIsADeparture() {
     var text = "changed-pin: only the kernel sends export_discover /src to rank 1";
     assertSays("followed", text, named("pacific-changed-pin"));
@@ -108,6 +111,7 @@ final class LogCheckTest extends LogCheckCase {
   }
 
   @Test
+  @Tag("exhaustive")
   void aCrashMustBeAtItsKillPointOrIsADeparture() {
     assertSays("exact", "Not compared: sessions, caps", named("reef-kill"));
     assertSays(
@@ -138,6 +142,7 @@ final class LogCheckTest extends LogCheckCase {
   }
 
   @Test
+  @Tag("exhaustive")
   void otherLogsAreRefusedInOneLine() {
     assertRefused("without debug_ms 1", named("reef-kill").replace(".* 1 -- .*", ""));
     assertRefused("without debug_mds 10", named("reef-kill").replace(".* 10 +mds\\..*", ""));

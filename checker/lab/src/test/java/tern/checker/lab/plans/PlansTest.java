@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
@@ -49,6 +50,7 @@ final class PlansTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void eachDelayedStepIsInTheTraceAtTheSameRoles() {
     var missing = new ArrayList<String>();
     for (var plan : Plans.all()) {
