@@ -6,7 +6,7 @@
   <parent>
     <groupId>tern</groupId>
     <artifactId>tern</artifactId>
-    <version>1.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>checker</artifactId>
@@ -57,6 +57,10 @@
   </dependencies>
 
   <build>
+    <resources>
+      <!-- Maven writes the version into build.properties. -->
+      <resource><directory>src/main/resources</directory><filtering>true</filtering></resource>
+    </resources>
     <plugins>
       <!-- Test fixtures of the modules below this one. -->
       <plugin>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>tern</groupId>
     <artifactId>tern</artifactId>
-    <version>1.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>tla</artifactId>

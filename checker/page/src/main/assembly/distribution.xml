@@ -10,6 +10,7 @@
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
     </file>
+    <file><source>src/main/assembly/THIRD-PARTY-NOTICES.txt</source></file>
   </files>
   <fileSets>
     <fileSet>
@@ -43,6 +44,13 @@
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
+    </dependencySet>
+    <dependencySet>
+      <outputDirectory>page/lit-html</outputDirectory>
+      <scope>provided</scope>
+      <includes><include>org.webjars.npm:lit-html</include></includes>
+      <unpack>true</unpack>
+      <unpackOptions><includes><include>**/LICENSE</include></includes></unpackOptions>
     </dependencySet>
   </dependencySets>
 </assembly>

@@ -4,6 +4,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.ResourceBundle;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -31,7 +33,6 @@ import tern.tla.trace.BadTrace;
 /// To add a command, write a [Subcommand] in this package and list it in `COMMANDS`.
 @Command(
     name = "tern",
-    version = "tern " + Main.VERSION,
     description =
         "Checks a model of the subtree-migration protocol of Ceph's metadata server (MDS). "
             + "The model is written twice: as a TLA+ specification (the spec) and as a pure Java "
@@ -58,7 +59,8 @@ public final class Main {
   /// The exit code for bad input or a broken environment.
   public static final int BROKEN = 2;
 
-  static final String VERSION = "1.0";
+  static final String VERSION =
+      ResourceBundle.getBundle("tern.checker.cli.build", Locale.ROOT).getString("version");
 
   private static final List<Class<?>> COMMANDS =
       List.of(
@@ -147,6 +149,7 @@ public final class Main {
       COMMANDS.forEach(tern::addSubcommand);
       ServiceLoader.load(ToolCommand.class).forEach(tern::addSubcommand);
     }
+    tern.getCommandSpec().version("tern " + VERSION);
     Converters.register(tern);
     tern.setUsageHelpAutoWidth(true)
         .setCaseInsensitiveEnumValuesAllowed(true)

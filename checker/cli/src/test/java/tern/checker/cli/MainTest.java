@@ -154,6 +154,8 @@ final class MainTest {
   @Test
   void theVersionIsThatOfThePom() throws Exception {
     var pom = Files.readString(Path.of(System.getProperty("tern.home"), "pom.xml"));
-    assertTrue(pom.contains("<version>" + Main.VERSION + "</version>"));
+    assertTrue(pom.contains("<revision>" + Main.VERSION + "</revision>"));
+    var tutorial = Path.of(System.getProperty("tern.home"), "docs/your-protocol.md");
+    assertTrue(Files.readString(tutorial).contains("<version>" + Main.VERSION + "</version>"));
   }
 }
