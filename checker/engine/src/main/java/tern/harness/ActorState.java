@@ -1,15 +1,15 @@
 package tern.harness;
 
 import java.util.Set;
+import tern.checker.engine.Internal;
 
 /// The value of one node of an [ActorSystem]. Properties read it through the [World].
-///
-/// Internal: this record may change with any release.
 ///
 /// @param state the value that the actor's last handler returned; for the node that records the
 ///   history, the [Rounds]
 /// @param timers the names of the timers that are set
 /// @param pending whether the actor has invoked an operation that it has yet to complete
+@Internal
 public record ActorState(Object state, Set<String> timers, Status status, boolean pending) {
   /// The effect of crashes on an actor.
   public enum Status {

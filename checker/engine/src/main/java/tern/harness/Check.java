@@ -14,6 +14,7 @@ import tern.checker.engine.Bounded;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Guard;
+import tern.checker.engine.Internal;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
@@ -97,8 +98,7 @@ public final class Check<S, E> {
 
   /// Returns the questions through which a search evaluates those of `properties` that are not
   /// about liveness, in their order.
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   public static <S, N> List<Question<S, N>> questions(List<Property<S>> properties) {
     return properties.stream()
         .filter(it -> !it.kind().isLiveness())
@@ -232,8 +232,7 @@ public final class Check<S, E> {
   }
 
   /// Returns the protocol under symmetry reduction.
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   public StateMachine<S, E> reduced() {
     return reduction();
   }
@@ -306,8 +305,7 @@ public final class Check<S, E> {
 
   /// Returns `result`, or throws an [UnboundedException] if its search has reached a limit without
   /// finding a violation.
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   public Result<S, E> requireEnded(Result<S, E> result) {
     if (!result.graph().complete() && result.violations().isEmpty()) {
       throw new UnboundedException(result.graph().extent().expanded(), limits);
@@ -316,16 +314,14 @@ public final class Check<S, E> {
   }
 
   /// Returns a check of only the liveness properties, with the protocol's own assumptions.
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   public Check<S, E> onlyLiveness() {
     var wanted = properties.stream().filter(it -> it.kind().isLiveness()).toList();
     return new Check<>(protocol.withoutQuestions()).check(wanted);
   }
 
   /// Removes the liveness properties.
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   public Check<S, E> withoutLiveness() {
     properties = properties.stream().filter(it -> !it.kind().isLiveness()).toList();
     return this;
@@ -333,8 +329,7 @@ public final class Check<S, E> {
 
   /// Builds the result from a graph that the caller has already explored. The graph's list of
   /// questions must begin with the [#questions] of this check's properties.
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   public Result<S, E> evaluate(StateGraph<S, E> graph) {
     var system = protocol.system();
     var fair = new FairSteps<>(system, fairness == null ? FairSteps.declaredBy(system) : fairness);

@@ -16,6 +16,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
+import tern.checker.engine.Internal;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Strategy;
@@ -292,8 +293,7 @@ public final class Fuzz<S, E> {
   /// Returns the adapter through which a campaign runs the protocol. The fuzzer only detects
   /// violations, so the adapter checks the negation of each `sometimes` property: a violation under
   /// that property's name shows that it was reached.
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   public Subject subject() {
     return replayer(Predicate::negate).subject;
   }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import tern.checker.engine.Internal;
 import tern.harness.Happening.Fate;
 
 /// Draws the left part of a text sequence diagram: a vertical lifeline for each node, and arrows
@@ -86,8 +87,7 @@ public final class Lanes {
 
   /// Returns the nodes that get a lifeline: those that are not `hidden`, and those that take a step
   /// or whose message arrives. The result is never empty.
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   public static List<Integer> shown(int nodes, IntPredicate hidden, List<Happening> happenings) {
     var active = new HashSet<Integer>();
     for (var it : happenings) {

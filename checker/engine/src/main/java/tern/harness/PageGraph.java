@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Guard;
+import tern.checker.engine.Internal;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.StateGraph;
@@ -32,8 +33,7 @@ import tern.harness.Walk.Parts;
 
 /// The states of a protocol that can be reached from some starting points, for the browser page. A
 /// step is named by its title, in which white space is ignored. Not thread-safe.
-///
-/// Internal: this class may change with any release.
+@Internal
 public final class PageGraph<S, N, M, E> {
   /// The most states of a graph.
   public static final int MOST_STATES = 200_000;

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Internal;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.harness.PageJson.Claim;
@@ -15,8 +16,7 @@ import tern.harness.Walk.Exit;
 import tern.harness.Walk.Parts;
 
 /// Writes a single trace for the browser page, as a graph that has only the states of the trace.
-///
-/// Internal: this class may change with any release.
+@Internal
 public final class PageTrace {
   /// The version of the format of a saved trace.
   public static final int VERSION = 1;

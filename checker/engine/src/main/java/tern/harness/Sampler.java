@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import tern.checker.engine.Internal;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.Scheduler;
@@ -25,8 +26,7 @@ public final class Sampler<S, E> {
   }
 
   /// Returns the adapter through which the fuzzer runs the protocol.
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   public Subject subject() {
     return subject;
   }

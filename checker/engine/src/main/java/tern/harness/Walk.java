@@ -16,6 +16,7 @@ import tern.checker.engine.Bounded;
 import tern.checker.engine.Channels;
 import tern.checker.engine.Effect;
 import tern.checker.engine.Guard;
+import tern.checker.engine.Internal;
 import tern.checker.engine.Link;
 import tern.checker.engine.Mail;
 import tern.checker.engine.Move;
@@ -30,8 +31,7 @@ import tern.harness.Happening.Fate;
 /// sequence diagram. Not thread-safe.
 public final class Walk<S, N, M, E> {
   /// The maximum number of walks that are followed at once because they fit the same steps.
-  ///
-  /// Internal: this constant may change with any release.
+  @Internal
   public static final int MOST_ALTERNATIVES = 1_000;
 
   private final NodeSystem<S, N, M, E> system;
@@ -51,8 +51,7 @@ public final class Walk<S, N, M, E> {
   private record History(@Nullable History before, Happening last, int number) {}
 
   /// An enabled step, and a copy of the walk that has taken it.
-  ///
-  /// Internal: this record may change with any release.
+  @Internal
   public record Successor<S, N, M, E>(Step<S, E> step, Walk<S, N, M, E> walk) {}
 
   /// A state by its parts.
@@ -160,8 +159,7 @@ public final class Walk<S, N, M, E> {
   }
 
   /// Returns a value that is equal for two walks if their nodes, channels and budgets are.
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   public Object configuration() {
     return List.of(nodes, contents(), budget);
   }
@@ -224,8 +222,7 @@ public final class Walk<S, N, M, E> {
   }
 
   /// Returns the protocol with the current state as its only initial state.
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   public NodeSystem<S, N, M, E> ahead() {
     return Guard.from(system, nodes, contents(), budget);
   }
@@ -237,8 +234,7 @@ public final class Walk<S, N, M, E> {
   }
 
   /// Returns the [#possibleSteps], each with a copy of this walk that has taken it.
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   public List<Successor<S, N, M, E>> successors() {
     return successors(true);
   }

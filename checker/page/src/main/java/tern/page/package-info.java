@@ -4,9 +4,9 @@
 /// ```text
 /// page ──Main──▶ tern.words.play.Run ──▶ RunDescription ──▶ Json ──▶ page
 /// ```
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.page;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

@@ -1,7 +1,7 @@
 /// Connects the commands to Ceph's models, through [tern.checker.ceph.CephBinding].
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.ceph;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

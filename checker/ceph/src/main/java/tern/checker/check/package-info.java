@@ -5,9 +5,9 @@
 /// ```text
 /// Case  -> CaseJob (SpecJob) -> ManifestCheck -> Report -> ReportTable, ReportText | ReportJson
 /// ```
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.check;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

@@ -1,7 +1,7 @@
 /// Formats the differences between two protocols for `tern diff`.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.diff;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

@@ -1,7 +1,7 @@
 /// The violations found in the model of Ceph Nautilus, each with its shortest trace and its repair.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.findings;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

@@ -1,8 +1,8 @@
 /// Checks the liveness of Ceph's protocol and explains its counterexamples. [Migrations] defines
 /// the tasks that must end. [FairSource] defines the steps for which weak fairness is assumed.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.liveness;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

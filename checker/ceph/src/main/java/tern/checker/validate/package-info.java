@@ -1,7 +1,7 @@
 /// Checks traces of other implementations against the kernel and the spec.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.validate;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

@@ -1,7 +1,7 @@
 /// The command line: one class for each command, and the options that commands share.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.cli;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

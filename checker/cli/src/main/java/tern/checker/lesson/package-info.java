@@ -1,7 +1,7 @@
 /// Reads lesson files, and checks them by search.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.lesson;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

@@ -2,9 +2,9 @@
 ///
 /// [tern.checker.userclass.ClassPath] loads the class, `Components` creates an instance from the
 /// values of `--set`, and [tern.checker.userclass.ClassBinding] presents it to the commands.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.userclass;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

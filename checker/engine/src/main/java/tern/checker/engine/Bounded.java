@@ -16,16 +16,14 @@ public interface Bounded<S> {
   }
 
   /// Returns the bounds that a system declares.
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   @SuppressWarnings("unchecked") // a system bounds its own state type
   static <S> List<Predicate<S>> of(NodeSystem<S, ?, ?, ?> system) {
     return system instanceof Bounded<?> bounded ? ((Bounded<S>) bounded).bounds() : List.of();
   }
 
   /// Whether a state violates one of `bounds`.
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   static <S> boolean excludes(List<Predicate<S>> bounds, S state) {
     for (var bound : bounds) {
       if (!Guard.test("that bounds the search", bound, state)) {

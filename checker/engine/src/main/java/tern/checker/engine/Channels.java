@@ -10,10 +10,9 @@ import java.util.stream.IntStream;
 /// canonical order, so that channels that behave alike have equal lists: an inbox is sorted by
 /// sender, and a bag or set by [ValueOrder].
 ///
-/// Internal: this class may change with any release.
-///
 /// @param <T> an entry of a channel
 /// @param message returns an entry's message
+@Internal
 public record Channels<T>(Function<T, ?> message) {
 
   /// An initial state: the value of each node, and the messages in each channel.

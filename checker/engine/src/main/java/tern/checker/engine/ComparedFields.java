@@ -12,8 +12,7 @@ import java.util.Set;
 /// Finds the fields that a class's hand-written `equals` reads, directly or through other methods
 /// of the class. Any other field, such as a cache or a reference to a parent, is no part of the
 /// value.
-///
-/// Internal: this class may change with any release.
+@Internal
 public final class ComparedFields {
   private static final ClassValue<Boolean> HAND_WRITTEN =
       new ClassValue<>() {

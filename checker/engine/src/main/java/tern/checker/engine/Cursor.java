@@ -92,8 +92,7 @@ public final class Cursor<S, E> {
 
   /// Whether some steps of the current state are unknown, because the protocol has thrown in it, or
   /// because it is outside the bound. Call [#forEachStep] first.
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   public boolean lacksSteps() {
     return expander.isOutside() || !expander.thrown().isEmpty();
   }

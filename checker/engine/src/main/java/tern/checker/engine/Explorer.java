@@ -21,8 +21,7 @@ public final class Explorer {
 
   /// Returns an explorer that records the exceptions of a user's steps and properties in
   /// [StateGraph#caught], and goes on. A call that throws contributes no steps to the graph.
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   public Explorer catching() {
     return new Explorer(threads, true);
   }

@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// A 64-bit hash of the content of a user's value, by which a change in place is detected.
 /// `hashCode` would not do: it stays the same when a set gains 0, when a map gains a key that
 /// equals its value, and when an array changes.
-///
-/// Internal: this class may change with any release.
+@Internal
 public final class Fingerprint {
   /// The fingerprint of every value that has no modifiable part.
   static final long CONSTANT = 0;

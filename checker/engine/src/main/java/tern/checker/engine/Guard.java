@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// A user's protocol, with a test of each result against the rules of [NodeSystem]. The explorer,
 /// the fuzzer and walks all call a protocol through this class, which throws an
 /// [InvalidProtocolException] for a mistake that could otherwise give a false pass.
-///
-/// Internal: this class may change with any release.
+@Internal
 public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<S>, Trusted {
   private final NodeSystem<S, N, M, E> system;
   private final String name;

@@ -12,8 +12,7 @@ import tern.checker.engine.MachineChoices.Option;
 
 /// Adapts a [state machine][Machines] to the fuzzer's [Subject] interface. It takes the same walks
 /// as a [Walker], but hashes only the states that it visits, and remembers only the latest.
-///
-/// Internal: this class may change with any release.
+@Internal
 public final class MachineWalker<S, N, M, E> implements Subject {
   private static final String INIT = "Init";
   private static final String STATE = "a state";

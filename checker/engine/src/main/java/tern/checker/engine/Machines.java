@@ -6,8 +6,7 @@ import java.util.function.Predicate;
 
 /// Calls a user's state machine: a [NodeSystem] with one node, no channel and no budget. The node's
 /// value is then the whole state, so it does not pay to remember the node's moves.
-///
-/// Internal: this class may change with any release.
+@Internal
 public final class Machines {
   private Machines() {}
 

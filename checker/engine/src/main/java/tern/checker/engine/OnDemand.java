@@ -3,8 +3,7 @@ package tern.checker.engine;
 import java.util.List;
 
 /// A state graph that grows only by the states that its caller chooses to expand. Not thread-safe.
-///
-/// Internal: this class may change with any release.
+@Internal
 public final class OnDemand<S, N, E> {
   private final TransitionCache<S, N, ?, E> cache;
   private final Worker<S, N, ?, E> worker;

@@ -12,8 +12,7 @@ import java.util.stream.Stream;
 
 /// The place in a user's code from which an exception comes. Two exceptions of one class are the
 /// same violation if they have the same origin, whatever their messages.
-///
-/// Internal: this class may change with any release.
+@Internal
 public final class Origin {
   /// The exceptions that HotSpot throws without a stack trace once the code is compiled. Their
   /// origin would depend on the timing of the compiler, so they have none.

@@ -6,12 +6,11 @@ import java.util.TreeMap;
 
 /// The results of checking some states of a [SharedSystem].
 ///
-/// Internal: this record may change with any release.
-///
 /// @param outside the number of states that are outside the [bound][Bounded]
 /// @param actions the number of steps from the states, by the name of their action
 /// @param truths the number of states in which each question is true, by its name
 /// @param witnesses one state for each violation and for each goal that was reached
+@Internal
 public record SharedCounts(
     long states,
     long outside,

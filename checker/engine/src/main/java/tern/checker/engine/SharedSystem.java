@@ -11,8 +11,7 @@ import tern.checker.engine.SharedCounts.Witness;
 /// One process's view of a system that several processes explore together. A state is a vector of
 /// ids that mean the same in every process, provided that all [add][#add] the same values in the
 /// same order. Equal states have equal vectors. Thread-safe.
-///
-/// Internal: this class may change with any release.
+@Internal
 public final class SharedSystem<S, N, M, E> {
   final TransitionCache<S, N, M, E> cache;
   final PropertyEvaluator<S, N> evaluator;

@@ -14,8 +14,7 @@ import tern.checker.engine.SharedSystem.Value;
 /// Checks and expands the states of a [SharedSystem]. A state can be expanded only after it has
 /// been checked, in any process, and the values found by that check have been added to the system.
 /// Not thread-safe.
-///
-/// Internal: this class may change with any release.
+@Internal
 public final class SharedWorker<S, N, M, E> {
   private final SharedSystem<S, N, M, E> system;
   private final Worker<S, N, M, E> worker;

@@ -150,8 +150,7 @@ public final class StateGraph<S, E> {
 
   /// Returns the state from which the search first reached state `number`, or `number` itself for
   /// an initial state.
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   public int parent(int number) {
     return parents.get(number);
   }
@@ -160,10 +159,9 @@ public final class StateGraph<S, E> {
 
   /// The results of a search that several processes have made.
   ///
-  /// Internal: this record may change with any release.
-  ///
   /// @param unexpanded the number of states whose successors have not been stored
   /// @param stop the limit that stopped the search, or null if it is complete
+  @Internal
   public record Overall(
       SharedCounts counts,
       int depth,
@@ -174,21 +172,18 @@ public final class StateGraph<S, E> {
 
   /// The numbers of states that a report gives. They mean the same as the graph's methods [#size],
   /// [#expanded], [#outside] and [#resumed], but cover the whole search.
-  ///
-  /// Internal: this record may change with any release.
+  @Internal
   public record Extent(long size, long expanded, long outside, long resumed) {}
 
   /// Whether this graph has the results of a whole search, but only a few of its states; see
   /// [SharedSystem#excerpt].
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   public boolean isExcerpt() {
     return overall != null;
   }
 
   /// Returns the numbers of states of the whole search.
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   public Extent extent() {
     if (overall == null) {
       return new Extent(size, totals.expanded, outside, resumed);
@@ -413,14 +408,12 @@ public final class StateGraph<S, E> {
   }
 
   /// An exception with the number of the first state in which it was thrown.
-  ///
-  /// Internal: this record may change with any release.
+  @Internal
   public record Caught(Thrown thrown, int state) {}
 
   /// Returns the exceptions that an [Explorer#catching] explorer has recorded, nearest to the
   /// initial state first.
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   public List<Caught> caught() {
     return List.copyOf(caught.values());
   }

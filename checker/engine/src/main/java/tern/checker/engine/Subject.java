@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// The system under test as the fuzzer drives it: a current state whose enabled steps are numbered
 /// from 0. It must be deterministic: the same steps from the start lead to the same state. Not
 /// thread-safe.
-///
-/// Internal: this interface may change with any release.
+@Internal
 public interface Subject {
   /// The beginning of the name of a violation that [#end] finds.
   String CLOSE = "close()";

@@ -8,8 +8,7 @@ import java.nio.file.StandardOpenOption;
 
 /// The operation that makes a file's contents, or the names in a directory, survive a loss of
 /// power.
-///
-/// Internal: this interface may change with any release.
+@Internal
 @FunctionalInterface
 public interface Sync {
   /// Syncs to the real disk. Passes over a directory that the platform cannot sync, as on Windows.

@@ -2,11 +2,10 @@ package tern.checker.engine;
 
 /// An exception or error that a user's step or property has thrown, and that counts as a violation.
 ///
-/// Internal: this record may change with any release.
-///
 /// @param property the name of the property that threw; empty if it was the protocol, or a question
 ///   about several nodes or about steps
 /// @param origin the place in the user's code; see [Origin#of]
+@Internal
 public record Thrown(String property, Throwable exception, String origin) {
 
   /// Describes an exception. A class whose initialiser has failed gives the same violation on each

@@ -1,8 +1,7 @@
 package tern.checker.engine;
 
 /// Thrown when a model exceeds a fixed limit of the engine, which a larger heap would not lift.
-///
-/// Internal: this class may change with any release.
+@Internal
 public final class TooLargeException extends IllegalStateException {
   private static final long serialVersionUID = 1;
 

@@ -1,8 +1,7 @@
 package tern.checker.engine;
 
 /// A [NodeSystem] of Tern's own, which needs no [Guard] around it.
-///
-/// Internal: this interface may change with any release.
+@Internal
 public interface Trusted {
   /// Whether the system passes on the values of a user's protocol, which may be modifiable, and its
   /// exceptions.

@@ -8,8 +8,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The violations in a [Subject]'s current state, with the exceptions behind them.
-///
-/// Internal: this class may change with any release.
+@Internal
 public final class Violated {
   private final List<String> names = new ArrayList<>();
   private final Map<String, Throwable> exceptions = new HashMap<>();

@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// Adapts a [NodeSystem] to the fuzzer's [Subject] interface. Like the explorer, it memoises each
 /// node's moves, and it evaluates every question after every step. If there are several initial
 /// states, the first step chooses one.
-///
-/// Internal: this class may change with any release.
+@Internal
 public final class Walker<S, N, M, E> implements Subject {
   private static final String INIT = "Init";
 

@@ -1,5 +1,6 @@
 /// Textbook protocols written as actors. Each is a record whose constructor without arguments gives
 /// small constants, and each has a switch for a classic mistake.
-///
-/// Internal: this package may change with any release.
+@Internal
 package tern.examples.actors;
+
+import tern.checker.engine.Internal;

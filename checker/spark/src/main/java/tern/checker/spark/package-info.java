@@ -1,7 +1,7 @@
 /// Runs `tern explore` and `tern fuzz` on Apache Spark.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.spark;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

@@ -1,8 +1,8 @@
 /// The interface between the commands and a protocol. [tern.checker.bind.Binding] has one
 /// implementation for Ceph's models and one for a user's class.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.bind;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

@@ -24,6 +24,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Internal;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
 import tern.harness.Address;
@@ -70,24 +71,21 @@ public final class ByName<S, E> implements Translation<S, E> {
   /// Returns a translation that accepts every value, for traces and predicates. An optional value
   /// becomes a set of at most one element, and null becomes `[null |-> TRUE]`. Any other value that
   /// TLA+ does not have, such as a `double` or a large `long`, becomes its text.
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   public static ByName<Object, Object> total() {
     return new ByName<>(true, false);
   }
 
   /// Returns a translation of states that accepts every value, as [#total] does. Its second
   /// argument is a state of the spec, which shows how records are written.
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   public static BiFunction<Object, Value, Value> inferring() {
     var names = new ByName<>(true, true);
     return (state, sample) -> names.state(state, () -> Stream.of(sample));
   }
 
   /// Returns the tag of a record class: its [SpecTag], or else its simple name.
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   public static String tag(Class<?> type) {
     var tag = type.getAnnotation(SpecTag.class);
     return tag == null ? type.getSimpleName() : tag.value();

@@ -3,14 +3,14 @@ package tern.checker.conform;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Internal;
 
 /// The options of a comparison that both [SameGraph] and the command line offer.
-///
-/// Internal: this record may change with any release.
 ///
 /// @param config the `.cfg` file; null for the one beside the module
 /// @param library the directories and jars that hold further modules
 /// @param names whether steps must agree in their actions, and not only in their states
+@Internal
 public record ComparisonOptions(@Nullable Path config, List<Path> library, boolean names) {
   public static final ComparisonOptions DEFAULT = new ComparisonOptions(null, List.of(), true);
 

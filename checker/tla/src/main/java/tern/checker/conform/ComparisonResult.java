@@ -5,14 +5,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Internal;
 import tern.checker.engine.Path;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
 import tern.harness.Plain;
 
 /// The result of a [SpecComparison].
-///
-/// Internal: this record may change with any release.
 ///
 /// @param graphs the outcome of comparing the state graphs
 /// @param start the initial state from which the steps to a mismatch begin; null if there is only
@@ -21,6 +20,7 @@ import tern.harness.Plain;
 /// @param actions the names that the spec's steps can have
 /// @param violation the spec's violation of a property in its configuration; null if TLC found none
 /// @param approach the protocol's path to the state in which the graphs differ, or null
+@Internal
 public record ComparisonResult(
     Outcome graphs,
     @Nullable Value start,

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.ClassTranslation.Mapping;
+import tern.checker.engine.Internal;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.tlc.GraphListener;
@@ -28,8 +29,7 @@ import tern.tla.UserError;
 
 /// Runs the comparison of a user's protocol with its TLA+ spec, for [SameGraph] and for the command
 /// line.
-///
-/// Internal: this class may change with any release.
+@Internal
 public final class SpecComparison<S, E> {
   private final NodeSystem<S, ?, ?, E> protocol;
   private final Path module;

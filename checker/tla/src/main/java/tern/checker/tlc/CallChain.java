@@ -2,17 +2,17 @@ package tern.checker.tlc;
 
 import java.util.ArrayList;
 import java.util.List;
+import tern.checker.engine.Internal;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ValueDecoder;
 
 /// The actions that are called in one way of taking a step, such as `worker(1)` and its PlusCal
 /// label `enter(1)`. The step satisfies each of them.
 ///
-/// Internal: this record may change with any release.
-///
 /// @param calls the actions in the order of evaluation, beginning with [TraceStep#action]
 /// @param main the index of the action that describes the step best. The actions before it only
 ///   choose among other actions, and those after it are its helpers
+@Internal
 public record CallChain(List<ActionCall> calls, int main) {
   public CallChain {
     calls = List.copyOf(calls);

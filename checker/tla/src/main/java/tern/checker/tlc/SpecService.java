@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import tern.checker.engine.Internal;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Reply;
 import tern.checker.tlc.wire.Request;
@@ -111,8 +112,7 @@ public final class SpecService implements AutoCloseable {
   }
 
   /// Returns the steps that the spec allows from a state, with their [TraceStep#chains].
-  ///
-  /// Internal: this method may change with any release.
+  @Internal
   public List<TraceStep> expandNested(Value state) {
     return submit(List.of(state), true).await().getFirst();
   }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import tern.checker.engine.Internal;
 import tern.tla.config.Excerpt;
 import tern.tla.json.JacksonTokens;
 import tern.tla.json.JsonTokens;
@@ -59,8 +60,8 @@ public final class ValueJson {
     return fromTokens(new JacksonTokens(json));
   }
 
-  /// Reads the value that begins at the current token of any JSON parser. Internal: this method may
-  /// change with any release.
+  /// Reads the value that begins at the current token of any JSON parser.
+  @Internal
   public static Value fromTokens(JsonTokens json) {
     return switch (json.currentToken()) {
       case VALUE_TRUE -> Value.of(true);

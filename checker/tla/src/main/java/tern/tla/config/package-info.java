@@ -1,7 +1,7 @@
 /// Reads and writes TLC configurations (`.cfg` files).
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.tla.config;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

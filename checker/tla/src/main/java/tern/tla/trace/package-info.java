@@ -5,9 +5,9 @@
 /// ```text
 /// file ──TraceReader──▶ Trace ──Replay──▶ Behaviour ──NdjsonTrace, ItfTrace──▶ text
 /// ```
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.tla.trace;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

@@ -2,9 +2,9 @@
 /// arrive in each phase. A pair of phase and message is a *cell*. Each cell that no model reaches
 /// needs a hand-written reason in `spec/coverage/unreached.json`, which is checked against the
 /// measured coverage.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.coverage;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

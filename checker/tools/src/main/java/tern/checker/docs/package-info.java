@@ -2,9 +2,9 @@
 /// coverage reports. The inputs are the sources of the spec and the kernel, the expected results in
 /// `manifest.json`, the list of defects found, and an exploration of the models. `tern readme` runs
 /// the generators.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.docs;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

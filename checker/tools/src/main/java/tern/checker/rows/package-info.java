@@ -2,9 +2,9 @@
 /// from Ceph's source, is a *row* with a predicate that recognises the steps that cover it. Each
 /// row that no model covers needs a hand-written reason in `spec/coverage/rows.json`, which is
 /// checked against the measured coverage.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.rows;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

@@ -1,7 +1,7 @@
 /// The commands for Tern's maintainers: `coverage`, `bench` and `readme`.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.tools;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

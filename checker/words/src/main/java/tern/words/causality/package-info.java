@@ -4,9 +4,9 @@
 /// Path --Causality--> past, future, vector clocks
 /// Path --Reducer----> a shorter Path to the same violation, replayed on the kernel
 /// ```
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.words.causality;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

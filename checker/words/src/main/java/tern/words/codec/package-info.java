@@ -4,9 +4,9 @@
 /// types: a record's components become fields of the same names, an alternative of a sealed
 /// interface adds a field that names it, and vavr's collections become functions, sets and
 /// sequences. [KernelTypes] lists the few types that the spec encodes differently.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.words.codec;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

@@ -1,7 +1,7 @@
 /// Reads and writes traces: files, sequence diagrams and graphs.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.words.format;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

@@ -1,7 +1,7 @@
 /// The language in which a user describes a state to search for.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.words.situation;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

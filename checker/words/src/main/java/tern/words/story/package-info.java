@@ -7,9 +7,9 @@
 /// [tern.words.story.Story] decodes the states of a trace into the kernel's types, whichever tool
 /// wrote it. [tern.words.story.DeliveryLog] follows the messages, and [tern.words.story.Labels]
 /// holds the text for every action and message.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.words.story;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

@@ -11,9 +11,9 @@
 /// [Tasks] and the classes that it calls describe only the given state, and predict nothing.
 /// [Chain] follows the blockers of a wait. [Search] runs the kernel forward to decide whether the
 /// wait can end, and [Reporter] combines the chain and the verdict.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.words.waiting;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

@@ -1,7 +1,7 @@
 /// Explains why a trace ends in a violation.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.words.why;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

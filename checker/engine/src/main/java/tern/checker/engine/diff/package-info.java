@@ -1,7 +1,7 @@
 /// Compares the state graphs of two variants of a system.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.engine.diff;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

@@ -3,9 +3,9 @@
 ///
 /// [Liveness] makes one pass over the graph's strongly connected components ([Components]). A
 /// counterexample is a [Lasso].
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.engine.liveness;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

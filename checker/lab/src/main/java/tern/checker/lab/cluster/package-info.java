@@ -1,7 +1,7 @@
 /// A throw-away cluster of real Ceph daemons, with the operations and observations that plans use.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.lab.cluster;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

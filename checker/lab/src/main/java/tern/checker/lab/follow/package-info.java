@@ -3,9 +3,9 @@
 /// [Incarnation] cuts a daemon's log into spans, and [Recording] orders the spans of all daemons.
 /// [Follower] searches for the kernel's events that account for each span, [Moves] proposes those
 /// events, and [Comparison] compares their results with the log.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.lab.follow;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

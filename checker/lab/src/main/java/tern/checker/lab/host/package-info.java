@@ -1,8 +1,8 @@
 /// The programs of this machine and the root file systems that hold Ceph. Implements `tern ceph
 /// install`.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.lab.host;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

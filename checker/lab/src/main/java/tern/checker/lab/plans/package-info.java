@@ -1,7 +1,7 @@
 /// The plans that reproduce the findings on real Ceph.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.lab.plans;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

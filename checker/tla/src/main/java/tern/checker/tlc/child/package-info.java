@@ -2,9 +2,9 @@
 /// frames with it over standard input and output.
 ///
 /// TLC keeps its state in static fields, so each child JVM reads only one spec.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.tlc.child;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

@@ -6,9 +6,9 @@
 /// sends `PROGRESS` frames, the state graph if it was requested, and one `RESULT`; then another job
 /// may follow. During a service, the child answers requests in any order, and each answer carries
 /// the request's number. The child exits when its input ends.
-///
-/// Internal: this package may change with any release.
+@Internal
 @NullMarked
 package tern.checker.tlc.wire;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;
