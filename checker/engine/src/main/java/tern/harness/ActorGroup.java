@@ -20,7 +20,7 @@ public record ActorGroup<S>(String name, List<Address> members, boolean symmetri
   public Address address() {
     if (members.size() != 1) {
       throw new InvalidProtocolException(
-          "%s is a group of %d actors, not one actor".formatted(name, members.size()),
+          "%s is a group of %s actors, not one actor".formatted(name, members.size()),
           "choose one of its members");
     }
     return members.getFirst();

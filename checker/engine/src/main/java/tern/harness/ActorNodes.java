@@ -13,6 +13,7 @@ import tern.checker.engine.Fingerprint;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
+import tern.checker.engine.Text;
 import tern.harness.ActorState.Status;
 
 /// The initial states and the moves of an [ActorSystem]. Actor `i` is node `i`, and receives from
@@ -94,7 +95,7 @@ final class ActorNodes<M> {
           "return a state from start()");
       Actors.require(
           (long) all.size() * outcomes.size() <= Turn.MOST_RUNS,
-          "the actors have over %,d initial states".formatted(Turn.MOST_RUNS),
+          Text.format("the actors have over %,d initial states", Turn.MOST_RUNS),
           "make their choices in a first step");
       all = all.stream().flatMap(it -> outcomes.stream().map(next -> with(it, next))).toList();
     }

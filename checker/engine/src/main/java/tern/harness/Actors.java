@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
+import tern.checker.engine.Text;
 import tern.harness.ActorState.Status;
 
 /// The declarations of an [ActorSystem]: its actors, network, faults, properties and TLA+
@@ -79,8 +80,8 @@ public final class Actors<M> {
   private static IntStream indices(String name, int count) {
     require(
         count >= 0 && count <= MOST_ACTORS,
-        "the group %s has %d actors".formatted(name, count),
-        "give it 0 to %,d".formatted(MOST_ACTORS));
+        "the group %s has %s actors".formatted(name, count),
+        Text.format("give it 0 to %,d", MOST_ACTORS));
     return IntStream.rangeClosed(1, count);
   }
 
@@ -159,7 +160,7 @@ public final class Actors<M> {
 
   /// Declares a budget that all actors share, and [spend][Actor.Context#spend] one unit at a time.
   public Actors<M> budget(String name, int times) {
-    require(times >= 0, "the budget %s is %d".formatted(name, times), "use 0 to allow nothing");
+    require(times >= 0, "the budget %s is %s".formatted(name, times), "use 0 to allow nothing");
     require(budgets.put(name, times) == null, "the budget " + name + " is declared twice", "");
     return this;
   }

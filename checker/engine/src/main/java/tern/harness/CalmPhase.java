@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import tern.checker.engine.Text;
 import tern.checker.engine.Violated;
 
 /// The settings and the scheduler of the calm phase; see [Fuzz#afterCalm]. The phase always takes
@@ -96,8 +97,7 @@ final class CalmPhase<S> {
     waiting.forEach(it -> violated.add(it.name()));
     if (journal != null) {
       journal.conclude(
-          "The calm phase ends after %,d ms of simulated time: %s."
-              .formatted(simulator.now().minus(start).toMillis(), end));
+          Text.format("The calm phase ends after %,d ms of simulated time: %s.", simulator.now().minus(start).toMillis(), end));
     }
   }
 

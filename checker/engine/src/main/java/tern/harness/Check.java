@@ -20,6 +20,7 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
+import tern.checker.engine.Text;
 
 /// Model-checks a protocol: explores every reachable state and checks safety and liveness
 /// properties.
@@ -337,6 +338,6 @@ public final class Check<S, E> {
   }
 
   static String steps(int count) {
-    return "%,d step%s".formatted(count, count == 1 ? "" : "s");
+    return Text.format("%,d step%s", count, count == 1 ? "" : "s");
   }
 }

@@ -21,6 +21,7 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
+import tern.checker.engine.Text;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.Causes;
 import tern.checker.engine.fuzz.CorpusDirectory;
@@ -260,7 +261,7 @@ public final class Fuzz<S, E> {
     } catch (OutOfMemoryError e) {
       if (triage.found().isEmpty()) {
         e.addSuppressed(
-            new Error("after %,d events, random seed %d".formatted(campaign.events(), seed)));
+            new Error(Text.format("after %,d events, random seed %d", campaign.events(), seed)));
         throw e;
       }
       notes.add("The run ended early: " + e);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tern.checker.engine.Text;
 
 /// The result of a [Fuzz] run.
 ///
@@ -59,8 +60,7 @@ public record FuzzResult<S, E>(
   public String toString() {
     return violations.values().stream().map(it -> it + "\n").collect(Collectors.joining())
         + notes.stream().map(it -> Plain.of(it) + "\n").collect(Collectors.joining())
-        + "%,d events, random seed %d: %s"
-            .formatted(events, seed, holds() ? "nothing found" : violations.size() + " violated")
+        + Text.format("%,d events, random seed %d: %s", events, seed, holds() ? "nothing found" : violations.size() + " violated")
         + (unreached.isEmpty() ? "" : "; not reached: " + Plain.of(String.join(", ", unreached)))
         + (unchecked.isEmpty()
             ? ""

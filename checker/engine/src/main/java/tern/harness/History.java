@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Text;
 
 /// A record of the operations that clients invoke on a concurrent object, and of their results, in
 /// real-time order. Thread-safe.
@@ -139,7 +140,7 @@ public final class History<O, R extends @Nullable Object> {
     int omitted = calls.size() - shown.size();
     var results = found.get().results().stream().map(Names::text).sorted().collect(joining(" or "));
     return "The history is not linearizable%s:\n"
-            .formatted(omitted == 0 ? "" : " (%,d operations are not shown)".formatted(omitted))
+            .formatted(omitted == 0 ? "" : Text.format(" (%,d operations are not shown)", omitted))
         + draw(shown, wrong.completed())
         + Plain.of(
             "%s of %s returns %s, but the results before it allow only %s."

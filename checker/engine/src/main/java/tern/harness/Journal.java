@@ -72,7 +72,7 @@ final class Journal {
         };
     var budget = step.budget();
     if (budget != null) {
-      note("uses one of the %s (%d left)".formatted(budget, budget.left()));
+      note("uses one of the %s (%s left)".formatted(budget, budget.left()));
     }
   }
 

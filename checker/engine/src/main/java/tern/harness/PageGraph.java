@@ -25,6 +25,7 @@ import tern.checker.engine.Internal;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.StateGraph;
+import tern.checker.engine.Text;
 import tern.harness.PageJson.Claim;
 import tern.harness.PageJson.Facts;
 import tern.harness.Scene.Action;
@@ -76,7 +77,7 @@ public final class PageGraph<S, N, M, E> {
 
     NotEnabled(int index, String title, List<String> enabled) {
       super(
-          "step %d, %s, is not enabled; enabled steps: %s"
+          "step %s, %s, is not enabled; enabled steps: %s"
               .formatted(
                   index + 1, title, enabled.isEmpty() ? "none" : String.join("; ", enabled)));
       this.index = index;
@@ -197,8 +198,7 @@ public final class PageGraph<S, N, M, E> {
       }
       if (graph.size() <= most) {
         throw new TooLarge(
-            "its first %,d states have used up the memory or %d seconds"
-                .formatted(graph.size(), MOST_TIME.toSeconds()));
+            Text.format("its first %,d states have used up the memory or %d seconds", graph.size(), MOST_TIME.toSeconds()));
       }
       // States that grow with each step would take quadratic time to reach the limit.
       var texts = new StableText<>(system);
@@ -207,14 +207,14 @@ public final class PageGraph<S, N, M, E> {
               - texts.contents(graph.state(0)).length();
       if (graph.depth() > MOST_GROWING_STEPS && growth > graph.depth()) {
         throw new TooLarge(
-            "its states keep growing for more than %d steps".formatted(MOST_GROWING_STEPS));
+            "its states keep growing for more than %s steps".formatted(MOST_GROWING_STEPS));
       }
     }
     throw tooManyStates();
   }
 
   private static TooLarge tooManyStates() {
-    return new TooLarge("it has more than %,d states".formatted(MOST_STATES));
+    return new TooLarge(Text.format("it has more than %,d states", MOST_STATES));
   }
 
   private List<Edge> follow(List<String> titles) {
@@ -310,7 +310,7 @@ public final class PageGraph<S, N, M, E> {
     var graph = json.graph(claims(), goals.keySet());
     if (graph.length() > MOST_TEXT) {
       throw new TooLarge(
-          "its states and steps take more than %d MB".formatted(MOST_TEXT / 1_000_000));
+          "its states and steps take more than %s MB".formatted(MOST_TEXT / 1_000_000));
     }
     return PageJson.packed(model, set, null, open.contains(root), graph);
   }

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.List;
 import tern.checker.engine.StateGraph;
+import tern.checker.engine.Text;
 
 /// The result of a [Check].
 ///
@@ -94,14 +95,11 @@ public record Result<S, E>(
         + (fairness.isEmpty() ? "" : "Liveness assumes " + Plain.of(fairness) + ".\n")
         + (cuts == 0
             ? ""
-            : "The bound cut the search at %,d further state%s, checked but not explored.\n"
-                .formatted(cuts, cuts == 1 ? "" : "s"))
+            : Text.format("The bound cut the search at %,d further state%s, checked but not explored.\n", cuts, cuts == 1 ? "" : "s"))
         + (symmetrySample == 0
             ? ""
-            : "States are counted up to symmetry, which was tested on a sample of %,d, not proved.\n"
-                .formatted(symmetrySample))
-        + "%,d state%s, %,d step%s, depth %d%s: %s"
-            .formatted(
+            : Text.format("States are counted up to symmetry, which was tested on a sample of %,d, not proved.\n", symmetrySample))
+        + Text.format("%,d state%s, %,d step%s, depth %d%s: %s", 
                 states,
                 states == 1 ? "" : "s",
                 graph.transitions(),

@@ -82,7 +82,7 @@ public final class Schedule<S, E> {
   /// Returns a numbered line for each step.
   static String numbered(List<String> steps) {
     return IntStream.range(0, steps.size())
-        .mapToObj(i -> "%3d  %s\n".formatted(i + 1, Plain.of(steps.get(i))))
+        .mapToObj(i -> "%3s  %s\n".formatted(i + 1, Plain.of(steps.get(i))))
         .collect(joining());
   }
 

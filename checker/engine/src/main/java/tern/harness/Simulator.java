@@ -17,6 +17,7 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.Text;
 
 /// The environment in which [Fuzz#simulate] runs real code: nodes with timers, a network, a clock
 /// and a source of random numbers. Each walk has a new simulator. The fuzzer chooses which message
@@ -206,7 +207,7 @@ public final class Simulator {
     for (int run = 0; !tasks.isEmpty(); run++) {
       if (run == MOST_TASKS) {
         throw new InvalidProtocolException(
-            "execute() has run %,d tasks in one step".formatted(run),
+            Text.format("execute() has run %,d tasks in one step", run),
             "give a task that repeats itself to schedule()");
       }
       tasks.remove().run();

@@ -83,7 +83,7 @@ final class TraceText {
       if (happenings.size() - i == repeated) {
         print(alone ? ALONE : lanes.idle(), new Line("∞ these steps repeat forever:", Ink.BOLD));
       }
-      var row = alone ? "%3d  ".formatted(i + 1) : row(lanes, i + 1, happening);
+      var row = alone ? "%3s  ".formatted(i + 1) : row(lanes, i + 1, happening);
       var idle = alone ? ALONE : lanes.idle();
       var lines = lines(happening, width);
       print(row, lines.getFirst());

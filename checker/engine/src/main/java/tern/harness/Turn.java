@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Effect;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Move;
+import tern.checker.engine.Text;
 import tern.checker.engine.Thrown;
 import tern.harness.ActorState.Status;
 
@@ -214,8 +215,7 @@ final class Turn<M> implements Actor.Context<M> {
 
   private InvalidProtocolException tooManyChoices() {
     return mistake(
-        "makes over %,d choices in one step, or has over %,d outcomes"
-            .formatted(MOST_CHOICES, MOST_RUNS),
+        Text.format("makes over %,d choices in one step, or has over %,d outcomes", MOST_CHOICES, MOST_RUNS),
         "spread the choices over several steps");
   }
 

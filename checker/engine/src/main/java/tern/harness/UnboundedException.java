@@ -1,6 +1,7 @@
 package tern.harness;
 
 import tern.checker.engine.Limits;
+import tern.checker.engine.Text;
 
 /// Thrown when a [Check] reaches a limit before it has explored all states or found a violation.
 /// The usual cause is a counter or list that grows without bound.
@@ -9,7 +10,6 @@ public final class UnboundedException extends RuntimeException {
 
   UnboundedException(long states, Limits limits) {
     super(
-        "the search is incomplete after expanding %,d states (limits: %,d states, %d s and the heap); bound values that keep growing, such as counters and lists, or raise the limits"
-            .formatted(states, limits.states(), limits.time().toSeconds()));
+        Text.format("the search is incomplete after expanding %,d states (limits: %,d states, %d s and the heap); bound values that keep growing, such as counters and lists, or raise the limits", states, limits.states(), limits.time().toSeconds()));
   }
 }

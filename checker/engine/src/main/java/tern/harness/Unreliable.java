@@ -80,7 +80,7 @@ public final class Unreliable<S, N, M, E>
   public record OfNetwork<E>(Fault fault, int from, int to) implements Act<E> {
     @Override
     public String toString() {
-      return "%s(%d, %d)".formatted(fault.action(), from, to);
+      return "%s(%s, %s)".formatted(fault.action(), from, to);
     }
   }
 

@@ -16,6 +16,7 @@ import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.StateGraph.Caught;
 import tern.checker.engine.Step;
+import tern.checker.engine.Text;
 import tern.checker.engine.liveness.Lasso;
 
 /// Builds the [Result] of a [Check] from an explored graph: it finds out which properties are
@@ -135,7 +136,7 @@ final class Verdicts<S, E> {
     } else if (!verdict.holds() && verdict.kind() == Question.Kind.REACH) {
       var scope = graph.outside() == 0 ? "complete" : "within the bound";
       long states = graph.extent().size() - graph.extent().outside();
-      var what = line("%s is not reachable: %,d states, %s".formatted(name, states, scope));
+      var what = line(Text.format("%s is not reachable: %,d states, %s", name, states, scope));
       var nowhere = real(new Path<>(graph.state(StateGraph.INITIAL), List.of()));
       violations.add(new Violation<>(name, what, nowhere, List.of(), what + "\n"));
     } else if (!verdict.holds()) {

@@ -361,7 +361,7 @@ public final class Walk<S, N, M, E> {
       budget = with(budget, move.cost(), budget.get(move.cost()) - 1);
       var name = system.budgetName(move.cost());
       if (!name.isEmpty()) {
-        changes.add("uses one of the %s (%d left)".formatted(name, budget.get(move.cost())));
+        changes.add("uses one of the %s (%s left)".formatted(name, budget.get(move.cost())));
       }
     }
     var sent = new ArrayList<String>();
@@ -415,7 +415,7 @@ public final class Walk<S, N, M, E> {
     change(link, change);
     int lost = before - links.get(link).size();
     return Optional.of(
-        "loses %d message%s to %s".formatted(lost, lost == 1 ? "" : "s", receiver(link)));
+        "loses %s message%s to %s".formatted(lost, lost == 1 ? "" : "s", receiver(link)));
   }
 
   private String receiver(int link) {

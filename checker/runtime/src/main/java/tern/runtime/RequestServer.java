@@ -4,6 +4,7 @@ import io.vavr.control.Option;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
@@ -153,8 +154,7 @@ final class RequestServer {
     return Option.when(
         !shared.space.fits(shared.storage.growth(d, update)),
         () ->
-            "%s is full: it may hold %,d bytes; try again later, or export a directory"
-                .formatted(shared.name(), shared.space.capacity()));
+            String.format(Locale.ROOT, "%s is full: it may hold %,d bytes; try again later, or export a directory", shared.name(), shared.space.capacity()));
   }
 
   private Option<String> pin(Dir d) {

@@ -3,6 +3,7 @@ package tern.runtime;
 import io.vavr.collection.TreeMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import tern.kernel.Dir;
@@ -82,8 +83,7 @@ final class Space {
     }
     if (warned.add(root)) {
       shared.warnings.add(
-          "%s is too full to import %s from %s: that needs %,d bytes of the %,d it may hold"
-              .formatted(shared.name(), root, Names.of(from), size, capacity()));
+          String.format(Locale.ROOT, "%s is too full to import %s from %s: that needs %,d bytes of the %,d it may hold", shared.name(), root, Names.of(from), size, capacity()));
     }
     return false;
   }

@@ -113,7 +113,7 @@ public final class TextFiles {
       }
       long line = 1 + IntStream.range(0, bad).filter(i -> bytes[i] == '\n').count();
       throw new UserError(
-          "%s:%d: the byte %02X is not UTF-8: save the file as UTF-8"
+          "%s:%s: the byte %02X is not UTF-8: save the file as UTF-8"
               .formatted(file, line, bytes[bad]),
           e);
     }

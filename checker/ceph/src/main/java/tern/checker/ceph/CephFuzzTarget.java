@@ -10,6 +10,7 @@ import tern.checker.bind.TraceView;
 import tern.checker.check.Units;
 import tern.checker.engine.Question;
 import tern.checker.engine.Subject;
+import tern.checker.engine.Text;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.Causes;
 import tern.checker.engine.fuzz.Triage;
@@ -134,8 +135,7 @@ final class CephFuzzTarget implements FuzzTarget {
       lines.addAll(Paper.wrap("Reached " + reach.text(campaign) + ".", Paper.LEAST, 2));
     }
     var advice =
-        "This model has only %,d states, and tern %s searches them exhaustively. Use fuzzing for larger bounds, such as --scale 3."
-            .formatted(reach.searched().distinct(), seeksSituation ? "find" : "explore");
+        Text.format("This model has only %,d states, and tern %s searches them exhaustively. Use fuzzing for larger bounds, such as --scale 3.", reach.searched().distinct(), seeksSituation ? "find" : "explore");
     lines.addAll(Paper.wrap(advice, Paper.LEAST, 0));
     return lines;
   }

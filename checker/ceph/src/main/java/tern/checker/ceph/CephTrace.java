@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tern.checker.bind.TraceView;
+import tern.checker.engine.Text;
 import tern.checker.model.ModelPath;
 import tern.harness.Paper;
 import tern.tla.UserError;
@@ -97,8 +98,7 @@ public record CephTrace(Account account, Function<Paper, String> drawing) implem
   public static void requirePageLength(int steps) {
     if (steps > TraceFormat.MAX_PAGE_STEPS) {
       throw new UserError(
-          "the trace has %,d steps, but the page opens at most %,d; choose another format, or shorten the trace with tern explain --reduce"
-              .formatted(steps, TraceFormat.MAX_PAGE_STEPS));
+          Text.format("the trace has %,d steps, but the page opens at most %,d; choose another format, or shorten the trace with tern explain --reduce", steps, TraceFormat.MAX_PAGE_STEPS));
     }
   }
 

@@ -49,7 +49,7 @@ public final class TestFile {
   public void add(CephBinding chosen, Behaviour behaviour) {
     var told = behaviour.withoutStuttering();
     var title =
-        "Model %s (%s), %d steps"
+        "Model %s (%s), %s steps"
             .formatted(chosen.file().name(), chosen.protocol(), told.moves().size());
     if (!(chosen.config().constant("Shape") instanceof Str shape)) {
       throw new UserError(

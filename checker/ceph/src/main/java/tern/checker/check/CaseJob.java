@@ -11,6 +11,7 @@ import tern.checker.conform.Translation;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
+import tern.checker.engine.Text;
 import tern.checker.explore.ClusterQuestions;
 import tern.checker.explore.ClusterSystem;
 import tern.checker.tlc.ActionCall;
@@ -58,7 +59,7 @@ final class CaseJob {
                 new Limits(Integer.MAX_VALUE, deadline.left()),
                 (states, waiting, _, _) ->
                     progressLine.show(
-                        work, () -> "exploring %,d states, %,d queued".formatted(states, waiting)));
+                        work, () -> Text.format("exploring %,d states, %,d queued", states, waiting)));
     var counts = new Counts(graph.size(), graph.transitions(), graph.depth(), secondsSince(begin));
     return new Found(
         use instanceof TlcUse.Never ? withoutTlc(graph) : withTlc(graph, use, inputs),
@@ -172,7 +173,7 @@ final class CaseJob {
 
   private ConformProgress progress(String activity) {
     return (done, all) -> {
-      progressLine.show(work, () -> "%s %,d of %,d states".formatted(activity, done, all));
+      progressLine.show(work, () -> Text.format("%s %,d of %,d states", activity, done, all));
       return !deadline.isOver();
     };
   }

@@ -14,6 +14,7 @@ import tern.checker.conform.Certificate;
 import tern.checker.conform.ComparisonScope;
 import tern.checker.conform.MismatchStory;
 import tern.checker.conform.Outcome;
+import tern.checker.engine.Text;
 import tern.checker.model.SpecProperties.Named;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcWarning;
@@ -113,14 +114,14 @@ public final class ConformReport {
       case Outcome.Equal(var certificate) -> certificate(certificate);
       case Outcome.Different(var mismatch, var states) -> {
         var lines = new ArrayList<String>();
-        lines.add("%s: spec and kernel differ, after %,d equal states".formatted(work, states));
+        lines.add(Text.format("%s: spec and kernel differ, after %,d equal states", work, states));
         lines.addAll(MismatchStory.tell(mismatch, "kernel", Actions::text));
         lines.addAll(scope.caveats());
         yield lines;
       }
       case Outcome.Alone _ -> List.of(work + ": not compared");
       case Outcome.Unfinished(var states) ->
-          List.of("%s: out of time after %,d equal states".formatted(work, states));
+          List.of(Text.format("%s: out of time after %,d equal states", work, states));
     };
   }
 
@@ -145,7 +146,7 @@ public final class ConformReport {
     lines.addAll(table.lines());
     lines.addAll(scope.lines("kernel"));
     lines.add("graph hash " + certificate.graphHash());
-    lines.add("%.1f s".formatted(seconds));
+    lines.add(Text.format("%.1f s", seconds));
     return lines;
   }
 

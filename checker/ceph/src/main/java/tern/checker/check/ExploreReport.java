@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import tern.checker.engine.Path;
 import tern.checker.engine.StateGraph;
+import tern.checker.engine.Text;
 import tern.harness.Plain;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
@@ -48,8 +49,7 @@ public final class ExploreReport {
   public List<String> lines(String name) {
     var lines = new ArrayList<String>();
     lines.add(
-        "%s: %,d states, %,d transitions, depth %d, %s"
-            .formatted(name, extent.size(), graph.transitions(), graph.depth(), completeness()));
+        Text.format("%s: %,d states, %,d transitions, depth %d, %s", name, extent.size(), graph.transitions(), graph.depth(), completeness()));
     for (var violation : violations) {
       lines.add("");
       lines.addAll(violation.lines());
@@ -71,9 +71,8 @@ public final class ExploreReport {
 
   private String pace() {
     return extent.resumed() == 0
-        ? "%.1f s, %,.0f states per second".formatted(seconds, extent.size() / seconds)
-        : "%.1f s, %,d states resumed from the checkpoint and %,d new"
-            .formatted(seconds, extent.resumed(), extent.size() - extent.resumed());
+        ? Text.format("%.1f s, %,.0f states per second", seconds, extent.size() / seconds)
+        : Text.format("%.1f s, %,d states resumed from the checkpoint and %,d new", seconds, extent.resumed(), extent.size() - extent.resumed());
   }
 
   private static void section(List<String> lines, String title, List<String> content) {
@@ -93,8 +92,7 @@ public final class ExploreReport {
   private String completeness() {
     return graph.complete()
         ? "complete"
-        : "stopped: complete to depth %d, %,d states not expanded"
-            .formatted(graph.completeDepth(), extent.size() - extent.expanded());
+        : Text.format("stopped: complete to depth %d, %,d states not expanded", graph.completeDepth(), extent.size() - extent.expanded());
   }
 
   /// Adds this report's duration, property results, memory usage and violations to `json`, and

@@ -7,6 +7,7 @@ import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 import tern.checker.check.PropertyCase.Outcome;
+import tern.checker.engine.Text;
 import tern.harness.Plain;
 
 /// Writes reports as JUnit XML for build servers. Each combination of model and protocol variant is
@@ -86,7 +87,7 @@ public final class JUnitXml {
   }
 
   private void time(double seconds) throws XMLStreamException {
-    attribute("time", String.format(Locale.ROOT, "%.3f", seconds));
+    attribute("time", Text.format("%.3f", seconds));
   }
 
   /// Writes an attribute, replacing characters that XML does not allow, such as those in an odd

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.Mismatch;
 import tern.checker.conform.Outcome;
+import tern.checker.engine.Text;
 import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Expected;
 import tern.checker.tlc.ActionCall;
@@ -48,7 +49,7 @@ final class ManifestCheck {
     switch (compared.outcome()) {
       case Outcome.Equal(var certificate) -> repeated = certificate.repeated();
       case Outcome.Different(var found, var states) -> {
-        differences.add("spec and kernel differ, after %,d equal states".formatted(states));
+        differences.add(Text.format("spec and kernel differ, after %,d equal states", states));
         mismatch = found;
         // TLC was stopped at the mismatch, but the kernel's results are complete.
         finished = true;
@@ -171,7 +172,7 @@ final class ManifestCheck {
       var before = known.remove(violation.property());
       if (before == null) {
         differences.add(
-            "%s is violated in %d steps, which is not expected"
+            "%s is violated in %s steps, which is not expected"
                 .formatted(violation.property(), violation.steps()));
       } else {
         expect("steps to violate " + violation.property(), before.steps(), violation.steps());
@@ -181,7 +182,7 @@ final class ManifestCheck {
         .values()
         .forEach(missing ->
             differences.add(
-                "%s is not violated, but the manifest expects a violation in %d steps"
+                "%s is not violated, but the manifest expects a violation in %s steps"
                     .formatted(missing.property(), missing.steps())));
   }
 
@@ -213,11 +214,10 @@ final class ManifestCheck {
   }
 
   private static String text(Object value) {
-    return value instanceof Number number ? "%,d".formatted(number.longValue()) : value.toString();
+    return value instanceof Number number ? Text.format("%,d", number.longValue()) : value.toString();
   }
 
   private static String text(Counts counts) {
-    return "%,d states, %,d transitions, depth %d"
-        .formatted(counts.distinct(), counts.transitions(), counts.depth());
+    return Text.format("%,d states, %,d transitions, depth %d", counts.distinct(), counts.transitions(), counts.depth());
   }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import tern.checker.engine.Footprint;
 import tern.checker.engine.StateGraph;
+import tern.checker.engine.Text;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -40,12 +41,11 @@ final class MemoryReport {
     var table = new TextTable(1);
     table.add("  ", "number", "bytes");
     for (var part : parts) {
-      table.add("  " + part.part(), "%,d".formatted(part.entries()), "%,d".formatted(part.bytes()));
+      table.add("  " + part.part(), Text.format("%,d", part.entries()), Text.format("%,d", part.bytes()));
     }
     var lines = new ArrayList<>(table.lines());
     lines.add(
-        "  visited set, index and paths: %.1f bytes per state; heap in use: %s%s"
-            .formatted(
+        Text.format("  visited set, index and paths: %.1f bytes per state; heap in use: %s%s", 
                 eachState(),
                 Units.bytes(heap),
                 peak == 0 ? "" : "; peak resident set: " + Units.bytes(peak)));

@@ -3,6 +3,7 @@ package tern.checker.check;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
+import tern.checker.engine.Text;
 import tern.tla.Progress;
 
 /// The progress line of a check: the number of finished cases, the estimated time left, and the
@@ -44,7 +45,7 @@ final class ProgressLine {
 
   private synchronized String line() {
     var line = new StringBuilder();
-    line.append("%d of %d done%s".formatted(finished, cases, left()));
+    line.append("%s of %s done%s".formatted(finished, cases, left()));
     running.forEach(
         (work, what) -> line.append(" | ").append(work).append(": ").append(what.get()));
     return line.toString();
@@ -52,7 +53,7 @@ final class ProgressLine {
 
   private String left() {
     double left = done == 0 ? 0 : lastFinish * (all - done) / done - (seconds() - lastFinish);
-    return left <= 0 ? "" : ", about %.0f s left".formatted(left);
+    return left <= 0 ? "" : Text.format(", about %.0f s left", left);
   }
 
   private double seconds() {

@@ -2,6 +2,7 @@ package tern.checker.check;
 
 import java.util.ArrayList;
 import java.util.List;
+import tern.checker.engine.Text;
 import tern.checker.model.Manifest;
 
 /// A test case of the JUnit report: the result of one property in one model. A violation that is
@@ -104,7 +105,7 @@ public record PropertyCase(String name, Outcome outcome, String message) {
     return known.steps() == violation.steps()
         ? passed(violation.property(), how + ", as expected; repaired by " + known.repair())
         : failure(
-            violation.property(), how + ", but the manifest expects %d".formatted(known.steps()));
+            violation.property(), how + ", but the manifest expects %s".formatted(known.steps()));
   }
 
   /// Returns a test case for each violation that is expected in `manifest.json` but was not found.
@@ -129,11 +130,11 @@ public record PropertyCase(String name, Outcome outcome, String message) {
     return report.verdict() == Verdict.UNFINISHED
         ? skipped(
             known.property(),
-            "out of time; not violated so far, but the manifest expects a violation in %d steps"
+            "out of time; not violated so far, but the manifest expects a violation in %s steps"
                 .formatted(known.steps()))
         : failure(
             known.property(),
-            "not violated, but the manifest expects a violation in %d steps"
+            "not violated, but the manifest expects a violation in %s steps"
                 .formatted(known.steps()));
   }
 
@@ -144,8 +145,7 @@ public record PropertyCase(String name, Outcome outcome, String message) {
     return report.differences().isEmpty()
         ? passed(
             WHOLE,
-            "%,d states, %,d steps, depth %d; %s"
-                .formatted(
+            Text.format("%,d states, %,d steps, depth %d; %s", 
                     report.kernel().distinct(),
                     report.kernel().transitions(),
                     report.kernel().depth(),

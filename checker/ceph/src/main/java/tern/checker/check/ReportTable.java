@@ -3,6 +3,7 @@ package tern.checker.check;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Text;
 import tern.checker.model.Manifest.Expected;
 import tern.harness.Plain;
 
@@ -52,7 +53,7 @@ public final class ReportTable {
         Units.number(kernel.transitions()),
         Units.number(kernel.depth()),
         equal(report),
-        "%.1f".formatted(report.seconds()),
+        Text.format("%.1f", report.seconds()),
         result(report) + (report.cached() ? " (cached)" : ""));
   }
 
@@ -64,7 +65,7 @@ public final class ReportTable {
       String equal,
       String seconds,
       String result) {
-    var format = "%%-%ds  %%%ds  %%%ds  %%5s  %%-5s  %%5s  %%s".formatted(model, states, steps);
+    var format = "%%-%ss  %%%ds  %%%ds  %%5s  %%-5s  %%5s  %%s".formatted(model, states, steps);
     return format
         .formatted(name, distinct, transitions, depth, equal, seconds, result)
         .stripTrailing();
@@ -99,6 +100,6 @@ public final class ReportTable {
 
   private static String holding(Report report) {
     long holding = report.properties().stream().filter(it -> !it.isReach() && it.holds()).count();
-    return holding == 1 ? "1 property holds" : "%d properties hold".formatted(holding);
+    return holding == 1 ? "1 property holds" : "%s properties hold".formatted(holding);
   }
 }

@@ -94,7 +94,7 @@ public final class ReportText {
                     report.work(),
                     open == 0
                         ? "the comparison of spec and kernel is incomplete"
-                        : "%d of %d properties are undecided".formatted(open, all.size())));
+                        : "%s of %s properties are undecided".formatted(open, all.size())));
       }
     }
     section("Out of time", found);
@@ -152,7 +152,7 @@ public final class ReportText {
     long cached = reports.stream().filter(Report::cached).count();
     if (cached > 0) {
       lines.add(
-          "%d of %d used TLC's cached result; --fresh runs TLC again"
+          "%s of %s used TLC's cached result; --fresh runs TLC again"
               .formatted(cached, reports.size()));
     }
     if (reports.stream().anyMatch(Report::kernelOnly)) {
@@ -181,7 +181,7 @@ public final class ReportText {
                 Collectors.toMap(PropertyReport::name, PropertyReport::holds, Boolean::logicalOr));
     long reached = goals.values().stream().filter(it -> it).count();
     if (!goals.isEmpty()) {
-      lines.add("%d of %s reached".formatted(reached, Units.count(goals.size(), "goal")));
+      lines.add("%s of %s reached".formatted(reached, Units.count(goals.size(), "goal")));
     }
   }
 

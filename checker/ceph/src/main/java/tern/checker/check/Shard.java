@@ -38,7 +38,7 @@ public record Shard(int index, int count) {
   public List<Case> of(List<Case> cases) {
     if (count > cases.size()) {
       throw new UserError(
-          "--shard %d/%d: more shards than cases; use at most %d"
+          "--shard %s/%s: more shards than cases; use at most %s"
               .formatted(index, count, cases.size()));
     }
     var byCost =

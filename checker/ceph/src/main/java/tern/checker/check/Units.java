@@ -1,5 +1,6 @@
 package tern.checker.check;
 
+import tern.checker.engine.Text;
 import tern.tla.UserError;
 
 /// Formats numbers, sizes and durations for display.
@@ -17,29 +18,29 @@ public final class Units {
       rest /= STEP;
       size++;
     }
-    return (size == 0 ? "%.0f %s" : "%.1f %s").formatted(rest, SIZES[size]);
+    return size == 0 ? bytes + " B" : Text.format("%.1f %s", rest, SIZES[size]);
   }
 
   /// Formats a duration, such as `0:42` or `1:02:03`.
   public static String time(double seconds) {
     long whole = Math.round(seconds);
     return whole < 3600
-        ? "%d:%02d".formatted(whole / 60, whole % 60)
-        : "%d:%02d:%02d".formatted(whole / 3600, whole / 60 % 60, whole % 60);
+        ? Text.format("%d:%02d", whole / 60, whole % 60)
+        : Text.format("%d:%02d:%02d", whole / 3600, whole / 60 % 60, whole % 60);
   }
 
   /// Returns `value`, the value of a command-line option. Throws a [UserError] unless it lies
   /// between `least` and `most`, inclusive.
   public static int within(String option, int value, int least, int most) {
     if (value < least || value > most) {
-      throw new UserError("%s must be from %,d to %,d: %d".formatted(option, least, most, value));
+      throw new UserError(Text.format("%s must be from %,d to %,d: %d", option, least, most, value));
     }
     return value;
   }
 
   /// Returns a number with its noun, such as `1 step` or `2,000 steps`.
   public static String count(long number, String noun) {
-    return "%,d %s%s".formatted(number, noun, number == 1 ? "" : "s");
+    return Text.format("%,d %s%s", number, noun, number == 1 ? "" : "s");
   }
 
   /// Rounds seconds to milliseconds, for JSON.
@@ -49,6 +50,6 @@ public final class Units {
 
   /// Returns a number with commas between the thousands.
   public static String number(long number) {
-    return "%,d".formatted(number);
+    return Text.format("%,d", number);
   }
 }

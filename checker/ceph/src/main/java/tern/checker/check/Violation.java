@@ -58,7 +58,7 @@ public record Violation(String property, List<ActionCall> trace) {
     var lines = new ArrayList<String>();
     lines.add(property + ", in " + Units.count(steps(), "step"));
     for (var call : trace) {
-      lines.add("%4d  %s".formatted(lines.size(), Actions.text(call)));
+      lines.add("%4s  %s".formatted(lines.size(), Actions.text(call)));
     }
     return lines;
   }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import tern.checker.check.TextTable;
 import tern.checker.check.Units;
 import tern.checker.engine.Path;
+import tern.checker.engine.Text;
 import tern.checker.engine.diff.Change;
 import tern.checker.engine.diff.Change.Kind;
 import tern.checker.engine.diff.GraphDiff;
@@ -71,8 +72,7 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
     var r = diff.right();
     if (diff.equal()) {
       lines.add(
-          "%s: equal under %s and %s: %,d states, %,d steps"
-              .formatted(model, left, right, l.states(), l.steps()));
+          Text.format("%s: equal under %s and %s: %,d states, %,d steps", model, left, right, l.states(), l.steps()));
       return lines;
     }
     lines.add("%s: from %s to %s".formatted(model, left, right));

@@ -40,7 +40,7 @@ public record DiffStory(Model left, Model right, String leftName, String rightNa
             model,
             behaviour(change),
             Endings.Repairs.NONE,
-            "The trace ends with step %d under %s.".formatted(step, under));
+            "The trace ends with step %s under %s.".formatted(step, under));
     return ending.with(otherwise(change));
   }
 
@@ -74,7 +74,7 @@ public record DiffStory(Model left, Model right, String leftName, String rightNa
     steps.add(change.instead().orElseThrow());
     var behaviour = new KernelMachine(right).behaviour(new Path<>(change.way().initial(), steps));
     var lines = new ArrayList<String>();
-    lines.add("Under %s, step %d instead:".formatted(rightName, steps.size()));
+    lines.add("Under %s, step %s instead:".formatted(rightName, steps.size()));
     var scene = Story.of(behaviour).scenes().getLast();
     scene.changes().forEach(what -> lines.add("  " + (what.startsWith("✗") ? "" : "• ") + what));
     scene.sent().forEach(what -> lines.add("  ▶ " + what));

@@ -63,7 +63,7 @@ public record Witness(Finding finding, Behaviour behaviour, List<Step<Cluster, E
       return switch (Replay.run(TraceFile.read(file), new KernelMachine(model))) {
         case Replay.Agreement(var behaviour) -> of(finding, behaviour, model);
         case Replay.Divergence(_, var line, var step, var what, _, _) ->
-            throw new UserError("%s:%d: step %d: %s".formatted(file, line, step, what));
+            throw new UserError("%s:%s: step %s: %s".formatted(file, line, step, what));
       };
     } catch (BadTrace e) {
       throw new UserError(String.valueOf(e.getMessage()), e);

@@ -181,7 +181,7 @@ public final class FaultyTarget implements Target {
           case RESET -> "is lost, with every other message in flight between the two ranks";
         };
     var change =
-        "%s from %s to %s, sent in step %d, %s"
+        "%s from %s to %s, sent in step %s, %s"
             .formatted(message.name(), from, to, message.sentIn(), fate);
     return new Scene(
         commentary.follow(before, move).number(),

@@ -36,7 +36,7 @@ public record Reach(Census census, Manifest.Expected searched, List<String> acti
         never.size() == 1
             ? "; 1 action never taken: "
             : "; " + never.size() + " actions never taken: ";
-    return "%s%d %% of the model's states, %d %% of its steps%s"
+    return "%s%s %% of the model's states, %s %% of its steps%s"
         .formatted(
             census.isClosed() ? "at least " : "",
             100L * census.states() / searched.distinct(),

@@ -2,6 +2,7 @@ package tern.checker.fuzz;
 
 import java.util.List;
 import java.util.function.IntFunction;
+import tern.checker.engine.Text;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Formats the [Trial]s of several findings as text and as JSON.
@@ -21,7 +22,7 @@ public record TrialReport(List<Trial> trials) {
   /// the run that needed the median number of events.
   public static String row(Trial trial) {
     IntFunction<String> events =
-        run -> run < trial.runs().size() ? "%,d".formatted(trial.runs().get(run).events()) : "-";
+        run -> run < trial.runs().size() ? Text.format("%,d", trial.runs().get(run).events()) : "-";
     var median = trial.median();
     return ROW.formatted(
         trial.finding(),
@@ -53,8 +54,7 @@ public record TrialReport(List<Trial> trials) {
             .mapToLong(Trial.Run::millis)
             .max()
             .orElse(0);
-    return "%d of %d found in the median run of the random seeds %s.\n%d reduced to within %d steps of the stored trace; the slowest reduction took %,d ms."
-        .formatted(found(), trials.size(), Trial.SEEDS, near(), NEAR, slowest);
+    return Text.format("%d of %d found in the median run of the random seeds %s.\n%d reduced to within %d steps of the stored trace; the slowest reduction took %,d ms.", found(), trials.size(), Trial.SEEDS, near(), NEAR, slowest);
   }
 
   public static String json(Trial trial) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import tern.checker.check.TextTable;
+import tern.checker.engine.Text;
 import tern.kernel.KillPoint;
 import tern.kernel.Rules.Wish;
 import tern.kernel.cluster.Model;
@@ -99,14 +100,13 @@ public record MatrixText(
     int unreached = matrix.unreached().size();
     int combinations = matrix.cells().size();
     lines.add(
-        "%d combination%s, %,d states; %s."
-            .formatted(
+        Text.format("%d combination%s, %,d states; %s.", 
                 combinations,
                 combinations == 1 ? "" : "s",
                 matrix.states(),
                 unreached == 0
                     ? "all reachable"
-                    : "%d unreachable (shown as %s)".formatted(unreached, UNREACHED)));
+                    : "%s unreachable (shown as %s)".formatted(unreached, UNREACHED)));
     boolean right = matrix.cells().stream().allMatch(cell -> cell.complaints().isEmpty());
     if (right && unreached < combinations) {
       lines.add(

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
+import tern.checker.engine.Text;
 import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.findings.Finding;
 import tern.harness.Paper;
@@ -131,7 +132,7 @@ public final class LargeTrace {
   /// Draws a sequence diagram, limited to the nodes that act and the directories that change.
   public String diagram(Endings.Repairs repairs, Paper paper) {
     if (events.size() > LONGEST_STORY) {
-      return "%s: %,d steps are too many for a diagram.\n".formatted(breach.name(), events.size());
+      return Text.format("%s: %,d steps are too many for a diagram.\n", breach.name(), events.size());
     }
     var steps = new ArrayList<Step<Cluster, Event>>();
     shows(model, events, steps::add);

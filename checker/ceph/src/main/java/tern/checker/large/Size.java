@@ -47,7 +47,7 @@ public record Size(int ranks, int directories, int clients) {
   /// Returns the model name, `cluster-RANKS-DIRECTORIES-CLIENTS`.
   @Override
   public String toString() {
-    return "cluster-%d-%d-%d".formatted(ranks, directories, clients);
+    return "cluster-%s-%s-%s".formatted(ranks, directories, clients);
   }
 
   /// Returns the default limits on the events of a generated cluster. The kinds in

@@ -45,7 +45,7 @@ final class EndingWords {
         return Optional.of(
             new Ending(
                 true,
-                "✗ The last state violates nothing, but step %d violates %s."
+                "✗ The last state violates nothing, but step %s violates %s."
                     .formatted(step, names),
                 List.of("Use --reduce to end the trace at that step."),
                 List.of()));
@@ -150,7 +150,7 @@ final class EndingWords {
   static String where(int length, int steps) {
     return steps == 0
         ? "No further step is taken."
-        : "The state after step %d equals the state %s, and these steps repeat forever: %d to %d."
+        : "The state after step %s equals the state %s, and these steps repeat forever: %s to %s."
             .formatted(length, after(length - steps), length - steps + 1, length);
   }
 

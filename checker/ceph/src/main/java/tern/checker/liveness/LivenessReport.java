@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tern.checker.check.TextTable;
 import tern.checker.check.Units;
+import tern.checker.engine.Text;
 import tern.checker.engine.liveness.Answer;
 import tern.checker.engine.liveness.Ends;
 import tern.checker.engine.liveness.Lasso;
@@ -55,9 +56,9 @@ public record LivenessReport(
         "weakly fair");
     for (var report : reports) {
       var cells = new ArrayList<>(List.of(report.model, report.protocol));
-      cells.add("%,d".formatted(report.liveness.states()));
+      cells.add(Text.format("%,d", report.liveness.states()));
       report.liveness.answers().forEach(answer -> cells.add(mark(answer)));
-      cells.add("%.1f".formatted(report.seconds));
+      cells.add(Text.format("%.1f", report.seconds));
       cells.add(report.without.isEmpty() ? "all sources" : "all but " + names(report.without));
       table.add(cells.toArray(new String[0]));
     }
@@ -95,7 +96,7 @@ public record LivenessReport(
   /// Returns the detailed text of this report.
   public List<String> lines() {
     var lines = new ArrayList<String>();
-    lines.add("%s %s%s: %,d states".formatted(model, protocol, unfair(), liveness.states()));
+    lines.add(Text.format("%s %s%s: %,d states", model, protocol, unfair(), liveness.states()));
     var table = new TextTable(0);
     var rest = liveness.rest();
     table.add("  " + Rest.PROPERTY, words(rest.answer()), sentence(rest));
@@ -129,15 +130,13 @@ public record LivenessReport(
     }
     var parts = new ArrayList<String>();
     parts.add(
-        "The cluster can come to rest from %,d of %,d states"
-            .formatted(rest.can(), liveness.states()));
+        Text.format("The cluster can come to rest from %,d of %,d states", rest.can(), liveness.states()));
     if (rest.failed() > 0) {
       parts.add(
-          "in %,d a rank has aborted, and %,d lead only to an abort"
-              .formatted(rest.failed(), rest.doomed()));
+          Text.format("in %,d a rank has aborted, and %,d lead only to an abort", rest.failed(), rest.doomed()));
     }
     if (rest.stuck() > 0) {
-      parts.add("from %,d it cannot".formatted(rest.stuck()));
+      parts.add(Text.format("from %,d it cannot", rest.stuck()));
     }
     return String.join("; ", parts) + waiting(rest) + ".";
   }
@@ -145,16 +144,14 @@ public record LivenessReport(
   private static String waiting(Rest<Cluster, Event> rest) {
     return rest.waiting() == 0
         ? ""
-        : "; in %,d states that count as rest, a rank has failed permanently"
-            .formatted(rest.waiting());
+        : Text.format("; in %,d states that count as rest, a rank has failed permanently", rest.waiting());
   }
 
   private static String sentence(Ends<Cluster, Event> ends) {
     var dead =
         ends.failed() == 0
             ? ""
-            : "In %,d states one is still in progress after a rank has aborted. "
-                .formatted(ends.failed());
+            : Text.format("In %,d states one is still in progress after a rank has aborted. ", ends.failed());
     return dead
         + ends.lasso()
             .map(LivenessReport::sentence)
@@ -163,14 +160,14 @@ public record LivenessReport(
 
   private static String sentence(Lasso<Cluster, Event> lasso) {
     int steps = lasso.stem().length();
-    return "After %d step%s %s stays in progress forever, %s."
+    return "After %s step%s %s stays in progress forever, %s."
         .formatted(
             steps,
             steps == 1 ? "" : "s",
             lasso.task().what(),
             lasso.cycle().isEmpty()
                 ? "because no fair action is enabled"
-                : "in a cycle of %d steps".formatted(lasso.cycle().size()));
+                : "in a cycle of %s steps".formatted(lasso.cycle().size()));
   }
 
   /// Returns this report as a JSON object.

@@ -8,6 +8,7 @@ import tern.checker.check.Deadline;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
+import tern.checker.engine.Text;
 import tern.checker.engine.liveness.Liveness;
 import tern.checker.explore.ClusterSystem;
 import tern.kernel.Event;
@@ -51,7 +52,7 @@ public record LivenessRun(
   }
 
   private boolean goOn(int done, int all) {
-    progress.show(() -> "checking %,d of %,d states".formatted(done, all));
+    progress.show(() -> Text.format("checking %,d of %,d states", done, all));
     return !deadline.isOver();
   }
 
@@ -64,7 +65,7 @@ public record LivenessRun(
                 List.of(),
                 limits,
                 (states, waiting, _, _) ->
-                    progress.show(() -> "%,d states, %,d queued".formatted(states, waiting)));
+                    progress.show(() -> Text.format("%,d states, %,d queued", states, waiting)));
     return graph.complete() ? Optional.of(graph) : Optional.empty();
   }
 }

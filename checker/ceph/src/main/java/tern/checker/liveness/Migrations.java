@@ -121,14 +121,14 @@ public final class Migrations {
             tasks.add(
                 new Task(
                     Property.EXPORT_ENDS.toString(),
-                    "r%s's export of %s to %s (attempt %d)"
+                    "r%s's export of %s to %s (attempt %s)"
                         .formatted(m.rank(), d, name(export.peer()), export.tid()))));
     m.imports()
         .forEach((d, entry) ->
             tasks.add(
                 new Task(
                     Property.IMPORT_ENDS.toString(),
-                    "r%s's import of %s from %s (attempt %d)"
+                    "r%s's import of %s from %s (attempt %s)"
                         .formatted(m.rank(), d, name(entry.peer()), entry.tid()))));
   }
 

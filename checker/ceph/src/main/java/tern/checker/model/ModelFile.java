@@ -147,7 +147,7 @@ public record ModelFile(
     String what = constant + ": the constant is missing";
     return lines.isEmpty()
         ? path + ": " + what
-        : "%s:%d: %s; add it after this line"
+        : "%s:%s: %s; add it after this line"
             .formatted(path, Collections.max(lines.values()), what);
   }
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Random;
 import java.util.function.Consumer;
+import tern.checker.engine.Text;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.MdsMap.State;
@@ -65,11 +66,11 @@ final class Chaos {
         poller.awaitIdle();
         done += poller.owner(wish.dir()).equals(wish.to()) ? 1 : 0;
         if (i < 3) {
-          out.accept("migration %d: %s; %s".formatted(i + 1, words(wish), owner(wish.dir())));
+          out.accept("migration %s: %s; %s".formatted(i + 1, words(wish), owner(wish.dir())));
         }
       }
     }
-    out.accept("migrations of %s under load: %,d".formatted(plan.first(), done));
+    out.accept(Text.format("migrations of %s under load: %,d", plan.first(), done));
   }
 
   /// Runs the plan's kills, pauses, stops and directory changes in random order.
@@ -123,8 +124,7 @@ final class Chaos {
     fleet.sleep(millis);
     return exports.isEmpty()
         ? "with nothing to export"
-        : "%.0f ms into the export of %s"
-            .formatted(millis, exports.map(Rules.Wish::dir).mkString(", "));
+        : Text.format("%.0f ms into the export of %s", millis, exports.map(Rules.Wish::dir).mkString(", "));
   }
 
   private String anyRank() {
@@ -148,7 +148,7 @@ final class Chaos {
     var victim = serving ? Names.of(poller.owner(plan.first())) : anyRank();
     fleet.sleep(serving ? 100 : 20);
     var description =
-        "kill %d: %s, %s"
+        "kill %s: %s, %s"
             .formatted(
                 ++kills, victim, serving ? "while it serves " + plan.first() : startExports());
     restart(victim);
@@ -157,7 +157,7 @@ final class Chaos {
       int millis = random.nextInt(700);
       fleet.sleep(millis);
       victim = anyRank();
-      description = "kill %d: %s, %d ms after the previous kill".formatted(++kills, victim, millis);
+      description = "kill %s: %s, %s ms after the previous kill".formatted(++kills, victim, millis);
       restart(victim);
     }
     recover(description);
@@ -172,8 +172,7 @@ final class Chaos {
       throw e;
     }
     out.accept(
-        "%s; recovered after %.1f s, %s"
-            .formatted(description, (System.nanoTime() - start) / 1e9, owner(plan.first())));
+        Text.format("%s; recovered after %.1f s, %s", description, (System.nanoTime() - start) / 1e9, owner(plan.first())));
   }
 
   private void pause() {

@@ -150,7 +150,7 @@ final class Fleet implements AutoCloseable {
     if (code == 2 && !lines.isEmpty()) {
       return lines.last();
     }
-    return "%s exited with code %d".formatted(name, code)
+    return "%s exited with code %s".formatted(name, code)
         + (lines.isEmpty() ? " and no error message" : lines.take(4).mkString(": ", "; ", ""));
   }
 

@@ -95,10 +95,10 @@ public final class Lead {
     for (int i = 0; i < events.size(); i++) {
       var event = events.get(i);
       if (!(cluster.apply(model, event) instanceof Cluster.Outcome.Happened(var next))) {
-        return ending(before, "step %d, %s, is not enabled".formatted(i + 1, Steps.title(event)));
+        return ending(before, "step %s, %s, is not enabled".formatted(i + 1, Steps.title(event)));
       }
       out.accept(
-          "%3d  pid %-7d  %s%s"
+          "%3s  pid %-7s  %s%s"
               .formatted(
                   i + 1,
                   fleet.pid(place(event)),
@@ -137,7 +137,7 @@ public final class Lead {
         return new Ending(
             true,
             List.of(assertion.toString()),
-            "the process dies in step %d: %s".formatted(step, words));
+            "the process dies in step %s: %s".formatted(step, words));
       }
       throw e;
     }

@@ -176,7 +176,7 @@ final class Load {
     } else if (!file.wrong) {
       file.wrong = true;
       wrong.add(
-          "%s contained write %s, although write %d had been acknowledged"
+          "%s contained write %s, although write %s had been acknowledged"
               .formatted(Path.of(file.dir.path(), file.name), text, file.acknowledged));
     }
   }

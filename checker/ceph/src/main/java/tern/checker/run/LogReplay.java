@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import tern.checker.engine.Text;
 import tern.kernel.Event;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
@@ -91,7 +92,7 @@ final class LogReplay {
         }
       }
     } catch (RunFailure e) {
-      divergence = Optional.of("after step %,d, %s".formatted(events.size(), e.getMessage()));
+      divergence = Optional.of(Text.format("after step %,d, %s", events.size(), e.getMessage()));
     }
     return new Result(
         events,
@@ -276,7 +277,7 @@ final class LogReplay {
     Breach.in(model, before, cluster)
         .forEach(it ->
             violations.computeIfAbsent(
-                it.name(), name -> "%s in step %,d".formatted(name, events.size())));
+                it.name(), name -> Text.format("%s in step %,d", name, events.size())));
   }
 
   private void compare(String what, boolean equal) {

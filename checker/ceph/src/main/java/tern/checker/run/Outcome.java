@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tern.checker.engine.Text;
 import tern.checker.fuzz.EventLog;
 import tern.kernel.Event;
 import tern.runtime.daemon.Fault;
@@ -102,13 +103,12 @@ public final class Outcome {
     var early = failure.or(() -> tooSlow.map(_ -> "the run ended early"));
     rows.put(
         "files",
-        "%,d writes acknowledged; %s; %s"
-            .formatted(
+        Text.format("%,d writes acknowledged; %s; %s", 
                 load.writes(),
-                early.isEmpty() ? "%,d files read back".formatted(load.size()) : "not read back",
+                early.isEmpty() ? Text.format("%,d files read back", load.size()) : "not read back",
                 wrong.isEmpty()
                     ? "none wrong"
-                    : "%,d WRONG: %s".formatted(wrong.size(), wrong.getFirst())));
+                    : Text.format("%,d WRONG: %s", wrong.size(), wrong.getFirst())));
     rows.put("owners", early.map(why -> "unknown: " + why).orElse(owners));
     rows.put(
         "replay",
@@ -116,25 +116,22 @@ public final class Outcome {
             .divergence()
             .map(where -> "DIVERGES " + where)
             .orElse(
-                "%,d steps, all allowed by the kernel; %,d process states match the model"
-                    .formatted(replay.events().size(), replay.compared())));
+                Text.format("%,d steps, all allowed by the kernel; %,d process states match the model", replay.events().size(), replay.compared())));
     if (replay.treeChanges() + replay.unsent() > 0) {
       rows.put(
           "not in spec",
-          "directory tree changes: %,d; messages to clients lost in a kill: %,d"
-              .formatted(replay.treeChanges(), replay.unsent()));
+          Text.format("directory tree changes: %,d; messages to clients lost in a kill: %,d", replay.treeChanges(), replay.unsent()));
     }
     rows.put(
         "invariants",
         replay.violations().isEmpty()
-            ? "all hold in %,d states".formatted(replay.checked())
+            ? Text.format("all hold in %,d states", replay.checked())
             : "VIOLATED: " + String.join(", ", replay.violations()));
     var millis = freezes.millis();
     if (!millis.isEmpty()) {
       rows.put(
           "frozen",
-          "per migration: median %.1f ms, 90 %% within %.1f ms, longest %.1f ms"
-              .formatted(
+          Text.format("per migration: median %.1f ms, 90 %% within %.1f ms, longest %.1f ms", 
                   millis.get(millis.size() / 2),
                   millis.get((millis.size() * 9 - 1) / 10),
                   millis.getLast()));

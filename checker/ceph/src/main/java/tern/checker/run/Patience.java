@@ -68,7 +68,7 @@ final class Patience {
     }
     int slowTicks = now - start > limit ? slow.get(start, now).cardinality() : 0;
     if (now - start - slowTicks > limit) {
-      throw new RunFailure("stuck: waited %d s for %s".formatted(limit * Clock.TICK / 1000, what));
+      throw new RunFailure("stuck: waited %s s for %s".formatted(limit * Clock.TICK / 1000, what));
     }
     if (slowTicks > 2 * limit) {
       throw new TooSlow(

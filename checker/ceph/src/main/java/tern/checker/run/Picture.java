@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.List;
 import java.util.stream.Stream;
+import tern.checker.engine.Text;
 
 /// A snapshot of a running cluster, for the live view.
 ///
@@ -25,7 +26,6 @@ public record Picture(List<Box> ranks, long rate) {
 
   @Override
   public String toString() {
-    return "%,6d writes/s | %s"
-        .formatted(rate, ranks.stream().map(Box::toString).collect(joining(" | ")));
+    return Text.format("%,6d writes/s | %s", rate, ranks.stream().map(Box::toString).collect(joining(" | ")));
   }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import tern.checker.engine.Text;
 import tern.runtime.Names;
 import tern.runtime.daemon.NoteLog;
 import tern.runtime.daemon.Order;
@@ -83,8 +84,7 @@ public final class Trial {
   Optional<String> run(Consumer<Chaos> script) throws IOException {
     var shape = plan.setup().shape();
     out.accept(
-        "ranks: %d, clients: %d, writers: %d, files in %s: %,d, random seed: %d"
-            .formatted(
+        Text.format("ranks: %d, clients: %d, writers: %d, files in %s: %,d, random seed: %d", 
                 shape.ranks(),
                 shape.clients().size(),
                 Load.WRITERS,

@@ -97,7 +97,7 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
       case Outcome.Happened(var next) -> new Scenario(model, cluster, next, happened.append(event));
       case Outcome.Disabled(var guard) ->
           throw new AssertionError(
-              "step %d, %s, is not enabled, because it requires %s; enabled: %s%s"
+              "step %s, %s, is not enabled, because it requires %s; enabled: %s%s"
                   .formatted(
                       happened.size() + 1,
                       event,

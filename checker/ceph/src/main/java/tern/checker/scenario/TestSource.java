@@ -108,7 +108,7 @@ public final class TestSource {
     for (var kind : Kind.values()) {
       int times = it.model().bounds().left(kind);
       if (times > 0) {
-        link("allowing(%s.%s, %d)".formatted(type(Kind.class), kind.name(), times));
+        link("allowing(%s.%s, %s)".formatted(type(Kind.class), kind.name(), times));
       }
     }
     for (var point : it.model().kills()) {

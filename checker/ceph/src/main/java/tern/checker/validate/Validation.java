@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.check.Units;
+import tern.checker.engine.Text;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -34,7 +35,7 @@ public record Validation(
     var lines = new ArrayList<>(mismatch.map(this::rejection).orElseGet(this::acceptance));
     for (var it : validator.violations()) {
       lines.add(
-          "  step %d, on line %d, violates %s".formatted(it.step(), it.line(), it.property()));
+          "  step %s, on line %s, violates %s".formatted(it.step(), it.line(), it.property()));
     }
     if (tlc != null) {
       tlc.warnings.forEach(it -> lines.add("warning: " + it));
@@ -59,8 +60,7 @@ public record Validation(
     int checked = validator.checkedSteps();
     if (checked < validator.steps()) {
       lines.add(
-          "  only %,d of them %s checked, because the others have neither an action nor a state"
-              .formatted(checked, checked == 1 ? "was" : "were"));
+          Text.format("  only %,d of them %s checked, because the others have neither an action nor a state", checked, checked == 1 ? "was" : "were"));
     }
     if (validator.fewestSteps() < checked) {
       lines.add(
@@ -75,7 +75,7 @@ public record Validation(
 
   private List<String> rejection(Mismatch found) {
     var lines = new ArrayList<String>();
-    lines.add("%s:%d: step %d: %s".formatted(file, found.line(), found.step(), found.what()));
+    lines.add("%s:%s: step %s: %s".formatted(file, found.line(), found.step(), found.what()));
     truncated(found.differences().stream().map(it -> it + " (trace vs model)").toList())
         .forEach(it -> lines.add("  " + it));
     if (found.step() > 0) {
@@ -96,7 +96,7 @@ public record Validation(
         ? all
         : Stream.concat(
                 all.stream().limit(MAX_SHOWN),
-                Stream.of("and %,d more".formatted(all.size() - MAX_SHOWN)))
+                Stream.of(Text.format("and %,d more", all.size() - MAX_SHOWN)))
             .toList();
   }
 

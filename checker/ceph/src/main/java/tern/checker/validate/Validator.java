@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
+import tern.checker.engine.Text;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
@@ -111,8 +112,7 @@ public final class Validator {
     if (mode == Mode.SPEC && steps == SpecValidator.MOST_STEPS) {
       throw refusal(
           line.line(),
-          "TLC validates at most %,d steps, but the log has more; add --kernel-only"
-              .formatted(SpecValidator.MOST_STEPS));
+          Text.format("TLC validates at most %,d steps, but the log has more; add --kernel-only", SpecValidator.MOST_STEPS));
     }
   }
 
@@ -187,8 +187,7 @@ public final class Validator {
       if (distinct.size() > MOST_CANDIDATES) {
         throw refusal(
             line,
-            "the trace is too ambiguous: more than %,d states match it up to this line; log the actions, their parameters, or more of the state"
-                .formatted(MOST_CANDIDATES));
+            Text.format("the trace is too ambiguous: more than %,d states match it up to this line; log the actions, their parameters, or more of the state", MOST_CANDIDATES));
       }
     }
     candidates = List.copyOf(distinct.values());

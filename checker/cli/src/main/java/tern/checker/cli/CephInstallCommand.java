@@ -7,6 +7,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
+import tern.checker.engine.Text;
 import tern.checker.findings.Release;
 import tern.checker.lab.host.Installer;
 import tern.tla.Progress;
@@ -68,7 +69,6 @@ final class CephInstallCommand extends Subcommand {
 
   static String bar(double done) {
     int filled = Math.clamp((long) (done * BAR_WIDTH), 0, BAR_WIDTH);
-    return "[%s%s] %3.0f%%"
-        .formatted("#".repeat(filled), " ".repeat(BAR_WIDTH - filled), 100 * done);
+    return Text.format("[%s%s] %3.0f%%", "#".repeat(filled), " ".repeat(BAR_WIDTH - filled), 100 * done);
   }
 }

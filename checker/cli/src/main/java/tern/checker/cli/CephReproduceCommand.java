@@ -85,7 +85,7 @@ final class CephReproduceCommand extends Subcommand {
         new Batch(lab::run, jobs, Optional.ofNullable(output)).run(plans, new Printer(findings));
     if (!json && results.size() > 1) {
       long confirmed = results.stream().filter(Reproduction::isConfirmed).count();
-      print("%d of %d findings confirmed".formatted(confirmed, results.size()));
+      print("%s of %s findings confirmed".formatted(confirmed, results.size()));
       results.stream()
           .filter(result -> !result.isConfirmed() || !result.isMatched(findings))
           .forEach(it ->

@@ -254,7 +254,7 @@ final class CheckCommand extends BindingCommand {
     long unfinished = verdicts.stream().filter(Verdict.UNFINISHED::equals).count();
     if (unfinished > 0) {
       throw new UserError(
-          "%d of %d cases ran out of time; raise the limit with --time, or name fewer models"
+          "%s of %s cases ran out of time; raise the limit with --time, or name fewer models"
               .formatted(unfinished, verdicts.size()));
     }
     return true;

@@ -11,6 +11,7 @@ import tern.checker.bind.Binding;
 import tern.checker.ceph.CephBinding;
 import tern.checker.engine.CheckpointFile;
 import tern.checker.engine.Checkpoints;
+import tern.checker.engine.Text;
 import tern.checker.explore.ClusterEncoding;
 import tern.checker.explore.Member;
 import tern.kernel.Event;
@@ -156,7 +157,7 @@ final class CheckpointOptions {
   }
 
   private static String describeContents(int states) {
-    return states == 0 ? " is unchanged" : " holds %,d states".formatted(states);
+    return states == 0 ? " is unchanged" : Text.format(" holds %,d states", states);
   }
 
   private Path path() {

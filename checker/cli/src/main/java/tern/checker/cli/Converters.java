@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
+import tern.checker.engine.Text;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.Repairs;
 import tern.kernel.Repair;
@@ -38,7 +39,7 @@ final class Converters {
   /// must select it explicitly.
   static void register(CommandLine tern) {
     ITypeConverter<Integer> number =
-        explained(Integer::valueOf, "whole number up to %,d".formatted(Integer.MAX_VALUE));
+        explained(Integer::valueOf, Text.format("whole number up to %,d", Integer.MAX_VALUE));
     tern.registerConverter(Duration.class, Converters::duration)
         .registerConverter(Protocol.class, Converters::protocol)
         .registerConverter(Repair.class, Converters::repair)

@@ -129,7 +129,7 @@ final class ExplainCommand extends BindingCommand {
     }
     if (outcome instanceof Replay.Divergence(_, int line, int step, var what, _, _)) {
       var problem =
-          "%s:%d: step %d is not allowed in %s: %s (see tern replay for details)"
+          "%s:%s: step %s is not allowed in %s: %s (see tern replay for details)"
               .formatted(trace.file(), line, step, binding.name(), what);
       var view = needsModel() ? Optional.<TraceView>empty() : binding.viewRejected(trace, problem);
       formats.print(view.orElseThrow(() -> new UserError(problem)), out());

@@ -15,6 +15,7 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
+import tern.checker.engine.Text;
 import tern.checker.userclass.ClassBinding;
 import tern.tla.OutputFile;
 import tern.tla.Progress;
@@ -121,15 +122,14 @@ final class ExploreCommand extends BindingCommand {
               .dot()
               .orElseThrow(() ->
                   new UserError(
-                      "%s has more than %d states, too many for --dot; lower a bound with --set"
+                      "%s has more than %s states, too many for --dot; lower a bound with --set"
                           .formatted(binding.name(), Dot.MOST))));
     }
     checkpointOptions.begin(binding, err());
     var size = binding.expectedSize();
     if (size.isPresent() && !json && formats.printsDiagram()) {
       print(
-          "Expected for %s %s: %,d states, %,d transitions, depth %d"
-              .formatted(
+          Text.format("Expected for %s %s: %,d states, %,d transitions, depth %d", 
                   binding.name(),
                   binding.protocol(),
                   size.get().states(),
@@ -161,8 +161,7 @@ final class ExploreCommand extends BindingCommand {
     if (requireComplete && holds && stop.isPresent()) {
       out().flush();
       throw new UserError(
-          "--require-complete: the search was stopped by %s after %,d states"
-              .formatted(limits.limitName(stop.get(), effectiveLimits), graph.extent().size()));
+          Text.format("--require-complete: the search was stopped by %s after %,d states", limits.limitName(stop.get(), effectiveLimits), graph.extent().size()));
     }
     return holds;
   }

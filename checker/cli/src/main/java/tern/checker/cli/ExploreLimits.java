@@ -5,6 +5,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Stop;
+import tern.checker.engine.Text;
 import tern.tla.UserError;
 
 /// The options of `tern explore` that limit the number of states, the time and the memory.
@@ -72,7 +73,7 @@ final class ExploreLimits {
   /// Returns the name of the limit that stopped the exploration, for use in a message.
   String limitName(Stop why, Limits reached) {
     if (isFinal(why, reached)) {
-      return "the explorer's limit of %,d states".formatted(Limits.MAX_STATES);
+      return Text.format("the explorer's limit of %,d states", Limits.MAX_STATES);
     }
     return switch (why) {
       case STATES -> "--max-states";

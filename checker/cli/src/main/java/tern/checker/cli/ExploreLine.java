@@ -6,6 +6,7 @@ import tern.checker.check.Pace;
 import tern.checker.check.ResidentSet;
 import tern.checker.check.Units;
 import tern.checker.engine.ExploreProgress;
+import tern.checker.engine.Text;
 import tern.tla.Progress;
 
 /// The terminal line that shows the progress of an exploration.
@@ -34,10 +35,10 @@ final class ExploreLine implements ExploreProgress {
       pace = new Pace(states, now);
     }
     var line = new StringBuilder();
-    line.append("%s: %,d states".formatted(name, states));
-    expectedStates.ifPresent(total -> line.append(" (%d%%)".formatted(100L * states / total)));
-    line.append(", %,.0f per second".formatted(pace.rate(states, now)));
-    line.append(", %,d queued, depth %d".formatted(waiting, depth));
+    line.append(Text.format("%s: %,d states", name, states));
+    expectedStates.ifPresent(total -> line.append(" (%s%%)".formatted(100L * states / total)));
+    line.append(Text.format(", %,.0f per second", pace.rate(states, now)));
+    line.append(Text.format(", %,d queued, depth %d", waiting, depth));
     ResidentSet.now().ifPresent(bytes -> line.append(", ").append(Units.bytes(bytes)));
     return line.append(", ").append(Units.time(pace.seconds(now))).toString();
   }

@@ -15,6 +15,7 @@ import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.CephTrace;
 import tern.checker.check.Units;
 import tern.checker.engine.Bounded;
+import tern.checker.engine.Text;
 import tern.checker.search.Faults;
 import tern.harness.OneLine;
 import tern.tla.OutputFile;
@@ -97,8 +98,7 @@ final class FindCommand extends BindingCommand {
       print(
           json
               ? result.toString()
-              : "not reachable in %s: searched all %,d states%s"
-                  .formatted(
+              : Text.format("not reachable in %s: searched all %,d states%s", 
                       binding.title(),
                       result.get("states").asLong(),
                       bounded ? " up to its bound" : ""));

@@ -169,10 +169,10 @@ final class FindingsCommand extends Subcommand {
     unneeded.forEach(need ->
         err()
             .println(
-                "tern: with all repairs except %s, expected a shortest violation of %s in %d steps in model %s, but found none of that length; update spec/findings.json"
+                "tern: with all repairs except %s, expected a shortest violation of %s in %s steps in model %s, but found none of that length; update spec/findings.json"
                     .formatted(need.repair(), need.property(), need.steps(), need.model())));
     if (!json) {
-      print("%d findings, %d repairs".formatted(witnesses.size(), Repair.values().length));
+      print("%s findings, %s repairs".formatted(witnesses.size(), Repair.values().length));
     }
     return unneeded.isEmpty();
   }
@@ -215,7 +215,7 @@ final class FindingsCommand extends Subcommand {
     print(
         json
             ? FindingsText.json(witness)
-            : "%s: %d steps".formatted(finding.name(), way.moves().size()));
+            : "%s: %s steps".formatted(finding.name(), way.moves().size()));
   }
 
   private static Behaviour shortest(Finding finding, CephBinding chosen) {

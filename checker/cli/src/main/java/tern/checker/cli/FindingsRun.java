@@ -65,7 +65,7 @@ record FindingsRun(TreeSet<Repair> repairs, boolean reef, boolean json, PrintWri
     }
     if (!json) {
       print(
-          "Violations reached by Tern's processes: %d of %d, %s."
+          "Violations reached by Tern's processes: %s of %s, %s."
               .formatted(
                   reproducedCount, findings.size(), expected ? "as expected" : "NOT AS EXPECTED"));
     }

@@ -29,7 +29,7 @@ final class Forecast {
     var seconds = Seconds.read(measured, Manifest.read(spec.resolve("models/manifest.json")));
     double sum = cases.stream().mapToLong(one -> seconds.of(one.model())).sum() / PROTOCOLS / cores;
     return Optional.of(
-        "Checking %s, %d at a time; estimated time: %d min"
+        "Checking %s, %s at a time; estimated time: %s min"
             .formatted(
                 Units.count(cases.size(), "case"), cores, Math.max(1, Math.round(sum / MINUTE))));
   }

@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import tern.checker.bind.Binding;
 import tern.checker.check.Units;
+import tern.checker.engine.Text;
 import tern.checker.engine.fuzz.Plan;
 import tern.harness.OneLine;
 import tern.harness.Paper;
@@ -46,7 +47,7 @@ final class FuzzReport {
     var model = String.valueOf(binding.head().model());
     var title = model + binding.title().substring(binding.name().length());
     (command.json ? command.err() : command.out())
-        .println(Plain.of("Fuzzing %s, --random-seed %d".formatted(title, plan.seed())));
+        .println(Plain.of("Fuzzing %s, --random-seed %s".formatted(title, plan.seed())));
     binding.head().set().forEach(binding.identify(json).put("model", model).putObject("set")::put);
     json.put("randomSeed", plan.seed()).put("threads", plan.threads());
   }
@@ -66,7 +67,7 @@ final class FuzzReport {
 
   private String rate() {
     double seconds = (System.nanoTime() - begin) / 1e9;
-    return "%s, %,.0f events/s".formatted(Units.time(seconds), events.getAsLong() / seconds);
+    return Text.format("%s, %,.0f events/s", Units.time(seconds), events.getAsLong() / seconds);
   }
 
   /// Prints a line on standard error, apart from the progress line.
@@ -177,8 +178,7 @@ final class FuzzReport {
     lines.addFirst(violations.isEmpty() ? "Nothing found." : "");
     var found = violations.isEmpty() ? "" : ": " + Units.count(violations.size(), "violation");
     lines.add(
-        "%,d events in %s%s%s"
-            .formatted(events.getAsLong(), Units.count(walks, "walk"), more, found));
+        Text.format("%,d events in %s%s%s", events.getAsLong(), Units.count(walks, "walk"), more, found));
     lines.addAll(notes);
     command.print(command.json ? List.of(json.toString()) : lines);
     return !violations.isEmpty();

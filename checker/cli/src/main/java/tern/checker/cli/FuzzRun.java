@@ -18,6 +18,7 @@ import tern.checker.bind.TraceView;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.CephTrace;
 import tern.checker.cli.FuzzReport.TraceText;
+import tern.checker.engine.Text;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.Causes;
 import tern.checker.engine.fuzz.CorpusDirectory;
@@ -117,7 +118,7 @@ final class FuzzRun {
     campaign.notes().forEach(report.json.putArray("corpusNotes")::add);
     var notes = target.coverage(campaign, isDone(), report.json.put("corpus", campaign.corpus()));
     boolean found =
-        report.finish(campaign.walks(), ", %,d novel states".formatted(campaign.corpus()), notes);
+        report.finish(campaign.walks(), Text.format(", %,d novel states", campaign.corpus()), notes);
     if (log != null) {
       OutputFile.write(log, target.log(campaign.longest(), log));
     }
@@ -220,8 +221,7 @@ final class FuzzRun {
   private void summarise(Found found, FuzzReport report) {
     var trace = Objects.requireNonNull(traces.get(found));
     var details =
-        "(%s), found at event %,d"
-            .formatted(
+        Text.format("(%s), found at event %,d", 
                 found.shortest() ? "shortest" : "shrunk from " + found.hit().schedule().size(),
                 found.hit().events());
     if (situation.isEmpty() && found.cause().isEmpty() && !binding.protocol().isEmpty()) {
@@ -282,7 +282,7 @@ final class FuzzRun {
         var cause = corrections(saved, taken).flatMap(it -> it.explain(step));
         if (cause.isPresent()) {
           draw("the next step is impossible", taken);
-          throw new UserError("%s: step %d: %s".formatted(file, i + 1, cause.get()), e);
+          throw new UserError("%s: step %s: %s".formatted(file, i + 1, cause.get()), e);
         }
         var advice =
             FaultyTarget.fault(List.of(step))

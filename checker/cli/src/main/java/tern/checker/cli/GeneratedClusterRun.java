@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.CephBinding;
+import tern.checker.engine.Text;
 import tern.checker.findings.Findings;
 import tern.checker.fuzz.EventLog;
 import tern.checker.large.LargeFuzz;
@@ -71,7 +72,7 @@ record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command
   }
 
   private void add(String name, LargeTrace trace, FuzzReport report) {
-    var walked = "(shrunk from %,d)".formatted(trace.events().size());
+    var walked = Text.format("(shrunk from %,d)", trace.events().size());
     trace.reduce();
     var events = trace.events();
     var repair = trace.repair(Findings.of(ModelOptions.spec()).all());

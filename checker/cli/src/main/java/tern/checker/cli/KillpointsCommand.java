@@ -7,6 +7,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tern.checker.ceph.CephBinding;
 import tern.checker.check.Units;
+import tern.checker.engine.Text;
 import tern.checker.killpoints.KillMatrix;
 import tern.checker.killpoints.KillPins;
 import tern.checker.killpoints.MatrixText;
@@ -123,7 +124,7 @@ final class KillpointsCommand extends Subcommand {
           CORES,
           (pair, done, states) ->
               progress.show(() ->
-                  "%d of %d: %s, %,d states".formatted(done + 1, pairs.size(), pair, states)));
+                  Text.format("%d of %d: %s, %,d states", done + 1, pairs.size(), pair, states)));
     }
   }
 

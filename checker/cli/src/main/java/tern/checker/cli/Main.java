@@ -115,6 +115,7 @@ public final class Main {
   private boolean debug;
 
   public static void main(String[] args) {
+    Locale.setDefault(Locale.ROOT); // for the text of libraries and of a user's classes
     Cleanup.install();
     try {
       run(args);

@@ -141,7 +141,7 @@ final class ReplayCommand extends BindingCommand {
                   repeated(outcome.behaviour())));
     }
     var lines = new ArrayList<String>();
-    lines.add("%s:%d: %s, step %d: %s".formatted(trace.file(), line, binding.title(), step, what));
+    lines.add("%s:%s: %s, step %s: %s".formatted(trace.file(), line, binding.title(), step, what));
     if (correction != null) {
       lines.add(
           "  tern explain shows the %s that the model still allows"
@@ -167,8 +167,8 @@ final class ReplayCommand extends BindingCommand {
     return steps == 0
         ? "; no further step follows"
         : steps == 1
-            ? "; step %d repeats forever".formatted(behaviour.moves().size())
-            : "; steps %d to %d repeat forever"
+            ? "; step %s repeats forever".formatted(behaviour.moves().size())
+            : "; steps %s to %s repeat forever"
                 .formatted(behaviour.stem() + 1, behaviour.moves().size());
   }
 

@@ -101,7 +101,7 @@ record StepsFile(
         }
       } catch (JacksonException | IllegalArgumentException e) {
         throw new UserError(
-            "%s:%d: this line is damaged; copy the file again".formatted(file, i + 1), e);
+            "%s:%s: this line is damaged; copy the file again".formatted(file, i + 1), e);
       }
     }
     if (steps.isEmpty()) {

@@ -10,6 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.ceph.CephBinding;
+import tern.checker.engine.Text;
 import tern.checker.large.Size;
 import tern.checker.model.RootModule;
 import tern.checker.tlc.SpecService;
@@ -114,7 +115,7 @@ final class ValidateCommand extends Subcommand {
     try (var progress = new Progress()) {
       var mismatch =
           validator.run(
-              steps -> progress.show(() -> "%s: %,d steps".formatted(chosen.protocol(), steps)));
+              steps -> progress.show(() -> Text.format("%s: %,d steps", chosen.protocol(), steps)));
       return new Validation(
           log.header().file(), name, chosen.protocol(), validator, mismatch, null);
     }

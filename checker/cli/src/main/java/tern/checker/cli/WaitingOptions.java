@@ -63,7 +63,7 @@ final class WaitingOptions {
     int step = at == null ? steps : at;
     if (step < 0 || step > steps) {
       throw new UserError(
-          "--at %d is not a step of this trace; choose a step from 0 to %d".formatted(step, steps));
+          "--at %s is not a step of this trace; choose a step from 0 to %s".formatted(step, steps));
     }
     var report = WaitingReport.of(chosen.model(), KernelMachine.path(behaviour), step);
     if (json) {

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tern.checker.ceph.CephBinding;
+import tern.checker.engine.Text;
 import tern.checker.lesson.Section.Entry;
 import tern.checker.model.Repairs;
 import tern.tla.config.Nearest;
@@ -66,7 +67,7 @@ record CephReferee(Setup setup, Run run) implements Referee {
       if (!run.take(step.value().replaceAll("\\s", ""))) {
         var enabled = String.join("; ", titles(run.next(at)));
         throw step.error(
-            "step %d, %s, is not enabled; enabled steps: %s"
+            "step %s, %s, is not enabled; enabled steps: %s"
                 .formatted(at + 1, step.value(), enabled.isEmpty() ? "none" : enabled));
       }
     }
@@ -80,8 +81,7 @@ record CephReferee(Setup setup, Run run) implements Referee {
     var result = Search.find(run.setting(), run.last(), test, Search.LIMIT, (_, _) -> {});
     if (!result.found() && !result.complete()) {
       throw goal.error(
-          "not reached within %,d states, the limit of a search in the browser; choose smaller bounds with set, or start later with begin"
-              .formatted(Search.LIMIT));
+          Text.format("not reached within %,d states, the limit of a search in the browser; choose smaller bounds with set, or start later with begin", Search.LIMIT));
     }
     return Optional.of(titles(result.path())).filter(_ -> result.found());
   }

@@ -98,7 +98,7 @@ record LessonFile(
         || Prose.plain(title).isBlank()
         || PARTS.contains(key(title))) {
       throw new UserError(
-          "%s:%d: a lesson begins with its title, as in # Two-phase commit"
+          "%s:%s: a lesson begins with its title, as in # Two-phase commit"
               .formatted(path, blocks.isEmpty() ? 1 : line(blocks.getFirst())));
     }
     var sections = new ArrayList<List<Node>>();

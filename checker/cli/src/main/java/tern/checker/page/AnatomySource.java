@@ -65,7 +65,7 @@ final class AnatomySource {
     RecordComponent[] declared = type.getRecordComponents();
     var arguments =
         IntStream.range(0, declared.length)
-            .mapToObj(i -> "(%s) a[%d]".formatted(name(declared[i]), i))
+            .mapToObj(i -> "(%s) a[%s]".formatted(name(declared[i]), i))
             .collect(joining(", "));
     return "new Parts(List.of(%s),\n        a -> new %s(%s))"
         .formatted(fields, type.getCanonicalName(), arguments);
@@ -99,9 +99,9 @@ final class AnatomySource {
     int number = 0;
     for (var entry : records.entrySet()) {
       puts.append(
-          "    RECORDS.put(%s, Anatomy::r%d);\n".formatted(literal(entry.getKey()), number));
+          "    RECORDS.put(%s, Anatomy::r%s);\n".formatted(literal(entry.getKey()), number));
       methods.append(
-          "\n  private static Parts r%d() {\n    return %s;\n  }\n"
+          "\n  private static Parts r%s() {\n    return %s;\n  }\n"
               .formatted(number++, entry.getValue()));
     }
     for (var entry : sealed.entrySet()) {

@@ -57,7 +57,7 @@ public record CephPage(CephBinding binding, Behaviour behaviour) {
         titles.stream().map(CephPage::withoutWhitespace).toList().indexOf(withoutWhitespace(step));
     if (found < 0) {
       throw new UserError(
-          "--steps: step %d, %s, is not enabled; enabled steps: %s"
+          "--steps: step %s, %s, is not enabled; enabled steps: %s"
               .formatted(
                   number, step.strip(), titles.isEmpty() ? "none" : String.join(", ", titles)));
     }

@@ -82,7 +82,7 @@ public final class PageServer implements AutoCloseable {
       return page;
     } catch (IOException e) {
       throw new UserError(
-          "cannot listen on port %d (%s): choose another with --port, or use --port 0 for any free port"
+          "cannot listen on port %s (%s): choose another with --port, or use --port 0 for any free port"
               .formatted(port, TextFiles.reason(e)),
           e);
     }

@@ -256,12 +256,12 @@ public record ClassBinding(
       var style =
           (from < graph.starts() ? ", style=bold" : "")
               + (violated(state).findAny().isPresent() ? ", color=red" : "");
-      text.append("  %d [label=%s%s];\n".formatted(from, quoted(ClassSteps.state(state)), style));
+      text.append("  %s [label=%s%s];\n".formatted(from, quoted(ClassSteps.state(state)), style));
       graph.forEachStep(
           from,
           (event, to) ->
               text.append(
-                  "  %d -> %d [label=%s];\n".formatted(from, to, quoted(ClassSteps.call(event)))));
+                  "  %s -> %s [label=%s];\n".formatted(from, to, quoted(ClassSteps.call(event)))));
     }
     return Optional.of(text + "}\n");
   }

@@ -14,6 +14,7 @@ import tern.checker.conform.Mismatch;
 import tern.checker.conform.Outcome;
 import tern.checker.conform.SpecComparison;
 import tern.checker.engine.Limits;
+import tern.checker.engine.Text;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcSpec;
@@ -51,8 +52,7 @@ final class ClassConformance {
     var result = compare(tlc, new Limits(binding.limits().states(), time, binding.limits().heap()));
     if (result.outcome() instanceof Outcome.Unfinished(int states)) {
       throw new UserError(
-          "%s: the comparison reached a limit after %,d equal states; %s, or raise the limit with --time"
-              .formatted(binding.name(), states, comparison.adviceOnLimit()));
+          Text.format("%s: the comparison reached a limit after %,d equal states; %s, or raise the limit with --time", binding.name(), states, comparison.adviceOnLimit()));
     }
     boolean ownNames = comparison.comparesNames() && !(binding.system() instanceof SpecMapping);
     if (result.graphs() instanceof Outcome.Different(var mismatch, _)
@@ -81,7 +81,7 @@ final class ClassConformance {
           tlc,
           limits,
           (done, _) -> {
-            progress.show(() -> "%s: compared %,d states".formatted(binding.name(), done));
+            progress.show(() -> Text.format("%s: compared %,d states", binding.name(), done));
             return true;
           });
     } catch (TlcException e) {

@@ -76,7 +76,7 @@ record ClassTestSource(ClassBinding binding, List<Fault> faults, int times) {
             OutputFile.name(file).replace(".java", ""),
             faults.isEmpty()
                 ? protocol
-                : "Unreliable.of(%s, %d%s)".formatted(protocol, times, kinds),
+                : "Unreliable.of(%s, %s%s)".formatted(protocol, times, kinds),
             steps.stream().map(it -> "\n            " + Plain.literal(it)).collect(joining(",")));
   }
 

@@ -69,7 +69,7 @@ record ClassTrace(
     var happenings = walk().happenings();
     var nodes = nodes(happenings);
     nodes.forEach(
-        (node, name) -> lines.add("participant n%d as %s".formatted(node, escaped(List.of(name)))));
+        (node, name) -> lines.add("participant n%s as %s".formatted(node, escaped(List.of(name)))));
     int number = 0;
     for (var step : happenings) {
       if (length() - number++ == repeated) {
@@ -78,14 +78,14 @@ record ClassTrace(
       if (step.received() instanceof Happening.Received(int from, var message, _)) {
         var arrow =
             switch (step.fate()) {
-              case DELIVERED -> "n%d->>n%d: %s";
-              case LOST -> "n%d--xn%d: %s (lost)";
-              case DUPLICATED -> "n%d-->n%d: %s (duplicated)";
+              case DELIVERED -> "n%s->>n%s: %s";
+              case LOST -> "n%s--xn%s: %s (lost)";
+              case DUPLICATED -> "n%s-->n%s: %s (duplicated)";
             };
         lines.add(arrow.formatted(from, step.node(), escaped(List.of(message))));
       }
       var note = Stream.concat(Stream.of(number + " " + step.event()), step.changes().stream());
-      lines.add("Note over n%d: %s".formatted(step.node(), escaped(note.toList())));
+      lines.add("Note over n%s: %s".formatted(step.node(), escaped(note.toList())));
     }
     if (repeated > 0) {
       lines.add("end");

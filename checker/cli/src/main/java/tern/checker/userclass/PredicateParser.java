@@ -213,6 +213,6 @@ final class PredicateParser {
   }
 
   private String at(String problem) {
-    return "in the predicate, character %d: %s".formatted(position + 1, problem);
+    return "in the predicate, character %s: %s".formatted(position + 1, problem);
   }
 }

@@ -171,8 +171,7 @@ public final class Checkpoints<N, M, E> {
   private void fail(String reason) {
     file.rollBack();
     warnings.accept(
-        "cannot write %s: %s; the last saved checkpoint has %,d states"
-            .formatted(file.path(), reason, states()));
+        Text.format("cannot write %s: %s; the last saved checkpoint has %,d states", file.path(), reason, states()));
   }
 
   // Methods that other threads call.

@@ -65,9 +65,9 @@ record MoveRules<M>(String name, int nodes, List<Link> links, int budgets, boole
     if (sender != node) {
       throw links.get(link).isInbox()
           ? mistakes.of(
-              "of node %d sends a message whose sender() is %d".formatted(node, sender), "")
+              "of node %s sends a message whose sender() is %s".formatted(node, sender), "")
           : mistakes.of(
-              "of node %d sends on link %d, which begins at node %d".formatted(node, link, sender),
+              "of node %s sends on link %s, which begins at node %s".formatted(node, link, sender),
               "send on a link that begins at the node");
     }
   }
@@ -81,7 +81,7 @@ record MoveRules<M>(String name, int nodes, List<Link> links, int budgets, boole
         }
         if (links.get(link).isInbox() && !(message instanceof Mail)) {
           throw mistakes.of(
-              "sends %s to the inbox %d".formatted(message, link),
+              "sends %s to the inbox %s".formatted(message, link),
               "a message in an inbox must implement Mail");
         }
         check(mistakes, "sends from node", links.get(link).sender(message), nodes, "nodes()");
@@ -116,7 +116,7 @@ record MoveRules<M>(String name, int nodes, List<Link> links, int budgets, boole
   private static String outside(int size, String list) {
     return size == 0
         ? ", but " + list + " is empty"
-        : ", but the indices of %s are 0 to %d".formatted(list, size - 1);
+        : ", but the indices of %s are 0 to %s".formatted(list, size - 1);
   }
 
   private InvalidProtocolException mistake(Move<?, M, ?> move, String what, String remedy) {

@@ -152,7 +152,7 @@ public interface Subject {
     int step = resolve(schedule.get(index));
     if (step < 0) {
       throw new IllegalArgumentException(
-          "step %d: %s is not enabled; enabled: %s"
+          "step %s: %s is not enabled; enabled: %s"
               .formatted(
                   index + 1,
                   written(schedule.get(index)),

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import tern.checker.check.Units;
+import tern.checker.engine.Text;
 import tern.checker.lab.cluster.Blocked;
 import tern.checker.lab.cluster.Cluster;
 import tern.checker.lab.cluster.Sandbox;
@@ -118,7 +119,7 @@ final class Driver {
   }
 
   private String timed(String text) {
-    return String.format(Locale.ROOT, "%5.1f s  %s", seconds(), text);
+    return Text.format("%5.1f s  %s", seconds(), text);
   }
 
   private static void keepLogs(Path directory) {

@@ -118,7 +118,7 @@ final class Incoming {
     int version = buffer.getInt();
     if (version != Wire.VERSION) {
       throw new WireException(
-          "the peer uses wire format version %d, not %d".formatted(version, Wire.VERSION));
+          "the peer uses wire format version %s, not %s".formatted(version, Wire.VERSION));
     }
     versioned = true;
   }

@@ -83,7 +83,7 @@ final class RecordFile<T> implements AutoCloseable {
     }
     if (position < synced) {
       throw new StopException(
-          "%s is damaged in the record at byte %d: %s".formatted(path, position, why));
+          "%s is damaged in the record at byte %s: %s".formatted(path, position, why));
     }
     return Vector.ofAll(all);
   }
@@ -104,7 +104,7 @@ final class RecordFile<T> implements AutoCloseable {
     int version = in.getInt();
     if (version != Wire.VERSION) {
       throw new StopException(
-          "%s has format version %d, not %d".formatted(path, version, Wire.VERSION));
+          "%s has format version %s, not %s".formatted(path, version, Wire.VERSION));
     }
     long synced = in.getLong();
     if (synced != ~in.getLong()) {
@@ -113,7 +113,7 @@ final class RecordFile<T> implements AutoCloseable {
     long size = Files.size(path);
     if (synced > size) {
       throw new StopException(
-          "%s is truncated: it has %d of %d bytes".formatted(path, size, synced));
+          "%s is truncated: it has %s of %s bytes".formatted(path, size, synced));
     }
     return synced;
   }

@@ -12,6 +12,7 @@ import java.security.SecureRandom;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -73,7 +74,7 @@ final class Sockets implements AutoCloseable {
     } catch (IOException e) {
       close();
       throw new StopException(
-          "%s cannot listen on %s:%d".formatted(name, at.getHostString(), at.getPort()), e);
+          "%s cannot listen on %s:%s".formatted(name, at.getHostString(), at.getPort()), e);
     }
   }
 
@@ -103,7 +104,7 @@ final class Sockets implements AutoCloseable {
     boolean reliable = members.contains(name) && members.contains(to);
     var link = links.computeIfAbsent(to, _ -> new Outgoing(this, to, reliable));
     if (isCongested(to)) {
-      link.abandon("it has left %,d bytes unread".formatted(link.backlog()));
+      link.abandon(String.format(Locale.ROOT, "it has left %,d bytes unread", link.backlog()));
     }
     return link.send(instance, frame);
   }
@@ -134,7 +135,7 @@ final class Sockets implements AutoCloseable {
     while (link.backlog() > 0
         && callers.values().stream().mapToLong(Outgoing::backlog).sum() > most) {
       var slowest = Collections.max(callers.values(), Comparator.comparingLong(Outgoing::backlog));
-      var why = "it has left %,d bytes unread".formatted(slowest.backlog());
+      var why = String.format(Locale.ROOT, "it has left %,d bytes unread", slowest.backlog());
       site.warnings().accept("%s disconnects %s: %s".formatted(name, slowest.to, why));
       slowest.abandon(why);
     }

@@ -37,7 +37,7 @@ public final class Frames {
     int length = out.size() - HEAD;
     if (length > limit) {
       throw new WireException(
-          "a %s is longer than %d MiB".formatted(type.getSimpleName(), limit >> 20));
+          "a %s is longer than %s MiB".formatted(type.getSimpleName(), limit >> 20));
     }
     var crc = new CRC32C();
     crc.update(out.buffer().position(HEAD));

@@ -20,6 +20,7 @@ import tern.checker.engine.SharedCounts;
 import tern.checker.engine.SharedSystem.Value;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
+import tern.checker.engine.Text;
 import tern.tla.Progress;
 
 /// The driver of an exact breadth-first search. Each level is one Spark job with one shuffle; see
@@ -58,8 +59,7 @@ final class Search<S, E> {
       session.run(this::addLevel);
       long states = last().counts().states();
       progress.show(() ->
-          "%s: %,d states, %,d of them at depth %d"
-              .formatted(name, states, last().sum(Level.Part::states), stored.levels().size() - 1));
+          Text.format("%s: %,d states, %,d of them at depth %d", name, states, last().sum(Level.Part::states), stored.levels().size() - 1));
       if (states > limits.states() && limits.states() != Limits.NONE.states()) {
         stop = Stop.STATES;
       } else if (System.nanoTime() - begin > limits.time().toNanos()) {

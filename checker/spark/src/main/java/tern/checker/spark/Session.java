@@ -64,7 +64,7 @@ final class Session {
       return session;
     } catch (TimeoutException e) {
       throw new UserError(
-          "%s gave no executor within %d s; check that a worker has a free core and %s of memory, and can reach this host"
+          "%s gave no executor within %s s; check that a worker has a free core and %s of memory, and can reach this host"
               .formatted(master, seconds, conf.get("spark.executor.memory", "1g")),
           e);
     } catch (Exception e) {
@@ -126,7 +126,7 @@ final class Session {
     String message;
     if (java.find()) {
       message =
-          "the executors run Java %d; set JAVA_HOME to a JDK %d or later on the workers"
+          "the executors run Java %s; set JAVA_HOME to a JDK %s or later on the workers"
               .formatted(Integer.parseInt(java.group(1)) - 44, JAVA);
     } else if (missing.find()) {
       message = ShippedBinding.lacks("the class " + missing.group(1).replace('/', '.'));

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
+import tern.checker.engine.Text;
 import tern.tla.UserError;
 
 /// The exact set of the states of one partition, as the keys of their [Block] entries. Not
@@ -92,8 +93,7 @@ final class VisitedSet {
     int slots = 2 * index.length;
     if (index.length == MAX_SLOTS) {
       throw new UserError(
-          "a partition has more than %,d states; start again with a larger spark.default.parallelism"
-              .formatted(size - 1));
+          Text.format("a partition has more than %,d states; start again with a larger spark.default.parallelism", size - 1));
     }
     index = new long[0];
     index = new long[slots];

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import tern.checker.engine.Subject;
+import tern.checker.engine.Text;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.Found;
 import tern.checker.engine.fuzz.Triage;
@@ -41,7 +42,7 @@ public interface FuzzTarget {
 
   /// Returns a short description of the coverage so far, for the progress line.
   default String progress(Campaign campaign) {
-    return "%,d novel states".formatted(campaign.corpus());
+    return Text.format("%,d novel states", campaign.corpus());
   }
 
   /// Whether the fuzzer is known to have taken every transition of the protocol.

@@ -11,6 +11,7 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
+import tern.checker.engine.Text;
 import tern.tla.Progress;
 import tern.tla.UserError;
 
@@ -30,8 +31,7 @@ public record Search<S, E>(Optional<Path<S, E>> path, long states) {
       var path = graph.witness(0);
       if (path.isEmpty() && !graph.complete()) {
         throw new UserError(
-            "%s: the search reached a limit after %,d states without finding a matching state; use smaller bounds"
-                .formatted(name, graph.expanded()));
+            Text.format("%s: the search reached a limit after %,d states without finding a matching state; use smaller bounds", name, graph.expanded()));
       }
       return new Search<>(path, graph.expanded());
     }
@@ -64,8 +64,7 @@ public record Search<S, E>(Optional<Path<S, E>> path, long states) {
   public static <S, E> StateGraph<S, E> requireComplete(String name, StateGraph<S, E> graph) {
     if (!graph.complete()) {
       throw new UserError(
-          "%s: the exploration reached a limit after %,d states; bound every counter and list, or raise the limit with --time"
-              .formatted(name, graph.expanded()));
+          Text.format("%s: the exploration reached a limit after %,d states; bound every counter and list, or raise the limit with --time", name, graph.expanded()));
     }
     return graph;
   }
@@ -77,6 +76,6 @@ public record Search<S, E>(Optional<Path<S, E>> path, long states) {
   private static ExploreProgress progressLine(String name, Progress progress) {
     return (states, queued, transitions, depth) ->
         progress.show(
-            () -> "%s: %,d states, %,d queued, depth %d".formatted(name, states, queued, depth));
+            () -> Text.format("%s: %,d states, %,d queued, depth %d", name, states, queued, depth));
   }
 }

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tern.checker.engine.Text;
 
 /// A summary of a comparison that found the state graphs of the spec and the kernel equal. Two
 /// certificates are equal if their counts and hashes are, whatever their scopes.
@@ -54,8 +55,7 @@ public record Certificate(
   }
 
   String summary() {
-    return "the same state graph: %,d state%s, %,d step%s"
-        .formatted(states, states == 1 ? "" : "s", transitions, transitions == 1 ? "" : "s");
+    return Text.format("the same state graph: %,d state%s, %,d step%s", states, states == 1 ? "" : "s", transitions, transitions == 1 ? "" : "s");
   }
 
   List<String> details() {

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Path;
+import tern.checker.engine.Text;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
 import tern.harness.Plain;
@@ -74,7 +75,7 @@ public record ComparisonResult(
       lines.addAll(certificate.details());
     } else {
       var verdict = graphs instanceof Outcome.Different ? "differ" : "reached a limit";
-      lines.add("%s %s, after %,d equal states".formatted(sides, verdict, states()));
+      lines.add(Text.format("%s %s, after %,d equal states", sides, verdict, states()));
       lines.addAll(difference());
       lines.addAll(scope.caveats());
     }

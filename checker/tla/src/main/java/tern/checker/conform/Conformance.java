@@ -213,7 +213,7 @@ public final class Conformance<S, E> implements GraphListener {
     if (verdict instanceof Verdict.Holds) {
       kernel.requireDistinct();
       throw new IllegalStateException(
-          "TLC reported only %d of %d states".formatted(done, found.cardinality()));
+          "TLC reported only %s of %s states".formatted(done, found.cardinality()));
     }
     return new Outcome.Unfinished(done);
   }

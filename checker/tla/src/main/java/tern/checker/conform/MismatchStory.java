@@ -156,7 +156,7 @@ public final class MismatchStory {
   }
 
   private void step(int number, ActionCall action) {
-    lines.add("%4d  %s".formatted(number, names.apply(action)));
+    lines.add("%4s  %s".formatted(number, names.apply(action)));
   }
 
   private void extra(ExtraStep extra) {

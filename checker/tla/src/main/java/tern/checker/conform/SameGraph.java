@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.conform.ClassTranslation.Mapping;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Text;
 import tern.checker.tlc.TlcJar;
 import tern.harness.PageTrace;
 import tern.harness.Property;
@@ -133,8 +134,7 @@ public final class SameGraph<S, E> {
           throw new AssertionError(result.text(sides) + save(result, comparison.properties, sides));
       default ->
           throw new IllegalStateException(
-              "%s fill the heap after %,d equal states: %s"
-                  .formatted(sides, result.states(), comparison.adviceOnLimit()));
+              Text.format("%s fill the heap after %,d equal states: %s", sides, result.states(), comparison.adviceOnLimit()));
     };
   }
 

@@ -101,7 +101,7 @@ public record Behaviour(Value initial, List<Move> moves, OptionalInt repeated) {
       throw new BadTrace(
           trace.file(),
           trace.line(),
-          "the trace repeats its last %d steps, but has only %d".formatted(repeated, steps));
+          "the trace repeats its last %s steps, but has only %s".formatted(repeated, steps));
     }
     return trace.repeated();
   }

@@ -182,7 +182,7 @@ public final class ItfTrace {
             meta,
             variables,
             String.join(",\n", states),
-            loop.isPresent() ? ",\n\"%s\":%d".formatted(LOOP, loop.getAsInt()) : "");
+            loop.isPresent() ? ",\n\"%s\":%s".formatted(LOOP, loop.getAsInt()) : "");
   }
 
   /// Returns the index of the state to which the behaviour loops back after its last state, or an

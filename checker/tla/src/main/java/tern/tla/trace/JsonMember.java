@@ -88,7 +88,7 @@ record JsonMember(String file, int line, String name, JsonTree value) {
   int number(int most) {
     if (!value.isInt() || value.intValue() < 0 || value.intValue() > most) {
       throw error(
-          "%s: expected a number from 0 to %d, found %s".formatted(name, most, brief(value)));
+          "%s: expected a number from 0 to %s, found %s".formatted(name, most, brief(value)));
     }
     return value.intValue();
   }

@@ -147,7 +147,7 @@ final class TlcTrace {
       throw new BadTrace(
           file,
           lines.lineAt(position),
-          "the text ends within state %d, before %s: if the remaining variables are unchanged, add an empty line"
+          "the text ends within state %s, before %s: if the remaining variables are unchanged, add an empty line"
               .formatted(place.head().number(), String.join(", ", missing)));
     }
     missing.forEach(name -> variables.put(name, state.get(name)));

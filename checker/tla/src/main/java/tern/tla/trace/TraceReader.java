@@ -2,6 +2,7 @@ package tern.tla.trace;
 
 import java.io.InputStream;
 import java.nio.file.Path;
+import tern.checker.engine.Text;
 import tern.tla.TextFiles;
 
 /// Reads a trace of any spec, detecting its format.
@@ -50,8 +51,7 @@ public final class TraceReader {
 
   private static BadTrace tooLarge(String file, long heap) {
     return new BadTrace(
-        "%s is too large to read whole: a heap of %,d MiB holds at most %,d MiB and %,d steps; enlarge it with TERN_OPTS=-Xmx..., or use tern validate, which streams NDJSON"
-            .formatted(
+        Text.format("%s is too large to read whole: a heap of %,d MiB holds at most %,d MiB and %,d steps; enlarge it with TERN_OPTS=-Xmx..., or use tern validate, which streams NDJSON", 
                 file,
                 heap >> 20,
                 Math.min(1024, (heap >> 20) / HEAP_PER_BYTE),

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import tern.checker.engine.Text;
 import tern.checker.model.ModelFile;
 import tern.checker.tlc.TlcPool;
 import tern.checker.value.Value;
@@ -83,7 +84,7 @@ public final class Bench {
   }
 
   private Sample explore(Workload workload, int threads) {
-    progress.accept("exploring %s (threads: %d)".formatted(workload, threads));
+    progress.accept("exploring %s (threads: %s)".formatted(workload, threads));
     return start(workload, threads).explored();
   }
 
@@ -136,7 +137,7 @@ public final class Bench {
   }
 
   private Sample runTlc(Workload workload) {
-    progress.accept("running TLC on %s (workers: %d)".formatted(workload, THREADS));
+    progress.accept("running TLC on %s (workers: %s)".formatted(workload, THREADS));
     return Tlc.run(
         tlc,
         spec.resolve("Reachability.tla"),
@@ -144,8 +145,7 @@ public final class Bench {
         THREADS,
         at ->
             progress.accept(
-                "running TLC on %s: %,d states, %,d queued"
-                    .formatted(workload, at.distinct(), at.queue())));
+                Text.format("running TLC on %s: %,d states, %,d queued", workload, at.distinct(), at.queue())));
   }
 
   private Config config(Workload workload) {
@@ -160,8 +160,7 @@ public final class Bench {
   private static void requireEqual(Sample tlc, Sample kernel) {
     if (tlc.states() != kernel.states() || tlc.transitions() != kernel.transitions()) {
       throw new UserError(
-          "TLC finds %,d states and %,d transitions, but the explorer finds %,d and %,d"
-              .formatted(tlc.states(), tlc.transitions(), kernel.states(), kernel.transitions()));
+          Text.format("TLC finds %,d states and %,d transitions, but the explorer finds %,d and %,d", tlc.states(), tlc.transitions(), kernel.states(), kernel.transitions()));
     }
   }
 }

@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import tern.checker.bench.FuzzBench.Figure;
 import tern.checker.engine.Strategy;
+import tern.checker.engine.Text;
 import tern.checker.tlc.TlcJar;
 import tern.examples.TwoPhaseCommit;
 import tern.examples.TwoPhaseCommit.State;
@@ -41,8 +42,7 @@ public final class CommitBench {
   record Search(String what, long states, double seconds, double bytesPerState) {
     @Override
     public String toString() {
-      return "%-49s %6.2f s %,11.0f states/s %5.0f bytes a state"
-          .formatted(what, seconds, states / seconds, bytesPerState);
+      return Text.format("%-49s %6.2f s %,11.0f states/s %5.0f bytes a state", what, seconds, states / seconds, bytesPerState);
     }
   }
 
@@ -81,11 +81,10 @@ public final class CommitBench {
     var plain = search("HashMap", small, commit, CommitBench::plainSearch);
     if (check.states != plain.states) {
       throw new UserError(
-          "Check finds %,d states, but the plain search %,d".formatted(check.states, plain.states));
+          Text.format("Check finds %,d states, but the plain search %,d", check.states, plain.states));
     }
     print.accept(
-        "On %,d states, Check runs at %.2f times the rate of a plain search with a HashMap."
-            .formatted(check.states, plain.seconds / check.seconds));
+        Text.format("On %,d states, Check runs at %.2f times the rate of a plain search with a HashMap.", check.states, plain.seconds / check.seconds));
     return List.of(check, plain);
   }
 
@@ -101,7 +100,7 @@ public final class CommitBench {
     long before = heap();
     var timed = Timed.of(() -> search.apply(commit));
     int states = timed.result.states;
-    var what = "two-phase commit, %d managers, %s".formatted(commit.managers(), who);
+    var what = "two-phase commit, %s managers, %s".formatted(commit.managers(), who);
     try {
       return report(new Search(what, states, timed.seconds, (double) (heap() - before) / states));
     } finally {
@@ -159,8 +158,7 @@ public final class CommitBench {
     var whole = simulator.run(WARM_UP + EVENTS);
     figures.add(figure("TLC -simulate", whole.commits(), whole.seconds() - start.seconds()));
     print.accept(
-        "With %d managers, guided fuzzing runs at %.2f times the rate of TLC's simulator."
-            .formatted(FUZZED, figures.getLast().seconds() / guided.seconds()));
+        Text.format("With %d managers, guided fuzzing runs at %.2f times the rate of TLC's simulator.", FUZZED, figures.getLast().seconds() / guided.seconds()));
     return figures;
   }
 

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Strategy;
+import tern.checker.engine.Text;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.Plan;
 import tern.checker.fuzz.ClusterTarget;
@@ -56,8 +57,8 @@ public final class FuzzBench {
 
     @Override
     public String toString() {
-      return "%-49s %6.2f s".formatted(what, seconds)
-          + (events == 0 ? "" : " %,11.0f events/s".formatted(events / seconds));
+      return Text.format("%-49s %6.2f s", what, seconds)
+          + (events == 0 ? "" : Text.format(" %,11.0f events/s", events / seconds));
     }
   }
 

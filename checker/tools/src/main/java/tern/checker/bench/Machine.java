@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import tern.checker.engine.Text;
 
 /// The machine on which a benchmark ran.
 ///
@@ -53,7 +54,6 @@ record Machine(
 
   @Override
   public String toString() {
-    return "%d cores (%s), %.0f GB RAM, %.0f ns memory latency, Java %s, %s, initial load %.1f"
-        .formatted(cores, processor, memory / 1e9, latency, java, system, load);
+    return Text.format("%d cores (%s), %.0f GB RAM, %.0f ns memory latency, Java %s, %s, initial load %.1f", cores, processor, memory / 1e9, latency, java, system, load);
   }
 }

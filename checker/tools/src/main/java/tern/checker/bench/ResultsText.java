@@ -3,6 +3,7 @@ package tern.checker.bench;
 import java.util.ArrayList;
 import java.util.List;
 import tern.checker.check.TextTable;
+import tern.checker.engine.Text;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Formats benchmark results as text, and converts them to and from JSON.
@@ -49,30 +50,24 @@ public final class ResultsText {
     table.add(
         what,
         model,
-        "%,d".formatted(sample.states()),
-        "%,d".formatted(sample.transitions()),
-        "%,.1f".formatted(sample.seconds()),
-        "%,.0f".formatted(sample.rate()),
-        sample.peakBytes() == 0 ? "" : "%,d".formatted(sample.peakBytes() >> 20));
+        Text.format("%,d", sample.states()),
+        Text.format("%,d", sample.transitions()),
+        Text.format("%,.1f", sample.seconds()),
+        Text.format("%,.0f", sample.rate()),
+        sample.peakBytes() == 0 ? "" : Text.format("%,d", sample.peakBytes() >> 20));
   }
 
   private static List<String> ratios(Results results) {
     var large = results.large();
     var huge = results.huge().sample();
     return List.of(
-        "With two threads each, the explorer visits %.0f times as many distinct states per second as TLC."
-            .formatted(results.both().ratio()),
-        "Two threads are %.2f times as fast as one; two single-threaded processes together are %.2f times as fast as one."
-            .formatted(
+        Text.format("With two threads each, the explorer visits %.0f times as many distinct states per second as TLC.", results.both().ratio()),
+        Text.format("Two threads are %.2f times as fast as one; two single-threaded processes together are %.2f times as fast as one.", 
                 large.kernel().speedup(), large.rateTogether() / large.kernel().one().rate()),
-        "The visited set, its index and the paths take %.1f bytes per state at %,d states."
-            .formatted(large.kernel().two().bytesPerState(), large.kernel().two().states()),
-        "Exploring %,d states peaks at %.1f GB of memory; the visited set, its index and the paths take %.1f bytes per state."
-            .formatted(huge.states(), huge.peakBytes() / 1e9, huge.bytesPerState()),
-        "Comparing spec and kernel state by state runs at %.2f times the rate of TLC alone."
-            .formatted(results.comparison().ratio()),
-        "A small model takes %.1f s, including JVM start-up."
-            .formatted(results.small().sample().wall()));
+        Text.format("The visited set, its index and the paths take %.1f bytes per state at %,d states.", large.kernel().two().bytesPerState(), large.kernel().two().states()),
+        Text.format("Exploring %,d states peaks at %.1f GB of memory; the visited set, its index and the paths take %.1f bytes per state.", huge.states(), huge.peakBytes() / 1e9, huge.bytesPerState()),
+        Text.format("Comparing spec and kernel state by state runs at %.2f times the rate of TLC alone.", results.comparison().ratio()),
+        Text.format("A small model takes %.1f s, including JVM start-up.", results.small().sample().wall()));
   }
 
   private static List<String> ladder(Results.Ladder ladder) {
@@ -82,17 +77,16 @@ public final class ResultsText {
       var sample = rung.sample();
       table.add(
           Integer.toString(rung.bound()),
-          "%,d".formatted(sample.states()),
-          "%,.1f".formatted(sample.seconds()),
-          "%.1f".formatted(sample.bytesPerState()),
-          "%,d".formatted(sample.peakBytes() >> 20));
+          Text.format("%,d", sample.states()),
+          Text.format("%,.1f", sample.seconds()),
+          Text.format("%.1f", sample.bytesPerState()),
+          Text.format("%,d", sample.peakBytes() >> 20));
     }
     var lines = new ArrayList<String>();
     lines.add("Growth with one bound, on the model " + ladder.workload());
     lines.addAll(table.lines());
     lines.add(
-        "Each increment multiplies the states by %.1f; %s=%d would have about %,.0f states."
-            .formatted(ladder.growth().factor(), ladder.rung(), ladder.next(), ladder.forecast()));
+        Text.format("Each increment multiplies the states by %.1f; %s=%d would have about %,.0f states.", ladder.growth().factor(), ladder.rung(), ladder.next(), ladder.forecast()));
     return lines;
   }
 

@@ -68,7 +68,7 @@ public record CoverageReport(Coverage coverage, Matrix matrix) {
     for (int i = 0; i < matrix.reasons().size(); i++) {
       var reason = matrix.reasons().get(i);
       text.append(
-          "[%d] %s%s%n"
+          "[%s] %s%s%n"
               .formatted(
                   i + 1,
                   switch (reason.kind()) {

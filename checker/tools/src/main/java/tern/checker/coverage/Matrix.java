@@ -68,7 +68,7 @@ public record Matrix(
             .filter(_ -> !forbidden)
             .forEach(number ->
                 problems.add(
-                    "%s is listed in unreached.json (reason %d), but model %s reaches it"
+                    "%s is listed in unreached.json (reason %s), but model %s reaches it"
                         .formatted(cell, number, reached.model())));
       } else if (numbers.isEmpty()) {
         cells.put(cell, new Entry.Empty());

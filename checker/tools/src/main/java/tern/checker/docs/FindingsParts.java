@@ -141,7 +141,7 @@ final class FindingsParts {
     - Likelihood (model-labelled): *%s*. %s
     - Component: %s. Place in Nautilus: %s
     - Sources after Reef: %s
-    - %s: [%d steps](spec/findings/%s.ndjson) in the model `%s`%s, with %s. To see it, run `tern findings %s`.
+    - %s: [%s steps](spec/findings/%s.ndjson) in the model `%s`%s, with %s. To see it, run `tern findings %s`.
     - Violation: the %s `%s` fails in the action `%s`. Phases at that moment: %s.
     - Repair: `%s`
     """

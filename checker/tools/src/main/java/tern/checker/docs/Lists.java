@@ -7,6 +7,7 @@ import static tern.checker.model.Manifest.Protocol.SOUND;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import tern.checker.engine.Text;
 import tern.checker.findings.Findings.Need;
 import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Expected;
@@ -48,11 +49,11 @@ final class Lists {
                   "[%s](spec/models/%s.cfg)".formatted(model.name(), model.name()),
                   model.purpose(),
                   model.size().toString(),
-                  "%,d".formatted(expected.distinct()),
-                  repaired == null ? "" : "%,d".formatted(repaired.distinct()),
+                  Text.format("%,d", expected.distinct()),
+                  repaired == null ? "" : Text.format("%,d", repaired.distinct()),
                   "" + expected.depth(),
                   violations(expected),
-                  "%,d".formatted(seconds.of(model.name())))));
+                  Text.format("%,d", seconds.of(model.name())))));
     }
     return text.append('\n').append(seconds.how()).append('\n').toString();
   }
@@ -69,7 +70,7 @@ final class Lists {
 
   private static String violations(Expected expected) {
     return expected.violations().stream()
-        .map(violation -> "`%s` (%d steps)".formatted(violation.property(), violation.steps()))
+        .map(violation -> "`%s` (%s steps)".formatted(violation.property(), violation.steps()))
         .collect(joining(", "));
   }
 
@@ -96,6 +97,6 @@ final class Lists {
   }
 
   private static String violated(Need need) {
-    return "`%s` in `%s`, %d steps".formatted(need.property(), need.model(), need.steps());
+    return "`%s` in `%s`, %s steps".formatted(need.property(), need.model(), need.steps());
   }
 }

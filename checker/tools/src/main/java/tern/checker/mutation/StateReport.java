@@ -74,7 +74,7 @@ public record StateReport(List<Line> lines) {
   }
 
   private String summary() {
-    return "%n%d components, %d detected, %d explained, %d problems%n"
+    return "%n%s components, %s detected, %s explained, %s problems%n"
         .formatted(
             lines.size(),
             lines.stream().filter(line -> !line.noticedBy().isEmpty()).count(),

@@ -6,6 +6,7 @@ import static tern.checker.model.Manifest.Protocol.SOUND;
 import java.util.List;
 import java.util.Optional;
 import tern.checker.coverage.Coverage;
+import tern.checker.engine.Text;
 import tern.checker.model.Manifest.Protocol;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -34,7 +35,7 @@ public record RowReport(List<Line> lines, boolean ofAll) {
 
     @Override
     public String toString() {
-      return "%s, %,d %s".formatted(where(), steps, steps == 1 ? "step" : "steps");
+      return Text.format("%s, %,d %s", where(), steps, steps == 1 ? "step" : "steps");
     }
   }
 
@@ -135,9 +136,9 @@ public record RowReport(List<Line> lines, boolean ofAll) {
     long taken = lines.stream().filter(line -> line.taking().isPresent()).count();
     long explained = lines.stream().filter(line -> line.reason().isPresent()).count();
     return ofAll
-        ? "%d rows, %d covered, %d explained, %d problems%n"
+        ? "%s rows, %s covered, %s explained, %s problems%n"
             .formatted(lines.size(), taken, explained, problems().size())
-        : "%d rows, %d covered by the given models, %d listed as covered by no model%n"
+        : "%s rows, %s covered by the given models, %s listed as covered by no model%n"
             .formatted(lines.size(), taken, explained);
   }
 

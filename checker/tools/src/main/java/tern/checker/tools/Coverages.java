@@ -3,6 +3,7 @@ package tern.checker.tools;
 import java.util.List;
 import tern.checker.cli.ModelOptions;
 import tern.checker.coverage.Coverage;
+import tern.checker.engine.Text;
 import tern.checker.model.Manifest.Size;
 import tern.checker.model.ModelFile;
 import tern.tla.Progress;
@@ -22,8 +23,7 @@ final class Coverages {
           (protocol, model) ->
               (states, waiting, _, depth) ->
                   progress.show(() ->
-                      "%s %s: %,d states, %,d queued, depth %d"
-                          .formatted(model, protocol, states, waiting, depth)));
+                      Text.format("%s %s: %,d states, %,d queued, depth %d", model, protocol, states, waiting, depth)));
     }
   }
 

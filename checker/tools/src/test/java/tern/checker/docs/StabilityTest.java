@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import tern.checker.coverage.AllModels;
 
-/// Checks that each package's Javadoc and the manual agree on which packages are stable.
+/// Checks that the package declarations and the manual agree on which packages are stable.
 final class StabilityTest {
   private static final Pattern NAME = Pattern.compile("(?m)^package (tern\\.[\\w.]+);");
 
@@ -33,7 +33,7 @@ final class StabilityTest {
       var text = Files.readString(file);
       assertEquals(
           1,
-          text.lines().filter(line -> line.matches("/// (Stable|Internal): .*")).count(),
+          text.lines().filter(line -> line.matches("/// Stable: .*|@Internal")).count(),
           file.toString());
       var name = NAME.matcher(text);
       assertTrue(name.find(), file.toString());

@@ -76,7 +76,7 @@ public final class Dot {
         Invariants.violated(model, cluster).isEmpty() ? "" : ", color=red, fontcolor=red";
     String initial = number == 0 ? ", style=bold" : "";
     nodes.append(
-        "  %d [label=\"%s\"%s%s];\n"
+        "  %s [label=\"%s\"%s%s];\n"
             .formatted(
                 number,
                 lines.stream().map(Dot::quoted).collect(Collectors.joining("\\n")),
@@ -105,7 +105,7 @@ public final class Dot {
 
     String style = owed ? "" : ", style=dashed";
     edges.append(
-        "  %d -> %d [label=\"%s\"%s];\n"
+        "  %s -> %s [label=\"%s\"%s];\n"
             .formatted(from, to, quoted(Actions.call(event).toString()), style));
   }
 

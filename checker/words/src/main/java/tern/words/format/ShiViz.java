@@ -58,7 +58,7 @@ final class ShiViz {
     var order = Comparator.comparing(Node::client).thenComparingInt(Node::rank);
     return causality.clock(step).entrySet().stream()
         .sorted((a, b) -> order.compare(a.getKey(), b.getKey()))
-        .map(entry -> "\"%s\":%d".formatted(entry.getKey(), entry.getValue()))
+        .map(entry -> "\"%s\":%s".formatted(entry.getKey(), entry.getValue()))
         .collect(Collectors.joining(", ", "{", "}"));
   }
 }

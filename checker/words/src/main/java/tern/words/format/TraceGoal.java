@@ -85,7 +85,7 @@ record TraceGoal(
         Continuation.ENDS,
         """
         (* False at the end of the trace. *)
-        %s == traceStep < %d
+        %s == traceStep < %s
         """
             .formatted(UNFINISHED, behaviour.moves().size()),
         List.of(UNFINISHED),
@@ -100,8 +100,8 @@ record TraceGoal(
     int steps = behaviour.moves().size();
     String whole =
         behaviour.stem() == steps
-            ? "<>(traceStep = %d)".formatted(steps)
-            : "[]<>(traceStep = %d) /\\ []<>(traceStep = %d)"
+            ? "<>(traceStep = %s)".formatted(steps)
+            : "[]<>(traceStep = %s) /\\ []<>(traceStep = %s)"
                 .formatted(behaviour.stem(), steps - 1);
     return new TraceGoal(
         "Liveness",
@@ -118,7 +118,7 @@ record TraceGoal(
             .formatted(
                 behaviour.stem() == steps
                     ? "nothing more happens"
-                    : "its last %d steps repeat forever".formatted(steps - behaviour.stem()),
+                    : "its last %s steps repeat forever".formatted(steps - behaviour.stem()),
                 whole,
                 fair.isEmpty() ? "TRUE" : String.join(" /\\ ", fair),
                 property),
@@ -142,10 +142,10 @@ record TraceGoal(
         Continuation.FREELY,
         """
         (* After the trace, no rank aborts and the system never comes to rest. *)
-        TraceRestless == traceStep = %d => Alive /\\ ~Quiet /\\ (Owes \\/ ~RestInv)
+        TraceRestless == traceStep = %s => Alive /\\ ~Quiet /\\ (Owes \\/ ~RestInv)
 
         (* False if the trace can be followed to its end. *)
-        %s == <>[](traceStep < %d)
+        %s == <>[](traceStep < %s)
         """
             .formatted(steps, UNFINISHED, steps),
         List.of("TraceRestless"),

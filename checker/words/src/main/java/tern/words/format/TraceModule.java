@@ -52,7 +52,7 @@ public final class TraceModule {
   }
 
   private static void step(StringBuilder text, int from, int to, String action) {
-    text.append("    \\/ traceStep = %d /\\ traceStep' = %d /\\ %s\n".formatted(from, to, action));
+    text.append("    \\/ traceStep = %s /\\ traceStep' = %s /\\ %s\n".formatted(from, to, action));
   }
 
   /// Returns the TLC configuration for the generated module that replays the trace.
@@ -73,7 +73,7 @@ public final class TraceModule {
 
   private static String header(String name, Account account, TraceGoal goal) {
     return """
-    (* %s: %d steps, %s. To replay them with TLC, run
+    (* %s: %s steps, %s. To replay them with TLC, run
 
            java -DTLA-Library=spec -cp tla2tools.jar tlc2.TLC -deadlock %s-config %s %s
 

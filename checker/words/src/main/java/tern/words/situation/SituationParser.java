@@ -3,6 +3,7 @@ package tern.words.situation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import tern.checker.engine.Text;
 
 /// Parses the boolean operators and parentheses of a [Situation] by recursive descent.
 final class SituationParser {
@@ -59,7 +60,7 @@ final class SituationParser {
       words.expect(")");
     } else {
       if (++claims > MAX_CLAIMS) {
-        throw words.wrong(words.peek(), "more than %,d claims".formatted(MAX_CLAIMS));
+        throw words.wrong(words.peek(), Text.format("more than %,d claims", MAX_CLAIMS));
       }
       situation = claim.parse();
     }

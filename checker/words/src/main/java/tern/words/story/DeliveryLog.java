@@ -168,7 +168,7 @@ public final class DeliveryLog {
           var received = delivery.event() instanceof Event.DropStale ? "dropped" : "taken";
           var how = delivery.lost().contains(it) ? "lost" : received;
           return Optional.of(
-              "%s of step %d was %s in step %d"
+              "%s of step %s was %s in step %s"
                   .formatted(Labels.brief(message), it.sentIn(), how, delivery.step()));
         }
       }

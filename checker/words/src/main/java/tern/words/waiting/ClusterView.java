@@ -158,7 +158,7 @@ record ClusterView(Model model, Cluster cluster, History history) {
         known.stateOf(q) == standing(q) && known.incarnationOf(q) == map().incarnationOf(q);
     return current
         ? Optional.empty()
-        : nextMap(r, "r%s has state %s in map %d".formatted(q, standing(q), map().epoch()));
+        : nextMap(r, "r%s has state %s in map %s".formatted(q, standing(q), map().epoch()));
   }
 
   /// If an entry that matches `wanted` is not durable yet, returns the rank's next journal write as

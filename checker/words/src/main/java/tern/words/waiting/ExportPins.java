@@ -76,7 +76,7 @@ record ExportPins(ClusterView view) {
     var end =
         new Wait(
             activity,
-            "the end of r%s's request (t%d)".formatted(r, tid),
+            "the end of r%s's request (t%s)".formatted(r, tid),
             () ->
                 view.inFlight(r, at, finish)
                     .or(() -> view.isKnown(r, at) ? requester(r, tid) : Optional.empty())

@@ -69,12 +69,12 @@ record Freezes(ClusterView view, Activity activity, Dir root) {
     var pins = new ExportPins(view);
     for (var grant : m.remoteRequests().granted().filter(it -> isChild(it.dir(), d))) {
       var holder =
-          ": r%s's request (t%d) holds an auth pin on %s".formatted(grant.rank(), grant.tid(), d);
+          ": r%s's request (t%s) holds an auth pin on %s".formatted(grant.rank(), grant.tid(), d);
       waits.add(pin(holder, () -> pins.grant(r, grant).blocker()));
     }
     for (var old : m.remoteRequests().aborted().filterValues(it -> it.pins().contains(d))) {
       var holder =
-          ": its leftover request for the export of %s (t%d) holds an auth pin on %s"
+          ": its leftover request for the export of %s (t%s) holds an auth pin on %s"
               .formatted(old._2.dir(), old._1, d);
       waits.add(pin(holder, () -> pins.request(r, old._1, old._2).blocker()));
     }

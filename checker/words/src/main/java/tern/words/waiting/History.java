@@ -74,7 +74,7 @@ final class History {
   String cite(int step) {
     return step == 0
         ? "the start"
-        : "step %d (%s)"
+        : "step %s (%s)"
             .formatted(step, path.steps().get(step - 1).event().getClass().getSimpleName());
   }
 

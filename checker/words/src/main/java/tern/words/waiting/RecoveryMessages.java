@@ -103,7 +103,7 @@ record RecoveryMessages(ClusterView view) {
     }
     return view.inFlight(q, at, type::isInstance)
         .or(sender)
-        .or(() -> view.nextMap(q, "r%s has not received map %d".formatted(q, view.map().epoch())))
+        .or(() -> view.nextMap(q, "r%s has not received map %s".formatted(q, view.map().epoch())))
         .or(() -> recoveries().loss(at, q));
   }
 

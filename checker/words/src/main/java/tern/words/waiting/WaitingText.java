@@ -49,16 +49,16 @@ public final class WaitingText {
       return "Nothing is waiting.";
     }
     if (open > 0) {
-      return "%d of %d waits can never end, and %d could not be decided."
+      return "%s of %s waits can never end, and %s could not be decided."
           .formatted(never, waits.size(), open);
     }
     return never == 0
         ? "Every wait can end."
-        : "%d of %d waits can never end.".formatted(never, waits.size());
+        : "%s of %s waits can never end.".formatted(never, waits.size());
   }
 
   private void rank(OfRank rank) {
-    var name = "r%d, %s".formatted(rank.rank(), rank.standing());
+    var name = "r%s, %s".formatted(rank.rank(), rank.standing());
     print(rank.tasks().isEmpty() ? name + ": no waits" : name, Ink.NORMAL, 0);
     rank.tasks().forEach(this::task);
   }

@@ -35,8 +35,8 @@ public record Reduction(Behaviour behaviour, String sentence) {
     int after = reduced.path().length();
     String sentence =
         before == after
-            ? "Nothing to reduce: the violation needs each of the %d steps.".formatted(before)
-            : "Reduced from %d steps to %d: %d could not have influenced the violation, and %d more are not needed. "
+            ? "Nothing to reduce: the violation needs each of the %s steps.".formatted(before)
+            : "Reduced from %s steps to %s: %s could not have influenced the violation, and %s more are not needed. "
                     .formatted(before, after, reduced.outside(), reduced.unneeded())
                 + "The remaining steps were replayed on the kernel.";
     Behaviour left = new KernelMachine(model).behaviour(reduced.path());

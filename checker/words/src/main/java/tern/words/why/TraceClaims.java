@@ -100,7 +100,7 @@ public final class TraceClaims {
       throw new BadTrace(
           trace.file(),
           trace.line(),
-          "violates: %s at the end of the trace, after step %d; violated there: %s"
+          "violates: %s at the end of the trace, after step %s; violated there: %s"
               .formatted(notViolated(violated), behaviour.moves().size(), all(breaches)));
     }
   }

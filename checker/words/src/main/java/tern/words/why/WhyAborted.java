@@ -190,7 +190,7 @@ final class WhyAborted extends Paragraph {
         theirs.view(history.mds().rank()).ifPresent(facts::add);
       }
       say(
-          "The effects of that step at %s: %s. As of step %d, %s %s.",
+          "The effects of that step at %s: %s. As of step %s, %s %s.",
           sender, String.join("; ", scene.changes()), sentIn, sender, Words.and(facts));
     }
   }

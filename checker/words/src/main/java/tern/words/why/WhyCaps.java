@@ -158,7 +158,7 @@ final class WhyCaps extends Paragraph {
             : "had cap %s %s since %s. It %s".formatted(old, whose, begin, now);
     int origin = trace.message(step).map(InFlight::sentIn).filter(it -> it > 0).orElse(step);
     say(
-        "%s %s since %s. The reason for step %d: \"%s\"",
+        "%s %s since %s. The reason for step %s: \"%s\"",
         node, change, trace.cause(step), origin, trace.scene(origin).reason());
     trace
         .message(origin)

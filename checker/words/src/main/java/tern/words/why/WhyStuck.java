@@ -41,7 +41,7 @@ final class WhyStuck extends Paragraph {
       for (var pin : rank.remoteRequests().granted().toVector().sortBy(Grant::dir)) {
         var since = trace.cite(since(rank, mds -> mds.remoteRequests().granted().contains(pin)));
         say(
-            "r%s has held an auth pin on %s since %s, for export t%d of r%s.",
+            "r%s has held an auth pin on %s since %s, for export t%s of r%s.",
             rank.rank(), pin.dir(), since, pin.tid(), pin.rank());
       }
       for (var side : Side.values()) {

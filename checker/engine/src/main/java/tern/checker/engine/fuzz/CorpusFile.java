@@ -60,7 +60,7 @@ record CorpusFile(
       }
     }
     var damage =
-        "Skipped %s from line %d on: that line is damaged.".formatted(file, trails.size() + 1);
+        "Skipped %s from line %s on: that line is damaged.".formatted(file, trails.size() + 1);
     boolean whole = lines.stream().skip(trails.size()).allMatch(String::isBlank);
     return new CorpusFile(entries, violations, whole ? Optional.empty() : Optional.of(damage));
   }

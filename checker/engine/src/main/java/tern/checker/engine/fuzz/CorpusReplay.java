@@ -13,6 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
+import tern.checker.engine.Text;
 
 /// Replays stored corpus entries, because the protocol may have changed since they were saved. The
 /// stored coverage is never trusted: if no entry really had it, the states with that coverage would
@@ -166,13 +167,11 @@ final class CorpusReplay {
     long dropped = stale.stream().filter(feature -> !corpus.has(feature)).count();
     if (dropped > 0) {
       notes.add(
-          "Dropped %,d of %,d corpus entries, because their steps no longer lead to the same states."
-              .formatted(dropped, dropped + kept));
+          Text.format("Dropped %,d of %,d corpus entries, because their steps no longer lead to the same states.", dropped, dropped + kept));
     }
     if (!isDone()) {
       notes.add(
-          "The run ended with %,d of %,d corpus entries not yet replayed."
-              .formatted(files.stream().mapToLong(Queue::size).sum(), queued));
+          Text.format("The run ended with %,d of %,d corpus entries not yet replayed.", files.stream().mapToLong(Queue::size).sum(), queued));
     }
     return notes;
   }

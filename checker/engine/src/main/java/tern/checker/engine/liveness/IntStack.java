@@ -2,6 +2,7 @@ package tern.checker.engine.liveness;
 
 import java.util.Arrays;
 import tern.checker.engine.Limits;
+import tern.checker.engine.Text;
 import tern.checker.engine.TooLargeException;
 
 /// A growable stack of ints.
@@ -23,7 +24,7 @@ final class IntStack {
   static int longer(int length) {
     if (length == MAX) {
       throw new TooLargeException(
-          "the liveness check would have to hold more than %,d steps at once".formatted(MAX));
+          Text.format("the liveness check would have to hold more than %,d steps at once", MAX));
     }
     return (int) Math.min(2L * length, MAX);
   }

@@ -241,7 +241,7 @@ public final class Cluster {
 
   /// Changes a setting of the file system. Lowering `max_mds` stops the highest rank.
   public void set(String setting, int value) {
-    step("set %s to %d".formatted(setting, value));
+    step("set %s to %s".formatted(setting, value));
     monitor().set(setting, value);
   }
 
@@ -319,8 +319,8 @@ public final class Cluster {
 
   public void awaitState(int rank, String state) {
     var event = state.equals(NONE) ? "has stopped" : "is in the state " + state;
-    until("a map in which rank %d %s".formatted(rank, event), () -> state(rank).equals(state));
-    step("rank %d %s".formatted(rank, event));
+    until("a map in which rank %s %s".formatted(rank, event), () -> state(rank).equals(state));
+    step("rank %s %s".formatted(rank, event));
   }
 
   /// Waits until every rank has handled the newest map, and the cluster is idle.

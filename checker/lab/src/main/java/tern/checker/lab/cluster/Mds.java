@@ -26,7 +26,7 @@ public final class Mds {
 
   /// Begins an export of a directory.
   public void export(String path, int rank) {
-    cluster.step("%s: export %s to rank %d".formatted(name, path, rank));
+    cluster.step("%s: export %s to rank %s".formatted(name, path, rank));
     ask("export dir", Map.of("path", path, "rank", rank));
   }
 
@@ -41,7 +41,7 @@ public final class Mds {
         return;
       }
     }
-    throw new Blocked("%s does not export %s to rank %d".formatted(name, path, rank));
+    throw new Blocked("%s does not export %s to rank %s".formatted(name, path, rank));
   }
 
   /// Splits a directory into two fragments, and waits until the cache has them.
@@ -53,7 +53,7 @@ public final class Mds {
 
   /// Changes an option of the running daemon.
   public void set(String option, long value) {
-    cluster.step("%s: set %s to %d".formatted(name, option, value));
+    cluster.step("%s: set %s to %s".formatted(name, option, value));
     ask("config set", Map.of("var", option, "val", List.of(String.valueOf(value))));
   }
 
@@ -70,7 +70,7 @@ public final class Mds {
 
   /// Begins to evict a client, which also blocklists it.
   public Call evict(Client client) {
-    cluster.step("%s: evict client.%d".formatted(name, client.id()));
+    cluster.step("%s: evict client.%s".formatted(name, client.id()));
     // Nautilus reads the first argument, and later releases read the second.
     return cluster.send(
         "mds." + name,
@@ -135,7 +135,7 @@ public final class Mds {
   public void awaitMap() {
     long epoch = cluster.epoch();
     cluster.until(
-        "map %d at %s".formatted(epoch, name), () -> !cluster.isRunning(name) || hasMap(epoch));
+        "map %s at %s".formatted(epoch, name), () -> !cluster.isRunning(name) || hasMap(epoch));
   }
 
   private boolean hasMap(long epoch) {

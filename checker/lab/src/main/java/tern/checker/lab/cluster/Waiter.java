@@ -51,7 +51,7 @@ final class Waiter {
           break;
         } else if (polls > MAX_BUSY_SECONDS * POLLS_PER_SECOND) {
           throw new UserError(
-              ("the cluster has been busy for %d s without a pause, so there is no verdict: lower"
+              ("the cluster has been busy for %s s without a pause, so there is no verdict: lower"
                       + " --jobs, or use a machine with less load")
                   .formatted(MAX_BUSY_SECONDS));
         }

@@ -64,7 +64,7 @@ public record Report(String place, Crash crash) {
       return reports;
     } catch (JacksonException | IOException e) {
       throw new UserError(
-          "%s: the JSON is cut off or damaged in report %d; save it again with ceph crash info ID"
+          "%s: the JSON is cut off or damaged in report %s; save it again with ceph crash info ID"
               .formatted(name, reports.size() + 1),
           e);
     }

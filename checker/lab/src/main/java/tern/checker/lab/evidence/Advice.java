@@ -28,7 +28,7 @@ public final class Advice {
   public static List<String> text(List<Report> reports, Diagnosis diagnosis) {
     var crash = reports.getFirst().crash();
     var lines = new ArrayList<String>();
-    var more = reports.size() > 1 ? ", and %d more of this kind".formatted(reports.size() - 1) : "";
+    var more = reports.size() > 1 ? ", and %s more of this kind".formatted(reports.size() - 1) : "";
     lines.addAll(wrap("Crash at " + reports.getFirst().place() + more));
     item(lines, "Process", all(reports, Crash::process));
     item(lines, "Ceph", all(reports, Crash::version));

@@ -56,7 +56,7 @@ public final class FindingsList {
 
   private void group(String evidence, List<Finding> group) {
     var heading = Character.toUpperCase(evidence.charAt(0)) + evidence.substring(1);
-    paragraph("%s (%d):".formatted(heading, group.size()));
+    paragraph("%s (%s):".formatted(heading, group.size()));
     group.stream()
         .collect(groupingBy(it -> it.production().likelihood(), TreeMap::new, toList()))
         .forEach((likelihood, rows) -> {

@@ -78,7 +78,7 @@ final class ReportSteps {
   private String start() {
     var initial = states.getFirst();
     return "These steps come from Tern's model of Nautilus, which leaves out most locks and client"
-        + " requests. The cluster has %d ranks. ".formatted(initial.mds().size())
+        + " requests. The cluster has %s ranks. ".formatted(initial.mds().size())
         + Legend.start(initial);
   }
 
@@ -102,7 +102,7 @@ final class ReportSteps {
     if (!effects.isEmpty()) {
       sentences.add(sentence(String.join("; ", effects).replace("✗ ", "")));
     }
-    return "%d. **%s**%s: %s"
+    return "%s. **%s**%s: %s"
         .formatted(scene.number(), scene.actor(), functions(event), String.join(" ", sentences));
   }
 
@@ -154,9 +154,9 @@ final class ReportSteps {
     var outcome =
         Breach.named(witness.finding().property()).orElseThrow()
                 instanceof Breach.Death(var assertion)
-            ? "In step %d, %s dies in `%s`. %s"
+            ? "In step %s, %s dies in `%s`. %s"
                 .formatted(last.number(), last.actor(), assertion.ceph(), assertion.sentence())
-            : "Step %d leaves the cluster as the symptom describes. Phases at that moment: %s."
+            : "Step %s leaves the cluster as the symptom describes. Phases at that moment: %s."
                 .formatted(last.number(), witness.phases());
     var late =
         story.inFlight().stream()

@@ -62,7 +62,7 @@ record Comparison(Recording recording, Span span, Set<Departure> allowed) {
             replica(
                 c,
                 cue.at,
-                "%s is %s%s in Ceph, but has the replicas %s and the nonce %d in the kernel"
+                "%s is %s%s in Ceph, but has the replicas %s and the nonce %s in the kernel"
                     .formatted(
                         d,
                         f.auth() ? "auth{" : "rep@",
@@ -274,7 +274,7 @@ record Comparison(Recording recording, Span span, Set<Departure> allowed) {
             replica(
                 c,
                 span.at,
-                "%s gets the nonce %d in Ceph, but %d in the kernel"
+                "%s gets the nonce %s in Ceph, but %s in the kernel"
                     .formatted(d, nonce, m.dirfrag(d).nonce()),
                 t -> t.with(x -> x.withDirfrag(d, f -> f.withNonce(nonce))));
       }

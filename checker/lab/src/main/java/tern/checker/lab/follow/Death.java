@@ -18,7 +18,7 @@ record Death(LogEntry at, Crash crash) {
   /// Whether the failed condition is that of a kill point.
   boolean names(KillPoint point) {
     var role = point.role() == KillPoint.Role.EXPORTER ? "export" : "import";
-    return at.text().contains("mds_kill_%s_at != %d)".formatted(role, point.number()));
+    return at.text().contains("mds_kill_%s_at != %s)".formatted(role, point.number()));
   }
 
   /// Whether the crash may be at a kill point that logs no condition. Before Reef, many use the C

@@ -10,6 +10,7 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
+import tern.checker.engine.Text;
 import tern.checker.lab.follow.Candidate.Found;
 import tern.checker.lab.follow.Candidate.Taken;
 import tern.checker.lab.log.LogEntry;
@@ -160,7 +161,7 @@ public final class LogCheck {
   private String notCompared() {
     int omitted = recording.late.omitted;
     return NOT_COMPARED
-        + (omitted == 0 ? "" : "; also directories created amid exports (%,d)".formatted(omitted));
+        + (omitted == 0 ? "" : Text.format("; also directories created amid exports (%,d)", omitted));
   }
 
   /// Returns the words for a check that an assertion has ended, or else an empty string.
@@ -192,7 +193,7 @@ public final class LogCheck {
                         all.head().at().place(),
                         kind,
                         reason(all.head()),
-                        all.size() > 1 ? " (%d times)".formatted(all.size()) : "")));
+                        all.size() > 1 ? " (%s times)".formatted(all.size()) : "")));
     if (lost != null) {
       lines.add("  %s: %s".formatted(lost.at.place(), lost.getMessage()));
     }
@@ -215,8 +216,7 @@ public final class LogCheck {
       lines.add(UNKNOWN_RELEASE + ".");
     }
     lines.add(
-        "%,d steps, of which the logs show %,d and imply the others; %d kinds of event confirmed."
-            .formatted(run.taken().size(), run.taken().count(Taken::shown), confirmed().size()));
+        Text.format("%,d steps, of which the logs show %,d and imply the others; %d kinds of event confirmed.", run.taken().size(), run.taken().count(Taken::shown), confirmed().size()));
     lines.add("Not compared: " + notCompared() + ".");
     return lines;
   }

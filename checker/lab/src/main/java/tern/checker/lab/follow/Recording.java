@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Text;
 import tern.checker.lab.follow.Span.Kind;
 import tern.checker.lab.follow.Span.Wire;
 import tern.checker.lab.log.DaemonLog;
@@ -150,7 +151,7 @@ final class Recording {
                   line.place(), dirs.get(print.id()), moved ? "renamed or removed" : "fragmented"));
     } else if (dirs.size() > MAX_DIRS) {
       throw new UserError(
-          "%s: --check follows at most %,d directories".formatted(line.place(), MAX_DIRS));
+          Text.format("%s: --check follows at most %,d directories", line.place(), MAX_DIRS));
     }
     return print;
   }

@@ -139,7 +139,7 @@ final class Wording {
       case Message.MCacheExpire _ -> EXPIRE;
       // Ceph also claims the rank's own system directory.
       case Message.MMDSResolve m ->
-          "mds_resolve %d+%d".formatted(m.subtrees().size() + 1, m.ambiguousImports().size());
+          "mds_resolve %s+%s".formatted(m.subtrees().size() + 1, m.ambiguousImports().size());
       case Message.MMDSCacheRejoin m -> "cache_rejoin " + (m.strong() ? "strong" : "weak");
       case Message.MMDSCacheRejoinAck _ -> "cache_rejoin ack";
       case Message.MMDSTableQuery _ -> QUERY;

@@ -118,7 +118,7 @@ public final class DaemonLog implements AutoCloseable {
       block = endsLinesWithCr ? block.replace('\r', '\n') : block;
       return length >= 0;
     } catch (IOException _) {
-      notes.add("%s is cut off or damaged after line %d".formatted(file.name, number));
+      notes.add("%s is cut off or damaged after line %s".formatted(file.name, number));
       file.close();
       block = "";
       return false;

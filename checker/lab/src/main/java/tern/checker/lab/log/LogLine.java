@@ -8,6 +8,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
+import tern.checker.engine.Text;
 
 /// The line that a [DaemonLog] is reading, which a filter can inspect before any string is made.
 /// Ceph writes `TIME THREAD LEVEL TEXT`; a container, the journal or a tracker may add a prefix.
@@ -144,7 +145,7 @@ public final class LogLine {
       int year = tomorrow.getYear() - (month > tomorrow.getMonthValue() ? 1 : 0);
       var time = new LogLine();
       time.block =
-          "%d-%02d-%02d %s".formatted(year, month, parseInt(prefix.group(2)), prefix.group(3));
+          Text.format("%d-%02d-%02d %s", year, month, parseInt(prefix.group(2)), prefix.group(3));
       time.end = time.block.length();
       micros = Math.max(0, time.readTime(0));
     }

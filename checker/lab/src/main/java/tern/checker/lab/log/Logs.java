@@ -17,6 +17,7 @@ import java.util.function.DoubleConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tern.checker.engine.Text;
 import tern.tla.UserError;
 
 /// The logs of one or more daemons, which can be read once.
@@ -137,8 +138,7 @@ public final class Logs implements AutoCloseable {
       maps.forEach((epoch, time) -> known.putIfAbsent(epoch, time + log.shift));
       if (log.shift != 0) {
         log.notes.add(
-            "%s seems to be in another time zone; its times are shifted by %+d minutes"
-                .formatted(log.name(), log.shift / MINUTE));
+            Text.format("%s seems to be in another time zone; its times are shifted by %+d minutes", log.name(), log.shift / MINUTE));
       }
     });
   }

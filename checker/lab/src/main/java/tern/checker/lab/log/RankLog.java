@@ -38,7 +38,7 @@ final class RankLog {
       Map.of(
           "not yet an export target", "the monitor, to make the importer an export target",
           "to become stable", "the directory's creation to be journaled",
-          "requesting remote auth_pins", "an auth pin on its path, from r%d",
+          "requesting remote auth_pins", "an auth pin on its path, from r%s",
           "ambiguous auth, waiting", "the end of another migration on its path",
           "waiting for cluster recovered", "the recovery of a rank",
           "rdlock_try_set failed", "the lock idft of a nested subtree's root",

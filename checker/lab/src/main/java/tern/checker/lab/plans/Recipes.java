@@ -163,7 +163,7 @@ final class Recipes {
         c,
         () -> c.state(rank).equals("active"),
         () -> c.state(rank).equals("resolve") && !daemon.hasLogged("maybe_resolve_finish got all"),
-        "rank %d stays in the state resolve: it lacks another rank's resolve".formatted(rank));
+        "rank %s stays in the state resolve: it lacks another rank's resolve".formatted(rank));
   }
 
   /// Fails a dead rank, and gives it to one standby after another. Returns the symptom if they all

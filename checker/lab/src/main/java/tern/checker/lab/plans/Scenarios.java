@@ -31,7 +31,7 @@ public final class Scenarios {
     SCRIPTS.put("failures", Scenarios::failures);
     SCRIPTS.put("kill", it -> it.kill(it.any(List.of(KillPoint.values()))));
     for (var point : KillPoint.values()) {
-      SCRIPTS.put("kill-%s-%d".formatted(side(point), point.number()), it -> it.kill(point));
+      SCRIPTS.put("kill-%s-%s".formatted(side(point), point.number()), it -> it.kill(point));
     }
   }
 
@@ -174,7 +174,7 @@ public final class Scenarios {
   /// Waits until a rank has died at its kill point, fails it, and starts a standby.
   private void replace(int rank) {
     if (c.diesWith(c.holder(rank).name(), "mds_kill_").isEmpty()) {
-      throw new Blocked("rank %d does not die at its kill point".formatted(rank));
+      throw new Blocked("rank %s does not die at its kill point".formatted(rank));
     }
     c.fail(rank);
     c.standby();

@@ -12,6 +12,7 @@ import java.rmi.server.RMISocketFactory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Frames;
@@ -27,6 +28,7 @@ public final class ChildMain {
   private ChildMain() {}
 
   public static void main(String[] args) throws IOException {
+    Locale.setDefault(Locale.ROOT); // for the numbers in TLC's messages
     Frames frames =
         new Frames(
             new FileInputStream(FileDescriptor.in), new FileOutputStream(FileDescriptor.out));

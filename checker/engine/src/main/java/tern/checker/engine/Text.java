@@ -1,0 +1,17 @@
+package tern.checker.engine;
+
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/// Formats text that is the same in every locale.
+@Internal
+public final class Text {
+  private Text() {}
+
+  /// Formats numbers as in `1,234.5`. [String#formatted] takes separators and digits from the
+  /// default locale, so use that only with `%s`.
+  @SuppressWarnings("AnnotateFormatMethod") // the engine does not depend on Error Prone
+  public static String format(String format, @Nullable Object... arguments) {
+    return String.format(Locale.ROOT, format, arguments);
+  }
+}
