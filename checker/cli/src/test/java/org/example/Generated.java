@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Step;
 import tern.harness.Property;
+import tern.harness.SpecTag;
 import tern.harness.StateMachine;
 
 /// A random protocol, determined by `seed`. Its states lie on the levels 0 to [#TOP], and each step
@@ -83,7 +84,8 @@ public final class Generated {
 
   private record Send(@Nullable Object value) {}
 
-  private record Größe(@Nullable Object länge) {}
+  @SpecTag("Größe")
+  private record Size(@Nullable Object länge) {}
 
   /// The protocol.
   public record Protocol(int seed) implements StateMachine<Object, Object> {
@@ -151,7 +153,7 @@ public final class Generated {
     return switch (random.nextInt(5)) {
       case 0 -> pick(TEXTS, random);
       case 1 -> pick(List.of(Thread.State.values()), random);
-      case 2 -> new Größe(value(random, 1));
+      case 2 -> new Size(value(random, 1));
       default -> new Send(value(random, 2));
     };
   }

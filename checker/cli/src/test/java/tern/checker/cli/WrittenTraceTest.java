@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,8 +101,8 @@ final class WrittenTraceTest {
   @Test
   void aConvertedTraceDoesNotClaimAViolationThatARepairRemoves() {
     var trace = ModelOptions.spec().resolve("findings/unknown-cancel.ndjson");
-    assertContains(tern(0, "explain " + trace + " --format ndjson").out(), "\"violates\"");
-    tern(0, "explain " + trace + " --repair IgnoreUnknownCancel --format ndjson --output TMP/t");
+    assertContains(tern(0, "explain '" + trace + "' --format ndjson").out(), "\"violates\"");
+    tern(0, "explain '" + trace + "' --repair IgnoreUnknownCancel --format ndjson --output TMP/t");
     tern(0, "replay TMP/t");
   }
 
@@ -190,5 +191,36 @@ final class WrittenTraceTest {
     var outcome = tern(2, command + " TMP/" + "x".repeat(300));
     assertContains(outcome.err(), "cannot write");
     assertEquals("", outcome.out());
+  }
+
+  /// The class is compiled here, because Maven may run in a locale that cannot name its file.
+  @Test
+  void anActionMayHaveANameOutsideAscii() throws IOException {
+    var source =
+        """
+        import java.util.List;
+        import tern.checker.engine.Step;
+        import tern.harness.*;
+
+        public record Grows() implements StateMachine<Integer, Object> {
+          record Größe(int länge) {}
+
+          public Integer initial() { return 0; }
+
+          public List<Step<Integer, Object>> steps(Integer size) {
+            return List.of(new Step<>(new Größe(size), 1));
+          }
+
+          public List<Property<Integer>> properties() {
+            return List.of(Property.always("Empty", size -> size == 0));
+          }
+        }
+        """;
+    var file = write("Grows.java", source).toString();
+    assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, file));
+    for (var format : List.of("ndjson", "itf")) {
+      tern(1, "explore Grows --class-path TMP --output TMP/t --format " + format);
+      assertContains(tern(0, "explain --class-path TMP TMP/t").out(), "Größe");
+    }
   }
 }

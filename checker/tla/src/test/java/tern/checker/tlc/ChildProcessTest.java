@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import tern.checker.tlc.child.ChildMain;
 import tern.checker.tlc.wire.Fault.Kind;
 
@@ -146,10 +147,15 @@ final class ChildProcessTest {
 
   @Test
   @Tag("exhaustive")
-  void aChildEndsWithItsParent() throws IOException {
+  void aChildEndsWithItsParent(@TempDir Path temporary) throws IOException {
+    // As on macOS, the temporary directory is behind a symbolic link.
+    Path link =
+        Files.createSymbolicLink(
+            temporary.resolve("link"), Files.createDirectory(temporary.resolve("real")));
     Process parent =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Djava.io.tmpdir=" + link,
                 "-cp",
                 System.getProperty("java.class.path"),
                 Parent.class.getName())

@@ -62,15 +62,11 @@ public final class ChildMain {
   /// Deletes this JVM's working directory, since the parent may already have exited.
   private static void deleteDirectory() {
     Path directory = Path.of("").toAbsolutePath();
-    if (directory.equals(Path.of(System.getProperty("java.io.tmpdir")))) {
-      delete(directory);
-    }
-  }
-
-  private static void delete(Path directory) {
     try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(file);
+      if (Files.isSameFile(directory, Path.of(System.getProperty("java.io.tmpdir")))) {
+        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+          Files.deleteIfExists(file);
+        }
       }
     } catch (IOException | UncheckedIOException ignored) {
       // The parent is deleting the directory too, or it cannot be deleted. Neither can be helped.
