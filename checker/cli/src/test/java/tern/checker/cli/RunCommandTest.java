@@ -9,21 +9,33 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.tla.TextFiles;
 
 class RunCommandTest {
+  private static final int ATTEMPTS = 4;
+
   /// Runs a command, asserts its exit code, and returns its output.
   static String tern(int status, String words) {
-    var out = new StringWriter();
-    var writer = new PrintWriter(out);
-    assertEquals(
-        status,
-        Main.execute(Main.commandLine().setOut(writer).setErr(writer), words.split(" ", -1)),
-        out::toString);
-    return out.toString();
+    var outcome = run(words);
+    assertEquals(status, outcome.status(), outcome::toString);
+    return outcome.out() + outcome.err();
+  }
+
+  /// Runs a command, and repeats it if the machine was so busy that the monitor gave up a running
+  /// rank, or that the run had no verdict. A run that fails a check is never repeated.
+  private static MainTest.Outcome run(String words) {
+    for (int attempt = 1; ; attempt++) {
+      var outcome = MainTest.tern(TranscriptTest.split(words).toArray(String[]::new));
+      if (attempt == ATTEMPTS
+          || outcome.status() == 1
+          || !outcome.toString().matches("(?s).*(machine is too slow|GIVENUP).*")) {
+        return outcome;
+      }
+    }
   }
 
   private static void says(String text, String... parts) {
@@ -52,19 +64,26 @@ class RunCommandTest {
   void aRunIsATraceOfItsModel(@TempDir Path home) {
     var trace = home.resolve("run.ndjson");
     says(
-        tern(0, "run client-back --files 20 --handovers 2 --kill 1 --json --trace " + trace),
+        tern(0, "run client-back --files 20 --handovers 2 --kill 1 --json --trace '" + trace + "'"),
         "{\"well\":true,");
     says(TextFiles.read(trace), "ClientHandleCaps", "Halt", "ClientReconnect");
-    says(tern(0, "replay " + trace), "all allowed by the kernel");
+    says(tern(0, "replay '" + trace + "'"), "all allowed by the kernel");
   }
 
   @Test
   @Tag("exhaustive")
   void onlyTheFileCheckDetectsWritesInAFrozenDirectory() {
+    // The fault acts only if a write arrives during a freeze, so longer runs follow until one does.
+    var command = "run --ranks 2 --clients 0 --files 50 --kill 0 --slow-disk 5 --fault thawed";
+    var outcome =
+        Stream.of(10, 40, 160, 640)
+            .map(handovers -> run(command + " --handovers " + handovers))
+            .filter(it -> it.status() != 0)
+            .findFirst()
+            .orElseThrow();
+    assertEquals(1, outcome.status(), outcome::toString);
     says(
-        tern(
-            1,
-            "run --ranks 2 --clients 0 --files 50 --handovers 10 --kill 0 --slow-disk 5 --fault thawed"),
+        outcome.out(),
         "WRONG",
         "all allowed by the kernel",
         "invariants  all hold");
@@ -125,7 +144,7 @@ class RunCommandTest {
             "cancel --ranks 3",
             "--trace x",
             "--fault x",
-            "--directory " + home)) {
+            "--directory '" + home + "'")) {
       assertEquals(1, tern(2, "run " + words).lines().count(), words);
     }
   }

@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /// Starts Tern in a separate JVM.
 final class TernProcess {
   private TernProcess() {}
 
-  /// Starts the process.
+  /// Starts the process. It is killed after five minutes, so that reading its output cannot hang.
   ///
   /// @param options the options for the JVM
   /// @param words the arguments for Tern
@@ -24,6 +26,11 @@ final class TernProcess {
             System.getProperty("java.class.path"),
             Main.class.getName()));
     command.addAll(words);
-    return new ProcessBuilder(command).start();
+    var builder = new ProcessBuilder(command);
+    // Java would announce these options on standard error.
+    builder.environment().keySet().removeIf(it -> it.matches(".*JAVA.*_OPTIONS"));
+    var process = builder.start();
+    CompletableFuture.delayedExecutor(5, TimeUnit.MINUTES).execute(process::destroyForcibly);
+    return process;
   }
 }

@@ -17,8 +17,8 @@ class CheckpointKillTest {
 
   @TempDir private Path directory = Path.of("");
 
-  private static ProcessBuilder run(String limit, Path file) {
-    return new ProcessBuilder(
+  private static ProcessBuilder run(String limit, Path file, long waitAt) {
+    var builder = new ProcessBuilder(
         "bash",
         "-c",
         limit + "exec \"$@\"",
@@ -28,13 +28,17 @@ class CheckpointKillTest {
         "-cp",
         System.getProperty("java.class.path"),
         CheckpointRun.class.getName(),
-        file.toString());
+        file.toString(),
+        String.valueOf(waitAt));
+    // Java would announce these options on standard error.
+    builder.environment().keySet().removeIf(it -> it.matches(".*JAVA.*_OPTIONS"));
+    return builder;
   }
 
   /// Starts a run and kills it once its checkpoint has `bytes` bytes. Returns whether it finished
-  /// first.
+  /// first. The kill usually hits a running search; if it is late, the search waits for it.
   private static boolean killAt(long bytes, Path file) throws Exception {
-    var run = run("", file).inheritIO().start();
+    var run = run("", file, bytes + 100_000).inheritIO().start();
     while (run.isAlive() && (!Files.exists(file) || Files.size(file) < bytes)) {
       Thread.sleep(1);
     }
@@ -68,7 +72,7 @@ class CheckpointKillTest {
   void aRunWithAFullDiskContinuesAndKeepsTheLastCheckpoint() throws Exception {
     var file = directory.resolve("checkpoint");
     var errors = directory.resolve("errors");
-    var run = run("ulimit -f 1000; ", file).redirectError(errors.toFile()).start();
+    var run = run("ulimit -f 1000; ", file, Long.MAX_VALUE).redirectError(errors.toFile()).start();
     try (var out = run.inputReader()) {
       assertEquals(
           "0 %d %d".formatted(CheckpointRun.STATES, CheckpointRun.TRANSITIONS), out.readLine());

@@ -155,10 +155,12 @@ class ExplorerTest {
     assertTrue(explore(new Jugs(), 2, new Limits(16, Duration.ofHours(1)), List.of()).complete());
   }
 
+  /// The limit has passed when it is first tested, after the initial state, on any machine.
   @Test
   void aLimitOnTimeEndsIt() {
     var graph =
-        explore(Counters.of(9, 50), 2, new Limits(1 << 28, Duration.ofMillis(50)), List.of());
+        explore(Counters.of(9, 50), 2, new Limits(1 << 28, Duration.ofNanos(1)), List.of());
+    assertEquals(Optional.of(Stop.TIME), graph.stopped());
     assertFalse(graph.complete());
     assertTrue(graph.completeDepth() > 0);
     assertTrue(graph.completeDepth() <= graph.depth());

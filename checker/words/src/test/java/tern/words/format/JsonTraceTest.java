@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -163,7 +164,11 @@ final class JsonTraceTest {
     texts.add(HEAD + "\n{\"" + letters + "\":1}");
     texts.add(HEAD + "\n{\"action\":\"" + letters.substring(0, 9_000) + "\"}");
     for (String text : texts) {
-      String message = Assertions.assertTimeout(Duration.ofSeconds(5), () -> refusal(text));
+      // Processor time, unlike wall time, does not depend on the machine's load.
+      var threads = ManagementFactory.getThreadMXBean();
+      long begin = threads.getCurrentThreadCpuTime();
+      String message = refusal(text);
+      assertTrue(threads.getCurrentThreadCpuTime() - begin < Duration.ofSeconds(5).toNanos());
       assertTrue(message.startsWith("t:2: ") && message.length() < 200, message);
     }
   }
