@@ -122,13 +122,15 @@ public final class Main {
     } catch (OutOfMemoryError _) {
       System.err.println("tern: out of memory; enlarge the heap with TERN_OPTS=-Xmx...");
       Cleanup.exit(BROKEN);
+    } catch (RuntimeException | Error e) { // Java would exit with 1, which means a violation
+      System.err.println("tern: internal error or incomplete installation: " + e);
+      Cleanup.exit(BROKEN);
     }
   }
 
   private static void run(String[] args) {
     var output = Output.install();
-    // A parser for all commands takes half a second to build, and `tern ceph` needs no other.
-    var tern = commandLine(args.length > 0 && args[0].equals("ceph"));
+    var tern = commandLine(args);
     int status = execute(tern, args);
     tern.getOut().flush();
     System.out.flush();
@@ -136,17 +138,16 @@ public final class Main {
     Cleanup.exit(lost == null ? status : fail(tern, "cannot write the output: " + lost));
   }
 
-  /// Creates the command-line parser, with all commands and error handlers installed.
-  static CommandLine commandLine() {
-    return commandLine(false);
-  }
-
-  private static CommandLine commandLine(boolean onlyCeph) {
+  /// Creates the command-line parser, with its error handlers. A parser for all commands takes half
+  /// a second to build, so it has only the command that `args` begin with, if that needs no other.
+  static CommandLine commandLine(String... args) {
     var main = new Main();
     var tern = new CommandLine(main);
-    if (onlyCeph) {
-      tern.addSubcommand(CephCommand.class);
-    } else {
+    COMMANDS.stream()
+        .filter(it -> args.length > 0 && it != HelpCommand.class && it != CompletionCommand.class)
+        .filter(it -> it.getAnnotation(Command.class).name().equals(args[0]))
+        .forEach(tern::addSubcommand);
+    if (tern.getSubcommands().isEmpty()) {
       COMMANDS.forEach(tern::addSubcommand);
       ServiceLoader.load(ToolCommand.class).forEach(tern::addSubcommand);
     }
@@ -177,7 +178,7 @@ public final class Main {
     } catch (OutOfMemoryError _) {
       return fail(
           tern, "out of memory; enlarge the heap with TERN_OPTS=-Xmx..., or use a smaller model");
-    } catch (StackOverflowError e) {
+    } catch (Error e) {
       return ((Main) tern.getCommand()).failure(tern, e);
     }
   }

@@ -16,6 +16,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the launcher script `checker/tern` in a temporary clone, with stub scripts in place of the
 /// JDK and Maven.
@@ -42,6 +45,7 @@ final class LauncherTest {
 
   @BeforeEach
   void prepare() throws IOException {
+    directory = directory.toRealPath(); // the launcher follows symbolic links
     for (var module : PARTS) {
       Files.createDirectories(home().resolve(module).resolve("src/main"));
       Files.createFile(home().resolve(module).resolve("pom.xml"));
@@ -245,7 +249,9 @@ final class LauncherTest {
   void aJdkWithoutJavaIsSkipped() throws Exception {
     Files.delete(directory.resolve("jdk/bin/java"));
     // The launcher falls back to the JDK that runs this test, which finds no classes.
-    assertTrue(run().err().contains("tern.checker.cli.Main"), run().toString());
+    var outcome = run();
+    assertTrue(outcome.err().contains("tern.checker.cli.Main"), outcome.toString());
+    assertEquals(2, outcome.status());
   }
 
   @Test
@@ -300,5 +306,71 @@ final class LauncherTest {
         new Outcome(2, "", "building Tern (first use) ...\ntern: interrupted\n"), outcome(process));
     var maven = ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()));
     assertFalse(maven.map(ProcessHandle::isAlive).orElse(false));
+  }
+
+  /// Runs a shell command in the temporary clone, after its first build.
+  private Outcome shell(String command) throws Exception {
+    run();
+    return outcome(launcher().command("bash", "-c", command).directory(home().toFile()).start());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "CDPATH=.:/usr checker/tern",
+        "cd checker; bash tern",
+        "sh checker/tern",
+        "ln -s checker/tern link; bash link",
+        "ln -s checker other; other/tern",
+        "cp checker/tern checker/renamed; checker/renamed",
+        "PATH=checker:$PATH tern",
+        "env -u HOME checker/tern",
+        "env SHELLOPTS=noclobber:noglob POSIXLY_CORRECT=1 checker/tern",
+      })
+  void theLauncherFindsItsHomeHoweverItIsCalled(String call) throws Exception {
+    script("jdk/bin/java", "printf '%s\\n' \"$@\" | grep tern.home");
+    assertEquals(
+        new Outcome(0, "-Dtern.home=" + home() + "\n", ""), shell(call + " version"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cp checker/tern ../bin; tern, link to the launcher instead of copying it",
+    "cp -r . ../a:b; ../a:b/checker/tern, the path has a colon",
+    "echo exit 1 >../jdk/bin/java; checker/tern, cannot start Tern",
+    "rm checker/target/.built; mv() { false; }; export -f mv; checker/tern, the launcher failed",
+  })
+  void aFailureOfTheLauncherIsOneLineAndExitsWithTwo(String call, String reason) throws Exception {
+    var outcome = shell(call + " version");
+    assertEquals(2, outcome.status(), outcome.toString());
+    assertTrue(outcome.err().matches("(building.*\n)?tern: .*" + reason + ".*\n"), outcome.err());
+  }
+
+  @Test
+  void theNewestOfSeveralOldJdksIsNamed() throws Exception {
+    // The launcher must not be content with the JDK that runs this test.
+    Files.writeString(
+        home().resolve("checker/tern"), Files.readString(SCRIPT).replace(">= 25", ">= 999"));
+    Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"998\"\n");
+    assertTrue(run().err().contains("the newest found is 998"), run().err());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--help, true",
+    "findings unknown-cancel, true",
+    "ceph crash pom.xml, true",
+    "findings, false",
+    "findings --json, false",
+    "findings unknown-cancel --write, false",
+    "ceph crash large, false",
+    "ceph log checker, false",
+    "explore cancel, false",
+  })
+  void onlyQuickCommandsRunWithoutTheOptimisingCompiler(String words, boolean quick)
+      throws Exception {
+    Files.write(home().resolve("large"), new byte[2 << 20]);
+    script("jdk/bin/java", "[[ $* == *TieredStopAtLevel=1* ]] && echo true || echo false");
+    assertEquals(quick + "\n", shell("checker/tern " + words).out());
   }
 }

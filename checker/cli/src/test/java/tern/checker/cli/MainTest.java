@@ -44,7 +44,7 @@ final class MainTest {
   static Outcome tern(Object command, String... args) {
     var out = new StringWriter();
     var err = new StringWriter();
-    var tern = Main.commandLine().addSubcommand(command);
+    var tern = Main.commandLine(args).addSubcommand(command);
     tern.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
     return new Outcome(Main.execute(tern, args), out.toString(), err.toString());
   }
@@ -157,5 +157,20 @@ final class MainTest {
     assertTrue(pom.contains("<revision>" + Main.VERSION + "</revision>"));
     var tutorial = Path.of(System.getProperty("tern.home"), "docs/your-protocol.md");
     assertTrue(Files.readString(tutorial).contains("<version>" + Main.VERSION + "</version>"));
+  }
+
+  @Command(name = "unlinked")
+  static final class Unlinked implements Callable<Integer> {
+    @Override
+    public Integer call() {
+      throw new NoClassDefFoundError("a/B");
+    }
+  }
+
+  @Test
+  void aMissingClassIsNotReportedAsAViolation() {
+    var outcome = tern(new Unlinked(), "unlinked");
+    assertEquals(2, outcome.status());
+    assertTrue(outcome.err().matches("tern: internal error: .*a/B.*\n"), outcome.err());
   }
 }

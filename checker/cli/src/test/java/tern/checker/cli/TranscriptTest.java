@@ -100,9 +100,10 @@ final class TranscriptTest {
   /// Runs a command and returns its output, followed by the exit code if that is not 0.
   static String run(List<String> words) {
     StringWriter output = new StringWriter();
-    var tern = Main.commandLine();
+    var args = words.toArray(String[]::new);
+    var tern = Main.commandLine(args);
     tern.setOut(new PrintWriter(output, true)).setErr(new PrintWriter(output, true));
-    int status = Main.execute(tern, words.toArray(new String[0]));
+    int status = Main.execute(tern, args);
     return output + (status == 0 ? "" : "[exit " + status + "]\n");
   }
 
