@@ -20,7 +20,7 @@ import tern.runtime.JournalRecord.Logged;
 final class JournalQueue {
   /// A checkpoint is due when the journal has grown by this many bytes, or by four times the last
   /// checkpoint's size if that is more. Recovery reads the whole journal into memory, so the growth
-  /// is also limited to the storage's capacity.
+  /// is also limited to the storage's capacity, and to an eighth of the heap.
   private static final long GROWTH = 1 << 20;
 
   private record Pending(JournalRecord record, long growth, Runnable then) {}
@@ -94,7 +94,8 @@ final class JournalQueue {
           case Logged logged -> room - Space.OVERHEAD - Space.size(logged.contents());
           case Checkpoint all -> {
             long size = Space.size(all.contents()) + (long) Space.OVERHEAD * all.parent().size();
-            yield Math.max(GROWTH, Math.min(4 * size, shared.space.capacity()));
+            long most = Math.min(shared.space.capacity(), Runtime.getRuntime().maxMemory() / 8);
+            yield Math.max(GROWTH, Math.min(4 * size, most));
           }
         };
   }

@@ -58,10 +58,11 @@ public interface Storage {
   }
 
   /// Returns the highest [#size] that this storage may reach. The node refuses writes and declines
-  /// imports that would exceed it, and never allows more than 240 MiB. The default is an eighth of
-  /// the heap, because writing and recovering a checkpoint both need several copies of the data.
+  /// imports that would exceed it, and never allows more than 240 MiB. The default is that limit.
+  /// Writing and recovering a checkpoint both need several copies of the data, so an eighth of the
+  /// heap is a safer value. A storage that lowers its capacity should also override [#growth].
   default long capacity() {
-    return Math.min(Space.MOST, Runtime.getRuntime().maxMemory() / 8);
+    return Space.MOST;
   }
 
   /// Returns the approximate number of bytes that [#pack] would return for `dirs`. The default

@@ -24,7 +24,7 @@ class BackPressureTest {
   private static final Rank R2 = new Rank(2);
   private static final Answer FULL =
       new Answer.Refused(
-          "r0 is full: it may hold 10,000 bytes; try again later, or export a directory");
+          "r0 is full: it may hold 10,000 bytes; export a directory, raise Storage.capacity (for FileStorage, -Xmx), or let Storage.growth return 0 for a deletion");
 
   private final MemoryCluster cluster = new MemoryCluster(1, Option.none());
 

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Random;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
@@ -36,6 +37,7 @@ final class MemoryCluster implements MonitorNode.World {
   final ClientNode client;
   Vector<Bulletin> bulletins = Vector.empty();
   MonitorNode monitor;
+  Supplier<Storage> storage = Lists::new;
   long capacity = Long.MAX_VALUE;
   boolean behind;
   int writeBacks;
@@ -67,7 +69,7 @@ final class MemoryCluster implements MonitorNode.World {
     var member = new Member(disk);
     var host =
         new Host(
-            member, member, new Lists(), member.link, member, member.requestSource, warnings::add);
+            member, member, storage.get(), member.link, member, member.requestSource, warnings::add);
     member.server =
         Option.some(
             new Server(

@@ -183,6 +183,12 @@ public final class FileStorage implements Storage {
     return files.entrySet().stream().mapToLong(it -> weight(it.getKey(), it.getValue())).sum();
   }
 
+  /// Returns an eighth of the heap, or the default if that is less.
+  @Override
+  public long capacity() {
+    return Math.min(Storage.super.capacity(), Runtime.getRuntime().maxMemory() / 8);
+  }
+
   /// Whether the dirty files fill an eighth of the capacity.
   @Override
   public boolean isBehind() {
