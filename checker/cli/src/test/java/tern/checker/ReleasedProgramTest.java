@@ -3,6 +3,7 @@ package tern.checker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
 import java.io.StringWriter;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -12,9 +13,11 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/// Checks that a program written against the first release still compiles and runs, and that its
-/// original class files still run.
+/// Checks that programs written against released versions still compile and run, and that class
+/// files of the first release still run.
 final class ReleasedProgramTest {
   private static final Path RELEASED = Path.of("src/test/resources/released");
   private static final List<String> FOUND =
@@ -53,5 +56,31 @@ final class ReleasedProgramTest {
     assertTrue(
         compiler.getTask(messages, files, null, options, null, source).call(), messages.toString());
     assertEquals(FOUND, run(directory));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Uses, states 27 violated Honest simulation [Once] replay [Once] same graph 9 12",
+    "Patterns, result Honest voter Vote fuzzed [Once] local Buy link FIFO",
+  })
+  void aProgramWithActorsCompilesForJava21AndRuns(String name, String expected) throws Exception {
+    var release = RELEASED.resolve("3c3f7c36");
+    var sources = release.resolve("program");
+    String[] options = {
+      "--release=21", "--source-path=" + sources, "-d", directory.toString(), sources.resolve(name + ".java").toString()
+    };
+    assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, options));
+    var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    var classes = directory + File.pathSeparator + System.getProperty("java.class.path");
+    var process =
+        new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-cp", classes, name)
+            .directory(release.toFile())
+            .redirectErrorStream(true)
+            .start();
+    try (var output = process.inputReader()) {
+      var text = String.join(" ", output.readAllLines());
+      assertEquals(0, process.waitFor(), text);
+      assertTrue(text.endsWith(expected), text);
+    }
   }
 }

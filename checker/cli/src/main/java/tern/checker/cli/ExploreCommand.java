@@ -139,7 +139,7 @@ final class ExploreCommand extends BindingCommand {
     long begin = System.nanoTime();
     var graph =
         onSpark
-            ? spark.explore(binding, effectiveLimits)
+            ? spark.explore(binding, effectiveLimits, this::note)
             : graph(binding, binding.searched(), effectiveLimits);
     boolean holds =
         print(binding.evaluate(graph, effectiveLimits, (System.nanoTime() - begin) / 1e9), formats);

@@ -1,6 +1,7 @@
 package tern.checker.cli;
 
 import java.util.List;
+import java.util.function.Consumer;
 import tern.checker.bind.Binding;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
@@ -22,5 +23,5 @@ public interface SparkCommands {
   ///   continues
   /// @param limits the limits on states and time, which are tested after each level
   <S, E> StateGraph<S, E> explore(
-      String master, Binding<S, ?, E> binding, String directory, Limits limits, Progress progress);
+      String master, Binding<S, ?, E> binding, String directory, Limits limits, Progress progress, Consumer<String> notes);
 }

@@ -1,5 +1,6 @@
 package tern.checker.cli;
 
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,13 +40,13 @@ final class SparkExploreOptions {
     return spark.wanted();
   }
 
-  <S, E> StateGraph<S, E> explore(Binding<S, ?, E> binding, Limits limits) {
+  <S, E> StateGraph<S, E> explore(Binding<S, ?, E> binding, Limits limits, Consumer<String> notes) {
     var commands = spark.commands();
     var levels = directory != null ? directory : Cleanup.temporaryDirectory().toString();
     Cleanup.onInterrupt(() ->
         directory == null ? "" : ". The same command continues from the levels in " + directory);
     try (var progress = new Progress()) {
-      return commands.explore(spark.master(), binding, levels, limits, progress);
+      return commands.explore(spark.master(), binding, levels, limits, progress, notes);
     }
   }
 

@@ -127,6 +127,7 @@ final class ReleasedFilesTest {
   @CsvSource({
     "attempts-complete.ckpt, attempts --protocol sound, 0",
     "cd61b71b/checkpoint/cancel.ckpt, cancel, 1",
+    "3c3f7c36/checkpoint/cancel.ckpt, cancel, 1",
   })
   @Tag("exhaustive")
   void aCheckpointIsExploredAgainWithTheSameSettings(String file, String model, int status)
@@ -204,6 +205,27 @@ final class ReleasedFilesTest {
     assertContains(
         tern(1, fuzz + " --random-seed 1 --corpus @cd61b71b/own-class/corpus").out(), "Exclusive");
     assertEquals(List.of("org.example.LockServer-770753dd"), list("cd61b71b/own-class/corpus"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "replay @3c3f7c36/trace/recovery.ndjson, 0, 47 steps",
+    "replay @3c3f7c36/trace/reef.ndjson, 0, '(reef), 7 steps'",
+    "replay @3c3f7c36/trace/real-log.ndjson, 0, 93 steps",
+    "fuzz --replay @3c3f7c36/steps/duplication.steps, 1, ExportSucceedsProp",
+    "fuzz cancel --events 1 --random-seed 1 --corpus @3c3f7c36/corpus, 1, at event 0",
+  })
+  void aFileOfRevisionOneGivesItsResult(String command, int status, String result) {
+    assertContains(tern(status, command).out(), result);
+  }
+
+  @Test
+  void theTraceAndTheCorpusOfActorsOpen() throws IOException {
+    compile("3c3f7c36/program/Tally.java").close();
+    assertContains(
+        tern(0, "replay --class-path @classes @3c3f7c36/trace/actors.ndjson").out(), "4 steps");
+    var fuzz = "fuzz Tally --set duplicates=1 --class-path @classes --events 1 --random-seed 1";
+    assertContains(tern(1, fuzz + " --corpus @3c3f7c36/corpus").out(), "Honest");
   }
 
   @Test

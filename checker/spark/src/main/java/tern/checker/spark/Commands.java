@@ -1,6 +1,7 @@
 package tern.checker.spark;
 
 import java.util.List;
+import java.util.function.Consumer;
 import tern.checker.bind.Binding;
 import tern.checker.cli.SparkCommands;
 import tern.checker.engine.Limits;
@@ -24,13 +25,13 @@ public final class Commands implements SparkCommands {
 
   @Override
   public <S, E> StateGraph<S, E> explore(
-      String master, Binding<S, ?, E> binding, String directory, Limits limits, Progress progress) {
+      String master, Binding<S, ?, E> binding, String directory, Limits limits, Progress progress, Consumer<String> notes) {
     if (binding instanceof ClassBinding own
         && own.symmetry()
         && own.system() instanceof ActorSystem) {
       throw new UserError(
           "--symmetry for actors does not run on Spark, since every process would hold every state; leave out --symmetry or --spark");
     }
-    return new Search<>(Session.of(master), binding, directory).run(limits, progress);
+    return new Search<>(Session.of(master), binding, directory, notes).run(limits, progress);
   }
 }

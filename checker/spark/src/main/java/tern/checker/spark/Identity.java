@@ -11,6 +11,7 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.SequencedMap;
 import tern.checker.bind.Binding;
 import tern.checker.ceph.CephBinding;
@@ -25,17 +26,21 @@ final class Identity {
   /// The version of the files in a work directory, which includes [Block] and its hash function.
   private static final int FORMAT = 1;
 
+  static final String MODEL = "the model";
+  static final String VERSION = "the version of Tern";
+
   private Identity() {}
 
   /// Returns the settings and versions by their names in messages, the most telling first.
   static SequencedMap<String, String> of(Binding<?, ?, ?> binding) {
     var identity = new LinkedHashMap<String, String>();
-    identity.put("the model", binding.title());
-    identity.put("the version of Tern", FORMAT + "-" + Code.hash());
+    identity.put(MODEL, binding.title());
+    identity.put(VERSION, FORMAT + "-" + Code.hash());
     if (binding instanceof ClassBinding own) {
+      identity.put(VERSION, FORMAT + "-" + classes(Check.class, List.of()));
       identity.put("--set", own.set().toString());
       identity.put("--symmetry", own.symmetry() ? "on" : "off");
-      identity.put("the hash of the class files", classes(own));
+      identity.put("the hash of the class files", classes(own.system().getClass(), own.classPath().entries()));
     } else {
       ((CephBinding) binding)
           .config()
@@ -45,14 +50,14 @@ final class Identity {
     return identity;
   }
 
-  private static String classes(ClassBinding own) {
+  /// Hashes the jar or directory of a class, and also `classPath` unless the class is Tern's own.
+  private static String classes(Class<?> type, List<Path> classPath) {
     var digest = Sha256.create();
     try {
       var entries = new LinkedHashSet<Path>();
-      entries.add(location(Check.class));
-      entries.add(location(own.system().getClass()));
-      if (!Check.class.getClassLoader().equals(own.system().getClass().getClassLoader())) {
-        own.classPath().entries().stream().filter(Files::exists).forEach(entries::add);
+      entries.add(location(type));
+      if (!Check.class.getClassLoader().equals(type.getClassLoader())) {
+        classPath.stream().filter(Files::exists).forEach(entries::add);
       }
       for (var entry : entries) {
         try (var jar = Files.isDirectory(entry) ? null : FileSystems.newFileSystem(entry)) {
@@ -60,7 +65,7 @@ final class Identity {
         }
       }
     } catch (IOException | UncheckedIOException | URISyntaxException e) {
-      throw new UserError("cannot read the classes of %s: %s".formatted(own.name(), e), e);
+      throw new UserError("cannot read the classes of %s: %s".formatted(type.getName(), e), e);
     }
     return HexFormat.of().formatHex(digest.digest(), 0, 16);
   }

@@ -3,6 +3,7 @@ package tern.checker.spark;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.spark.HashPartitioner;
 import org.apache.spark.api.java.JavaRDD;
@@ -34,13 +35,13 @@ final class Search<S, E> {
   private final Broadcast<SerializableConfiguration> hadoop;
 
   /// Starts a search in a work directory, or reads the levels that it has.
-  Search(Session session, Binding<S, ?, E> binding, String directory) {
+  Search(Session session, Binding<S, ?, E> binding, String directory, Consumer<String> notes) {
     var configuration = session.context().hadoopConfiguration();
     this.session = session;
     this.name = binding.name();
     this.stored = new StoredSearch<>(binding, new WorkDirectory(directory, configuration));
     var initial = stored.system.initialValues(); // refuses a class before anything is written
-    stored.directory.open(Identity.of(binding));
+    stored.directory.open(Identity.of(binding), notes);
     stored.readUpTo(Integer.MAX_VALUE);
     if (stored.levels().isEmpty()) {
       var parts = Collections.nCopies(session.cores(), Level.Part.EMPTY);

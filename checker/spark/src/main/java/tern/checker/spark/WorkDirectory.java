@@ -10,9 +10,11 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.apache.hadoop.conf.Configuration;
@@ -60,8 +62,9 @@ final class WorkDirectory {
     return root.toString();
   }
 
-  /// Prepares the directory for a search, or checks that it belongs to the same search.
-  void open(SequencedMap<String, String> identity) {
+  /// Prepares the directory for a search, or checks that it belongs to the same search. Another
+  /// version's search of the same model is set aside, with a line to `notes`.
+  void open(SequencedMap<String, String> identity, Consumer<String> notes) {
     var file = new Path(root, IDENTITY);
     if (!io("read", () -> files.exists(file))) {
       if (io("read", () -> files.exists(root) && !isUnused())) {
@@ -70,6 +73,14 @@ final class WorkDirectory {
       commit(file, identity);
     }
     var stored = read(file, Map.class);
+    if (Objects.equals(stored.get(Identity.MODEL), identity.get(Identity.MODEL))
+        && !Objects.equals(stored.get(Identity.VERSION), identity.get(Identity.VERSION))) {
+      notes.accept(
+          "%s was written by another version of Tern, so the exploration starts again; the old directory is kept as %s"
+              .formatted(name, io("rename", this::setAside)));
+      commit(file, identity);
+      return;
+    }
     identity.forEach((key, wanted) -> {
       var found = String.valueOf(stored.get(key));
       if (!found.equals(wanted)) {
@@ -78,6 +89,18 @@ final class WorkDirectory {
                 .formatted(name, key, Excerpt.of(found), Excerpt.of(wanted)));
       }
     });
+  }
+
+  /// Renames the directory to the first unused name among `NAME.old`, `NAME.old2`, ...
+  private String setAside() throws IOException {
+    var old = root.suffix(".old");
+    for (int number = 2; files.exists(old); number++) {
+      old = root.suffix(".old" + number);
+    }
+    if (!files.rename(root, old)) {
+      throw new IOException("it belongs to another version of Tern; name another --work-dir");
+    }
+    return old.getName();
   }
 
   private boolean isUnused() throws IOException {

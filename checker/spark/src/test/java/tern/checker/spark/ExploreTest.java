@@ -237,11 +237,28 @@ final class ExploreTest {
   }
 
   @Test
-  void refusesTheDirectoryOfAnotherVersion() {
-    var identity = Identity.of(ModelOptions.with("cancel", new TreeMap<>()));
-    identity.replace("the version of Tern", "0-old");
-    new WorkDirectory(temporary.toString(), new Configuration()).open(identity);
-    assertRefused(onSpark("cancel --work-dir " + temporary), "the version of Tern is 0-old there");
+  void keepsTheDirectoryOfAnotherVersionAndStartsAgain() throws IOException {
+    var released = Path.of("../cli/src/test/resources/released/3c3f7c36/spark");
+    var work = temporary.resolve("work");
+    List<Path> names;
+    try (var files = Files.walk(released)) {
+      names = files.map(released::relativize).toList();
+    }
+    for (var name : names) {
+      Files.copy(released.resolve(name), work.resolve(name));
+    }
+    Files.createDirectory(temporary.resolve("work.old"));
+    assertRefused(onSpark("handover --work-dir " + work), "belongs to another search");
+
+    var command = "cancel --protocol sound --json --work-dir " + work;
+    var run = onSpark(command);
+    assertTrue(run.err().matches(".*another version of Tern.* kept as work.old2\n"), run.err());
+    assertEquals(comparable(local("cancel --protocol sound --json")), comparable(run));
+    for (var name : names) {
+      var kept = temporary.resolve("work.old2").resolve(name);
+      assertTrue(Files.isDirectory(kept) || Files.mismatch(released.resolve(name), kept) == -1);
+    }
+    assertEquals("", onSpark(command).err());
   }
 
   @Test
