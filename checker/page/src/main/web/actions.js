@@ -53,7 +53,8 @@ export function open(asked, notice = null) {
   }
   if (problem) {
     const stopped = state.place.steps.length;
-    state.notice = { text: `Step ${stopped + 1} of this address cannot be taken: ${way[stopped]}. The run ends before it.`, detail: problem };
+    const more = way.map((step, i) => `step ${i + 1} (unchecked): ${step}`).slice(stopped);
+    state.notice = { text: `Step ${stopped + 1} of this address cannot be taken: ${way[stopped]}. The run ends before it.`, detail: problem, more };
   } else if (own) {
     show(asked.at);
     state.place.loop = asked.loop;

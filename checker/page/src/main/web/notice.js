@@ -11,8 +11,10 @@ export const links = (all = []) => all.map(l => html`<a class="act" href=${l.hre
 export function notice() {
   const it = state.notice;
   if (!it) return nothing;
+  const unchecked = it.more?.some(text => text.includes(' (unchecked): '));
   return html`<div class="notice" role="alert"><p>${it.text}</p>${it.detail ? html`<p class="quiet">${it.detail}</p>` : nothing}
-    ${it.more?.length ? html`<details><summary>More</summary>${it.more.map(text => html`<p>${text}</p>`)}</details>` : nothing}
+    ${it.more?.length ? html`<details ?open=${unchecked}><summary>${unchecked ? 'The remaining steps, as recorded' : 'More'}</summary>
+      <div class="lines" tabindex="0">${it.more.map(text => html`<p>${text}</p>`)}</div></details>` : nothing}
     <div class="row">${links(it.links)}<button type="button" class="act" data-key="close" @click=${close}>Close</button></div></div>`;
 }
 

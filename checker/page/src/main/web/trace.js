@@ -30,7 +30,7 @@ function readTrace(name, text, constants = '') {
 const openTrace = (name, text) => show(name, readTrace(name, text));
 
 /** @param {string} name @param {Trace & {problem?: string}} trace @param {string[]} [more] @param {string} [goal] */
-function show(name, trace, more = [], goal = '') {
+function show(name, trace, more = trace.unchecked ?? [], goal = '') {
   if (trace.problem) return refuse(`${name} cannot be opened. Correct the file, or choose another one.`, trace.problem);
   const { model = '', set = '', repairs = '', steps = [], loop = -1, plain, headline } = trace;
   const notice = headline ? { text: headline, more } : null;

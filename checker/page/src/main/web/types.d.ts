@@ -103,7 +103,7 @@ export interface Found { found: boolean; way: string[]; states: number; complete
 export interface Plain { nodes: string[]; steps: Scene[]; initial?: unknown }
 
 export interface Trace {
-  model?: string; set?: string; repairs?: string; steps?: string[]; loop?: number; headline?: string; plain?: Plain;
+  model?: string; set?: string; repairs?: string; steps?: string[]; loop?: number; headline?: string; unchecked?: string[]; plain?: Plain;
 }
 
 /** A trace that a command has embedded in the page, with a description of its ending. */

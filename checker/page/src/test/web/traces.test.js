@@ -61,6 +61,13 @@ test('an old address opens, and a wrong one says what is wrong', () => visit(bro
   }
 }));
 
+test('an older trace shows the steps after a correction as unchecked', () => visit(browser, FILE, async page => {
+  await drop(page, text('checker/cli/src/test/resources/released/cd61b71b/log/client-gather-run.ndjson'));
+  await says(page, '[role=alert]', 'step 188 (unchecked): ');
+  assert.equal(await page.locator('.notice .lines p').count(), 150);
+  assert.match(page.url(), /at=38/);
+}));
+
 test('the numbers and names of Ceph’s lessons open the lessons that they opened in the released versions', () => visit(browser, FILE, async page => {
   const released = ['copy', 'ask', 'freeze', 'owners', 'bystanders', 'journal', 'deadlock', 'late', 'leaving', 'crash', 'real'];
   for (const [i, id] of released.entries()) {

@@ -78,10 +78,10 @@ final class TraceOpener {
     }
     var problem =
         best != null && best.outcome() instanceof Replay.Divergence divergence
-            ? Ending.of(trace, divergence).headline()
+            ? Ending.of(trace, divergence)
             : null;
     return best == null || (best.fit() == 0 && trace.hasStates())
-        ? PlainTrace.ofKernel(trace, problem)
+        ? PlainTrace.ofKernel(trace, problem == null ? null : problem.headline())
         : run(best, problem);
   }
 
@@ -147,7 +147,7 @@ final class TraceOpener {
     return new Attempt(name, config, model, outcome);
   }
 
-  private Map<String, Object> run(Attempt attempt, @Nullable String problem) {
+  private Map<String, Object> run(Attempt attempt, @Nullable Ending problem) {
     var constants = ConstantLines.read(attempt.config());
     constants.remove(REPAIRS);
     var behaviour = attempt.outcome().behaviour().withoutStuttering();
@@ -159,7 +159,8 @@ final class TraceOpener {
         "repairs", repairs(attempt.model()),
         "steps", behaviour.moves().stream().map(move -> String.valueOf(move.call())).toList(),
         "loop", behaviour.repeated().orElse(-1),
-        "headline", problem);
+        "headline", problem == null ? null : problem.headline(),
+        "unchecked", problem == null ? List.of() : problem.uncheckedSteps());
   }
 
   /// Returns the model's enabled repairs in the page's notation. For example, `sound-X` (every

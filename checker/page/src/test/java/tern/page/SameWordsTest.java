@@ -67,7 +67,7 @@ final class SameWordsTest {
   }
 
   @Test
-  void anOlderTraceOpensUpToItsCorrection() throws Exception {
+  void anOlderTraceIsUncheckedFromItsCorrectionOn() throws Exception {
     var older = RELEASED.resolve("393ba0aa");
     assertEquals(3, read(older.resolve("discover.itf.json")).required("steps").size());
     for (var name :
@@ -79,6 +79,9 @@ final class SameWordsTest {
       assertTrue(
           headline.contains(": step " + (trace.required("steps").size() + 1) + ": "), headline);
     }
+    var run = read(RELEASED.resolve("cd61b71b/log/client-gather-run.ndjson"));
+    assertEquals(38, run.required("steps").size());
+    assertEquals(150, run.required("unchecked").size());
     var lost = read(older.resolve("alone-in-doubt.ndjson")).required("headline").asString();
     assertTrue(lost.contains("does not end in RejoinSendRejoinsFirst"), lost);
   }

@@ -40,7 +40,7 @@ import tern.words.why.Reduction;
       "The diagram shows each step with its changes, and explains any violation. Reads "
           + "traces in Tern's NDJSON format, in Apalache's ITF format, and in TLC's text or "
           + "JSON output.",
-      "Exit code: 0 the trace was shown or written; 1 only its beginning was, because it predates a correction of the model; 2 bad input.",
+      "Exit code: 0 the trace was shown or written; 1 only its beginning could be checked, because it predates a correction of the model; 2 bad input.",
     },
     footer = {
       "  tern explain cancel.ndjson",
@@ -124,7 +124,7 @@ final class ExplainCommand extends BindingCommand {
     }
     var outcome = replay(binding, trace);
     if (outcome instanceof Replay.Divergence cut && cut.correction() != null) {
-      explainBeginning((CephBinding) binding, trace, cut);
+      explainOlder((CephBinding) binding, trace, cut);
       return false;
     }
     if (outcome instanceof Replay.Divergence(_, int line, int step, var what, _, _)) {
@@ -141,9 +141,9 @@ final class ExplainCommand extends BindingCommand {
     return true;
   }
 
-  /// Shows the steps of an older trace that the model still allows. These steps have no violation
-  /// to reduce or to search for, so of the analyses only `--waiting` applies.
-  private void explainBeginning(CephBinding ceph, Trace trace, Replay.Divergence cut) {
+  /// Shows an older trace, of which the model allows only the beginning. That has no violation to
+  /// reduce or to search for, so of the analyses only `--waiting` applies.
+  private void explainOlder(CephBinding ceph, Trace trace, Replay.Divergence cut) {
     if (waiting.wanted() || !formats.printsDiagram()) {
       noteCorrection(trace, cut);
     }

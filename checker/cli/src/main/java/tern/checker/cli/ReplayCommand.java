@@ -144,7 +144,7 @@ final class ReplayCommand extends BindingCommand {
     lines.add("%s:%s: %s, step %s: %s".formatted(trace.file(), line, binding.title(), step, what));
     if (correction != null) {
       lines.add(
-          "  tern explain shows the %s that the model still allows"
+          "  tern explain shows the %s that the model still allows, and any others as unchecked"
               .formatted(Units.count(outcome.behaviour().moves().size(), "step")));
     }
     for (var it : differences.subList(0, Math.min(MAX_DIFFERENCES, differences.size()))) {

@@ -79,7 +79,9 @@ final class OlderTracesTest {
       assertEquals(correction, json(outcome).required("correction").asString());
       assertEquals(step, json(outcome).required("step").asInt());
     }
-    assertContains(tern(1, "explain", older(name)).out(), CORRECTED + correction + ": ");
+    var explained = tern(1, "explain", older(name)).out();
+    assertContains(explained, CORRECTED + correction + ": ");
+    assertContains(explained, "step " + step + " (unchecked): ");
     assertUnexcused(edited(name, OlderTracesTest::withRevision));
   }
 

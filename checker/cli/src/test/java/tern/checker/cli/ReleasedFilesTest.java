@@ -31,6 +31,7 @@ import tern.runtime.local.FileStorage;
 import tern.runtime.local.Site;
 import tern.runtime.wire.Bytes;
 import tern.runtime.wire.Wire;
+import tern.words.format.TraceFile;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -194,6 +195,20 @@ final class ReleasedFilesTest {
     var result = json(1, "replay @cd61b71b/log/client-gather-run.ndjson");
     assertEquals(38, result.required("steps").asInt());
     assertEquals("snapshot-table", result.required("correction").asString());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"terminal", "mermaid"})
+  void everyStepOfAnOlderTraceIsShown(String format) {
+    var name = "cd61b71b/log/client-gather-run.ndjson";
+    var text = tern(1, "explain --format " + format + " @" + name).out();
+    var steps = TraceFile.read(copy.resolve(name)).steps();
+    assertEquals(188, steps.size());
+    for (int i = 0; i < steps.size(); i++) {
+      var call = String.valueOf(steps.get(i).call());
+      assertContains(text, call);
+      assertEquals(i >= 38, text.contains("step " + (i + 1) + " (unchecked): " + call), call);
+    }
   }
 
   @Test

@@ -27,6 +27,9 @@ public final class Corrections {
       TreeMap.ofEntries(
           Correction.after(0).flatMap(it -> it.additions().map(name -> Tuple.of(name, it))));
 
+  /// The last revision whose corrections recognise the steps that they affect.
+  private static final int RECOGNISED = 1;
+
   private final Model model;
   private Vector<Correction> later;
 
@@ -88,7 +91,8 @@ public final class Corrections {
     return disabled(
         last,
         events(new Call(wanted.substring(0, (wanted + "(").indexOf('('))))
-            .filter(it -> title(it).replace(" ", "").equals(wanted)));
+            .filter(it -> title(it).replace(" ", "").equals(wanted)))
+        .or(() -> listed(RECOGNISED, title + " is not enabled"));
   }
 
   /// Explains why the kernel rejects a step of the trace.
@@ -114,7 +118,15 @@ public final class Corrections {
     var effects = Vector.ofAll(differences.apply(state)).map(Corrections::path);
     boolean known = call != null && (events.size() == 1 || effects.isEmpty());
     return disabled(
-        state, events.filter(it -> known || effects.exists(path -> path.startsWith(place(it)))));
+        state, events.filter(it -> known || effects.exists(path -> path.startsWith(place(it)))))
+        .or(() -> listed(RECOGNISED, (call == null ? "the step" : call) + " is not allowed"));
+  }
+
+  /// Lists all corrections that the trace predates, if one is newer than the revision `recognised`.
+  Optional<Attribution> listed(int recognised, String failure) {
+    return later.exists(it -> it.revision() > recognised)
+        ? Optional.of(Attribution.toAny(later, failure))
+        : Optional.empty();
   }
 
   /// Returns the last step so far that a correction has changed, if there is one.
@@ -129,7 +141,7 @@ public final class Corrections {
   ///
   /// @param failure the difference, as the beginning of a sentence
   Optional<Attribution> explainEnding(String failure) {
-    return changes.headOption().map(it -> it.causing(failure)).toJavaOptional();
+    return changes.headOption().map(it -> it.causing(failure)).toJavaOptional().or(() -> listed(RECOGNISED, failure));
   }
 
   /// Explains why a trace whose steps are all possible does not come to rest in its last state.
@@ -155,10 +167,10 @@ public final class Corrections {
     var causes =
         later
             .filter(it -> it.changes(model, before, step.event(), step.next()))
-            .map(it -> new Attribution(it, title + " is changed"))
-            .appendAll(changes.map(it -> it.causing(title + " leads to another state")));
-    return paths.forAll(path -> causes.exists(it -> it.correction().touches(path)))
-        ? causes.find(it -> paths.exists(it.correction()::touches)).toJavaOptional()
+            .map(it -> Tuple.of(it, new Attribution(it, title + " is changed")))
+            .appendAll(changes.map(it -> Tuple.of(it.correction, it.causing(title + " leads to another state"))));
+    return paths.forAll(path -> causes.exists(it -> it._1.touches(path)))
+        ? causes.find(it -> paths.exists(it._1::touches)).map(it -> it._2).toJavaOptional()
         : Optional.empty();
   }
 

@@ -132,7 +132,7 @@ public final class StoredTrace {
   private static Replay.Divergence divergence(
       Behaviour behaviour, int line, int step, Attribution cause) {
     return new Replay.Divergence(
-        behaviour, line, step, cause.toString(), List.of(), cause.correction().toString());
+        behaviour, line, step, cause.toString(), List.of(), cause.correction());
   }
 
   /// Removes the named fields from every record in a value.

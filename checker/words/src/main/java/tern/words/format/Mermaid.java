@@ -47,6 +47,7 @@ public final class Mermaid {
     }
     if (ending.bad()) {
       note(out, story, ending.headline());
+      ending.uncheckedSteps().forEach(step -> note(out, story, step));
     }
     return out.toString();
   }

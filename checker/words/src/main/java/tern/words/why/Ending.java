@@ -1,7 +1,10 @@
 package tern.words.why;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tern.checker.value.Diff;
+import tern.checker.value.Difference;
 import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
 
@@ -15,6 +18,8 @@ import tern.tla.trace.Trace;
 ///   fairness does not matter
 public record Ending(
     boolean bad, String headline, List<String> lines, List<String> violated, List<String> fair) {
+  private static final String UNCHECKED = " (unchecked): ";
+
   public Ending {
     lines = List.copyOf(lines);
     violated = List.copyOf(violated);
@@ -43,7 +48,30 @@ public record Ending(
             + (divergence.correction() == null ? " cannot be taken: " : ": ")
             + divergence.what();
     return new Ending(true, headline)
-        .with(divergence.differences().stream().limit(20).map(Object::toString).toList());
+        .with(divergence.differences().stream().limit(20).map(Object::toString).toList())
+        .with(divergence.correction() == null ? List.of() : unchecked(trace, divergence));
+  }
+
+  /// Lists the steps of an older trace that a correction keeps the model from replaying.
+  private static List<String> unchecked(Trace trace, Replay.Divergence divergence) {
+    int steps = trace.steps().size() - (trace.hasStates() ? 1 : 0);
+    return IntStream.range(divergence.behaviour().moves().size(), steps)
+        .mapToObj(i -> "step " + (i + 1) + UNCHECKED + recorded(trace, i))
+        .toList();
+  }
+
+  /// Returns the action of a step, or its changes if the trace records only states.
+  private static String recorded(Trace trace, int index) {
+    var step = trace.steps().get(trace.hasStates() ? index + 1 : index);
+    var before = trace.steps().get(index).state();
+    return step.call() != null || before == null || step.state() == null
+        ? String.valueOf(step.call())
+        : "changes " + Diff.between(before, step.state()).stream().map(Difference::path).toList();
+  }
+
+  /// Returns the lines that list the unchecked steps of an older trace.
+  public List<String> uncheckedSteps() {
+    return lines.stream().filter(it -> it.contains(UNCHECKED)).toList();
   }
 
   /// Returns a copy with `notes` appended to the lines.
