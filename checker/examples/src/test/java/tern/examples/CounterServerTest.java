@@ -29,7 +29,10 @@ class CounterServerTest {
                 CounterServer.class.getName(),
                 home.toString()));
     command.addAll(List.of(words));
-    started.add(new ProcessBuilder(command).redirectErrorStream(true).start());
+    var builder = new ProcessBuilder(command).redirectErrorStream(true);
+    // Java would announce these options on standard error.
+    builder.environment().keySet().removeIf(it -> it.matches(".*JAVA.*_OPTIONS"));
+    started.add(builder.start());
     return started.getLast();
   }
 

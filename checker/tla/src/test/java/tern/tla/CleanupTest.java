@@ -62,8 +62,7 @@ final class CleanupTest {
     var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     var path = System.getProperty("java.class.path");
     var run =
-        new ProcessBuilder(java, "-Djava.io.tmpdir=" + directory, "-cp", path, Busy.class.getName())
-            .start();
+        start(new ProcessBuilder(java, "-Djava.io.tmpdir=" + directory, "-cp", path, Busy.class.getName()));
     try (var out = run.inputReader();
         var err = run.errorReader();
         var left = Files.newDirectoryStream(directory)) {
@@ -91,7 +90,7 @@ final class CleanupTest {
     for (var variable : variables) {
       builder.environment().put(variable, "test");
     }
-    var run = builder.start();
+    var run = start(builder);
     try (var out = run.inputReader();
         var err = run.errorReader()) {
       var directory = Path.of(out.readLine());
@@ -111,5 +110,11 @@ final class CleanupTest {
     var text = new StringWriter();
     reader.transferTo(text);
     return text.toString();
+  }
+
+  private static Process start(ProcessBuilder builder) throws IOException {
+    // Java would announce these options on standard error.
+    builder.environment().keySet().removeIf(it -> it.matches(".*JAVA.*_OPTIONS"));
+    return builder.start();
   }
 }

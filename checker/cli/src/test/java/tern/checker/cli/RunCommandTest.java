@@ -30,9 +30,10 @@ class RunCommandTest {
   private static MainTest.Outcome run(String words) {
     for (int attempt = 1; ; attempt++) {
       var outcome = MainTest.tern(TranscriptTest.split(words).toArray(String[]::new));
-      if (attempt == ATTEMPTS
-          || outcome.status() == 1
-          || !outcome.toString().matches("(?s).*(machine is too slow|GIVENUP).*")) {
+      boolean overloaded =
+          outcome.toString().contains("machine is too slow")
+              || (outcome.toString().contains("has given it up") && !words.contains("--pause"));
+      if (!overloaded || outcome.status() == 1 || attempt == ATTEMPTS) {
         return outcome;
       }
     }

@@ -28,6 +28,7 @@ final class CheckpointRun {
           }
         };
     var graph = explore(path, Duration.ZERO, waitToBeKilled);
+    waitToBeKilled.at(0, 0, 0, 0); // a slow disk may reach the size only with the last checkpoint
     System.out.println(graph.resumed() + " " + graph.size() + " " + graph.transitions());
   }
 
