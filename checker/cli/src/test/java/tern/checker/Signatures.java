@@ -7,17 +7,22 @@ import static java.lang.reflect.Modifier.isPublic;
 import static java.lang.reflect.Modifier.isStatic;
 import static java.util.stream.Collectors.joining;
 
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.io.IOException;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
+import java.net.URISyntaxException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Lists everything about a type that a program can depend on, one fact per line.
@@ -27,34 +32,59 @@ final class Signatures {
 
   private Signatures() {}
 
-  /// Prints the signatures of the packages that the arguments name. To pin a release, run it with
-  /// that release's classes on the class path.
-  static void main(String[] packages) {
-    new ClassFileImporter()
-        .importPackages(packages).stream()
-            .filter(type -> List.of(packages).contains(type.getPackageName()))
-            .sorted(Comparator.comparing(JavaClass::getName))
-            .map(JavaClass::reflect)
-            .filter(Signatures::isVisible)
-            .forEach(type -> {
-              System.out.println(type.getName());
-              declared(type).forEach(line -> System.out.println("  " + line));
-            });
+  /// Returns the stable types in the directory or jar that holds `member`, sorted by name.
+  static List<Class<?>> stableTypes(Class<?> member) throws IOException, URISyntaxException {
+    var place = Path.of(member.getProtectionDomain().getCodeSource().getLocation().toURI());
+    try (var jar = Files.isDirectory(place) ? null : FileSystems.newFileSystem(place)) {
+      var root = jar == null ? place : jar.getPath("/");
+      try (var files = Files.walk(root)) {
+        return files
+            .map(it -> root.relativize(it).toString())
+            .filter(it -> it.endsWith(".class"))
+            .map(it -> it.replace(".class", "").replace('/', '.'))
+            .sorted()
+            .<Class<?>>map(it -> Class.forName(member.getModule(), it))
+            .filter(it -> isVisible(it) && !isInternal(it))
+            .toList();
+      }
+    }
+  }
+
+  /// Returns the name of a type, followed by an indented line for each of its stable signatures.
+  static String stable(Class<?> type) {
+    return declared(type, it -> !isInternal(it)).stream()
+        .collect(joining("\n  ", type.getName() + "\n  ", "\n"));
+  }
+
+  /// Whether a member is marked as internal, or a type or anything that encloses it.
+  static boolean isInternal(AnnotatedElement element) {
+    return element.isAnnotationPresent(tern.kernel.Internal.class)
+        || element.isAnnotationPresent(tern.checker.engine.Internal.class)
+        || (element instanceof Class<?> type
+            && isInternal(
+                Objects.<AnnotatedElement>requireNonNullElse(
+                    type.getEnclosingClass(), type.getPackage())));
   }
 
   /// Returns the signature lines of a type, including its inherited methods.
   static Set<String> of(Class<?> type) {
-    var lines = declared(type);
+    var lines = declared(type, _ -> true);
     Arrays.stream(type.getMethods()).map(Signatures::method).forEach(lines::add);
     return lines;
   }
 
-  private static Set<String> declared(Class<?> type) {
+  private static Set<String> declared(Class<?> type, Predicate<AnnotatedElement> wanted) {
     var lines = new TreeSet<String>();
     if (!isVisible(type)) {
       return lines;
     }
     lines.add(type.isInterface() ? "interface" : type.isRecord() ? "record" : "class");
+    if (type.isRecord()) {
+      lines.add(
+          Arrays.stream(type.getRecordComponents())
+              .map(it -> name(it.getGenericType()) + " " + it.getName())
+              .collect(joining(", ", "components(", ")")));
+    }
     supertypes(type)
         .filter(it -> isVisible(it) && it != Object.class)
         .filter(it -> it.getName().startsWith("tern.") || !(type.isRecord() || type.isEnum()))
@@ -65,11 +95,16 @@ final class Signatures {
           .filter(it -> isAbstract(it.getModifiers()))
           .forEach(it -> lines.add(REQUIRED + it.getName() + parameters(it)));
     }
-    visible(type.getDeclaredConstructors()).forEach(it -> lines.add("new" + parameters(it)));
+    visible(type.getDeclaredConstructors())
+        .filter(wanted)
+        .forEach(it -> lines.add("new" + parameters(it)));
     visible(type.getDeclaredMethods())
+        .filter(wanted)
         .filter(it -> !List.of("equals", "hashCode", "toString").contains(it.getName()))
         .forEach(it -> lines.add(method(it)));
-    visible(type.getDeclaredFields()).forEach(it -> lines.add(member(it, it.getGenericType())));
+    visible(type.getDeclaredFields())
+        .filter(wanted)
+        .forEach(it -> lines.add(member(it, it.getGenericType())));
     return lines;
   }
 

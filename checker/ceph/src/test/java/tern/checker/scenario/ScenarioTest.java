@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.KillPoint;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Budget.Kind;
@@ -60,5 +61,14 @@ final class ScenarioTest {
   void theModelCannotChangeAfterTheFirstStep() {
     assertThrows(
         IllegalStateException.class, () -> exported().repairedBy(Repair.IgnoreUnknownCancel));
+  }
+
+  @Test
+  void aRankHaltsAtItsKillPoint() {
+    var scenario =
+        Scenario.given("one").allowing(Kind.EXPORTS, 1).killingAt(KillPoint.ExportLocked);
+    assertTrue(
+        scenario.when(new Event.ExportDir(R0, A, R1)).cluster().mds().get(R0).get().halted());
+    assertThrows(IllegalStateException.class, () -> exported().killingAt(KillPoint.ExportLocked));
   }
 }

@@ -254,4 +254,15 @@ class CheckpointTest {
     assertEquals(31 * 31 * 31, whole.size());
     assertEquals(3 * 30 * 31 * 31, whole.transitions());
   }
+
+  @Test
+  void theSizeIsThatOfTheFile(@TempDir Path folder) throws IOException {
+    var path = folder.resolve("sized");
+    var file = CheckpointFile.create(path, new TreeMap<>());
+    var checkpoints =
+        new Checkpoints<>(file, TextEncoding.COUNTERS, Duration.ofDays(1), System.err::println);
+    new Explorer(1)
+        .explore(Counters.of(2, 5), List.of(), Limits.NONE, ExploreProgress.NONE, checkpoints);
+    assertEquals(Files.size(path), checkpoints.bytes());
+  }
 }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Step;
+import tern.checker.tlc.TlcJar;
 import tern.harness.StateMachine;
 import tern.tla.UserError;
 
@@ -198,5 +199,14 @@ final class PublishedStyleTest {
                         UserError.class,
                         () -> Constants.config(module, config, new Constant(towns, 0)))
                     .getMessage()));
+  }
+
+  @Test
+  void theChosenTlcIsRun() throws IOException {
+    var jar = Files.copy(TlcJar.bundled().path(), directory.resolve("tla2tools.jar"));
+    var comparison = comparison(Town.values(), 0).tlc(jar);
+    assertEquals(16 * 5, comparison.require().states());
+    Files.delete(jar);
+    assertThrows(RuntimeException.class, comparison::require);
   }
 }
