@@ -5,7 +5,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
-import tern.checker.engine.Internal;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.Scheduler;
@@ -23,12 +22,6 @@ public final class Sampler<S, E> {
   Sampler(Replayer<S, E> replayer) {
     this.replayer = replayer;
     this.subject = replayer.subject;
-  }
-
-  /// Returns the adapter through which the fuzzer runs the protocol.
-  @Internal
-  public Subject subject() {
-    return subject;
   }
 
   /// Returns a random schedule of at most `steps` steps. The same seed gives the same schedule.

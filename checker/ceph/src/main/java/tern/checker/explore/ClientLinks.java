@@ -45,11 +45,6 @@ record ClientLinks(List<Rank> ranks, List<Client> clients, int first) {
     return clients.get(node - ranks.size() - 1);
   }
 
-  /// Whether a node index belongs to a client.
-  boolean isClient(int node) {
-    return node > ranks.size();
-  }
-
   int up(Client c, Rank r) {
     if (!ranks.contains(r)) {
       throw new IllegalArgumentException("no link from " + c + " to " + r);

@@ -28,9 +28,4 @@ public record Trace(String file, int line, TraceHead head, List<Step> steps, Opt
   public String place() {
     return file + ":" + line;
   }
-
-  /// Returns `file:line` of a step, for error messages.
-  public String place(Step step) {
-    return file + ":" + step.line();
-  }
 }

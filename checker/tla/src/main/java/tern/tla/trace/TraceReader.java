@@ -14,13 +14,6 @@ public final class TraceReader {
 
   private TraceReader() {}
 
-  /// Reads the trace in `file`.
-  ///
-  /// @throws BadTrace if the file does not contain a valid trace
-  public static Trace read(Path file, TraceSpec spec) {
-    return parse(file.toString(), text(file), spec);
-  }
-
   /// Returns the contents of a trace file. Throws [BadTrace] if the trace is too large for the
   /// heap.
   public static String text(Path file) {
@@ -51,11 +44,9 @@ public final class TraceReader {
 
   private static BadTrace tooLarge(String file, long heap) {
     return new BadTrace(
-        Text.format("%s is too large to read whole: a heap of %,d MiB holds at most %,d MiB and %,d steps; enlarge it with TERN_OPTS=-Xmx..., or use tern validate, which streams NDJSON", 
-                file,
-                heap >> 20,
-                Math.min(1024, (heap >> 20) / HEAP_PER_BYTE),
-                heap / HEAP_PER_STEP));
+        Text.format(
+            "%s is too large to read whole: a heap of %,d MiB holds at most %,d MiB and %,d steps; enlarge it with TERN_OPTS=-Xmx..., or use tern validate, which streams NDJSON",
+            file, heap >> 20, Math.min(1024, (heap >> 20) / HEAP_PER_BYTE), heap / HEAP_PER_STEP));
   }
 
   /// Parses the trace in `text`, the contents of `file`. Rejects a trace that records the states of

@@ -3,7 +3,6 @@ package tern.checker.rows;
 import tern.kernel.Event;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
-import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Cluster;
 
@@ -22,10 +21,5 @@ public record ClusterStep(Cluster before, Event event) {
   /// Whether a rank is still running although the monitor has marked it as failed.
   boolean runsOn(Rank r) {
     return monitorState(r) == State.FAILED && !rank(r).halted();
-  }
-
-  /// Whether this message is first in the channel from rank `from` to rank `to`.
-  boolean isNextMessage(Message message, Rank from, Rank to) {
-    return before.net().get(from).get().get(to).get().headOption().contains(message);
   }
 }

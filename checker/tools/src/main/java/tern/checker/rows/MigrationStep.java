@@ -2,7 +2,6 @@ package tern.checker.rows;
 
 import org.jspecify.annotations.Nullable;
 import tern.kernel.Dir;
-import tern.kernel.Event;
 import tern.kernel.Rank;
 
 /// The effect of one step on one export or import.
@@ -24,11 +23,6 @@ sealed interface MigrationStep<P> permits ExportStep, ImportStep {
 
   /// Returns the migration's state after the step, or null if the migration has ended.
   @Nullable P after();
-
-  /// Whether the step's event has this type.
-  default boolean by(Class<? extends Event> event) {
-    return event.isInstance(step().event());
-  }
 
   /// Whether the step ends the migration.
   default boolean ends() {

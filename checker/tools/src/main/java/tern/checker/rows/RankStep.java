@@ -3,7 +3,6 @@ package tern.checker.rows;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import java.util.function.Predicate;
-import tern.kernel.Assertion;
 import tern.kernel.Effect;
 import tern.kernel.Event;
 import tern.kernel.Input;
@@ -33,11 +32,6 @@ public record RankStep(
 
   Rank rank() {
     return before.rank();
-  }
-
-  /// Whether this assertion fails in the step.
-  boolean failsAssertion(Assertion assertion) {
-    return after.assertion() == assertion;
   }
 
   /// Returns the step's effect on each export that existed before it.
