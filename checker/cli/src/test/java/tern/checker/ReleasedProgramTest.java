@@ -67,7 +67,11 @@ final class ReleasedProgramTest {
     var release = RELEASED.resolve("3c3f7c36");
     var sources = release.resolve("program");
     String[] options = {
-      "--release=21", "--source-path=" + sources, "-d", directory.toString(), sources.resolve(name + ".java").toString()
+      "--release=21",
+      "--source-path=" + sources,
+      "-d",
+      directory.toString(),
+      sources.resolve(name + ".java").toString()
     };
     assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, options));
     var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();

@@ -97,7 +97,9 @@ final class CalmPhase<S> {
     waiting.forEach(it -> violated.add(it.name()));
     if (journal != null) {
       journal.conclude(
-          Text.format("The calm phase ends after %,d ms of simulated time: %s.", simulator.now().minus(start).toMillis(), end));
+          Text.format(
+              "The calm phase ends after %,d ms of simulated time: %s.",
+              simulator.now().minus(start).toMillis(), end));
     }
   }
 

@@ -60,7 +60,9 @@ public record FuzzResult<S, E>(
   public String toString() {
     return violations.values().stream().map(it -> it + "\n").collect(Collectors.joining())
         + notes.stream().map(it -> Plain.of(it) + "\n").collect(Collectors.joining())
-        + Text.format("%,d events, random seed %d: %s", events, seed, holds() ? "nothing found" : violations.size() + " violated")
+        + Text.format(
+            "%,d events, random seed %d: %s",
+            events, seed, holds() ? "nothing found" : violations.size() + " violated")
         + (unreached.isEmpty() ? "" : "; not reached: " + Plain.of(String.join(", ", unreached)))
         + (unchecked.isEmpty()
             ? ""

@@ -198,7 +198,9 @@ public final class PageGraph<S, N, M, E> {
       }
       if (graph.size() <= most) {
         throw new TooLarge(
-            Text.format("its first %,d states have used up the memory or %d seconds", graph.size(), MOST_TIME.toSeconds()));
+            Text.format(
+                "its first %,d states have used up the memory or %d seconds",
+                graph.size(), MOST_TIME.toSeconds()));
       }
       // States that grow with each step would take quadratic time to reach the limit.
       var texts = new StableText<>(system);

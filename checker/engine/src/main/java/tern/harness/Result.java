@@ -95,18 +95,23 @@ public record Result<S, E>(
         + (fairness.isEmpty() ? "" : "Liveness assumes " + Plain.of(fairness) + ".\n")
         + (cuts == 0
             ? ""
-            : Text.format("The bound cut the search at %,d further state%s, checked but not explored.\n", cuts, cuts == 1 ? "" : "s"))
+            : Text.format(
+                "The bound cut the search at %,d further state%s, checked but not explored.\n",
+                cuts, cuts == 1 ? "" : "s"))
         + (symmetrySample == 0
             ? ""
-            : Text.format("States are counted up to symmetry, which was tested on a sample of %,d, not proved.\n", symmetrySample))
-        + Text.format("%,d state%s, %,d step%s, depth %d%s: %s", 
-                states,
-                states == 1 ? "" : "s",
-                graph.transitions(),
-                graph.transitions() == 1 ? "" : "s",
-                graph.depth(),
-                graph.complete() ? "" : ", incomplete",
-                verdict());
+            : Text.format(
+                "States are counted up to symmetry, which was tested on a sample of %,d, not proved.\n",
+                symmetrySample))
+        + Text.format(
+            "%,d state%s, %,d step%s, depth %d%s: %s",
+            states,
+            states == 1 ? "" : "s",
+            graph.transitions(),
+            graph.transitions() == 1 ? "" : "s",
+            graph.depth(),
+            graph.complete() ? "" : ", incomplete",
+            verdict());
   }
 
   private String verdict() {

@@ -215,7 +215,9 @@ final class Turn<M> implements Actor.Context<M> {
 
   private InvalidProtocolException tooManyChoices() {
     return mistake(
-        Text.format("makes over %,d choices in one step, or has over %,d outcomes", MOST_CHOICES, MOST_RUNS),
+        Text.format(
+            "makes over %,d choices in one step, or has over %,d outcomes",
+            MOST_CHOICES, MOST_RUNS),
         "spread the choices over several steps");
   }
 

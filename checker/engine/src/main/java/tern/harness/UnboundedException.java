@@ -10,6 +10,8 @@ public final class UnboundedException extends RuntimeException {
 
   UnboundedException(long states, Limits limits) {
     super(
-        Text.format("the search is incomplete after expanding %,d states (limits: %,d states, %d s and the heap); bound values that keep growing, such as counters and lists, or raise the limits", states, limits.states(), limits.time().toSeconds()));
+        Text.format(
+            "the search is incomplete after expanding %,d states (limits: %,d states, %d s and the heap); bound values that keep growing, such as counters and lists, or raise the limits",
+            states, limits.states(), limits.time().toSeconds()));
   }
 }

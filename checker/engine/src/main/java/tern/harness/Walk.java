@@ -31,8 +31,7 @@ import tern.harness.Happening.Fate;
 /// sequence diagram. Not thread-safe.
 public final class Walk<S, N, M, E> {
   /// The maximum number of walks that are followed at once because they fit the same steps.
-  @Internal
-  public static final int MOST_ALTERNATIVES = 1_000;
+  @Internal public static final int MOST_ALTERNATIVES = 1_000;
 
   private final NodeSystem<S, N, M, E> system;
   private final S initial;

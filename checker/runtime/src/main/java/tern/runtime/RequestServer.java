@@ -154,7 +154,11 @@ final class RequestServer {
     return Option.when(
         !shared.space.fits(shared.storage.growth(d, update)),
         () ->
-            String.format(Locale.ROOT, "%s is full: it may hold %,d bytes; export a directory, raise Storage.capacity (for FileStorage, -Xmx), or let Storage.growth return 0 for a deletion", shared.name(), shared.space.capacity()));
+            String.format(
+                Locale.ROOT,
+                "%s is full: it may hold %,d bytes; export a directory, raise Storage.capacity (for FileStorage, -Xmx), or let Storage.growth return 0 for a deletion",
+                shared.name(),
+                shared.space.capacity()));
   }
 
   private Option<String> pin(Dir d) {

@@ -83,7 +83,14 @@ final class Space {
     }
     if (warned.add(root)) {
       shared.warnings.add(
-          String.format(Locale.ROOT, "%s is too full to import %s from %s: that needs %,d bytes of the %,d it may hold", shared.name(), root, Names.of(from), size, capacity()));
+          String.format(
+              Locale.ROOT,
+              "%s is too full to import %s from %s: that needs %,d bytes of the %,d it may hold",
+              shared.name(),
+              root,
+              Names.of(from),
+              size,
+              capacity()));
     }
     return false;
   }

@@ -69,7 +69,13 @@ final class MemoryCluster implements MonitorNode.World {
     var member = new Member(disk);
     var host =
         new Host(
-            member, member, storage.get(), member.link, member, member.requestSource, warnings::add);
+            member,
+            member,
+            storage.get(),
+            member.link,
+            member,
+            member.requestSource,
+            warnings::add);
     member.server =
         Option.some(
             new Server(

@@ -62,7 +62,9 @@ final class CleanupTest {
     var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     var path = System.getProperty("java.class.path");
     var run =
-        start(new ProcessBuilder(java, "-Djava.io.tmpdir=" + directory, "-cp", path, Busy.class.getName()));
+        start(
+            new ProcessBuilder(
+                java, "-Djava.io.tmpdir=" + directory, "-cp", path, Busy.class.getName()));
     try (var out = run.inputReader();
         var err = run.errorReader();
         var left = Files.newDirectoryStream(directory)) {

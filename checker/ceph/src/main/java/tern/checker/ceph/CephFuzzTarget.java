@@ -135,7 +135,9 @@ final class CephFuzzTarget implements FuzzTarget {
       lines.addAll(Paper.wrap("Reached " + reach.text(campaign) + ".", Paper.LEAST, 2));
     }
     var advice =
-        Text.format("This model has only %,d states, and tern %s searches them exhaustively. Use fuzzing for larger bounds, such as --scale 3.", reach.searched().distinct(), seeksSituation ? "find" : "explore");
+        Text.format(
+            "This model has only %,d states, and tern %s searches them exhaustively. Use fuzzing for larger bounds, such as --scale 3.",
+            reach.searched().distinct(), seeksSituation ? "find" : "explore");
     lines.addAll(Paper.wrap(advice, Paper.LEAST, 0));
     return lines;
   }

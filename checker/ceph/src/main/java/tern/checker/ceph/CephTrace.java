@@ -98,7 +98,9 @@ public record CephTrace(Account account, Function<Paper, String> drawing) implem
   public static void requirePageLength(int steps) {
     if (steps > TraceFormat.MAX_PAGE_STEPS) {
       throw new UserError(
-          Text.format("the trace has %,d steps, but the page opens at most %,d; choose another format, or shorten the trace with tern explain --reduce", steps, TraceFormat.MAX_PAGE_STEPS));
+          Text.format(
+              "the trace has %,d steps, but the page opens at most %,d; choose another format, or shorten the trace with tern explain --reduce",
+              steps, TraceFormat.MAX_PAGE_STEPS));
     }
   }
 

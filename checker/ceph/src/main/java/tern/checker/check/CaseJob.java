@@ -59,7 +59,8 @@ final class CaseJob {
                 new Limits(Integer.MAX_VALUE, deadline.left()),
                 (states, waiting, _, _) ->
                     progressLine.show(
-                        work, () -> Text.format("exploring %,d states, %,d queued", states, waiting)));
+                        work,
+                        () -> Text.format("exploring %,d states, %,d queued", states, waiting)));
     var counts = new Counts(graph.size(), graph.transitions(), graph.depth(), secondsSince(begin));
     return new Found(
         use instanceof TlcUse.Never ? withoutTlc(graph) : withTlc(graph, use, inputs),

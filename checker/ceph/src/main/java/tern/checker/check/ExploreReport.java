@@ -49,7 +49,9 @@ public final class ExploreReport {
   public List<String> lines(String name) {
     var lines = new ArrayList<String>();
     lines.add(
-        Text.format("%s: %,d states, %,d transitions, depth %d, %s", name, extent.size(), graph.transitions(), graph.depth(), completeness()));
+        Text.format(
+            "%s: %,d states, %,d transitions, depth %d, %s",
+            name, extent.size(), graph.transitions(), graph.depth(), completeness()));
     for (var violation : violations) {
       lines.add("");
       lines.addAll(violation.lines());
@@ -72,7 +74,9 @@ public final class ExploreReport {
   private String pace() {
     return extent.resumed() == 0
         ? Text.format("%.1f s, %,.0f states per second", seconds, extent.size() / seconds)
-        : Text.format("%.1f s, %,d states resumed from the checkpoint and %,d new", seconds, extent.resumed(), extent.size() - extent.resumed());
+        : Text.format(
+            "%.1f s, %,d states resumed from the checkpoint and %,d new",
+            seconds, extent.resumed(), extent.size() - extent.resumed());
   }
 
   private static void section(List<String> lines, String title, List<String> content) {
@@ -92,7 +96,9 @@ public final class ExploreReport {
   private String completeness() {
     return graph.complete()
         ? "complete"
-        : Text.format("stopped: complete to depth %d, %,d states not expanded", graph.completeDepth(), extent.size() - extent.expanded());
+        : Text.format(
+            "stopped: complete to depth %d, %,d states not expanded",
+            graph.completeDepth(), extent.size() - extent.expanded());
   }
 
   /// Adds this report's duration, property results, memory usage and violations to `json`, and

@@ -214,10 +214,14 @@ final class ManifestCheck {
   }
 
   private static String text(Object value) {
-    return value instanceof Number number ? Text.format("%,d", number.longValue()) : value.toString();
+    return value instanceof Number number
+        ? Text.format("%,d", number.longValue())
+        : value.toString();
   }
 
   private static String text(Counts counts) {
-    return Text.format("%,d states, %,d transitions, depth %d", counts.distinct(), counts.transitions(), counts.depth());
+    return Text.format(
+        "%,d states, %,d transitions, depth %d",
+        counts.distinct(), counts.transitions(), counts.depth());
   }
 }

@@ -41,14 +41,16 @@ final class MemoryReport {
     var table = new TextTable(1);
     table.add("  ", "number", "bytes");
     for (var part : parts) {
-      table.add("  " + part.part(), Text.format("%,d", part.entries()), Text.format("%,d", part.bytes()));
+      table.add(
+          "  " + part.part(), Text.format("%,d", part.entries()), Text.format("%,d", part.bytes()));
     }
     var lines = new ArrayList<>(table.lines());
     lines.add(
-        Text.format("  visited set, index and paths: %.1f bytes per state; heap in use: %s%s", 
-                eachState(),
-                Units.bytes(heap),
-                peak == 0 ? "" : "; peak resident set: " + Units.bytes(peak)));
+        Text.format(
+            "  visited set, index and paths: %.1f bytes per state; heap in use: %s%s",
+            eachState(),
+            Units.bytes(heap),
+            peak == 0 ? "" : "; peak resident set: " + Units.bytes(peak)));
     return lines;
   }
 

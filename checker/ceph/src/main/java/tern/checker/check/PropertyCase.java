@@ -145,11 +145,12 @@ public record PropertyCase(String name, Outcome outcome, String message) {
     return report.differences().isEmpty()
         ? passed(
             WHOLE,
-            Text.format("%,d states, %,d steps, depth %d; %s", 
-                    report.kernel().distinct(),
-                    report.kernel().transitions(),
-                    report.kernel().depth(),
-                    comparison(report)))
+            Text.format(
+                "%,d states, %,d steps, depth %d; %s",
+                report.kernel().distinct(),
+                report.kernel().transitions(),
+                report.kernel().depth(),
+                comparison(report)))
         : failure(WHOLE, String.join("; ", report.differences()));
   }
 

@@ -33,7 +33,8 @@ public final class Units {
   /// between `least` and `most`, inclusive.
   public static int within(String option, int value, int least, int most) {
     if (value < least || value > most) {
-      throw new UserError(Text.format("%s must be from %,d to %,d: %d", option, least, most, value));
+      throw new UserError(
+          Text.format("%s must be from %,d to %,d: %d", option, least, most, value));
     }
     return value;
   }

@@ -72,7 +72,9 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
     var r = diff.right();
     if (diff.equal()) {
       lines.add(
-          Text.format("%s: equal under %s and %s: %,d states, %,d steps", model, left, right, l.states(), l.steps()));
+          Text.format(
+              "%s: equal under %s and %s: %,d states, %,d steps",
+              model, left, right, l.states(), l.steps()));
       return lines;
     }
     lines.add("%s: from %s to %s".formatted(model, left, right));

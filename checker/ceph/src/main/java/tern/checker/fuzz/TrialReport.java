@@ -54,7 +54,9 @@ public record TrialReport(List<Trial> trials) {
             .mapToLong(Trial.Run::millis)
             .max()
             .orElse(0);
-    return Text.format("%d of %d found in the median run of the random seeds %s.\n%d reduced to within %d steps of the stored trace; the slowest reduction took %,d ms.", found(), trials.size(), Trial.SEEDS, near(), NEAR, slowest);
+    return Text.format(
+        "%d of %d found in the median run of the random seeds %s.\n%d reduced to within %d steps of the stored trace; the slowest reduction took %,d ms.",
+        found(), trials.size(), Trial.SEEDS, near(), NEAR, slowest);
   }
 
   public static String json(Trial trial) {

@@ -100,13 +100,14 @@ public record MatrixText(
     int unreached = matrix.unreached().size();
     int combinations = matrix.cells().size();
     lines.add(
-        Text.format("%d combination%s, %,d states; %s.", 
-                combinations,
-                combinations == 1 ? "" : "s",
-                matrix.states(),
-                unreached == 0
-                    ? "all reachable"
-                    : "%s unreachable (shown as %s)".formatted(unreached, UNREACHED)));
+        Text.format(
+            "%d combination%s, %,d states; %s.",
+            combinations,
+            combinations == 1 ? "" : "s",
+            matrix.states(),
+            unreached == 0
+                ? "all reachable"
+                : "%s unreachable (shown as %s)".formatted(unreached, UNREACHED)));
     boolean right = matrix.cells().stream().allMatch(cell -> cell.complaints().isEmpty());
     if (right && unreached < combinations) {
       lines.add(

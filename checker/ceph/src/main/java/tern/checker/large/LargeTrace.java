@@ -132,7 +132,8 @@ public final class LargeTrace {
   /// Draws a sequence diagram, limited to the nodes that act and the directories that change.
   public String diagram(Endings.Repairs repairs, Paper paper) {
     if (events.size() > LONGEST_STORY) {
-      return Text.format("%s: %,d steps are too many for a diagram.\n", breach.name(), events.size());
+      return Text.format(
+          "%s: %,d steps are too many for a diagram.\n", breach.name(), events.size());
     }
     var steps = new ArrayList<Step<Cluster, Event>>();
     shows(model, events, steps::add);

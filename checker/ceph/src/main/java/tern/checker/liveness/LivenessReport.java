@@ -130,10 +130,13 @@ public record LivenessReport(
     }
     var parts = new ArrayList<String>();
     parts.add(
-        Text.format("The cluster can come to rest from %,d of %,d states", rest.can(), liveness.states()));
+        Text.format(
+            "The cluster can come to rest from %,d of %,d states", rest.can(), liveness.states()));
     if (rest.failed() > 0) {
       parts.add(
-          Text.format("in %,d a rank has aborted, and %,d lead only to an abort", rest.failed(), rest.doomed()));
+          Text.format(
+              "in %,d a rank has aborted, and %,d lead only to an abort",
+              rest.failed(), rest.doomed()));
     }
     if (rest.stuck() > 0) {
       parts.add(Text.format("from %,d it cannot", rest.stuck()));
@@ -144,14 +147,16 @@ public record LivenessReport(
   private static String waiting(Rest<Cluster, Event> rest) {
     return rest.waiting() == 0
         ? ""
-        : Text.format("; in %,d states that count as rest, a rank has failed permanently", rest.waiting());
+        : Text.format(
+            "; in %,d states that count as rest, a rank has failed permanently", rest.waiting());
   }
 
   private static String sentence(Ends<Cluster, Event> ends) {
     var dead =
         ends.failed() == 0
             ? ""
-            : Text.format("In %,d states one is still in progress after a rank has aborted. ", ends.failed());
+            : Text.format(
+                "In %,d states one is still in progress after a rank has aborted. ", ends.failed());
     return dead
         + ends.lasso()
             .map(LivenessReport::sentence)

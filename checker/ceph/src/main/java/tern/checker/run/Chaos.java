@@ -124,7 +124,8 @@ final class Chaos {
     fleet.sleep(millis);
     return exports.isEmpty()
         ? "with nothing to export"
-        : Text.format("%.0f ms into the export of %s", millis, exports.map(Rules.Wish::dir).mkString(", "));
+        : Text.format(
+            "%.0f ms into the export of %s", millis, exports.map(Rules.Wish::dir).mkString(", "));
   }
 
   private String anyRank() {
@@ -172,7 +173,9 @@ final class Chaos {
       throw e;
     }
     out.accept(
-        Text.format("%s; recovered after %.1f s, %s", description, (System.nanoTime() - start) / 1e9, owner(plan.first())));
+        Text.format(
+            "%s; recovered after %.1f s, %s",
+            description, (System.nanoTime() - start) / 1e9, owner(plan.first())));
   }
 
   private void pause() {

@@ -103,12 +103,13 @@ public final class Outcome {
     var early = failure.or(() -> tooSlow.map(_ -> "the run ended early"));
     rows.put(
         "files",
-        Text.format("%,d writes acknowledged; %s; %s", 
-                load.writes(),
-                early.isEmpty() ? Text.format("%,d files read back", load.size()) : "not read back",
-                wrong.isEmpty()
-                    ? "none wrong"
-                    : Text.format("%,d WRONG: %s", wrong.size(), wrong.getFirst())));
+        Text.format(
+            "%,d writes acknowledged; %s; %s",
+            load.writes(),
+            early.isEmpty() ? Text.format("%,d files read back", load.size()) : "not read back",
+            wrong.isEmpty()
+                ? "none wrong"
+                : Text.format("%,d WRONG: %s", wrong.size(), wrong.getFirst())));
     rows.put("owners", early.map(why -> "unknown: " + why).orElse(owners));
     rows.put(
         "replay",
@@ -116,11 +117,15 @@ public final class Outcome {
             .divergence()
             .map(where -> "DIVERGES " + where)
             .orElse(
-                Text.format("%,d steps, all allowed by the kernel; %,d process states match the model", replay.events().size(), replay.compared())));
+                Text.format(
+                    "%,d steps, all allowed by the kernel; %,d process states match the model",
+                    replay.events().size(), replay.compared())));
     if (replay.treeChanges() + replay.unsent() > 0) {
       rows.put(
           "not in spec",
-          Text.format("directory tree changes: %,d; messages to clients lost in a kill: %,d", replay.treeChanges(), replay.unsent()));
+          Text.format(
+              "directory tree changes: %,d; messages to clients lost in a kill: %,d",
+              replay.treeChanges(), replay.unsent()));
     }
     rows.put(
         "invariants",
@@ -131,10 +136,11 @@ public final class Outcome {
     if (!millis.isEmpty()) {
       rows.put(
           "frozen",
-          Text.format("per migration: median %.1f ms, 90 %% within %.1f ms, longest %.1f ms", 
-                  millis.get(millis.size() / 2),
-                  millis.get((millis.size() * 9 - 1) / 10),
-                  millis.getLast()));
+          Text.format(
+              "per migration: median %.1f ms, 90 %% within %.1f ms, longest %.1f ms",
+              millis.get(millis.size() / 2),
+              millis.get((millis.size() * 9 - 1) / 10),
+              millis.getLast()));
     }
     if (!freezes.phases().isEmpty()) {
       rows.put(

@@ -26,6 +26,7 @@ public record Picture(List<Box> ranks, long rate) {
 
   @Override
   public String toString() {
-    return Text.format("%,6d writes/s | %s", rate, ranks.stream().map(Box::toString).collect(joining(" | ")));
+    return Text.format(
+        "%,6d writes/s | %s", rate, ranks.stream().map(Box::toString).collect(joining(" | ")));
   }
 }

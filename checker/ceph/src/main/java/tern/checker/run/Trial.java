@@ -84,13 +84,14 @@ public final class Trial {
   Optional<String> run(Consumer<Chaos> script) throws IOException {
     var shape = plan.setup().shape();
     out.accept(
-        Text.format("ranks: %d, clients: %d, writers: %d, files in %s: %,d, random seed: %d", 
-                shape.ranks(),
-                shape.clients().size(),
-                Load.WRITERS,
-                plan.first(),
-                plan.files(),
-                plan.seed()));
+        Text.format(
+            "ranks: %d, clients: %d, writers: %d, files in %s: %,d, random seed: %d",
+            shape.ranks(),
+            shape.clients().size(),
+            Load.WRITERS,
+            plan.first(),
+            plan.files(),
+            plan.seed()));
     plan.setup().names().forEach(fleet::start);
     fleet.whileWaiting(this::proceed);
     try {

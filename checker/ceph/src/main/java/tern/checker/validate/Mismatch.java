@@ -38,8 +38,7 @@ public record Mismatch(
 
   /// Returns a copy that gives a correction of the model as its reason.
   Mismatch causedBy(Attribution cause) {
-    return new Mismatch(
-        line, step, cause.toString(), allowed, differences, cause.correction());
+    return new Mismatch(line, step, cause.toString(), allowed, differences, cause.correction());
   }
 
   /// Explains why the kernel does not allow a line.

@@ -60,7 +60,9 @@ public record Validation(
     int checked = validator.checkedSteps();
     if (checked < validator.steps()) {
       lines.add(
-          Text.format("  only %,d of them %s checked, because the others have neither an action nor a state", checked, checked == 1 ? "was" : "were"));
+          Text.format(
+              "  only %,d of them %s checked, because the others have neither an action nor a state",
+              checked, checked == 1 ? "was" : "were"));
     }
     if (validator.fewestSteps() < checked) {
       lines.add(

@@ -112,7 +112,9 @@ public final class Validator {
     if (mode == Mode.SPEC && steps == SpecValidator.MOST_STEPS) {
       throw refusal(
           line.line(),
-          Text.format("TLC validates at most %,d steps, but the log has more; add --kernel-only", SpecValidator.MOST_STEPS));
+          Text.format(
+              "TLC validates at most %,d steps, but the log has more; add --kernel-only",
+              SpecValidator.MOST_STEPS));
     }
   }
 
@@ -187,7 +189,9 @@ public final class Validator {
       if (distinct.size() > MOST_CANDIDATES) {
         throw refusal(
             line,
-            Text.format("the trace is too ambiguous: more than %,d states match it up to this line; log the actions, their parameters, or more of the state", MOST_CANDIDATES));
+            Text.format(
+                "the trace is too ambiguous: more than %,d states match it up to this line; log the actions, their parameters, or more of the state",
+                MOST_CANDIDATES));
       }
     }
     candidates = List.copyOf(distinct.values());

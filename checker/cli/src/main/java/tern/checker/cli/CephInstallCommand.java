@@ -69,6 +69,7 @@ final class CephInstallCommand extends Subcommand {
 
   static String bar(double done) {
     int filled = Math.clamp((long) (done * BAR_WIDTH), 0, BAR_WIDTH);
-    return Text.format("[%s%s] %3.0f%%", "#".repeat(filled), " ".repeat(BAR_WIDTH - filled), 100 * done);
+    return Text.format(
+        "[%s%s] %3.0f%%", "#".repeat(filled), " ".repeat(BAR_WIDTH - filled), 100 * done);
   }
 }

@@ -129,12 +129,13 @@ final class ExploreCommand extends BindingCommand {
     var size = binding.expectedSize();
     if (size.isPresent() && !json && formats.printsDiagram()) {
       print(
-          Text.format("Expected for %s %s: %,d states, %,d transitions, depth %d", 
-                  binding.name(),
-                  binding.protocol(),
-                  size.get().states(),
-                  size.get().transitions(),
-                  size.get().depth()));
+          Text.format(
+              "Expected for %s %s: %,d states, %,d transitions, depth %d",
+              binding.name(),
+              binding.protocol(),
+              size.get().states(),
+              size.get().transitions(),
+              size.get().depth()));
     }
     long begin = System.nanoTime();
     var graph =
@@ -161,7 +162,9 @@ final class ExploreCommand extends BindingCommand {
     if (requireComplete && holds && stop.isPresent()) {
       out().flush();
       throw new UserError(
-          Text.format("--require-complete: the search was stopped by %s after %,d states", limits.limitName(stop.get(), effectiveLimits), graph.extent().size()));
+          Text.format(
+              "--require-complete: the search was stopped by %s after %,d states",
+              limits.limitName(stop.get(), effectiveLimits), graph.extent().size()));
     }
     return holds;
   }

@@ -98,10 +98,11 @@ final class FindCommand extends BindingCommand {
       print(
           json
               ? result.toString()
-              : Text.format("not reachable in %s: searched all %,d states%s", 
-                      binding.title(),
-                      result.get("states").asLong(),
-                      bounded ? " up to its bound" : ""));
+              : Text.format(
+                  "not reachable in %s: searched all %,d states%s",
+                  binding.title(),
+                  result.get("states").asLong(),
+                  bounded ? " up to its bound" : ""));
       return false;
     }
     var view = found.get();

@@ -178,7 +178,8 @@ final class FuzzReport {
     lines.addFirst(violations.isEmpty() ? "Nothing found." : "");
     var found = violations.isEmpty() ? "" : ": " + Units.count(violations.size(), "violation");
     lines.add(
-        Text.format("%,d events in %s%s%s", events.getAsLong(), Units.count(walks, "walk"), more, found));
+        Text.format(
+            "%,d events in %s%s%s", events.getAsLong(), Units.count(walks, "walk"), more, found));
     lines.addAll(notes);
     command.print(command.json ? List.of(json.toString()) : lines);
     return !violations.isEmpty();

@@ -118,7 +118,8 @@ final class FuzzRun {
     campaign.notes().forEach(report.json.putArray("corpusNotes")::add);
     var notes = target.coverage(campaign, isDone(), report.json.put("corpus", campaign.corpus()));
     boolean found =
-        report.finish(campaign.walks(), Text.format(", %,d novel states", campaign.corpus()), notes);
+        report.finish(
+            campaign.walks(), Text.format(", %,d novel states", campaign.corpus()), notes);
     if (log != null) {
       OutputFile.write(log, target.log(campaign.longest(), log));
     }
@@ -221,9 +222,10 @@ final class FuzzRun {
   private void summarise(Found found, FuzzReport report) {
     var trace = Objects.requireNonNull(traces.get(found));
     var details =
-        Text.format("(%s), found at event %,d", 
-                found.shortest() ? "shortest" : "shrunk from " + found.hit().schedule().size(),
-                found.hit().events());
+        Text.format(
+            "(%s), found at event %,d",
+            found.shortest() ? "shortest" : "shrunk from " + found.hit().schedule().size(),
+            found.hit().events());
     if (situation.isEmpty() && found.cause().isEmpty() && !binding.protocol().isEmpty()) {
       details += "\n  no single repair removes it";
     }

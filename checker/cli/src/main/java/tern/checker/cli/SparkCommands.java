@@ -23,5 +23,10 @@ public interface SparkCommands {
   ///   continues
   /// @param limits the limits on states and time, which are tested after each level
   <S, E> StateGraph<S, E> explore(
-      String master, Binding<S, ?, E> binding, String directory, Limits limits, Progress progress, Consumer<String> notes);
+      String master,
+      Binding<S, ?, E> binding,
+      String directory,
+      Limits limits,
+      Progress progress,
+      Consumer<String> notes);
 }

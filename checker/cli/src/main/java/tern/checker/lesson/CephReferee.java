@@ -81,7 +81,9 @@ record CephReferee(Setup setup, Run run) implements Referee {
     var result = Search.find(run.setting(), run.last(), test, Search.LIMIT, (_, _) -> {});
     if (!result.found() && !result.complete()) {
       throw goal.error(
-          Text.format("not reached within %,d states, the limit of a search in the browser; choose smaller bounds with set, or start later with begin", Search.LIMIT));
+          Text.format(
+              "not reached within %,d states, the limit of a search in the browser; choose smaller bounds with set, or start later with begin",
+              Search.LIMIT));
     }
     return Optional.of(titles(result.path())).filter(_ -> result.found());
   }

@@ -52,7 +52,9 @@ final class ClassConformance {
     var result = compare(tlc, new Limits(binding.limits().states(), time, binding.limits().heap()));
     if (result.outcome() instanceof Outcome.Unfinished(int states)) {
       throw new UserError(
-          Text.format("%s: the comparison reached a limit after %,d equal states; %s, or raise the limit with --time", binding.name(), states, comparison.adviceOnLimit()));
+          Text.format(
+              "%s: the comparison reached a limit after %,d equal states; %s, or raise the limit with --time",
+              binding.name(), states, comparison.adviceOnLimit()));
     }
     boolean ownNames = comparison.comparesNames() && !(binding.system() instanceof SpecMapping);
     if (result.graphs() instanceof Outcome.Different(var mismatch, _)

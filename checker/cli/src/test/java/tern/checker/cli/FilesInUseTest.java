@@ -29,6 +29,7 @@ final class FilesInUseTest {
 
   @BeforeEach
   void copy() throws IOException {
+    directory = directory.toRealPath(); // a trace names its model by the real path
     model = Files.copy(MODEL, directory.resolve("my.cfg"));
   }
 

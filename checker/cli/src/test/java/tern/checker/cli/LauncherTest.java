@@ -329,8 +329,7 @@ final class LauncherTest {
       })
   void theLauncherFindsItsHomeHoweverItIsCalled(String call) throws Exception {
     script("jdk/bin/java", "printf '%s\\n' \"$@\" | grep tern.home");
-    assertEquals(
-        new Outcome(0, "-Dtern.home=" + home() + "\n", ""), shell(call + " version"));
+    assertEquals(new Outcome(0, "-Dtern.home=" + home() + "\n", ""), shell(call + " version"));
   }
 
   @ParameterizedTest

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,7 +69,6 @@ final class OlderTracesTest {
     "split-lock.ndjson, 12, split-lock",
     "empty-resolve.ndjson, 15, empty-resolve",
   })
-  @Tag("exhaustive")
   void aTraceStopsAtItsCorrection(String name, int step, String correction) throws IOException {
     for (var outcome :
         List.of(

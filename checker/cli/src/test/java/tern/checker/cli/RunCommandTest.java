@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -83,11 +81,7 @@ class RunCommandTest {
             .findFirst()
             .orElseThrow();
     assertEquals(1, outcome.status(), outcome::toString);
-    says(
-        outcome.out(),
-        "WRONG",
-        "all allowed by the kernel",
-        "invariants  all hold");
+    says(outcome.out(), "WRONG", "all allowed by the kernel", "invariants  all hold");
   }
 
   @Test

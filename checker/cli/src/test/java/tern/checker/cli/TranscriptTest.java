@@ -20,9 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// recorded text.
 ///
 /// A line that begins with `$ tern` is a command, and the lines after it are its output. Lines
-/// before the first command are a comment. `mvn test -Pexhaustive -Dtest=TranscriptTest -Drewrite=true` records
-/// the output again, for review as a diff. `TMP` stands for a temporary directory, `TRACES` for
-/// `checker/ceph/src/test/resources/traces`, and `FINDINGS` for `spec/findings`.
+/// before the first command are a comment. `mvn test -Pexhaustive -Dtest=TranscriptTest
+/// -Drewrite=true` records the output again, for review as a diff. `TMP` stands for a temporary
+/// directory, `TRACES` for `checker/ceph/src/test/resources/traces`, and `FINDINGS` for
+/// `spec/findings`.
 final class TranscriptTest {
   private static final Path HOME = Path.of(System.getProperty("tern.home", ".."));
   private static final Path TRANSCRIPTS =
@@ -51,7 +52,8 @@ final class TranscriptTest {
   private Stream<DynamicTest> transcripts(boolean slow) throws Exception {
     List<Path> files;
     try (Stream<Path> all = Files.list(TRANSCRIPTS)) {
-      files = all.filter(it -> SLOW.contains(it.getFileName().toString()) == slow).sorted().toList();
+      files =
+          all.filter(it -> SLOW.contains(it.getFileName().toString()) == slow).sorted().toList();
     }
     return files.stream()
         .map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> check(file)));

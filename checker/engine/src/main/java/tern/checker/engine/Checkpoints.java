@@ -171,7 +171,9 @@ public final class Checkpoints<N, M, E> {
   private void fail(String reason) {
     file.rollBack();
     warnings.accept(
-        Text.format("cannot write %s: %s; the last saved checkpoint has %,d states", file.path(), reason, states()));
+        Text.format(
+            "cannot write %s: %s; the last saved checkpoint has %,d states",
+            file.path(), reason, states()));
   }
 
   // Methods that other threads call.

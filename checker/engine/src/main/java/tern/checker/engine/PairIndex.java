@@ -89,7 +89,8 @@ final class PairIndex {
   /// be [cleared][#clear] before use.
   PairIndex larger() {
     if (segments.length == MAX_SEGMENTS) {
-      throw new TooLargeException(Text.format("a table of states is full at %,d entries", capacity));
+      throw new TooLargeException(
+          Text.format("a table of states is full at %,d entries", capacity));
     }
     if (segments[0].length < segmentLength) {
       return new PairIndex(segmentLength, new int[1][2 * segments[0].length]);

@@ -18,18 +18,19 @@ class CheckpointKillTest {
   @TempDir private Path directory = Path.of("");
 
   private static ProcessBuilder run(String limit, Path file, long waitAt) {
-    var builder = new ProcessBuilder(
-        "bash",
-        "-c",
-        limit + "exec \"$@\"",
-        "bash",
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-XX:-UsePerfData",
-        "-cp",
-        System.getProperty("java.class.path"),
-        CheckpointRun.class.getName(),
-        file.toString(),
-        String.valueOf(waitAt));
+    var builder =
+        new ProcessBuilder(
+            "bash",
+            "-c",
+            limit + "exec \"$@\"",
+            "bash",
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:-UsePerfData",
+            "-cp",
+            System.getProperty("java.class.path"),
+            CheckpointRun.class.getName(),
+            file.toString(),
+            String.valueOf(waitAt));
     // Java would announce these options on standard error.
     builder.environment().keySet().removeIf(it -> it.matches(".*JAVA.*_OPTIONS"));
     return builder;
@@ -68,7 +69,6 @@ class CheckpointKillTest {
   }
 
   @Test
-  @Tag("exhaustive")
   void aRunWithAFullDiskContinuesAndKeepsTheLastCheckpoint() throws Exception {
     var file = directory.resolve("checkpoint");
     var errors = directory.resolve("errors");

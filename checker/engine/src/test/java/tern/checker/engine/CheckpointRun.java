@@ -43,7 +43,6 @@ final class CheckpointRun {
             ? CheckpointFile.open(path)
             : CheckpointFile.create(path, new TreeMap<>());
     var checkpoints = new Checkpoints<>(file, TextEncoding.COUNTERS, interval, System.err::println);
-    return new Explorer(2)
-        .explore(SYSTEM, List.of(), Limits.NONE, progress, checkpoints);
+    return new Explorer(2).explore(SYSTEM, List.of(), Limits.NONE, progress, checkpoints);
   }
 }

@@ -4,13 +4,11 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that the engine depends only on the JDK, and not on Ceph's protocol.
 class DependenciesTest {
   @Test
-  @Tag("exhaustive")
   void theEngineKnowsNothingOfTheProtocolNorOfTheRestOfTheChecker() {
     var engine =
         new ClassFileImporter()

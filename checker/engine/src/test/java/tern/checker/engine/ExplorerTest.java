@@ -158,8 +158,7 @@ class ExplorerTest {
   /// The limit has passed when it is first tested, after the initial state, on any machine.
   @Test
   void aLimitOnTimeEndsIt() {
-    var graph =
-        explore(Counters.of(9, 50), 2, new Limits(1 << 28, Duration.ofNanos(1)), List.of());
+    var graph = explore(Counters.of(9, 50), 2, new Limits(1 << 28, Duration.ofNanos(1)), List.of());
     assertEquals(Optional.of(Stop.TIME), graph.stopped());
     assertFalse(graph.complete());
     assertTrue(graph.completeDepth() > 0);

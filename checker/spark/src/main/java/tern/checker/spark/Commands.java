@@ -25,7 +25,12 @@ public final class Commands implements SparkCommands {
 
   @Override
   public <S, E> StateGraph<S, E> explore(
-      String master, Binding<S, ?, E> binding, String directory, Limits limits, Progress progress, Consumer<String> notes) {
+      String master,
+      Binding<S, ?, E> binding,
+      String directory,
+      Limits limits,
+      Progress progress,
+      Consumer<String> notes) {
     if (binding instanceof ClassBinding own
         && own.symmetry()
         && own.system() instanceof ActorSystem) {

@@ -40,7 +40,9 @@ final class Identity {
       identity.put(VERSION, FORMAT + "-" + classes(Check.class, List.of()));
       identity.put("--set", own.set().toString());
       identity.put("--symmetry", own.symmetry() ? "on" : "off");
-      identity.put("the hash of the class files", classes(own.system().getClass(), own.classPath().entries()));
+      identity.put(
+          "the hash of the class files",
+          classes(own.system().getClass(), own.classPath().entries()));
     } else {
       ((CephBinding) binding)
           .config()

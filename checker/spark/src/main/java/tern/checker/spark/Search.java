@@ -60,7 +60,9 @@ final class Search<S, E> {
       session.run(this::addLevel);
       long states = last().counts().states();
       progress.show(() ->
-          Text.format("%s: %,d states, %,d of them at depth %d", name, states, last().sum(Level.Part::states), stored.levels().size() - 1));
+          Text.format(
+              "%s: %,d states, %,d of them at depth %d",
+              name, states, last().sum(Level.Part::states), stored.levels().size() - 1));
       if (states > limits.states() && limits.states() != Limits.NONE.states()) {
         stop = Stop.STATES;
       } else if (System.nanoTime() - begin > limits.time().toNanos()) {

@@ -93,7 +93,9 @@ final class VisitedSet {
     int slots = 2 * index.length;
     if (index.length == MAX_SLOTS) {
       throw new UserError(
-          Text.format("a partition has more than %,d states; start again with a larger spark.default.parallelism", size - 1));
+          Text.format(
+              "a partition has more than %,d states; start again with a larger spark.default.parallelism",
+              size - 1));
     }
     index = new long[0];
     index = new long[slots];

@@ -31,7 +31,9 @@ public record Search<S, E>(Optional<Path<S, E>> path, long states) {
       var path = graph.witness(0);
       if (path.isEmpty() && !graph.complete()) {
         throw new UserError(
-            Text.format("%s: the search reached a limit after %,d states without finding a matching state; use smaller bounds", name, graph.expanded()));
+            Text.format(
+                "%s: the search reached a limit after %,d states without finding a matching state; use smaller bounds",
+                name, graph.expanded()));
       }
       return new Search<>(path, graph.expanded());
     }
@@ -64,7 +66,9 @@ public record Search<S, E>(Optional<Path<S, E>> path, long states) {
   public static <S, E> StateGraph<S, E> requireComplete(String name, StateGraph<S, E> graph) {
     if (!graph.complete()) {
       throw new UserError(
-          Text.format("%s: the exploration reached a limit after %,d states; bound every counter and list, or raise the limit with --time", name, graph.expanded()));
+          Text.format(
+              "%s: the exploration reached a limit after %,d states; bound every counter and list, or raise the limit with --time",
+              name, graph.expanded()));
     }
     return graph;
   }

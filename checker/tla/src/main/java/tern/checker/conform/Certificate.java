@@ -55,7 +55,9 @@ public record Certificate(
   }
 
   String summary() {
-    return Text.format("the same state graph: %,d state%s, %,d step%s", states, states == 1 ? "" : "s", transitions, transitions == 1 ? "" : "s");
+    return Text.format(
+        "the same state graph: %,d state%s, %,d step%s",
+        states, states == 1 ? "" : "s", transitions, transitions == 1 ? "" : "s");
   }
 
   List<String> details() {

@@ -134,7 +134,9 @@ public final class SameGraph<S, E> {
           throw new AssertionError(result.text(sides) + save(result, comparison.properties, sides));
       default ->
           throw new IllegalStateException(
-              Text.format("%s fill the heap after %,d equal states: %s", sides, result.states(), comparison.adviceOnLimit()));
+              Text.format(
+                  "%s fill the heap after %,d equal states: %s",
+                  sides, result.states(), comparison.adviceOnLimit()));
     };
   }
 

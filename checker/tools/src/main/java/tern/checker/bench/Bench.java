@@ -145,7 +145,9 @@ public final class Bench {
         THREADS,
         at ->
             progress.accept(
-                Text.format("running TLC on %s: %,d states, %,d queued", workload, at.distinct(), at.queue())));
+                Text.format(
+                    "running TLC on %s: %,d states, %,d queued",
+                    workload, at.distinct(), at.queue())));
   }
 
   private Config config(Workload workload) {
@@ -160,7 +162,9 @@ public final class Bench {
   private static void requireEqual(Sample tlc, Sample kernel) {
     if (tlc.states() != kernel.states() || tlc.transitions() != kernel.transitions()) {
       throw new UserError(
-          Text.format("TLC finds %,d states and %,d transitions, but the explorer finds %,d and %,d", tlc.states(), tlc.transitions(), kernel.states(), kernel.transitions()));
+          Text.format(
+              "TLC finds %,d states and %,d transitions, but the explorer finds %,d and %,d",
+              tlc.states(), tlc.transitions(), kernel.states(), kernel.transitions()));
     }
   }
 }

@@ -42,7 +42,9 @@ public final class CommitBench {
   record Search(String what, long states, double seconds, double bytesPerState) {
     @Override
     public String toString() {
-      return Text.format("%-49s %6.2f s %,11.0f states/s %5.0f bytes a state", what, seconds, states / seconds, bytesPerState);
+      return Text.format(
+          "%-49s %6.2f s %,11.0f states/s %5.0f bytes a state",
+          what, seconds, states / seconds, bytesPerState);
     }
   }
 
@@ -81,10 +83,13 @@ public final class CommitBench {
     var plain = search("HashMap", small, commit, CommitBench::plainSearch);
     if (check.states != plain.states) {
       throw new UserError(
-          Text.format("Check finds %,d states, but the plain search %,d", check.states, plain.states));
+          Text.format(
+              "Check finds %,d states, but the plain search %,d", check.states, plain.states));
     }
     print.accept(
-        Text.format("On %,d states, Check runs at %.2f times the rate of a plain search with a HashMap.", check.states, plain.seconds / check.seconds));
+        Text.format(
+            "On %,d states, Check runs at %.2f times the rate of a plain search with a HashMap.",
+            check.states, plain.seconds / check.seconds));
     return List.of(check, plain);
   }
 
@@ -158,7 +163,9 @@ public final class CommitBench {
     var whole = simulator.run(WARM_UP + EVENTS);
     figures.add(figure("TLC -simulate", whole.commits(), whole.seconds() - start.seconds()));
     print.accept(
-        Text.format("With %d managers, guided fuzzing runs at %.2f times the rate of TLC's simulator.", FUZZED, figures.getLast().seconds() / guided.seconds()));
+        Text.format(
+            "With %d managers, guided fuzzing runs at %.2f times the rate of TLC's simulator.",
+            FUZZED, figures.getLast().seconds() / guided.seconds()));
     return figures;
   }
 

@@ -54,6 +54,8 @@ record Machine(
 
   @Override
   public String toString() {
-    return Text.format("%d cores (%s), %.0f GB RAM, %.0f ns memory latency, Java %s, %s, initial load %.1f", cores, processor, memory / 1e9, latency, java, system, load);
+    return Text.format(
+        "%d cores (%s), %.0f GB RAM, %.0f ns memory latency, Java %s, %s, initial load %.1f",
+        cores, processor, memory / 1e9, latency, java, system, load);
   }
 }

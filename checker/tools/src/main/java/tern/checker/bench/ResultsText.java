@@ -61,13 +61,24 @@ public final class ResultsText {
     var large = results.large();
     var huge = results.huge().sample();
     return List.of(
-        Text.format("With two threads each, the explorer visits %.0f times as many distinct states per second as TLC.", results.both().ratio()),
-        Text.format("Two threads are %.2f times as fast as one; two single-threaded processes together are %.2f times as fast as one.", 
-                large.kernel().speedup(), large.rateTogether() / large.kernel().one().rate()),
-        Text.format("The visited set, its index and the paths take %.1f bytes per state at %,d states.", large.kernel().two().bytesPerState(), large.kernel().two().states()),
-        Text.format("Exploring %,d states peaks at %.1f GB of memory; the visited set, its index and the paths take %.1f bytes per state.", huge.states(), huge.peakBytes() / 1e9, huge.bytesPerState()),
-        Text.format("Comparing spec and kernel state by state runs at %.2f times the rate of TLC alone.", results.comparison().ratio()),
-        Text.format("A small model takes %.1f s, including JVM start-up.", results.small().sample().wall()));
+        Text.format(
+            "With two threads each, the explorer visits %.0f times as many distinct states per second as TLC.",
+            results.both().ratio()),
+        Text.format(
+            "Two threads are %.2f times as fast as one; two single-threaded processes together are %.2f times as fast as one.",
+            large.kernel().speedup(), large.rateTogether() / large.kernel().one().rate()),
+        Text.format(
+            "The visited set, its index and the paths take %.1f bytes per state at %,d states.",
+            large.kernel().two().bytesPerState(), large.kernel().two().states()),
+        Text.format(
+            "Exploring %,d states peaks at %.1f GB of memory; the visited set, its index and the paths take %.1f bytes per state.",
+            huge.states(), huge.peakBytes() / 1e9, huge.bytesPerState()),
+        Text.format(
+            "Comparing spec and kernel state by state runs at %.2f times the rate of TLC alone.",
+            results.comparison().ratio()),
+        Text.format(
+            "A small model takes %.1f s, including JVM start-up.",
+            results.small().sample().wall()));
   }
 
   private static List<String> ladder(Results.Ladder ladder) {
@@ -86,7 +97,9 @@ public final class ResultsText {
     lines.add("Growth with one bound, on the model " + ladder.workload());
     lines.addAll(table.lines());
     lines.add(
-        Text.format("Each increment multiplies the states by %.1f; %s=%d would have about %,.0f states.", ladder.growth().factor(), ladder.rung(), ladder.next(), ladder.forecast()));
+        Text.format(
+            "Each increment multiplies the states by %.1f; %s=%d would have about %,.0f states.",
+            ladder.growth().factor(), ladder.rung(), ladder.next(), ladder.forecast()));
     return lines;
   }
 

@@ -23,7 +23,9 @@ final class Coverages {
           (protocol, model) ->
               (states, waiting, _, depth) ->
                   progress.show(() ->
-                      Text.format("%s %s: %,d states, %,d queued, depth %d", model, protocol, states, waiting, depth)));
+                      Text.format(
+                          "%s %s: %,d states, %,d queued, depth %d",
+                          model, protocol, states, waiting, depth)));
     }
   }
 

@@ -45,7 +45,8 @@ final class CountsTest {
                 Invariants.mustHold().count(property -> property.kind() == Property.Kind.INV)),
         "%d models".formatted(MANIFEST.models().size()),
         "%d small models".formatted(models(Size.DEFAULT).count()),
-        Text.format("%d models of up to %,d states", MANIFEST.models().size() - large, states(Size.ALL)),
+        Text.format(
+            "%d models of up to %,d states", MANIFEST.models().size() - large, states(Size.ALL)),
         "%d models, of up to %d million states,".formatted(large, states(Size.LARGE) / 1_000_000),
         "%d findings come from large models".formatted(findings(CountsTest::isInALargeModel)),
         "%d of them happen on unmodified daemons of Nautilus, %d on Pacific and %d on Reef"

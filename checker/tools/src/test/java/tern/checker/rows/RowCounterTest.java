@@ -38,7 +38,6 @@ final class RowCounterTest {
   }
 
   @Test
-  @Tag("exhaustive")
   void aFailureCoversEveryImportPhase() {
     var rows = rowsOf(MODEL);
     for (var phase : List.of("discovered", "prepping", "prepped", "logging-start", "acking")) {

@@ -46,7 +46,8 @@ final class CommandsTest {
     } finally {
       process.destroyForcibly();
     }
-    var lines = Files.readAllLines(output).stream().filter(it -> !it.contains("Picked up ")).toList();
+    var lines =
+        Files.readAllLines(output).stream().filter(it -> !it.contains("Picked up ")).toList();
     assertEquals(2, process.exitValue(), lines::toString);
     assertEquals(1, lines.size(), lines::toString);
     assertTrue(lines.getFirst().startsWith("tern: " + model + ":1:"), lines::toString);

@@ -19,9 +19,9 @@ import tern.kernel.recovery.SnapTable;
 
 /// A change to the model after a release, made because real Ceph behaves differently.
 ///
-/// The kernel does not keep the earlier behaviour. The corrections of revision 1 recognise the steps
-/// of an older trace that they forbid or change. A later correction overrides no method: Tern lists
-/// it whenever a trace that predates it fails.
+/// The kernel does not keep the earlier behaviour. The corrections of revision 1 recognise the
+/// steps of an older trace that they forbid or change. A later correction overrides no method: Tern
+/// lists it whenever a trace that predates it fails.
 public enum Correction {
   NEWEST_MAP(
       1,

@@ -89,9 +89,9 @@ public final class Corrections {
   public Optional<Attribution> explain(String title) {
     var wanted = title.replace(" ", "");
     return disabled(
-        last,
-        events(new Call(wanted.substring(0, (wanted + "(").indexOf('('))))
-            .filter(it -> title(it).replace(" ", "").equals(wanted)))
+            last,
+            events(new Call(wanted.substring(0, (wanted + "(").indexOf('('))))
+                .filter(it -> title(it).replace(" ", "").equals(wanted)))
         .or(() -> listed(RECOGNISED, title + " is not enabled"));
   }
 
@@ -118,7 +118,7 @@ public final class Corrections {
     var effects = Vector.ofAll(differences.apply(state)).map(Corrections::path);
     boolean known = call != null && (events.size() == 1 || effects.isEmpty());
     return disabled(
-        state, events.filter(it -> known || effects.exists(path -> path.startsWith(place(it)))))
+            state, events.filter(it -> known || effects.exists(path -> path.startsWith(place(it)))))
         .or(() -> listed(RECOGNISED, (call == null ? "the step" : call) + " is not allowed"));
   }
 
@@ -141,7 +141,11 @@ public final class Corrections {
   ///
   /// @param failure the difference, as the beginning of a sentence
   Optional<Attribution> explainEnding(String failure) {
-    return changes.headOption().map(it -> it.causing(failure)).toJavaOptional().or(() -> listed(RECOGNISED, failure));
+    return changes
+        .headOption()
+        .map(it -> it.causing(failure))
+        .toJavaOptional()
+        .or(() -> listed(RECOGNISED, failure));
   }
 
   /// Explains why a trace whose steps are all possible does not come to rest in its last state.
@@ -168,7 +172,9 @@ public final class Corrections {
         later
             .filter(it -> it.changes(model, before, step.event(), step.next()))
             .map(it -> Tuple.of(it, new Attribution(it, title + " is changed")))
-            .appendAll(changes.map(it -> Tuple.of(it.correction, it.causing(title + " leads to another state"))));
+            .appendAll(
+                changes.map(
+                    it -> Tuple.of(it.correction, it.causing(title + " leads to another state"))));
     return paths.forAll(path -> causes.exists(it -> it._1.touches(path)))
         ? causes.find(it -> paths.exists(it._1::touches)).map(it -> it._2).toJavaOptional()
         : Optional.empty();

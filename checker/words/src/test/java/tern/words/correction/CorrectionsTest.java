@@ -18,7 +18,12 @@ import tern.tla.trace.TraceHead;
 final class CorrectionsTest {
   private static final Model MODEL =
       Model.of(
-          Shape.plain(2, TreeMap.of(Dir.ROOT, Dir.NONE), TreeMap.of(Dir.ROOT, Rank.ROOT), TreeMap.empty(), TreeSet.empty()),
+          Shape.plain(
+              2,
+              TreeMap.of(Dir.ROOT, Dir.NONE),
+              TreeMap.of(Dir.ROOT, Rank.ROOT),
+              TreeMap.empty(),
+              TreeSet.empty()),
           Budget.NONE,
           TreeSet.empty());
 

@@ -167,11 +167,15 @@ final class CorpusReplay {
     long dropped = stale.stream().filter(feature -> !corpus.has(feature)).count();
     if (dropped > 0) {
       notes.add(
-          Text.format("Dropped %,d of %,d corpus entries, because their steps no longer lead to the same states.", dropped, dropped + kept));
+          Text.format(
+              "Dropped %,d of %,d corpus entries, because their steps no longer lead to the same states.",
+              dropped, dropped + kept));
     }
     if (!isDone()) {
       notes.add(
-          Text.format("The run ended with %,d of %,d corpus entries not yet replayed.", files.stream().mapToLong(Queue::size).sum(), queued));
+          Text.format(
+              "The run ended with %,d of %,d corpus entries not yet replayed.",
+              files.stream().mapToLong(Queue::size).sum(), queued));
     }
     return notes;
   }

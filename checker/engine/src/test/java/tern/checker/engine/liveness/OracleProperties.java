@@ -51,6 +51,11 @@ class OracleProperties {
     requireEveryOutcome("R");
   }
 
+  @Property(tries = 200, seed = "1", edgeCases = EdgeCasesMode.NONE)
+  void aSampleOfGraphsHasTheVerdictsOfTheOracle(@ForAll("withAssumptions") SmallGraph graph) {
+    compare(graph);
+  }
+
   private static void compare(SmallGraph graph) {
     var oracle = new Oracle(graph, SmallGraphs.STATES);
     for (var ends : graph.check().ends()) {

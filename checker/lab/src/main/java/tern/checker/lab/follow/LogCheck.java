@@ -161,7 +161,9 @@ public final class LogCheck {
   private String notCompared() {
     int omitted = recording.late.omitted;
     return NOT_COMPARED
-        + (omitted == 0 ? "" : Text.format("; also directories created amid exports (%,d)", omitted));
+        + (omitted == 0
+            ? ""
+            : Text.format("; also directories created amid exports (%,d)", omitted));
   }
 
   /// Returns the words for a check that an assertion has ended, or else an empty string.
@@ -216,7 +218,9 @@ public final class LogCheck {
       lines.add(UNKNOWN_RELEASE + ".");
     }
     lines.add(
-        Text.format("%,d steps, of which the logs show %,d and imply the others; %d kinds of event confirmed.", run.taken().size(), run.taken().count(Taken::shown), confirmed().size()));
+        Text.format(
+            "%,d steps, of which the logs show %,d and imply the others; %d kinds of event confirmed.",
+            run.taken().size(), run.taken().count(Taken::shown), confirmed().size()));
     lines.add("Not compared: " + notCompared() + ".");
     return lines;
   }

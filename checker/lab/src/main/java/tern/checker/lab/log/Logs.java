@@ -138,7 +138,9 @@ public final class Logs implements AutoCloseable {
       maps.forEach((epoch, time) -> known.putIfAbsent(epoch, time + log.shift));
       if (log.shift != 0) {
         log.notes.add(
-            Text.format("%s seems to be in another time zone; its times are shifted by %+d minutes", log.name(), log.shift / MINUTE));
+            Text.format(
+                "%s seems to be in another time zone; its times are shifted by %+d minutes",
+                log.name(), log.shift / MINUTE));
       }
     });
   }
