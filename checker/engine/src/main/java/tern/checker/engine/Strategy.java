@@ -6,7 +6,8 @@ import java.util.Locale;
 public enum Strategy {
   /// The strategy that starts most walks from a saved state that gave new coverage. It schedules
   /// steps by random priorities. If a step causes a fatal failure, the fuzzer undoes it and tries
-  /// another.
+  /// another. In a system of several nodes that comes to rest, half of a long run instead keeps
+  /// chosen steps pending through several faults.
   GUIDED,
   /// The strategy that starts a walk by replaying the steps to a state that gave new coverage. It
   /// therefore need not copy states. It schedules steps by random priorities. In half of the

@@ -79,6 +79,11 @@ public interface Subject {
     return 0;
   }
 
+  /// Returns the current value of each node, or an empty list if the values cannot be read.
+  default List<?> nodes() {
+    return List.of();
+  }
+
   /// Returns a snapshot of the current state, or null if states cannot be copied. Snapshots of
   /// equal states are equal.
   @Nullable Object save();

@@ -385,6 +385,14 @@ public final class Walker<S, N, M, E> implements Subject {
   }
 
   @Override
+  public List<N> nodes() {
+    var cache = shared.tables.cache;
+    return IntStream.range(0, hasBegun() ? cache.nodeCount() : 0)
+        .mapToObj(node -> cache.value(node, at.cells[node]))
+        .toList();
+  }
+
+  @Override
   public Object save() {
     return at;
   }

@@ -86,7 +86,7 @@ public final class Campaign {
       subject.requireUnchanged();
     } catch (OutOfMemoryError e) {
       reserve = null;
-      fuzzers.forEach(fuzzer -> fuzzer.corpus.clear());
+      fuzzers.forEach(Fuzzer::clear);
       replay.clear();
       subject.tidy();
       var unused = handOver(enough);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
@@ -23,6 +24,10 @@ final class Fuzzer {
   private static final int GROWTH = 32;
 
   private static final int LEAST_STEPS = 20;
+
+  /// The number of events after which a [StallSearch] gets every second one. Ordinary walks find
+  /// shallow bugs sooner.
+  private static final int SHALLOW = 20_000;
 
   private final Subject subject;
   private final Plan plan;
@@ -53,6 +58,12 @@ final class Fuzzer {
 
   /// The part of `events` that calm phases have taken.
   private long calmEvents;
+
+  /// The search for deep bugs. Null until a guided walk has shown a system of several nodes.
+  private @Nullable StallSearch stalls;
+
+  /// The part of `events` that `stalls` has taken.
+  private long stallEvents;
 
   /// The maximum length of the current walk.
   private int limit;
@@ -91,8 +102,14 @@ final class Fuzzer {
 
   private void walk() {
     walks++;
-    scheduler.begin();
     limit = plan.steps();
+    if (stalls != null && stalls.applies() && 2 * stallEvents < events - SHALLOW) {
+      long before = events;
+      stalls.walk();
+      stallEvents += Math.max(1, events - before);
+      return;
+    }
+    scheduler.begin();
     if (guided && subject.hasTimers()) {
       limit =
           (int) Math.min(limit, Math.max(LEAST_STEPS, limit * Math.min(walks, GROWTH) / GROWTH));
@@ -112,6 +129,20 @@ final class Fuzzer {
       longest = trail.length > longest.length ? trail : longest;
     }
     endInCalm();
+    if (stalls == null && strategy == Strategy.GUIDED && subject.nodes().size() > 1) {
+      stalls = new StallSearch(this, subject, plan.threads(), random);
+    }
+  }
+
+  /// Frees the saved states.
+  void clear() {
+    corpus.clear();
+    stalls = null;
+  }
+
+  /// Returns the current state, for [#resume].
+  Corpus.Entry position() {
+    return new Corpus.Entry(0, trail, subject.save());
   }
 
   /// Runs the calm phase, if there is one, unless such phases have had their share of the events.
@@ -123,7 +154,8 @@ final class Fuzzer {
     }
   }
 
-  private boolean goesOn() {
+  /// Whether a step is enabled, and the limits allow it.
+  boolean goesOn() {
     return events < share && trail.length < limit && subject.steps() > 0;
   }
 
@@ -139,7 +171,7 @@ final class Fuzzer {
   /// Puts the system under test into the state of a corpus entry. Restores the entry's snapshot if
   /// it is still valid, and otherwise replays the entry's steps. Replayed steps do not count
   /// towards the step limit, so that a run does not depend on which snapshots fit in the heap.
-  private void resume(Corpus.Entry entry) {
+  void resume(Corpus.Entry entry) {
     trail = entry.trail;
     if (entry.state != null && subject.restore(entry.state)) {
       return;
@@ -204,7 +236,8 @@ final class Fuzzer {
     return false;
   }
 
-  private void take(int step) {
+  /// Takes a step, and records its violations and its coverage.
+  void take(int step) {
     var choice = subject.choice(step);
     var before = subject.violated();
     trail = new Trail(trail, choice.name());

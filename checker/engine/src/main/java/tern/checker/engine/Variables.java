@@ -1,0 +1,71 @@
+package tern.checker.engine;
+
+import java.lang.reflect.Field;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the nodes of a system as variables, as TLA+ would: a variable is one record component
+/// across all nodes, such as the logs of all servers. Variables and values are numbered in the
+/// order of their first occurrence, so the hashes are the same in every JVM. Not thread-safe.
+@Internal
+public final class Variables {
+  /// The deepest nesting of records that is split. A linked list must not add variables forever.
+  private static final int DEPTH = 5;
+
+  private static final int CACHED_NODES = 10_000;
+
+  /// A component of the record that the variable `parent` holds.
+  private record Component(int parent, String name) {}
+
+  private final Map<Component, Integer> variables = new HashMap<>();
+  private final Map<@Nullable Object, Integer> values = new HashMap<>();
+  private final Map<Field, FieldReader> readers = new HashMap<>();
+
+  /// The numbers of the variables and values of recent node values, in pairs.
+  private final IdentityHashMap<Object, int[]> cache = new IdentityHashMap<>();
+
+  /// Returns a hash of each variable that ignores the order of the nodes; 0 if no node has it.
+  public long[] hashes(List<?> nodes) {
+    if (cache.size() > CACHED_NODES) {
+      cache.clear();
+    }
+    var all = nodes.stream().map(it -> cache.computeIfAbsent(it, this::pairs)).toList();
+    var hashes = new long[variables.size() + 1];
+    for (var pairs : all) {
+      for (int i = 0; i < pairs.length; i += 2) {
+        hashes[pairs[i]] += Subject.mix(Subject.mix(0, pairs[i + 1]), pairs[i]);
+      }
+    }
+    return hashes;
+  }
+
+  /// Returns the number of distinct values that have been read.
+  public int size() {
+    return values.size();
+  }
+
+  private int[] pairs(Object node) {
+    var pairs = IntStream.builder();
+    split(0, node, DEPTH, pairs);
+    return pairs.build().toArray();
+  }
+
+  private void split(int variable, @Nullable Object value, int depth, IntStream.Builder pairs) {
+    if (value == null
+        || depth == 0
+        || !ValueType.of(value).isPlainRecord()
+        || ValueType.of(value).fields().isEmpty()) {
+      pairs.add(variable).add(values.computeIfAbsent(value, unused -> values.size()));
+      return;
+    }
+    for (var field : ValueType.of(value).fields()) {
+      var component = new Component(variable, field.getName());
+      int inner = variables.computeIfAbsent(component, unused -> variables.size() + 1);
+      split(inner, readers.computeIfAbsent(field, FieldReader::of).read(value), depth - 1, pairs);
+    }
+  }
+}

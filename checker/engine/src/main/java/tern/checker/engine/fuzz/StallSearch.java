@@ -1,0 +1,183 @@
+package tern.checker.engine.fuzz;
+
+import static tern.checker.engine.Subject.mix;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import tern.checker.engine.Move;
+import tern.checker.engine.Subject;
+import tern.checker.engine.Subject.Choice;
+
+/// The part of guided fuzzing that seeks deep bugs, in which a step stays pending through several
+/// faults. It searches the *resting states*: those in which every fair step is stalled.
+///
+/// A walk resumes a resting state, takes a few optional steps or ends stalls, and runs the fair
+/// steps in a fixed order until the system rests again. It then goes back to one of those steps,
+/// and stalls it instead. A saved state keeps its stalls, unlike the priorities of a [Scheduler].
+final class StallSearch {
+  /// The number of states and values, over all threads, at which the search starts afresh.
+  private static final int CAPACITY = 400_000;
+
+  /// Holds back a step or, if `wide`, all messages from its sender to its receiver. Steps are
+  /// compared by name, because their keys change when the subject frees its caches.
+  record Stall(Choice step, boolean wide) {
+    boolean holds(Choice other) {
+      return other.node() == step.node()
+          && other.from() == step.from()
+          && ((wide && step.from() != Choice.NO_SENDER) || other.name().equals(step.name()));
+    }
+  }
+
+  /// A state with its stalls.
+  ///
+  /// @param spent a hash of the budget that the steps to the state have used
+  /// @param optional the number of those steps that are not fair
+  record Point(Corpus.Entry position, long spent, int optional, List<Stall> stalls) {
+    Point with(List<Stall> others) {
+      return new Point(position, spent, optional, others);
+    }
+
+    List<String> stalledActions() {
+      return stalls.stream().map(it -> it.step.action()).distinct().sorted().toList();
+    }
+  }
+
+  /// A fair step, and the state in which it was taken.
+  private record Taken(Point before, Choice step) {}
+
+  private final Fuzzer fuzzer;
+  private final Subject subject;
+  private final SplittableRandom random;
+  private final int capacity;
+  private final Point start = new Point(new Corpus.Entry(0, Trail.START, null), 0, 0, List.of());
+  private RestingStates resting;
+  private Point at = start;
+
+  /// A number that rises when the system comes to rest, and falls when a walk reaches its limit.
+  private long credit = 32;
+
+  StallSearch(Fuzzer fuzzer, Subject subject, int threads, SplittableRandom random) {
+    this.fuzzer = fuzzer;
+    this.subject = subject;
+    this.random = random;
+    this.capacity = CAPACITY / Math.min(threads, 8);
+    this.resting = new RestingStates(random);
+  }
+
+  /// Whether the system usually comes to rest. A fair timer without a budget prevents that.
+  boolean applies() {
+    return credit > 0;
+  }
+
+  void walk() {
+    if (resting.size() > capacity) {
+      resting = new RestingStates(random);
+    }
+    if (resting.isEmpty() || random.nextInt(100) == 0) {
+      resume(start);
+      if (fuzzer.goesOn()) {
+        take(random.nextInt(subject.steps()));
+      }
+    } else {
+      resume(resting.draw());
+      do {
+        disturb();
+      } while (random.nextBoolean());
+    }
+    var run = settle();
+    for (int i = 0; i < 2 && !run.isEmpty(); i++) {
+      stall(byAction(run, Taken::step));
+      var rest = settle();
+      run = !rest.isEmpty() && random.nextBoolean() ? rest : run;
+    }
+  }
+
+  /// Takes an optional step or ends a stall, if there is either.
+  private void disturb() {
+    var optional = steps().filter(it -> !subject.choice(it).owed()).boxed().toList();
+    if (!at.stalls.isEmpty() && (optional.isEmpty() || random.nextInt(3) == 0)) {
+      var stalls = new ArrayList<>(at.stalls);
+      stalls.remove(random.nextInt(stalls.size()));
+      at = at.with(stalls);
+    } else if (!optional.isEmpty() && fuzzer.goesOn()) {
+      take(byAction(optional, subject::choice));
+    }
+  }
+
+  /// Undoes a step and stalls it, sometimes with all steps of its action, such as a broadcast.
+  private void stall(Taken taken) {
+    resume(taken.before);
+    var stalls = new ArrayList<>(at.stalls);
+    boolean all = random.nextInt(3) == 0;
+    steps()
+        .mapToObj(subject::choice)
+        .filter(it ->
+            all ? isDue(it) && it.action().equals(taken.step.action()) : it.equals(taken.step))
+        .forEach(it -> stalls.add(new Stall(it, random.nextInt(4) == 0)));
+    at = at.with(stalls);
+  }
+
+  /// Takes fair steps until all are stalled, saves that state, and returns the steps. A step that
+  /// fails fatally or changes nothing is undone.
+  private List<Taken> settle() {
+    var run = new ArrayList<Taken>();
+    for (int step = 0; step < subject.steps() && fuzzer.goesOn(); step++) {
+      if (isDue(subject.choice(step)) && !subject.stutters(step)) {
+        var taken = new Taken(at, subject.choice(step));
+        take(step);
+        if (subject.hasFailed() || Objects.equals(at.position.state, taken.before.position.state)) {
+          resume(taken.before);
+        } else {
+          run.add(taken);
+          step = -1;
+        }
+      }
+    }
+    if (fuzzer.goesOn()) {
+      resting.add(at, subject.nodes());
+      credit++;
+    } else if (subject.steps() > 0) {
+      credit--;
+    }
+    return run;
+  }
+
+  /// Takes a step, and drops the stalls that hold nothing back after it.
+  private void take(int index) {
+    var step = subject.choice(index);
+    fuzzer.take(index);
+    at =
+        new Point(
+            fuzzer.position(),
+            at.spent + (step.cost() == Move.FREE ? 0 : mix(mix(1, step.cost()), 0)),
+            at.optional + (step.owed() ? 0 : 1),
+            at.stalls.stream()
+                .filter(it -> steps().anyMatch(i -> it.holds(subject.choice(i))))
+                .toList());
+  }
+
+  private void resume(Point point) {
+    at = point;
+    fuzzer.resume(point.position);
+  }
+
+  private IntStream steps() {
+    return IntStream.range(0, subject.steps());
+  }
+
+  private boolean isDue(Choice step) {
+    return step.owed() && at.stalls.stream().noneMatch(it -> it.holds(step));
+  }
+
+  /// Draws an action first, so that one with many steps does not crowd out the others.
+  private <T> T byAction(List<T> all, Function<T, Choice> step) {
+    var actions = all.stream().map(step).map(Choice::action).distinct().toList();
+    var action = actions.get(random.nextInt(actions.size()));
+    var chosen = all.stream().filter(it -> step.apply(it).action().equals(action)).toList();
+    return chosen.get(random.nextInt(chosen.size()));
+  }
+}
