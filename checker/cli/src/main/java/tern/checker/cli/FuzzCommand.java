@@ -42,6 +42,7 @@ import tern.tla.trace.TraceHead;
       "  tern fuzz thrash --protocol sound --scale 3 --time 10m --corpus corpus",
       "  tern fuzz handover --protocol sound --network loss",
       "  tern fuzz --ranks 128 --directories 100000 --clients 1000",
+      "  tern fuzz --swarm --protocol sound --time 10m --output found",
       "  tern fuzz --findings",
     })
 final class FuzzCommand extends BindingCommand {
@@ -89,6 +90,13 @@ final class FuzzCommand extends BindingCommand {
               + " of MODEL. Exits with 1 if a bug is missed (default: off).")
   private boolean findings;
 
+  @Option(
+      names = "--swarm",
+      description =
+          "Instead of MODEL, fuzz models with random trees, settings and budgets, one after "
+              + "another. --set fixes a constant in all of them (default: off).")
+  private boolean swarm;
+
   @Mixin private GeneratedClusterOptions large = new GeneratedClusterOptions();
 
   @Mixin FuzzOptions options = new FuzzOptions();
@@ -101,11 +109,14 @@ final class FuzzCommand extends BindingCommand {
   boolean run() {
     Units.within("--scale", scale, 1, MAX_SCALE);
     if (spark.wanted()) {
-      refuse(it -> it.matches("--findings|--ranks|--replay"), "%s does not run on Spark");
+      refuse(it -> it.matches("--findings|--ranks|--replay|--swarm"), "%s does not run on Spark");
     }
     if (findings) {
       allowOnly("--findings", "--events --scheduler --json");
       return benchmark();
+    }
+    if (swarm) {
+      return !findsInSwarm();
     }
     OutputFile.checkAny(log);
     try {
@@ -134,6 +145,17 @@ final class FuzzCommand extends BindingCommand {
     var report = new TrialReport(trials);
     print(json ? List.of() : List.of(report.summary()));
     return report.found() == trials.size();
+  }
+
+  private boolean findsInSwarm() {
+    if (!words.isEmpty()) {
+      throw new UserError("--swarm draws its own models; remove " + words.getFirst());
+    }
+    allowOnly(
+        "--swarm",
+        "--protocol --repair --set --time --events --random-seed --threads --steps --scheduler --until --output --json");
+    var _ = options.output();
+    return new SwarmRun(models, this).run();
   }
 
   private boolean findsInCluster(Size size) {

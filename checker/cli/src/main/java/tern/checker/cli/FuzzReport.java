@@ -41,10 +41,15 @@ final class FuzzReport {
   ///
   /// @param events returns the number of steps taken so far
   FuzzReport(Binding<?, ?, ?> binding, Plan plan, FuzzCommand command, LongSupplier events) {
+    this(String.valueOf(binding.head().model()), binding, plan, command, events);
+  }
+
+  /// Begins a report that gives the model another name.
+  FuzzReport(
+      String model, Binding<?, ?, ?> binding, Plan plan, FuzzCommand command, LongSupplier events) {
     this.options = command.options;
     this.command = command;
     this.events = events;
-    var model = String.valueOf(binding.head().model());
     var title = model + binding.title().substring(binding.name().length());
     (command.json ? command.err() : command.out())
         .println(Plain.of("Fuzzing %s, --random-seed %s".formatted(title, plan.seed())));
