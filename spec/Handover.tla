@@ -5,8 +5,9 @@
 (* entries: the importer logs that it may own the subtree; the exporter    *)
 (* logs that it no longer owns it; the importer logs that it owns it.      *)
 (*                                                                         *)
-(* The state consists only of the durable journals. Handover refines       *)
-(* Ownership, which Handover.cfg checks, and Migration refines Handover.   *)
+(* The state consists only of the durable journals. README.md says on      *)
+(* which models TLC checks that Handover refines Ownership, and that the   *)
+(* repaired Migration refines Handover.                                    *)
 (***************************************************************************)
 CONSTANTS Dirs, Ranks
 
@@ -59,7 +60,8 @@ Next ==
         \/ LogImportFinish(q, S)
         \/ LogImportAbort(q, S)
 
-Spec == Init /\ [][Next]_journal
+(* As in module Ownership, the first disjunct only saves TLC time.         *)
+Spec == Init /\ [][UNCHANGED journal \/ Next]_journal
 
 ---------------------------------------------------------------------------
 (* At most one rank owns a dirfrag.                                        *)
@@ -71,8 +73,15 @@ SingleOwnerInv == \A d \in Dirs : \A p, q \in Owners(d) : p = q
 (* Without it: after a crash the owner of a directory is unknown.          *)
 SingleCandidateInv == \A d \in Dirs : Owners(d) = {} => \E q \in Ranks : Candidates(d) = {q}
 
+(* Every state that satisfies both invariants, reachable or not. From      *)
+(* these states, HandoverInductive.cfg checks that the two are inductive.  *)
+AnyState ==
+    /\ journal \in [Ranks -> [Dirs -> {"none", "ambiguous", "owned"}]]
+    /\ SingleOwnerInv /\ SingleCandidateInv
+
+(* The owner of each dirfrag. It is undefined if two journals tie.         *)
 Owner ==
-    [d \in Dirs |-> CHOOSE r \in Ranks : r \in IF Owners(d) # {} THEN Owners(d) ELSE Candidates(d)]
+    [d \in Dirs |-> CHOOSE r \in Ranks : {r} = IF Owners(d) # {} THEN Owners(d) ELSE Candidates(d)]
 
 LOCAL O == INSTANCE Ownership WITH owner <- Owner
 

@@ -47,7 +47,9 @@ final class DurabilityTest {
   }
 
   private static List<String> models() {
-    return List.of(System.getProperty("durability.models", "handover,recovers-again").split(","));
+    return List.of(
+        System.getProperty("durability.models", "handover,recovers-again,third-recovers")
+            .split(","));
   }
 
   @ParameterizedTest

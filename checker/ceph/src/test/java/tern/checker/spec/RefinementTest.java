@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +22,7 @@ import tern.checker.tlc.TlcSpec;
 import tern.checker.tlc.Verdict;
 import tern.tla.config.Config;
 
-/// Tests with TLC that `Migration` refines `Handover`, and that `Handover` refines `Ownership`.
+/// Tests with TLC the refinements that `spec/README.md` lists.
 final class RefinementTest {
   private static final Path SPEC = Path.of(System.getProperty("tern.home"), "spec");
 
@@ -48,6 +49,65 @@ final class RefinementTest {
   void withoutItsRepairsMigrationDoesNotRefineHandover() {
     var verdict = check(Specs.model("recovers-again").config()).verdict();
     assertInstanceOf(Verdict.StepPropertyViolated.class, verdict);
+  }
+
+  @Test
+  void theInvariantsOfHandoverAreInductive() throws IOException {
+    var config = Files.readString(SPEC.resolve("HandoverInductive.cfg"));
+    var result = run(new TlcSpec(SPEC.resolve("Handover.tla"), config));
+    assertEquals(new Verdict.Holds(), result.verdict());
+    // One of six ranks is the owner beside any candidates, or is the only candidate.
+    assertEquals(6 * 32 + 6, result.distinct());
+  }
+
+  @Test
+  void oneMigrationRefinesHandover() throws IOException {
+    var config = Files.readString(SPEC.resolve("OneMigration.cfg"));
+    var result = run(new TlcSpec(SPEC.resolve("OneMigration.tla"), config));
+    assertEquals(new Verdict.Holds(), result.verdict());
+    assertEquals(190, result.distinct());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void anImporterThatResolvesEarlyBreaksTheRefinement(@TempDir Path copy) throws IOException {
+    for (var name : List.of("OneMigration.tla", "Handover.tla", "Ownership.tla")) {
+      var text = Files.readString(SPEC.resolve(name));
+      Files.writeString(copy.resolve(name), text.replace("== ex = \"over\"", "== TRUE"));
+    }
+    var spec =
+        new TlcSpec(copy.resolve("OneMigration.tla"), "SPECIFICATION Spec PROPERTY HandoverProp");
+    assertInstanceOf(Verdict.StepPropertyViolated.class, run(spec).verdict());
+  }
+
+  @ParameterizedTest
+  @Execution(ExecutionMode.CONCURRENT)
+  @ValueSource(
+      strings = {
+        "handover",
+        "bystander",
+        "cancel",
+        "exporter-recovers",
+        "importer-dies",
+        "both-die",
+        "bystander-dies"
+      })
+  @Tag("exhaustive")
+  void oneAttemptOfMigrationRefinesOneMigration(String model) {
+    var config = Specs.sound(Specs.model(model)).checking(List.of(), List.of("OneMigrationProp"));
+    assertEquals(new Verdict.Holds(), run(Specs.spec("OneAttempt", config)).verdict());
+  }
+
+  @Test
+  void theIndexNamesEveryModule() throws IOException {
+    var index = Files.readString(SPEC.resolve("README.md"));
+    try (var files = Files.list(SPEC)) {
+      var missing =
+          files
+              .map(it -> it.getFileName().toString())
+              .filter(it -> it.endsWith(".tla") && !index.contains("(" + it + ")"));
+      assertEquals(List.of(), missing.toList());
+    }
   }
 
   private static TlcResult check(Config model) {
