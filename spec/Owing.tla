@@ -14,6 +14,7 @@ OwesMessage(r, p) ==
     \/ /\ net[p][r] # <<>> /\ Idle(r)
        /\ Head(net[p][r]).epoch <= mds[r].map.epoch
        /\ Head(net[p][r]).sender <= mds[r].map.incarnation[p]
+       /\ Head(net[p][r]).type = "MMDSCacheRejoin" => ~AwaitsReversal(mds[r])
 OwesJournal(r) == mds[r].journal # <<>> /\ Idle(r)
 OwesMap(r) == (maps[r] # <<>> /\ Idle(r)) \/ (Unbooted(r) /\ Alive)
 OwesFlush(r) == mds[r].flushes # {} /\ Idle(r)

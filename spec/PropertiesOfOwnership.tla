@@ -32,6 +32,15 @@ SingleDurableOwnerInv ==
     \A d \in Dirs :
         Cardinality({r \in Ranks : d \in DOMAIN mds[r].durable /\ mds[r].durable[d] = "owned"}) <= 1
 
+LOCAL Claims(d, what) ==
+    {r \in Ranks : d \in DOMAIN mds[r].durable /\ mds[r].durable[d] = what}
+
+(* If no durable journal owns a dirfrag unambiguously, at most one has an  *)
+(* ambiguous import of it.                                                 *)
+(* Without it: after a crash both importers give the directory up, or the  *)
+(* one with the older copy keeps it.                                       *)
+SingleCandidateInv == \A d \in Dirs : Claims(d, "owned") = {} => Cardinality(Claims(d, "ambiguous")) <= 1
+
 (* A rank's cache agrees with its journal, including entries that are not  *)
 (* durable yet. The journal has exactly the dirfrags whose authority pair  *)
 (* names the rank first, and marks one as ambiguous exactly while its      *)
@@ -46,26 +55,31 @@ JournalAuthInv ==
         IN /\ DOMAIN replayed = mine
            /\ \A d \in mine : replayed[d] = (IF d \in doubtful THEN "ambiguous" ELSE "owned")
 
-(* OwnerByJournal is the owner of each dirfrag according to the durable    *)
-(* journals alone. "owned" takes precedence over "ambiguous", and a lower  *)
-(* rank over a higher rank. SingleDurableOwnerInv rules out two journals   *)
-(* with "owned".                                                           *)
-LOCAL Claims(d, what) ==
-    {r \in Ranks : d \in DOMAIN mds[r].durable /\ mds[r].durable[d] = what}
-
+(* The owner of each dirfrag according to the durable journals alone.      *)
+(* "owned" takes precedence over "ambiguous". Two equal claims name no     *)
+(* owner.                                                                  *)
 OwnerByJournal ==
     [d \in Dirs |->
-        LET sure == Claims(d, "owned")
-            unsure == Claims(d, "ambiguous")
-        IN IF sure # {} THEN CHOOSE r \in sure : \A q \in sure : r <= q
-           ELSE IF unsure # {} THEN CHOOSE r \in unsure : \A q \in unsure : r <= q
-           ELSE NoRank]
+        LET claims == IF Claims(d, "owned") # {} THEN Claims(d, "owned") ELSE Claims(d, "ambiguous")
+        IN IF Cardinality(claims) = 1 THEN CHOOSE r \in claims : TRUE ELSE NoRank]
 
 LOCAL O == INSTANCE Ownership WITH owner <- OwnerByJournal
 
-(* Migration refines Ownership: the durable journals always name an owner  *)
-(* of every dirfrag, and a subtree changes its owner in one step.          *)
-(* SingleDurableOwnerInv adds that they name only one owner.               *)
+(* Migration refines Ownership: the durable journals always name exactly   *)
+(* one owner of every dirfrag, and a subtree changes its owner in one      *)
+(* step.                                                                   *)
 (* Without it: a crash at the wrong moment loses a directory.              *)
 OwnershipProp == O!Spec
+
+(* The status of each dirfrag in the durable journal of each rank. *)
+LOCAL DurableJournals ==
+    [r \in Ranks |-> [d \in Dirs |-> IF d \in DOMAIN mds[r].durable THEN mds[r].durable[d] ELSE "none"]]
+
+LOCAL H == INSTANCE Handover WITH journal <- DurableJournals
+
+(* Migration refines Handover: the ranks write the three journal entries   *)
+(* of a migration in the right order.                                      *)
+(* Without it: a crash between two entries loses a subtree, or gives it    *)
+(* two owners.                                                             *)
+HandoverProp == H!Spec
 =============================================================================

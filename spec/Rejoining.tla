@@ -25,6 +25,12 @@ LOCAL MayAnswer(m) ==
     LET r == m.recovery
     IN ~Reef \/ m.rank \in r.rejoinAckGather \/ (r.rejoinSent \cap r.recoverySet) \ r.rejoinAckSent # {}
 
+(* Whether the repair AwaitReversal delays the rejoins that this rank      *)
+(* receives. Only a failure reverses a journaled import, and no export     *)
+(* begins until the failed rank has rejoined every other rank.             *)
+AwaitsReversal(m) ==
+    AwaitReversal /\ \E i \in DOMAIN m.journal : m.journal[i].kind = "EImportFinish" /\ ~m.journal[i].success
+
 (* Records that the import of d by rank w has succeeded, if the authority  *)
 (* of d is still ambiguous or unknown here.                                *)
 LOCAL Concede(t, w, d, bounds) ==
@@ -228,7 +234,9 @@ LOCAL HandleRejoin(t, from, message) ==
          [] State(t.mds) = "rejoin" -> GatherRejoin(mine, from, message)
          [] OTHER -> Check(t, FALSE, "HandleCacheRejoinState")
 
-HandleCacheRejoin(r, p) == /\ Receive(r, p, "MMDSCacheRejoin", HandleRejoin)
+HandleCacheRejoin(r, p) ==
+    /\ ~AwaitsReversal(mds[r])
+    /\ Receive(r, p, "MMDSCacheRejoin", HandleRejoin)
 
 (***************************************************************************)
 (* HandleCacheRejoinAck(r, p)      WHO: any rank                           *)

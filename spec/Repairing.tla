@@ -225,6 +225,10 @@ IgnoreRepeatedReply == "IgnoreRepeatedReply" \in Repairs
 (* that it had put off. Only Reef needs this repair.                       *)
 SkipOwnDiscover == "SkipOwnDiscover" \in Repairs
 
+(* A rank that has reversed an import handles no rejoin until its failed   *)
+(* EImportFinish is durable, so the recovery cannot end before that.       *)
+AwaitReversal == "AwaitReversal" \in Repairs
+
 AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "EraseDeclinedImport",
                "FinishImportOfStopped", "SkipDownBystander", "AwaitMigrations",
                "IgnoreAckForMissingDir", "DeclineWhileDegraded", "SendPendingResolves",
@@ -240,5 +244,5 @@ AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "E
                "AwaitCancel", "EvictUnresponsive", "PassThroughActive", "ReplaceStaleCap",
                "AnswerWhenActive", "FlushUnconnected", "DeferClose", "KillBlacklisted",
                "IgnoreLateSnapUpdate", "MatchDecline", "EndRejoinOnce", "FinishEmptyResolve",
-               "IgnoreRepeatedReply", "SkipOwnDiscover"}
+               "IgnoreRepeatedReply", "SkipOwnDiscover", "AwaitReversal"}
 =============================================================================

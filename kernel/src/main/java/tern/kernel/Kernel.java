@@ -138,7 +138,8 @@ public final class Kernel {
       case Event.HandleOpenInoReply e ->
           turn.receive(e, input, Message.MMDSOpenInoReply.class, Opening::handleOpenInoReply);
       case Event.HandleCacheRejoin e ->
-          turn.receive(e, input, Message.MMDSCacheRejoin.class, Rejoins::handleCacheRejoin);
+          turn.when("~AwaitsReversal(mds[r])", m -> !Rejoins.awaitsReversal(rules, m))
+              .receive(e, input, Message.MMDSCacheRejoin.class, Rejoins::handleCacheRejoin);
       case Event.HandleCacheRejoinAck e ->
           turn.receive(e, input, Message.MMDSCacheRejoinAck.class, Rejoins::handleCacheRejoinAck);
       case Event.DropStale(_, var p) -> turn.dropStale(p, input);

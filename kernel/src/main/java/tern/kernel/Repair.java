@@ -212,7 +212,11 @@ public enum Repair {
   SkipOwnDiscover(
       "A rank that has imported a dirfrag does not send the discover for it "
           + "that it had put off. Only Reef needs this repair.",
-      "MDCache::discover_path");
+      "MDCache::discover_path"),
+  AwaitReversal(
+      "A rank that has reversed an import handles no rejoin until its failed "
+          + "EImportFinish is durable, so the recovery cannot end before that.",
+      "MDCache::handle_cache_rejoin");
 
   private final String sentence;
   private final String ceph;

@@ -50,6 +50,13 @@ public final class Invariants {
               "after a crash of all ranks two servers claim the directory.",
               ranks(Ownership::durable, JournalInvariants::singleDurableOwnerInv)),
           inv(
+              "SingleCandidateInv",
+              "If no durable journal owns a dirfrag unambiguously, at most one has an "
+                  + "ambiguous import of it.",
+              "after a crash both importers give the directory up, or the one with the "
+                  + "older copy keeps it.",
+              ranks(Ownership::durable, JournalInvariants::singleCandidateInv)),
+          inv(
               "JournalAuthInv",
               "A rank's cache agrees with its journal, including entries that are not "
                   + "durable yet. The journal has exactly the dirfrags whose authority pair "
@@ -267,12 +274,18 @@ public final class Invariants {
               eachUp(PhaseInvariants::committedExportInv)),
           prop(
               "OwnershipProp",
-              "Migration refines Ownership: the durable journals always name an owner of "
-                  + "every dirfrag, and a subtree changes its owner in one step. "
-                  + "SingleDurableOwnerInv adds that they name only one owner.",
+              "Migration refines Ownership: the durable journals always name exactly one "
+                  + "owner of every dirfrag, and a subtree changes its owner in one step.",
               "a crash at the wrong moment loses a directory.",
               new Check.OfSteps<>(
                   Ownership::durable, Ownership::everyDirfragHasAnOwner, Ownership::ownershipProp)),
+          prop(
+              "HandoverProp",
+              "Migration refines Handover: the ranks write the three journal entries of a "
+                  + "migration in the right order.",
+              "a crash between two entries loses a subtree, or gives it two owners.",
+              new Check.OfSteps<>(
+                  Ownership::durable, JournalOrder::isInitial, JournalOrder::handoverProp)),
           prop(
               "ExportSucceedsProp",
               "The first export in a cluster is not cancelled unless something "

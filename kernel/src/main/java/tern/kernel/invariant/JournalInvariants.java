@@ -32,6 +32,16 @@ final class JournalInvariants {
             d -> durable.valuesIterator().count(own -> own.get(d).contains(Standing.OWNED)) <= 1);
   }
 
+  /// If no durable journal owns a dirfrag unambiguously, at most one has an ambiguous import of it.
+  ///
+  /// Without it: after a crash both importers give the directory up, or the one with the older copy
+  /// keeps it.
+  static boolean singleCandidateInv(Model model, TreeMap<Rank, TreeMap<Dir, Standing>> durable) {
+    return dirs(model)
+        .filter(d -> Ownership.claims(durable, d, Standing.OWNED).isEmpty())
+        .forAll(d -> Ownership.claims(durable, d, Standing.AMBIGUOUS).size() <= 1);
+  }
+
   /// A rank's cache agrees with its journal, including entries that are not durable yet. The
   /// journal has exactly the dirfrags whose authority pair names the rank first, and marks one as
   /// ambiguous exactly while its import is in progress.

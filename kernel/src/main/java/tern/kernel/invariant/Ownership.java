@@ -2,7 +2,7 @@ package tern.kernel.invariant;
 
 import io.vavr.Tuple;
 import io.vavr.collection.TreeMap;
-import io.vavr.control.Option;
+import io.vavr.collection.Vector;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.Rank;
@@ -24,30 +24,32 @@ public final class Ownership {
     return m.durable();
   }
 
-  /// Returns the owner of each dirfrag according to the durable journals alone: a rank that owns
-  /// it, or else a rank with an ambiguous import of it, or else [Rank#NONE]. TLA+:
-  /// `OwnerByJournal`.
+  /// Returns the owner of each dirfrag according to the durable journals alone: the rank that owns
+  /// it, or else the rank with an ambiguous import of it. It is [Rank#NONE] if there is no such
+  /// rank, or more than one. TLA+: `OwnerByJournal`.
   public static TreeMap<Dir, Rank> ownerByJournal(
       Model model, TreeMap<Rank, TreeMap<Dir, Standing>> durable) {
     return model.rules().tree().parent().map((d, _) -> Tuple.of(d, ownerOf(durable, d)));
   }
 
   private static Rank ownerOf(TreeMap<Rank, TreeMap<Dir, Standing>> durable, Dir d) {
-    return claimant(durable, d, Standing.OWNED)
-        .orElse(() -> claimant(durable, d, Standing.AMBIGUOUS))
-        .getOrElse(Rank.NONE);
+    var owners = claims(durable, d, Standing.OWNED);
+    var claims = owners.isEmpty() ? claims(durable, d, Standing.AMBIGUOUS) : owners;
+    return claims.size() == 1 ? claims.head() : Rank.NONE;
   }
 
-  /// Returns the lowest rank whose durable journal records dirfrag `d` with the given status (owned
-  /// or ambiguous), if any.
-  private static Option<Rank> claimant(
+  /// Returns the ranks whose durable journal gives dirfrag `d` this status. TLA+: `Claims`.
+  static Vector<Rank> claims(
       TreeMap<Rank, TreeMap<Dir, Standing>> durable, Dir d, Standing standing) {
-    return durable.find(own -> own._2.get(d).contains(standing)).map(own -> own._1);
+    return durable
+        .iterator()
+        .filter(own -> own._2.get(d).contains(standing))
+        .map(own -> own._1)
+        .toVector();
   }
 
-  /// Migration refines Ownership: the durable journals always name an owner of every dirfrag, and a
-  /// subtree changes its owner in one step. SingleDurableOwnerInv adds that they name only one
-  /// owner.
+  /// Migration refines Ownership: the durable journals always name exactly one owner of every
+  /// dirfrag, and a subtree changes its owner in one step.
   ///
   /// Without it: a crash at the wrong moment loses a directory.
   static boolean ownershipProp(

@@ -9,12 +9,14 @@ import java.util.function.UnaryOperator;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
 import tern.kernel.Effect;
+import tern.kernel.Internal;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
+import tern.kernel.Rules;
 import tern.kernel.Step;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag;
@@ -122,6 +124,14 @@ public final class Rejoins {
     return m.cache()
         .filterKeys(d -> authorityOf(t.tree(), m, d).equals(DirAuth.sole(q)))
         .mapValues(f -> f.nonce());
+  }
+
+  /// Whether the repair `AwaitReversal` delays the rejoins that this rank receives. TLA+:
+  /// `AwaitsReversal`.
+  @Internal
+  public static boolean awaitsReversal(Rules rules, Mds m) {
+    return rules.repairs(Repair.AwaitReversal)
+        && m.journal().exists(it -> it instanceof Entry.EImportFinish finish && !finish.success());
   }
 
   /// Updates the replica maps to match another rank's rejoin message. If this rank is recovering,

@@ -374,6 +374,13 @@ record Broken(String invariant, String how, Model model, Cluster cluster) {
             1,
             m -> m.withDurable(m.durable().put(A, Standing.OWNED))),
         new Broken(
+            "SingleCandidateInv",
+            "two journals have an ambiguous import of a dirfrag that none owns",
+            edit(
+                edit(START, 0, m -> m.withDurable(m.durable().put(A, Standing.AMBIGUOUS))),
+                1,
+                m -> m.withDurable(m.durable().put(A, Standing.AMBIGUOUS)))),
+        new Broken(
             "FrozenUntouchedInv",
             "a request works at another rank on a frozen tree",
             edit(

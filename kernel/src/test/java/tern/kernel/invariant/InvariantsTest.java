@@ -39,6 +39,7 @@ final class InvariantsTest {
                 ClientInvariants.class,
                 RestInvariants.class,
                 Ownership.class,
+                JournalOrder.class,
                 ExportProgress.class,
                 BlacklistView.class,
                 ReachClaims.class)

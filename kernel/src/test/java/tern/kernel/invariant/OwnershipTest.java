@@ -20,6 +20,7 @@ import tern.kernel.journal.Replay.Standing;
 /// Tests the owners that the durable journals name, and the transitions that may change them.
 final class OwnershipTest {
   private static final Property PROP = Invariants.named("OwnershipProp");
+  private static final Property ORDER = Invariants.named("HandoverProp");
 
   private static Cluster says(Cluster cluster, int r, Dir d, Standing standing) {
     return Broken.edit(cluster, r, m -> m.withDurable(m.durable().put(d, standing)));
@@ -46,8 +47,13 @@ final class OwnershipTest {
     var both = says(START, 1, A, Standing.AMBIGUOUS);
     assertEquals(rank(0), ownerOfA(both));
     assertEquals(rank(1), ownerOfA(forgets(both, 0, A)));
-    assertEquals(
-        rank(0), ownerOfA(says(says(START, 0, A, Standing.AMBIGUOUS), 1, A, Standing.AMBIGUOUS)));
+  }
+
+  @Test
+  void twoEqualClaimsNameNoOwner() {
+    for (var standing : Standing.values()) {
+      assertEquals(Rank.NONE, ownerOfA(says(says(START, 0, A, standing), 1, A, standing)));
+    }
   }
 
   @Test
@@ -63,13 +69,13 @@ final class OwnershipTest {
 
   @Test
   void aStepMayHandOverFromOneRankToOneOther() {
-    var both = says(says(START, 1, A, Standing.OWNED), 1, Dir.ROOT, Standing.OWNED);
+    var both = says(says(START, 1, A, Standing.AMBIGUOUS), 1, Dir.ROOT, Standing.AMBIGUOUS);
     assertTrue(PROP.allows(MODEL, both, forgets(forgets(both, 0, A), 0, Dir.ROOT)));
   }
 
   @Test
   void aStepMayNotHandOverToTwo() {
-    var three = says(says(START, 1, A, Standing.OWNED), 2, Dir.ROOT, Standing.OWNED);
+    var three = says(says(START, 1, A, Standing.AMBIGUOUS), 2, Dir.ROOT, Standing.AMBIGUOUS);
     assertFalse(PROP.allows(MODEL, three, forgets(forgets(three, 0, A), 0, Dir.ROOT)));
   }
 
@@ -84,5 +90,32 @@ final class OwnershipTest {
   void aStepMayNotLoseADirfrag() {
     assertFalse(PROP.allows(MODEL, START, forgets(START, 0, A)));
     assertFalse(PROP.allows(MODEL, forgets(START, 0, A), START));
+  }
+
+  @Test
+  void theEntriesOfAMigrationAreAllowedOnlyInTheirOrder() {
+    var started = says(START, 1, A, Standing.AMBIGUOUS);
+    var exported = forgets(started, 0, A);
+    assertTrue(ORDER.holds(MODEL, START));
+    assertTrue(ORDER.allows(MODEL, START, started));
+    assertTrue(ORDER.allows(MODEL, started, START));
+    assertTrue(ORDER.allows(MODEL, started, exported));
+    assertTrue(ORDER.allows(MODEL, exported, says(exported, 1, A, Standing.OWNED)));
+
+    assertFalse(ORDER.holds(MODEL, started));
+    assertFalse(ORDER.allows(MODEL, START, exported));
+    assertFalse(ORDER.allows(MODEL, START, says(START, 1, A, Standing.OWNED)));
+    assertFalse(ORDER.allows(MODEL, started, says(started, 1, A, Standing.OWNED)));
+    assertFalse(ORDER.allows(MODEL, exported, forgets(exported, 1, A)));
+    assertFalse(ORDER.allows(MODEL, exported, says(exported, 2, A, Standing.AMBIGUOUS)));
+  }
+
+  @Test
+  void anImportHasOneExporterAndAnExportOneCandidate() {
+    var started = says(START, 1, A, Standing.AMBIGUOUS);
+    assertFalse(ORDER.allows(MODEL, START, says(started, 1, B, Standing.AMBIGUOUS)));
+    var two = says(started, 2, A, Standing.AMBIGUOUS);
+    assertFalse(ORDER.allows(MODEL, two, forgets(two, 0, A)));
+    assertFalse(PROP.allows(MODEL, two, forgets(two, 0, A)));
   }
 }

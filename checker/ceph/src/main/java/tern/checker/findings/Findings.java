@@ -45,7 +45,9 @@ public record Findings(
   /// @param model the model in which the violation appears
   /// @param property the violated property
   /// @param steps the length of a shortest counterexample
-  public record Need(Repair repair, String model, String property, int steps) {
+  /// @param supersededBy later repairs that also remove the violation, and so must be off too
+  public record Need(
+      Repair repair, String model, String property, int steps, List<String> supersededBy) {
     /// Returns a search condition for `tern find` that matches a violation of `property`.
     public String situation() {
       return Finding.situation(property);
@@ -181,12 +183,13 @@ public record Findings(
   }
 
   private static Need need(LocatedJson json) {
-    var fields = json.object("repair", "model", "property", "steps");
+    var fields = json.object("repair", "model", "property", "steps", "supersededBy");
     return new Need(
         repair(fields.get("repair")),
         fields.get("model").string(),
         fields.get("property").string(),
-        fields.get("steps").count());
+        fields.get("steps").count(),
+        fields.list("supersededBy", it -> repair(it).toString()));
   }
 
   private static Repair repair(LocatedJson json) {

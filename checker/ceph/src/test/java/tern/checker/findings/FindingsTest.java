@@ -38,16 +38,19 @@ final class FindingsTest {
   @TempDir private Path directory;
 
   /// The properties that need no finding, because another invariant reports the same bug better.
-  /// `OwnershipProp` is about a step whose resulting state violates that invariant. `QuietViewInv`
-  /// fails as a consequence when a directory has no authority.
-  private static final Set<String> REPORTED_BY_ANOTHER = Set.of("OwnershipProp", "QuietViewInv");
+  /// The two refinements are about a step whose resulting state violates that invariant.
+  /// `QuietViewInv` fails as a consequence when a directory has no authority.
+  private static final Set<String> REPORTED_BY_ANOTHER =
+      Set.of("OwnershipProp", "HandoverProp", "QuietViewInv");
 
   /// The violations that are a second symptom of a finding. The reused id of `reused-cap` can also
   /// leave the client without an auth cap, and the denial of `denied-cap` also leaves the rank with
   /// a session that the client has closed. The second reply of `answered-twice` can also lack only
-  /// its dirfrag, and the abort loses the replica that the reply carries.
+  /// its dirfrag, and the abort loses the replica that the reply carries. Two candidates are the
+  /// first sign of `no-owner`.
   private static final Set<String> SECOND_SYMPTOMS =
       Set.of(
+          "AwaitReversal SingleCandidateInv",
           "MatchCapImport ClientCapsInv",
           "AwaitInstance SessionsAgreeInv",
           "IgnoreRepeatedReply HandleDiscoverReplyDir",

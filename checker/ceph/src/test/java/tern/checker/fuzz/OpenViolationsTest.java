@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,10 +37,12 @@ final class OpenViolationsTest {
     }
   }
 
-  /// Two reversed imports share a session: the first opened it, and the second will close it.
+  /// Two reversed imports share a session: the first opened it, and the second will close it. The
+  /// repair `AwaitReversal` forbids this order.
   @Test
   void aSessionThatAnImportIsStillLoggingIsNoViolation() {
-    assertFalse(violates(Path.of("src/test/resources/traces/twice-reversed.ndjson")));
+    assertFalse(
+        violates(Path.of("src/test/resources/traces/twice-reversed.ndjson"), Repair.AwaitReversal));
   }
 
   /// A cap that was only reconnected travels with the import message. A restarted rank may stay in
@@ -51,8 +54,12 @@ final class OpenViolationsTest {
   }
 
   /// Whether a trace of the repaired protocol ends in the violation that its header names.
-  private static boolean violates(Path path) {
-    var repairs = Stream.of(Repair.values()).map(Repair::toString).toList();
+  private static boolean violates(Path path, Repair... without) {
+    var repairs =
+        Stream.of(Repair.values())
+            .filter(it -> !List.of(without).contains(it))
+            .map(Repair::toString)
+            .toList();
     var trace = TraceFile.read(path);
     var head = trace.head();
     var file = ModelFile.find(HOME.resolve("spec/models"), String.valueOf(head.model()));

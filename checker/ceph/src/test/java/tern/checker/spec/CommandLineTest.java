@@ -101,9 +101,7 @@ final class CommandLineTest {
     var file = MODELS.resolve("MCMigration.cfg");
     var config = Config.parse(file.toString(), Files.readString(file));
     assertEquals(names(Kind.INV), new TreeSet<>(config.invariants()));
-    var properties = names(Kind.PROP);
-    properties.add("HandoverProp");
-    assertEquals(properties, new TreeSet<>(config.properties()));
+    assertEquals(names(Kind.PROP), new TreeSet<>(config.properties()));
     assertEquals(
         Specs.model("handover").config().constants(),
         config.withDefaults(ModelCodec.DEFAULTS).constants());

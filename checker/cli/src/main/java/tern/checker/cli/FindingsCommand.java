@@ -186,7 +186,9 @@ final class FindingsCommand extends Subcommand {
         new TraceHead(
             need.model(),
             "seed",
-            Finding.allBut(need.repair()),
+            Finding.allBut(need.repair()).stream()
+                .filter(it -> !need.supersededBy().contains(it))
+                .toList(),
             TraceHead.UNKNOWN.set(),
             need.property());
     var found = search(new ModelOptions().choose(need.model(), head), need.situation());

@@ -97,6 +97,9 @@ final class Lists {
   }
 
   private static String violated(Need need) {
-    return "`%s` in `%s`, %s steps".formatted(need.property(), need.model(), need.steps());
+    return "`%s` in `%s`, %s steps".formatted(need.property(), need.model(), need.steps())
+        + (need.supersededBy().isEmpty()
+            ? ""
+            : "; superseded by `" + String.join("`, `", need.supersededBy()) + "`");
   }
 }

@@ -19,6 +19,7 @@ import tern.kernel.cluster.Instance;
 import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Network;
 import tern.kernel.journal.Entry;
+import tern.kernel.recovery.Rejoins;
 import tern.words.story.Labels;
 
 /// A state of the cluster, with helper queries for finding out what each rank is waiting for. No
@@ -193,6 +194,14 @@ record ClusterView(Model model, Cluster cluster, History history) {
             place == 0 ? "" : fact + ", behind other messages",
             Enabled.deliveries(to, from, channel.head()))
         .or(() -> busy(to))
-        .or(() -> nextMap(to, fact + ", which needs a newer map first"));
+        .or(() -> nextMap(to, fact + ", which needs a newer map first"))
+        .or(() -> reversal(to, fact + ", which first waits for its journal"));
+  }
+
+  /// Returns the next write to the journal of a rank, if a reversed import delays its rejoins.
+  private Optional<Blocker> reversal(Rank r, String fact) {
+    return Rejoins.awaitsReversal(model.rules(), mds(r))
+        ? step(fact, List.of(Enabled.complete(r, mds(r).journal().head())))
+        : Optional.empty();
   }
 }

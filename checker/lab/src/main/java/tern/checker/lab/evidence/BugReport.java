@@ -123,7 +123,7 @@ public final class BugReport {
     var limits = new ArrayList<String>();
     limits.add(
         evidence.reproducedOn().isEmpty()
-            ? "No run of Ceph has shown this bug, so it may be an error in Tern's model."
+            ? "No recorded run of Ceph shows this bug, so it may be an error in Tern's model."
             : "The order of events was forced. The runs show that the bug exists, not how often it"
                 + " occurs.");
     limits.add(

@@ -27,7 +27,9 @@ public final class Plans {
           "It needs a reset of the messenger's session. The relay can only cut a connection, after"
               + " which libcephfs resumes the session and the flush is sent again.",
           "answered-twice",
-          "It has not been tried. It needs a trim between two replies that are sent together.");
+          "It has not been tried. It needs a trim between two replies that are sent together.",
+          "no-owner",
+          "Its order has been forced only in separate experiments, on Ceph 18.2.7 and 20.2.4.");
 
   private Plans() {}
 

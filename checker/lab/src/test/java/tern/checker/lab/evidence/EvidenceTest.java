@@ -105,7 +105,7 @@ final class EvidenceTest {
   @Test
   void aReportWithoutARunSaysSo() {
     var report = report(FINDINGS.named("lost-flush"));
-    assertHas(report, "No run of Ceph has shown this bug", "Tern has no plan");
+    assertHas(report, "No recorded run of Ceph shows this bug", "Tern has no plan");
     assertFalse(report.contains("tern ceph reproduce"), report);
   }
 
