@@ -332,6 +332,8 @@
             <configuration>
               <doclint>all,-missing</doclint>
               <quiet>true</quiet>
+              <!-- Uses the class path despite Automatic-Module-Name: Spark's jars are not valid modules. -->
+              <legacyMode>true</legacyMode>
               <!-- javadoc ends before the optimising compiler pays off. -->
               <additionalJOptions>
                 <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
