@@ -4,7 +4,7 @@
 (* far as this rank knows. A subtree root carries an authority pair        *)
 (* (dir_auth); every other dirfrag inherits the pair of its parent.        *)
 (***************************************************************************)
-EXTENDS Step
+EXTENDS Step, Repairing
 
 RECURSIVE SubtreeRoot(_, _)
 SubtreeRoot(m, d) == IF IsSubtreeRoot(m, d) THEN d ELSE SubtreeRoot(m, Parent[d])
@@ -57,6 +57,7 @@ TryMergeAt(t, d) ==
         own == m.cache[d].dirAuth
     IN IF IsAmbiguous(own) \/ m.cache[d].state \cap {"EXPORTBOUND", "AUXSUBTREE"} # {} \/ d = Root
        THEN t
+       ELSE IF KeepFrozenRoot /\ m.cache[d].freeze = d /\ m.cache[d].frozen THEN t
        ELSE IF own = AuthorityOf(m, Parent[d]) THEN SetDirAuth(t, d, Inherit) ELSE t
 
 (* Tries to merge d into its parent's subtree, and then each of the bounds *)

@@ -188,7 +188,8 @@ RetryDiscover(r) == /\ RunContext(r, "RetryDiscover", Retry)
 (* error (MDCache::discover_dir_frag).                                     *)
 LOCAL AskForDirAgain(t, d, hint) ==
     LET m == t.mds
-        to == IF hint >= 0 /\ hint # m.rank THEN hint ELSE InodeAuthority(m, d)[1]
+        helps == hint >= 0 /\ hint # m.rank /\ (RedirectDiscovers => m.map.state[hint] # "stopped")
+        to == IF helps THEN hint ELSE InodeAuthority(m, d)[1]
     IN IF ~Waits(m, "Dir", d) THEN t
        ELSE IF IsInodeAuth(m, d) \/ d \in Held(m) THEN Wake(t, "Dir", d)
        ELSE DiscoverDirFrag(t, to, d)
@@ -243,6 +244,15 @@ LOCAL HandleDiscoverReplyMessage(t, from, message) ==
        ELSE IF message.hint # Unknown \/ message.error THEN Then(added, LAMBDA x : dentry(dir(x))) ELSE added
 
 HandleDiscoverReply(r, p) == /\ Receive(r, p, "MDiscoverReply", HandleDiscoverReplyMessage)
+
+(* Handles each pending discover to a stopped rank as if that rank had     *)
+(* replied with an error (repair RedirectDiscovers). Nautilus keeps        *)
+(* waiting.                                                                *)
+FailDiscovers(t) ==
+    LET stopped == {q \in DOMAIN Discovers(t.mds) : t.mds.map.state[q] = "stopped"}
+        fail(x, q, request) == HandleDiscoverReplyMessage(x, q, DiscoverReply(request, Empty, {}, Unknown, TRUE))
+        all(x, q) == FoldSeq(LAMBDA y, request : fail(y, q, request), x, AskedOf(t.mds, q))
+    IN IF RedirectDiscovers THEN Then(t, LAMBDA x : FoldRanks(all, x, stopped)) ELSE t
 
 (* Repeats the pending discovers that were sent to the ranks in `back`,    *)
 (* which can answer again (MDCache::kick_discovers).                       *)

@@ -259,10 +259,11 @@ ExportTryCancel(t, d, notifyPeer) ==
     ELSE MaybeDoQueuedExport(CancelExport(t, d, notifyPeer))
 
 (* Ends a cancelled export after the last bystander's ack. Nautilus does   *)
-(* not process the export queue here.                                      *)
+(* not process the export queue here. In a degraded cluster that would     *)
+(* discard the queued exports.                                             *)
 CancelHeard(t, d) ==
     LET ended == ExportCancelFinish(t, d)
-    IN IF ResumeAfterCancel THEN MaybeDoQueuedExport(ended) ELSE ended
+    IN IF ResumeAfterCancel /\ ~Degraded(t.mds) THEN MaybeDoQueuedExport(ended) ELSE ended
 
 ---------------------------------------------------------------------------
 (***************************************************************************)

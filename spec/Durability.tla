@@ -115,6 +115,7 @@ DurableSpec == DurableInit /\ [][DurableNext]_<<journal, update, attempts>>
 (* Without it: a file is gone after its fsync has returned.                *)
 AcknowledgedInv == acknowledged => \A d \in Dirs : Owner[d] \in stored
 
-(* Durability refines Handover.                                            *)
+(* Durability refines Handover. DurabilityTest checks this with TLC, for   *)
+(* three ranks and three attempts.                                         *)
 HandoverProp == Spec
 =============================================================================

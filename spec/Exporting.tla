@@ -55,7 +55,8 @@ LOCAL ExportDirPrep(m, d, e, bounds, bystanders) ==
      trace |-> [x \in Between(d, bounds) |-> m.cache[x].replicas[e.peer]]]
 
 (* Asks the clients with caps in the subtree to flush. The flush of        *)
-(* anonymous clients (Tree.caps) may end at any later time.                *)
+(* anonymous clients (Tree.caps) may end at any later time, but not before *)
+(* that of the named clients.                                              *)
 LOCAL FlushClientSessions(t, d) ==
     LET e == t.mds.exports[d]
         tree == Region(t.mds, d)
@@ -63,7 +64,7 @@ LOCAL FlushClientSessions(t, d) ==
         asked == {c \in ClientsIn(t.mds, tree) : Flushable(t.mds, c)}
         flush(x, c) == FlushSession(x, c, d, e.tid)
         waiting == [t EXCEPT !.mds.exports[d].warningAckWaiting = {NoRank},
-                             !.mds.flushes = IF others THEN @ \cup {[dir |-> d, tid |-> e.tid]} ELSE @]
+                             !.mds.flushes = IF asked = {} THEN @ \cup {[dir |-> d, tid |-> e.tid]} ELSE @]
     IN IF others \/ asked # {} THEN FoldClients(flush, waiting, asked) ELSE t
 
 LOCAL Prep(t, d) ==

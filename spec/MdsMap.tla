@@ -146,6 +146,12 @@ LOCAL Recall(t) ==
     IN IF ForgetStopped /\ State(t.mds) \in Recovering
        THEN [t EXCEPT !.mds.recovery.recoverySet = @ \cup back] ELSE t
 
+(* Reef computes the recovery set when the rank enters resolve             *)
+(* (MDSRank::resolve_start). Nautilus keeps the set from its replay.       *)
+LOCAL RenewRecoverySet(t, old) ==
+    IF Reef /\ State(t.mds) = "resolve" /\ old.state[t.mds.rank] # "resolve"
+    THEN [t EXCEPT !.mds.recovery.recoverySet = Others(t.mds.map, t.mds.rank)] ELSE t
+
 (* Enters reconnect, which a rank without sessions leaves as soon as it    *)
 (* has the snapshot table (MDSRank::reconnect_start).                      *)
 LOCAL EnterReconnect(t) ==
@@ -220,6 +226,20 @@ LOCAL SeeActive(t, old) ==
             /\ old.state[q] \notin Serving \/ new.incarnation[q] # old.incarnation[q]
     IN IF State(t.mds) \in Serving THEN RetryAborted(t, {q \in Ranks : isBack(q)}) ELSE t
 
+(* Removes from all replica maps the ranks that have stopped, even if they *)
+(* have started again since the old map (repair DropStoppedReplicas).      *)
+LOCAL DropStopped(t, old) ==
+    LET new == t.mds.map
+        left == {q \in Ranks : \/ new.state[q] = "stopped"
+                               \/ Replaced(old, new, q) /\ new.state[q] \in {"starting"} \cup Serving}
+    IN IF ~DropStoppedReplicas \/ left = {} THEN t
+       ELSE [t EXCEPT !.mds.cache = [d \in DOMAIN @ |-> [@[d] EXCEPT !.replicas = Drop(@, left)]]]
+
+(* Processes the export queue when the cluster is no longer degraded       *)
+(* (repair ResumeAfterCancel).                                             *)
+LOCAL ResumeQueue(t, old) ==
+    IF ResumeAfterCancel /\ IsDegraded(old) /\ ~Degraded(t.mds) THEN MaybeDoQueuedExport(t) ELSE t
+
 LOCAL SeeStopped(t, old) ==
     LET stopped == {q \in Ranks : t.mds.map.state[q] = "stopped" /\ old.state[q] # "stopped"}
     IN IF State(t.mds) \in Serving THEN FoldRanks(HandleMdsFailureOrStop, t, stopped) ELSE t
@@ -243,7 +263,7 @@ LOCAL SkipsActive(m, map) == map.state[m.rank] = "stopping" /\ State(m) \notin S
 SeeMap(t, map) ==
     LET old == t.mds.map
         seen == [t EXCEPT !.mds.map = map]
-        failures == SeeFailures(seen, old)
+        failures == RenewRecoverySet(SeeFailures(seen, old), old)
         r == failures.mds.recovery
         gone == Gone(seen)
         entered == EnterState(Recall(Forget(failures, gone)), old)
@@ -252,7 +272,8 @@ SeeMap(t, map) ==
         resolving == JoinResolve(entered, old, gone \cap awaited # {})
         rejoins == gone \cap (r.rejoinGather \cup r.rejoinAckGather)
         rejoining == JoinRejoin(resolving, old, rejoins # {})
-        handled == SeeStopped(OpenRoot(SeeActive(SeePeers(SeeRecovered(rejoining, old), old), old), old), old)
+        stopped == SeeStopped(OpenRoot(SeeActive(SeePeers(SeeRecovered(rejoining, old), old), old), old), old)
+        handled == ResumeQueue(FailDiscovers(DropStopped(stopped, old)), old)
     IN IF SkipsActive(t.mds, map) /\ ~PassThroughActive THEN Check(seen, FALSE, "HandleMdsMapStopping")
        ELSE WakeAll(IF map.state[t.mds.rank] \in AtLeastResolve THEN SendDeferred(handled) ELSE seen, "Map")
 

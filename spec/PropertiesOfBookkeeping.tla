@@ -171,12 +171,13 @@ QueueAccountedInv ==
            /\ \A tid \in DOMAIN q.splits : q.splits[tid].pending = parts(tid)
 
 (* If a rank has no export in progress, its queue holds no export that     *)
-(* could begin.                                                            *)
+(* could begin. With the repair ResumeAfterCancel, the queue may wait for  *)
+(* the end of a recovery, since no export can begin before that.           *)
 (* Without it: a queued export waits until an unrelated event processes    *)
 (* the queue.                                                              *)
 QueueMovesInv ==
     \A r \in Up_ :
-        mds[r].exports = Empty =>
+        mds[r].exports = Empty /\ ~(ResumeAfterCancel /\ Degraded(mds[r])) =>
             mds[r].exportQueue.entries = <<>> \/ ~Admits(mds[r].exportQueue)
 
 (* At every serving rank, the export and import entries agree with the     *)

@@ -13,10 +13,11 @@ LOCAL OnReplica(d) == {r \in Ranks : \E c \in Clients : d \in Elsewhere(c, r)}
 
 (* In a quiescent state, a mounted client and the owner of a directory     *)
 (* agree on the client's cap: it has the same id, the same migration       *)
-(* count, and no other issuer. Exempt are clients whose session is closing *)
-(* or has queued messages, and caps that replica holders issued initially. *)
-(* A client may have no cap if its cap moved to an incarnation that had    *)
-(* already been replaced, or if a replica holder stops.                    *)
+(* count, and no other issuer. A client that began with an auth cap still  *)
+(* has one. Exempt are clients whose session is closing or has queued      *)
+(* messages, and caps that replica holders issued initially. A client may  *)
+(* have no cap if its cap moved to an incarnation that had already been    *)
+(* replaced, or if a replica holder stops or has stopped.                  *)
 (* Without it: a client writes with a cap that no rank knows, or cannot    *)
 (* write.                                                                  *)
 CapsInv ==
@@ -32,22 +33,30 @@ CapsInv ==
                        /\ cap.capId = known[r].capId /\ cap.mseq = known[r].mseq
             IN /\ Cardinality(issuers \ OnReplica(d)) <= 1
                /\ issuers = {} => \/ d \in clients[c].unheard
-                                 \/ \E r \in OnReplica(d) : mds[r].halted \/ State(mds[r]) # "active"
+                                 \/ \E r \in OnReplica(d) :
+                                        mds[r].halted \/ State(mds[r]) # "active" \/ MayHaveRestarted(mds[r])
+               /\ issuers \ OnReplica(d) # {} /\ d \in Tree.clients[c].caps => d \in DOMAIN clients[c].authCap
                /\ DOMAIN known = issuers
                /\ \A r \in issuers : agrees(r)
 
+(* Whether every client with a cap in d began with an auth cap. A cap that *)
+(* was gathered from a replica holder need not become one.                 *)
+LOCAL AllBeganWithAuthCap(d) == \A c \in Clients : FirstIssuers(c, d) # {} => d \in Tree.clients[c].caps
+
 (* A mounted client's caps for one file have distinct migration counts,    *)
 (* and one of them is its auth cap. Caps issued by replica holders are     *)
-(* ignored.                                                                *)
+(* ignored. A file with such caps is exempt once a rank has restarted:     *)
+(* Ceph then ensures this only when its messages have arrived, which       *)
+(* CapsInv checks.                                                         *)
 (* Without it: a client cannot tell which of its caps is authoritative.    *)
 ClientCapsInv ==
     \A c \in {c \in Clients : IsMounted(clients[c])} :
         LET k == clients[c]
             owned(d) == DOMAIN k.caps[d] \ OnReplica(d)
         IN /\ \A d \in DOMAIN k.authCap : HasCap(k, d, k.authCap[d])
-           /\ \A d \in DOMAIN k.caps :
+           /\ \A d \in {d \in DOMAIN k.caps : OnReplica(d) = {} \/ k.instances = Empty} :
                   /\ \A r \in owned(d), p \in owned(d) : r # p => k.caps[d][r].mseq # k.caps[d][p].mseq
-                  /\ owned(d) # {} /\ (\E q \in Clients : d \in Tree.clients[q].caps) => d \in DOMAIN k.authCap
+                  /\ owned(d) # {} /\ AllBeganWithAuthCap(d) => d \in DOMAIN k.authCap
 
 LOCAL LogsImportFor(m, c) ==
     \E i \in DOMAIN m.journal : m.journal[i].kind = "EImportStart" /\ c \in DOMAIN m.journal[i].sessions
@@ -65,7 +74,9 @@ SessionsAgreeInv ==
                 /\ Sessions(mds[r])[c].outbox = <<>>
                 /\ r \in DOMAIN clients[c].sessions /\ clients[c].sessions[r] = "open"
 
-(* No live client is evicted.                                              *)
+(* No live client is evicted, unless it must be fenced: a recovering rank  *)
+(* that owns a subtree cannot know whether a client has connected to a     *)
+(* session that an import opened.                                          *)
 (* Without it: a client loses its mount and any data that it has not       *)
 (* written back.                                                           *)
 EvictionInv == \A r \in Ranks : mds[r].sessionMap.evicted = {}
@@ -101,4 +112,27 @@ LOCAL KeepsBlacklist(m, n) ==
 (* reconnect.                                                              *)
 (* Without it: a blacklisted client opens a new session, or receives caps. *)
 BlacklistProp == [][Clients # {} => \A r \in Ranks : KeepsBlacklist(mds[r], mds'[r])]_mds
+
+(* A rank discards a client's caps only after fencing it, which it does by *)
+(* killing the session. So a session that is closing has no caps; in       *)
+(* reconnect the caps are unknown, so the rank must own nothing. Ceph      *)
+(* intends three exceptions, in which it tells the client instead: the     *)
+(* client has asked to close, the rank is stopping, or the rank denies a   *)
+(* reconnect.                                                              *)
+(* Without it: a delayed write of a client that was cut off overwrites     *)
+(* data that another client has synced.                                    *)
+FencingInv ==
+    \A r \in Ranks : \A c \in SessionsIn(mds[r], "closing") :
+        LET m == mds[r]
+        IN \/ Sessions(m)[c].connected \/ State(m) = "stopping"
+           \/ /\ c \notin ClientsIn(m, Dirs)
+              /\ State(m) = "reconnect" => \A d \in Held(m) : ~m.cache[d].auth
+
+(* In a quiescent state, no mounted client is still opening a session with *)
+(* an active rank, unless that rank has pending journal entries.           *)
+(* Without it: the client's requests to that rank wait forever.            *)
+SessionOpensInv ==
+    Quiet =>
+        \A c \in {c \in Clients : IsMounted(clients[c])} : \A r \in DOMAIN clients[c].sessions :
+            clients[c].sessions[r] = "opening" /\ State(mds[r]) = "active" => mds[r].journal # <<>>
 =============================================================================

@@ -1,7 +1,8 @@
 ----------------------- MODULE PropertiesOfOwnership ------------------------
 (***************************************************************************)
 (* Each dirfrag has one owner, in the caches and in the journals. This is  *)
-(* the main guarantee of the protocol.                                     *)
+(* the main guarantee of the protocol. README.md says on which models the  *)
+(* two refinements are checked.                                            *)
 (***************************************************************************)
 EXTENDS Owing
 LOCAL INSTANCE PropertyPhases

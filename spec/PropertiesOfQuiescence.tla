@@ -40,22 +40,34 @@ LOCAL Injected ==
     \E r \in Up_ : \E d \in DOMAIN mds[r].imports :
         mds[r].imports[d].state = "PREPPED" /\ Waits(mds[r], "Connection", d)
 
+(* Whether the flush of an export waits for a client that has not          *)
+(* connected, as it may with the repair FlushUnconnected. Such a session   *)
+(* goes stale in Ceph after a minute. The model has no clock, and assumes  *)
+(* that a client connects first (Expects, in module Sessions).             *)
+LOCAL AwaitsTimeout ==
+    \E r \in Up_ : \E c \in DOMAIN Sessions(mds[r]) :
+        LET session == Sessions(mds[r])[c]
+        IN ~session.connected /\ \E f \in session.flushes : f.dir \in DOMAIN mds[r].exports
+
 (* When no fair action is enabled, the system is quiescent: no migration,  *)
-(* recovery or request of an export is in progress. There are two          *)
+(* recovery or request of an export is in progress. There are three        *)
 (* exceptions. If a rank has failed permanently, or has halted at the end  *)
 (* of its stop, an import may wait for its resolve and a recovery may wait *)
 (* for a failed rank, but no export remains. An import that                *)
-(* mds_inject_migrator_session_race delays may wait forever.               *)
+(* mds_inject_migrator_session_race delays may wait forever. A flush may   *)
+(* wait for a client that never connects, since Ceph ends it when the      *)
+(* session times out.                                                      *)
 (* Without it: a subtree stays frozen forever, or can never freeze.        *)
-RestInv == (Alive /\ ~Owes) => (Quiet \/ Stranded \/ Injected)
+RestInv == (Alive /\ ~Owes) => (Quiet \/ Stranded \/ Injected \/ AwaitsTimeout)
 
 (* When no fair action is enabled and the system is quiescent, a rank that *)
 (* is still stopping has a subtree that it could export: only the model's  *)
-(* budgets prevent that export.                                            *)
+(* budgets prevent that export. A read-only rank is exempt, since it       *)
+(* cannot journal an export.                                               *)
 (* Without it: a rank never stops.                                         *)
 StopEndsInv ==
     \A r \in Up_ :
-        (State(mds[r]) = "stopping" /\ Quiet /\ Alive /\ ~Owes) =>
+        (State(mds[r]) = "stopping" /\ ~mds[r].readonly /\ Quiet /\ Alive /\ ~Owes) =>
             \E d \in Held(mds[r]) : MayDrain(mds[r], d) \/ MayTrimEmptyImport(mds[r], d)
 
 (* In a quiescent state, every dirfrag has an owner, and no dirfrag is     *)
@@ -87,10 +99,10 @@ QuietSubtreesInv ==
                 /\ Tree.settings.thrashExports \/ (MaxRepins > 0 /\ mds[r].cache[d].auth)
                 /\ "AUXSUBTREE" \in mds[r].cache[d].state
 
-(* Whether m is a later incarnation that has not sent a rejoin to every    *)
-(* other rank. That happens if either of the two was started after a stop. *)
-LOCAL Undeclared(m) ==
-    m.incarnation > 1 /\ \E q \in Ranks \ {m.rank} : IsUp(m, q) /\ q \notin m.recovery.rejoinSent
+(* Whether m, or a rank that m should have rejoined, may have been started *)
+(* again after a stop. The state does not record a past stop, so this      *)
+(* holds for every later incarnation in a model with restarts.             *)
+MayHaveRestarted(m) == MaxRestarts > 0 /\ m.incarnation > 1
 
 (* In a quiescent state, the replica map of a dirfrag's owner lists every  *)
 (* rank that holds a replica. It may list further ranks only after a rank  *)
@@ -103,7 +115,7 @@ ReplicaMapInv ==
     IN Quiet =>
         \A d \in Dirs : \A r \in Up_ : d \in Held(mds[r]) /\ mds[r].cache[d].auth =>
             /\ holders(r, d) \subseteq listed(r, d)
-            /\ \A q \in listed(r, d) \ holders(r, d) : Undeclared(mds[q])
+            /\ \A q \in listed(r, d) \ holders(r, d) : MayHaveRestarted(mds[q])
 
 (* In a quiescent state, each replica has the nonce (version number) that  *)
 (* its owner has recorded for it.                                          *)
@@ -119,7 +131,7 @@ NoncesInv ==
 (* client's reconnect, and no rank still records caps that were reported   *)
 (* during a recovery. Missing rejoin acks are exempt, since they matter    *)
 (* only to a rank in rejoin. A discover is pending only if the rank that   *)
-(* was asked has stopped.                                                  *)
+(* was asked has stopped, and is not active again yet.                     *)
 (* Without it: the next recovery waits for a message that never arrives,   *)
 (* or an inode stays pinned forever.                                       *)
 QuietRecoveryInv ==
@@ -132,5 +144,40 @@ QuietRecoveryInv ==
                /\ ~SnapTableOf(mds[r]).awaited
                /\ sessions.reconnectGather = {} /\ sessions.reconnected = Empty
                /\ sessions.rejoin = NoRejoin
-               /\ \A q \in DOMAIN Discovers(mds[r]) : ~IsUp(mds[r], q)
+               /\ \A q \in DOMAIN Discovers(mds[r]) : mds[r].map.state[q] \notin Serving
+
+(* When no fair action is enabled and the system is quiescent, no active   *)
+(* rank has a waiter.                                                      *)
+(* Without it: a request or a look-up is never answered.                   *)
+WaitersInv ==
+    \A r \in Up_ : (State(mds[r]) = "active" /\ mds[r].waiting # <<>> /\ Quiet /\ Alive) => Owes
+
+(* In a quiescent state, no replica map lists a rank that has stopped.     *)
+(* Without it: a lock waits forever for the stopped rank's answer, and     *)
+(* clients hang.                                                           *)
+StoppedReplicasInv ==
+    Quiet =>
+        \A r \in Up_ : \A d \in Held(mds[r]) : \A q \in DOMAIN mds[r].cache[d].replicas :
+            mds[r].map.state[q] # "stopped"
+
+(* Whether r has begun the only export so far, and nothing can have        *)
+(* interfered with it.                                                     *)
+LOCAL IsOnlyExporter(r) ==
+    /\ MaxLocks + MaxWaiters + MaxRequests + MaxLapses = 0 /\ Tree.untargeted = {}
+    /\ \A q \in Ranks :
+           /\ mds[q].lastTid = (IF q = r THEN 1 ELSE 0)
+           /\ mds[q].incarnation = 1 /\ ~mds[q].readonly
+           /\ q = r \/ State(mds[q]) = "active"
+
+(* In a quiescent state after a single export, whether requested or part   *)
+(* of a stop, a subtree of the exporter has a new owner, unless something  *)
+(* may have interfered: a failure, a read-only rank or the stop of another *)
+(* rank, or in the model a lock, a waiting request or a missing export     *)
+(* target.                                                                 *)
+(* Without it: every export is cancelled, so load is never balanced and no *)
+(* rank can stop.                                                          *)
+ExportMovesInv ==
+    \A r \in Ranks :
+        IsOnlyExporter(r) /\ Quiet =>
+            \E d \in Dirs, p \in Ranks \ {r} : OwnerAtStart(d) = r /\ d \in Held(mds[p]) /\ mds[p].cache[d].auth
 =============================================================================

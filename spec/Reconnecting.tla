@@ -61,12 +61,19 @@ HandleClientReconnect(r, c) ==
 (* The reconnect timeout expires for a client that is gone or knows of no  *)
 (* session with this rank. The rank kills the session and evicts the       *)
 (* client, which bars it from the whole cluster.                           *)
+(*                                                                         *)
+(* The journal does not say whether a client has connected to a session    *)
+(* that an import opened. If the rank owns a subtree, the client may be    *)
+(* cut off with a cap in it, and must be fenced. EvictionInv allows that   *)
+(* eviction, so the rank does not record it.                               *)
 (***************************************************************************)
 LOCAL Evict(t, c, lives) ==
     LET forced == t.mds.sessionMap.durable[c]
-        spared == ~lives \/ (SpareForcedSessions /\ forced)
-        evicted == IF spared THEN t ELSE [t EXCEPT !.mds.sessionMap.evicted = @ \cup {c}]
-    IN IF c \in t.mds.sessionMap.reconnectGather THEN ReconnectGathered(LogEnd(evicted, c, "killing"), c) ELSE t
+        owns == \E d \in Held(t.mds) : t.mds.cache[d].auth
+        recorded == IF lives /\ ~(forced /\ owns) THEN [t EXCEPT !.mds.sessionMap.evicted = @ \cup {c}] ELSE t
+        ended == IF SpareForcedSessions /\ forced /\ ~owns THEN LogEnd(t, c, "closing")
+                 ELSE LogEnd(recorded, c, "killing")
+    IN IF c \in t.mds.sessionMap.reconnectGather THEN ReconnectGathered(ended, c) ELSE t
 
 LOCAL HandleSilence(t, c, message) == Evict(t, c, TRUE)
 

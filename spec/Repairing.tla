@@ -84,7 +84,8 @@ SettleAlone == "SettleAlone" \in Repairs
 IgnoreExpireOfStranger == "IgnoreExpireOfStranger" \in Repairs
 
 (* An exporter also processes its queue when the last bystander            *)
-(* acknowledges a cancelled export.                                        *)
+(* acknowledges a cancelled export. If the cluster is degraded at that     *)
+(* time, it does so when the cluster has recovered.                        *)
 ResumeAfterCancel == "ResumeAfterCancel" \in Repairs
 
 (* An exporter also processes its queue when the size limit of exports     *)
@@ -102,9 +103,10 @@ ResendFlush == "ResendFlush" \in Repairs
 (* import still marks a session.                                           *)
 AwaitImportedSessions == "AwaitImportedSessions" \in Repairs
 
-(* A recovering rank does not evict a client that fails to reconnect to a  *)
-(* session opened only by an import, since the client may never have       *)
-(* learned of the session.                                                 *)
+(* A recovering rank that owns no subtree closes a session that only an    *)
+(* import has opened, instead of evicting a client that fails to reconnect *)
+(* to it. The client may never have learned of the session, and needs no   *)
+(* fencing.                                                                *)
 SpareForcedSessions == "SpareForcedSessions" \in Repairs
 
 (* A client does not accept a cap at an incarnation that has been          *)
@@ -214,7 +216,7 @@ MatchDecline == "MatchDecline" \in Repairs
 EndRejoinOnce == "EndRejoinOnce" \in Repairs
 
 (* A rank that enters resolve and has no resolve to wait for, because the  *)
-(* other rank is starting, finishes resolve at once.                       *)
+(* other rank is starting or has stopped, finishes resolve at once.        *)
 FinishEmptyResolve == "FinishEmptyResolve" \in Repairs
 
 (* A rank ignores a second reply to a discover if it has trimmed the start *)
@@ -228,6 +230,21 @@ SkipOwnDiscover == "SkipOwnDiscover" \in Repairs
 (* A rank that has reversed an import handles no rejoin until its failed   *)
 (* EImportFinish is durable, so the recovery cannot end before that.       *)
 AwaitReversal == "AwaitReversal" \in Repairs
+
+(* A rank removes a stopped rank from its replica maps, including those    *)
+(* that it imports, since the last cache expires of that rank may be lost. *)
+DropStoppedReplicas == "DropStoppedReplicas" \in Repairs
+
+(* A rank handles each pending discover to a stopped rank as if it had     *)
+(* failed, and ignores a hint that names a stopped rank.                   *)
+RedirectDiscovers == "RedirectDiscovers" \in Repairs
+
+(* A rank trims no replica while it waits for the rejoin ack of that       *)
+(* replica's authority.                                                    *)
+AwaitRejoinAck == "AwaitRejoinAck" \in Repairs
+
+(* A rank does not merge a frozen subtree into its parent's subtree.       *)
+KeepFrozenRoot == "KeepFrozenRoot" \in Repairs
 
 AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "EraseDeclinedImport",
                "FinishImportOfStopped", "SkipDownBystander", "AwaitMigrations",
@@ -244,5 +261,6 @@ AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "E
                "AwaitCancel", "EvictUnresponsive", "PassThroughActive", "ReplaceStaleCap",
                "AnswerWhenActive", "FlushUnconnected", "DeferClose", "KillBlacklisted",
                "IgnoreLateSnapUpdate", "MatchDecline", "EndRejoinOnce", "FinishEmptyResolve",
-               "IgnoreRepeatedReply", "SkipOwnDiscover", "AwaitReversal"}
+               "IgnoreRepeatedReply", "SkipOwnDiscover", "AwaitReversal", "DropStoppedReplicas",
+               "RedirectDiscovers", "AwaitRejoinAck", "KeepFrozenRoot"}
 =============================================================================

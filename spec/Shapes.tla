@@ -186,6 +186,7 @@ Shapes ==
       boundMoves   |-> Plain(3, Chain, BoundAt(2), Nobody3,
                              {<<0, "/a", 1>>, <<2, "/a/b", 0>>}),
       apart        |-> Plain(3, Chain, ApartAt(1, 2), Nobody3, {<<2, "/a/b", 0>>, <<1, "/a", 0>>}),
+      apartJoins   |-> Plain(3, Chain, ApartAt(2, 0), Replicas(3, {1}), {<<0, "/a/b", 1>>, <<2, "/a", 0>>}),
       apartOwner   |-> Plain(2, Chain, ApartAt(1, 0), Nobody2, {<<0, "/a/b", 1>>}),
       nested       |-> Plain(2, Chain, RootAt0, Nobody2, {<<0, "/a", 1>>, <<0, "/a/b", 1>>}),
       nestedApart  |-> Plain(3, Chain, RootAt0, Nobody3, {<<0, "/a", 1>>, <<0, "/a/b", 2>>}),

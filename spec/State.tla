@@ -329,7 +329,7 @@ NoQueue ==
 (*     sessions         the clients whose sessions have been opened        *)
 (*     capImports       the caps that came with rejoins, as dirfrag ->     *)
 (*                      client -> rank -> the cap id at that rank          *)
-(*   evicted          the clients that were evicted while alive            *)
+(*   evicted          the live clients that were evicted needlessly        *)
 (*   blacklist        optional: the clients known to be blacklisted        *)
 (***************************************************************************)
 NoRejoin == [clients |-> {}, sessions |-> {}, capImports |-> Empty]

@@ -14,7 +14,8 @@ EXTENDS Importing, Emptying
 (***************************************************************************)
 LOCAL Decode(t, d, from, replicas, empty) ==
     LET rank == t.mds.rank
-        taken(y) == Put(Drop(replicas[y], {rank}), from, 1)
+        stopped == {q \in Ranks : DropStoppedReplicas /\ t.mds.map.state[q] \in {"stopped", "starting"}}
+        taken(y) == Put(Drop(replicas[y], {rank} \cup stopped), from, 1)
         items(y) == IF y \in empty THEN {"EMPTY"} ELSE {}
         open(x, y) ==
             IF y \in Held(x.mds) THEN x

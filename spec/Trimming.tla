@@ -70,6 +70,7 @@ MayTrimInode(m, d) ==
     /\ ~IsInodePinned(m, d)
     /\ ~Waits(m, "Dir", d) /\ ~KeepsInode(m, d)
     /\ d \in Held(m) => ~IsSubtreeRoot(m, d) /\ ~m.cache[d].auth /\ Unused(m, d)
+    /\ AwaitRejoinAck /\ d \in Held(m) => AuthorityOf(m, d)[1] \notin m.recovery.rejoinAckGather
 
 TrimInodeNow(t, d) ==
     LET forgotten(x) == [x EXCEPT !.mds.inodes = Drop(@, {d})]

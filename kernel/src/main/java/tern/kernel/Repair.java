@@ -80,7 +80,8 @@ public enum Repair {
       "MDCache::handle_cache_expire"),
   ResumeAfterCancel(
       "An exporter also processes its queue when the last bystander acknowledges a "
-          + "cancelled export.",
+          + "cancelled export. If the cluster is degraded at that time, it does so when the "
+          + "cluster has recovered.",
       "export_cancel_finish"),
   ResumeAfterResize(
       "An exporter also processes its queue when the size limit of exports changes.",
@@ -98,8 +99,9 @@ public enum Repair {
           + "marks a session.",
       "Server::terminate_sessions"),
   SpareForcedSessions(
-      "A recovering rank does not evict a client that fails to reconnect to a session "
-          + "opened only by an import, since the client may never have learned of the session.",
+      "A recovering rank that owns no subtree closes a session that only an import has "
+          + "opened, instead of evicting a client that fails to reconnect to it. The client may "
+          + "never have learned of the session, and needs no fencing.",
       "Server::reconnect_tick"),
   MatchCapExport(
       "A client does not accept a cap at an incarnation that has been replaced, since the "
@@ -202,8 +204,8 @@ public enum Repair {
           + "rejoins.",
       "MDCache::open_snaprealms"),
   FinishEmptyResolve(
-      "A rank that enters resolve and has no resolve to wait for, because the "
-          + "other rank is starting, finishes resolve at once.",
+      "A rank that enters resolve and has no resolve to wait for, because the other rank "
+          + "is starting or has stopped, finishes resolve at once.",
       "MDCache::resolve_start"),
   IgnoreRepeatedReply(
       "A rank ignores a second reply to a discover if it has trimmed the start "
@@ -216,7 +218,21 @@ public enum Repair {
   AwaitReversal(
       "A rank that has reversed an import handles no rejoin until its failed "
           + "EImportFinish is durable, so the recovery cannot end before that.",
-      "MDCache::handle_cache_rejoin");
+      "MDCache::handle_cache_rejoin"),
+  DropStoppedReplicas(
+      "A rank removes a stopped rank from its replica maps, including those that it "
+          + "imports, since the last cache expires of that rank may be lost.",
+      "MDSRankDispatcher::handle_mds_map, decode_import_dir"),
+  RedirectDiscovers(
+      "A rank handles each pending discover to a stopped rank as if it had failed, and "
+          + "ignores a hint that names a stopped rank.",
+      "MDCache::kick_discovers, MDCache::handle_discover_reply"),
+  AwaitRejoinAck(
+      "A rank trims no replica while it waits for the rejoin ack of that replica's " + "authority.",
+      "MDCache::trim"),
+  KeepFrozenRoot(
+      "A rank does not merge a frozen subtree into its parent's subtree.",
+      "MDCache::try_subtree_merge_at");
 
   private final String sentence;
   private final String ceph;

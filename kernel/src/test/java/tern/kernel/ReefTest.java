@@ -46,6 +46,19 @@ final class ReefTest {
   }
 
   @Test
+  void theRecoverySetOmitsARankThatStoppedDuringTheReplay() {
+    var replaying =
+        Scene.of("one")
+            .then(new Event.PublishStopping(R1))
+            .until(R1, Mds::askedToStop)
+            .then(new Event.Halt(R0), new Event.PublishFailed(R0), new Event.PublishReplay(R0))
+            .then(new Event.BootStart(R0, 1), new Event.HandleMdsMap(R1, 2))
+            .then(new Event.PublishStopped(R1));
+    assertEquals(TreeSet.of(R1), replaying.rest().at(R0).recovery().resolveGather());
+    assertEquals(TreeSet.empty(), replaying.onReef().rest().at(R0).recovery().resolveGather());
+  }
+
+  @Test
   void anExportWaitsForTheLockOfABoundWithoutItsPins() {
     var locked = Scene.of("bound").then(new Event.TakeLock(R0, B));
     assertEquals(TreeSet.of(Dir.ROOT, A), locked.then(EXPORT).at(R0).exportOf(A).pins());

@@ -8,6 +8,7 @@ import tern.kernel.Assertion;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.Rank;
+import tern.kernel.Repair;
 import tern.kernel.Step;
 import tern.kernel.Waiter;
 import tern.kernel.cache.Dirfrag.Flag;
@@ -107,6 +108,9 @@ public final class Authority {
   private static Step tryMergeAt(Step t, Dir d) {
     var own = t.mds().dirfrag(d);
     if (own.dirAuth().isAmbiguous() || staysApart(own) || d.equals(Dir.ROOT)) {
+      return t;
+    }
+    if (t.rules().repairs(Repair.KeepFrozenRoot) && Freezing.isFrozenRoot(t.mds(), d)) {
       return t;
     }
     return own.dirAuth().equals(authorityOf(t.tree(), t.mds(), t.tree().parentOf(d)))

@@ -11,6 +11,7 @@ import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
+import tern.kernel.MdsMap;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
@@ -192,7 +193,11 @@ public final class Discovery {
     if (isInodeAuth(t.tree(), m, d) || m.holds(d)) {
       return t.wake(On.Dir, d);
     }
-    boolean helps = hint.isSomebody() && !hint.equals(m.rank());
+    boolean helps =
+        hint.isSomebody()
+            && !hint.equals(m.rank())
+            && !(t.rules().repairs(Repair.RedirectDiscovers)
+                && m.map().stateOf(hint) == MdsMap.State.STOPPED);
     return discoverDirFrag(t, helps ? hint : inodeAuthority(t.tree(), m, d).first(), d);
   }
 

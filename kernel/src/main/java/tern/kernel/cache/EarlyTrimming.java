@@ -32,7 +32,7 @@ public final class EarlyTrimming {
 
   private static Step trimUnused(Step t) {
     var m = t.mds();
-    var inodes = m.inodes().keySet().filter(d -> Trimming.mayTrimInode(t.tree(), m, d));
+    var inodes = m.inodes().keySet().filter(d -> Trimming.mayTrimInode(t.rules(), m, d));
     if (!inodes.isEmpty()) {
       return trimUnused(Trimming.trimInodeNow(t, inodes.head()));
     }

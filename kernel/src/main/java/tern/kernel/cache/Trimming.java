@@ -17,6 +17,7 @@ import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
+import tern.kernel.Rules;
 import tern.kernel.Step;
 import tern.kernel.Transition;
 import tern.kernel.Turn;
@@ -64,6 +65,15 @@ public final class Trimming {
         && !m.remoteRequests().keepsInode(d)
         && (!m.holds(d)
             || (!m.dirfrag(d).isSubtreeRoot() && !m.dirfrag(d).auth() && isUnused(tree, m, d)));
+  }
+
+  /// Whether [#mayTrimInode(Tree, Mds, Dir)] holds, and the repair `AwaitRejoinAck` does not keep
+  /// the replica. TLA+: `MayTrimInode`.
+  public static boolean mayTrimInode(Rules rules, Mds m, Dir d) {
+    return mayTrimInode(rules.tree(), m, d)
+        && !(rules.repairs(Repair.AwaitRejoinAck)
+            && m.holds(d)
+            && m.recovery().rejoinAckGather().contains(authorityOf(rules.tree(), m, d).first()));
   }
 
   /// Drops the replica of an inode, and its dirfrag if that is cached. TLA+: `TrimInodeNow`. Ceph:

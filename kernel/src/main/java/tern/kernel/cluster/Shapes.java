@@ -116,9 +116,12 @@ public final class Shapes {
   private static TreeMap<String, Shape> aparts() {
     var apart = owned("/a", 1).put(dir("/a/b"), rank(2));
     var owner = owned("/a", 1).put(dir("/a/b"), rank(0));
+    var joins = owner.put(dir("/a"), rank(2));
     return TreeMap.of(
         "apart",
         plain(3, CHAIN, apart, wish(2, "/a/b", 0), wish(1, "/a", 0)),
+        "apartJoins",
+        plain(3, CHAIN, joins, wish(0, "/a/b", 1), wish(2, "/a", 0)).withHolds(replicas(3, 1)),
         "apartOwner",
         plain(2, CHAIN, owner, wish(0, "/a/b", 1)));
   }

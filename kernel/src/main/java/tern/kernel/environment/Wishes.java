@@ -116,7 +116,7 @@ public final class Wishes {
   /// Drops an unused replica of an inode. TLA+: `TrimInode`. Ceph: `MDCache::trim`.
   public static Transition trimInode(Turn turn, Dir d) {
     return active(turn)
-        .when("MayTrimInode(mds[r], d)", m -> Trimming.mayTrimInode(turn.rules().tree(), m, d))
+        .when("MayTrimInode(mds[r], d)", m -> Trimming.mayTrimInode(turn.rules(), m, d))
         .act(t -> Trimming.trimInodeNow(t, d));
   }
 

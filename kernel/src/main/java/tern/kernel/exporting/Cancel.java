@@ -106,11 +106,11 @@ public final class Cancel {
   }
 
   /// Ends a cancelled export once all bystanders have acknowledged the cancellation. A queued
-  /// export might be able to start now, but Ceph Nautilus does not check for that. TLA+:
-  /// `CancelHeard`.
+  /// export might be able to start now, but Ceph Nautilus does not check for that. In a degraded
+  /// cluster that check would discard the queued exports. TLA+: `CancelHeard`.
   public static Step cancelHeard(Step t, Dir d) {
     var ended = exportCancelFinish(t, d);
-    return t.rules().repairs(Repair.ResumeAfterCancel)
+    return t.rules().repairs(Repair.ResumeAfterCancel) && !t.mds().map().isDegraded()
         ? ended.then(Queueing::maybeDoQueuedExport)
         : ended;
   }

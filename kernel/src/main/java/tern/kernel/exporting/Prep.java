@@ -117,7 +117,9 @@ public final class Prep {
     }
     var waiting = t.with(m -> m.withExport(d, e.withWarningAckWaiting(TreeSet.of(Rank.NONE))));
     var taking =
-        others ? waiting.with(m -> m.withFlushes(m.flushes().add(new Flush(d, e.tid())))) : waiting;
+        asked.isEmpty()
+            ? waiting.with(m -> m.withFlushes(m.flushes().add(new Flush(d, e.tid()))))
+            : waiting;
     return asked.foldLeft(taking, (x, c) -> Flushing.flushSession(x, c, d, e.tid()));
   }
 

@@ -1,5 +1,7 @@
 package tern.kernel.importing;
 
+import static tern.kernel.MdsMap.State.STARTING;
+import static tern.kernel.MdsMap.State.STOPPED;
 import static tern.kernel.cache.Authority.adjustSubtreeAuth;
 import static tern.kernel.cache.Authority.verifySubtreeBounds;
 
@@ -110,30 +112,42 @@ public final class Take {
   /// Ceph: `Migrator::decode_import_dir`.
   private static Step decode(Step t, Rank from, Message.MExportDir message) {
     var came = message.replicas();
-    return FastPaths.deferToUnfreeze(t.with(m -> takeDirs(m, from, message)), came)
+    var unlisted = stopped(t).add(t.mds().rank());
+    return FastPaths.deferToUnfreeze(t.with(m -> takeDirs(m, from, message, unlisted)), came)
         .with(m -> FastPaths.addInodesIn(t.tree(), m, came));
+  }
+
+  /// Returns the ranks that the repair `DropStoppedReplicas` removes from imported replica maps. A
+  /// starting rank has stopped before, and has no replica yet.
+  private static TreeSet<Rank> stopped(Step t) {
+    var states = t.mds().map().state();
+    return t.rules().repairs(Repair.DropStoppedReplicas)
+        ? TreeSet.ofAll(states.filterValues(s -> s == STOPPED || s == STARTING).keySet())
+        : TreeSet.empty();
   }
 
   /// One imported dirfrag: its previous cache entry, and the data that the exporter sent for it.
   private record Arrival(Dirfrag here, TreeMap<Rank, Integer> holders, boolean empty) {
-    /// Returns the dirfrag's new cache entry at the importer `by`. The entry is authoritative and
-    /// frozen, even if the dirfrag was not cached before.
-    Dirfrag taken(Rank by, Rank from, Dir root) {
+    /// Returns the dirfrag's new cache entry at the importer, whose replica map omits the ranks
+    /// `unlisted`. The entry is authoritative and frozen, even if the dirfrag was not cached
+    /// before.
+    Dirfrag taken(TreeSet<Rank> unlisted, Rank from, Dir root) {
       var taken =
           here.withFreeze(here.inFreeze() ? here.freeze() : root, true)
-              .withAuth(true, holders.remove(by).put(from, FIRST_NONCE), 0);
+              .withAuth(true, holders.removeAll(unlisted).put(from, FIRST_NONCE), 0);
       return empty ? taken.flag(Flag.EMPTY) : taken;
     }
   }
 
-  private static Mds takeDirs(Mds m, Rank from, Message.MExportDir message) {
+  private static Mds takeDirs(
+      Mds m, Rank from, Message.MExportDir message, TreeSet<Rank> unlisted) {
     var unknown = Dirfrag.replica(DirAuth.INHERIT, 0);
     return FastPaths.putAll(
         m,
         message.replicas(),
         (y, holders) ->
             new Arrival(m.cache().getOrElse(y, unknown), holders, message.empty().contains(y)),
-        arrival -> arrival.taken(m.rank(), from, message.dir()));
+        arrival -> arrival.taken(unlisted, from, message.dir()));
   }
 
   /// Acknowledges an import to the exporter once the import's journal entry is durable. Ceph

@@ -13,7 +13,7 @@ import tern.kernel.session.Session;
 /// The part of a rank's state that the invariant `CapsInv` reads.
 ///
 /// @param up whether the rank is active or stopping
-/// @param active whether the rank is active
+/// @param active whether the rank is active, and cannot have stopped before
 /// @param caps the caps that the rank has issued
 /// @param held the cached dirfrags in which the rank has issued caps
 /// @param auth the dirfrags in `held` of which the rank has the authoritative copy
@@ -30,7 +30,7 @@ record CapView(
     var held = TreeSet.ofAll(caps.keySet().filter(m::holds));
     return new CapView(
         Up.isUp(m),
-        !m.halted() && m.state() == MdsMap.State.ACTIVE,
+        !m.halted() && m.state() == MdsMap.State.ACTIVE && !Up.mayHaveRestarted(model, m),
         caps,
         held,
         held.filter(d -> m.dirfrag(d).auth()),

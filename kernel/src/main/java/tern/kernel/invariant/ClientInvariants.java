@@ -10,16 +10,17 @@ import tern.kernel.client.ClientState.Held;
 import tern.kernel.client.ClientState.Standing;
 import tern.kernel.cluster.Model;
 import tern.kernel.session.Client;
+import tern.kernel.session.Session;
 
 /// Invariants on clients, their sessions and their caps.
 public final class ClientInvariants {
   private ClientInvariants() {}
 
   /// In a quiescent state, a mounted client and the owner of a directory agree on the client's cap:
-  /// it has the same id, the same migration count, and no other issuer. Exempt are clients whose
-  /// session is closing or has queued messages, and caps that replica holders issued initially. A
-  /// client may have no cap if its cap moved to an incarnation that had already been replaced, or
-  /// if a replica holder stops.
+  /// it has the same id, the same migration count, and no other issuer. A client that began with an
+  /// auth cap still has one. Exempt are clients whose session is closing or has queued messages,
+  /// and caps that replica holders issued initially. A client may have no cap if its cap moved to
+  /// an incarnation that had already been replaced, or if a replica holder stops or has stopped.
   ///
   /// Without it: a client writes with a cap that no rank knows, or cannot write.
   static boolean capsInv(
@@ -44,7 +45,10 @@ public final class ClientInvariants {
     boolean lost =
         k.unheard().contains(d)
             || ranks.exists(rank -> others.contains(rank._1) && !rank._2.active());
-    return issuers.count(issuer -> !others.contains(issuer._1)) <= 1
+    int owners = issuers.count(issuer -> !others.contains(issuer._1));
+    boolean hadAuthCap = model.shape().clients().get(c).get().caps().contains(d);
+    return owners <= 1
+        && (owners == 0 || !hadAuthCap || k.authCap().containsKey(d))
         && (!issuers.isEmpty() || lost)
         && known.keySet().equals(issuers.keySet())
         && issuers.forAll(issuer ->
@@ -75,7 +79,8 @@ public final class ClientInvariants {
                         || client._2.sessions().get(rank._1).contains(Standing.OPEN))));
   }
 
-  /// No live client is evicted.
+  /// No live client is evicted, unless it must be fenced: a recovering rank that owns a subtree
+  /// cannot know whether a client has connected to a session that an import opened.
   ///
   /// Without it: a client loses its mount and any data that it has not written back.
   static boolean evictionInv(Model model, Mds m) {
@@ -108,7 +113,9 @@ public final class ClientInvariants {
   }
 
   /// A mounted client's caps for one file have distinct migration counts, and one of them is its
-  /// auth cap. Caps issued by replica holders are ignored.
+  /// auth cap. Caps issued by replica holders are ignored. A file with such caps is exempt once a
+  /// rank has restarted: Ceph then ensures this only when its messages have arrived, which CapsInv
+  /// checks.
   ///
   /// Without it: a client cannot tell which of its caps is authoritative.
   static boolean clientCapsInv(Model model, ClientState k) {
@@ -120,12 +127,25 @@ public final class ClientInvariants {
         && k.caps()
             .forAll(held -> {
               var others = model.shape().onReplica(held._1);
+              if (!others.isEmpty() && !k.instances().isEmpty()) {
+                return true;
+              }
               var owned = held._2.filterKeys(r -> !others.contains(r)).values();
-              boolean counts =
-                  model.shape().clients().values().exists(has -> has.caps().contains(held._1));
-              return (owned.isEmpty() || !counts || k.authCap().containsKey(held._1))
+              return (owned.isEmpty()
+                      || k.authCap().containsKey(held._1)
+                      || !allBeganWithAuthCap(model, held._1))
                   && owned.map(Held::mseq).distinct().size() == owned.size();
             });
+  }
+
+  /// Whether every client with a cap in `d` began with an auth cap. A cap that was gathered from a
+  /// replica holder need not become one. TLA+: `AllBeganWithAuthCap`.
+  private static boolean allBeganWithAuthCap(Model model, Dir d) {
+    return model
+        .shape()
+        .clients()
+        .valuesIterator()
+        .forAll(has -> has.caps().contains(d) || !has.dirs().contains(d));
   }
 
   /// A client's cap has migrated from one rank to another.
@@ -133,5 +153,38 @@ public final class ClientInvariants {
     return k.caps()
         .valuesIterator()
         .exists(from -> from.valuesIterator().exists(cap -> cap.mseq() > 0));
+  }
+
+  /// A rank discards a client's caps only after fencing it, which it does by killing the session.
+  /// So a session that is closing has no caps; in reconnect the caps are unknown, so the rank must
+  /// own nothing. Ceph intends three exceptions, in which it tells the client instead: the client
+  /// has asked to close, the rank is stopping, or the rank denies a reconnect.
+  ///
+  /// Without it: a delayed write of a client that was cut off overwrites data that another client
+  /// has synced.
+  static boolean fencingInv(Model model, Mds m) {
+    return m.state() == MdsMap.State.STOPPING
+        || m.sessionMap()
+            .sessions()
+            .filterValues(s -> s.state() == Session.State.CLOSING && !s.connected())
+            .forAll(closing -> !mayHaveIssued(m, closing._1));
+  }
+
+  private static boolean mayHaveIssued(Mds m, Client c) {
+    return m.sessionMap().issued().containsKey(c)
+        || (m.state() == MdsMap.State.RECONNECT && m.cache().exists(held -> held._2.auth()));
+  }
+
+  /// In a quiescent state, no mounted client is still opening a session with an active rank, unless
+  /// that rank has pending journal entries.
+  ///
+  /// Without it: the client's requests to that rank wait forever.
+  static boolean sessionOpensInv(
+      Model model, TreeMap<Rank, Boolean> caughtUp, TreeMap<Client, ClientState> clients) {
+    return clients
+        .valuesIterator()
+        .filter(ClientState::isMounted)
+        .flatMap(ClientState::sessions)
+        .forAll(session -> session._2 != Standing.OPENING || !caughtUp.get(session._1).get());
   }
 }

@@ -138,7 +138,8 @@ public final class Invariants {
           inv(
               "QueueMovesInv",
               "If a rank has no export in progress, its queue holds no export that could "
-                  + "begin.",
+                  + "begin. With the repair ResumeAfterCancel, the queue may wait for the end "
+                  + "of a recovery, since no export can begin before that.",
               "a queued export waits until an unrelated event processes the queue.",
               eachUp(QueueInvariants::queueMovesInv)),
           inv(
@@ -162,6 +163,11 @@ public final class Invariants {
               "a replica holder is not notified when the subtree migrates.",
               quiet(ReplicaView::of, QuietInvariants::replicaMapInv)),
           inv(
+              "StoppedReplicasInv",
+              "In a quiescent state, no replica map lists a rank that has stopped.",
+              "a lock waits forever for the stopped rank's answer, and clients hang.",
+              quiet(QuietInvariants::listsStopped, QuietInvariants::stoppedReplicasInv)),
+          inv(
               "QuietViewInv",
               "In a quiescent state, every rank that caches a dirfrag knows its owner.",
               "requests are sent to the wrong server forever.",
@@ -176,10 +182,11 @@ public final class Invariants {
               "CapsInv",
               "In a quiescent state, a mounted client and the owner of a directory agree "
                   + "on the client's cap: it has the same id, the same migration count, and no "
-                  + "other issuer. Exempt are clients whose session is closing or has queued "
-                  + "messages, and caps that replica holders issued initially. A client may have "
-                  + "no cap if its cap moved to an incarnation that had already been replaced, "
-                  + "or if a replica holder stops.",
+                  + "other issuer. A client that began with an auth cap still has one. Exempt "
+                  + "are clients whose session is closing or has queued messages, and caps that "
+                  + "replica holders issued initially. A client may have no cap if its cap "
+                  + "moved to an incarnation that had already been replaced, or if a replica "
+                  + "holder stops or has stopped.",
               "a client writes with a cap that no rank knows, or cannot write.",
               new Check.OfClients<>(CapView::of, ClientInvariants::capsInv)),
           inv(
@@ -191,10 +198,29 @@ public final class Invariants {
               "the client does not renew the session, and is evicted after minutes.",
               new Check.OfClients<>(SessionView::of, ClientInvariants::sessionsAgreeInv)),
           inv(
+              "FencingInv",
+              "A rank discards a client's caps only after fencing it, which it does by "
+                  + "killing the session. So a session that is closing has no caps; in "
+                  + "reconnect the caps are unknown, so the rank must own nothing. Ceph intends "
+                  + "three exceptions, in which it tells the client instead: the client has "
+                  + "asked to close, the rank is stopping, or the rank denies a reconnect.",
+              "a delayed write of a client that was cut off overwrites data that another "
+                  + "client has synced.",
+              eachRank(ClientInvariants::fencingInv)),
+          inv(
               "EvictionInv",
-              "No live client is evicted.",
+              "No live client is evicted, unless it must be fenced: a recovering rank "
+                  + "that owns a subtree cannot know whether a client has connected to a "
+                  + "session that an import opened.",
               "a client loses its mount and any data that it has not written back.",
               eachRank(ClientInvariants::evictionInv)),
+          inv(
+              "SessionOpensInv",
+              "In a quiescent state, no mounted client is still opening a session with an "
+                  + "active rank, unless that rank has pending journal entries.",
+              "the client's requests to that rank wait forever.",
+              new Check.OfClients<>(
+                  ClientInvariants::isCaughtUp, ClientInvariants::sessionOpensInv)),
           inv(
               "UnmountInv",
               "In a quiescent state, an unmounting client has no session left with an "
@@ -211,33 +237,52 @@ public final class Invariants {
           inv(
               "ClientCapsInv",
               "A mounted client's caps for one file have distinct migration counts, and "
-                  + "one of them is its auth cap. Caps issued by replica holders are ignored.",
+                  + "one of them is its auth cap. Caps issued by replica holders are ignored. A "
+                  + "file with such caps is exempt once a rank has restarted: Ceph then ensures "
+                  + "this only when its messages have arrived, which CapsInv checks.",
               "a client cannot tell which of its caps is authoritative.",
               new Check.OfClient(ClientInvariants::clientCapsInv)),
           inv(
               "RestInv",
               "When no fair action is enabled, the system is quiescent: no migration, "
-                  + "recovery or request of an export is in progress. There are two exceptions. "
-                  + "If a rank has failed permanently, or has halted at the end of its stop, an "
-                  + "import may wait for its resolve and a recovery may wait for a failed rank, "
-                  + "but no export remains. An import that mds_inject_migrator_session_race "
-                  + "delays may wait forever.",
+                  + "recovery or request of an export is in progress. There are three "
+                  + "exceptions. If a rank has failed permanently, or has halted at the end of "
+                  + "its stop, an import may wait for its resolve and a recovery may wait for a "
+                  + "failed rank, but no export remains. An import that "
+                  + "mds_inject_migrator_session_race delays may wait forever. A flush may wait "
+                  + "for a client that never connects, since Ceph ends it when the session "
+                  + "times out.",
               "a subtree stays frozen forever, or can never freeze.",
               new Check.AtRest(RestInvariants::restInv)),
           inv(
               "StopEndsInv",
               "When no fair action is enabled and the system is quiescent, a rank that is "
-                  + "still stopping has a subtree that it could export: only the model's budgets "
-                  + "prevent that export.",
+                  + "still stopping has a subtree that it could export: only the model's "
+                  + "budgets prevent that export. A read-only rank is exempt, since it cannot "
+                  + "journal an export.",
               "a rank never stops.",
               new Check.OfRankAtRest(RestInvariants::stopEndsInv)),
           inv(
+              "WaitersInv",
+              "When no fair action is enabled and the system is quiescent, no active rank "
+                  + "has a waiter.",
+              "a request or a look-up is never answered.",
+              new Check.OfRankAtRest(RestInvariants::waitersInv)),
+          inv(
+              "ExportMovesInv",
+              "In a quiescent state after a single export, whether requested or part of a "
+                  + "stop, a subtree of the exporter has a new owner, unless something may have "
+                  + "interfered: a failure, a read-only rank or the stop of another rank, or in "
+                  + "the model a lock, a waiting request or a missing export target.",
+              "every export is cancelled, so load is never balanced and no rank can stop.",
+              quiet(ExportResult::of, ExportResult::exportMovesInv)),
+          inv(
               "QuietRecoveryInv",
-              "In a quiescent state, no rank waits for a resolve, a rejoin or a "
-                  + "client's reconnect, and no rank still records caps that were reported "
-                  + "during a recovery. Missing rejoin acks are exempt, since they matter "
-                  + "only to a rank in rejoin. A discover is pending only if the rank that "
-                  + "was asked has stopped.",
+              "In a quiescent state, no rank waits for a resolve, a rejoin or a client's "
+                  + "reconnect, and no rank still records caps that were reported during a "
+                  + "recovery. Missing rejoin acks are exempt, since they matter only to a rank "
+                  + "in rejoin. A discover is pending only if the rank that was asked has "
+                  + "stopped, and is not active again yet.",
               "the next recovery waits for a message that never arrives, or an inode "
                   + "stays pinned forever.",
               quiet(QuietInvariants::hasRecovered, QuietInvariants::quietRecoveryInv)),

@@ -2,6 +2,7 @@ package tern.kernel.invariant;
 
 import io.vavr.collection.TreeMap;
 import tern.kernel.Mds;
+import tern.kernel.Repair;
 import tern.kernel.cluster.Model;
 import tern.kernel.exporting.Export;
 
@@ -33,11 +34,16 @@ final class QueueInvariants {
         && queue.splits().mapValues(base -> base.pending()).equals(parts);
   }
 
-  /// If a rank has no export in progress, its queue holds no export that could begin.
+  /// If a rank has no export in progress, its queue holds no export that could begin. With the
+  /// repair ResumeAfterCancel, the queue may wait for the end of a recovery, since no export can
+  /// begin before that.
   ///
   /// Without it: a queued export waits until an unrelated event processes the queue.
   static boolean queueMovesInv(Model model, Mds m) {
     var queue = m.exportQueue();
-    return !m.exports().isEmpty() || queue.entries().isEmpty() || !queue.admits();
+    return !m.exports().isEmpty()
+        || queue.entries().isEmpty()
+        || !queue.admits()
+        || (model.rules().repairs(Repair.ResumeAfterCancel) && m.map().isDegraded());
   }
 }

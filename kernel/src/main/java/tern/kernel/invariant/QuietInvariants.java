@@ -135,7 +135,7 @@ public final class QuietInvariants {
   /// In a quiescent state, no rank waits for a resolve, a rejoin or a client's reconnect, and no
   /// rank still records caps that were reported during a recovery. Missing rejoin acks are exempt,
   /// since they matter only to a rank in rejoin. A discover is pending only if the rank that was
-  /// asked has stopped.
+  /// asked has stopped, and is not active again yet.
   ///
   /// Without it: the next recovery waits for a message that never arrives, or an inode stays pinned
   /// forever.
@@ -157,7 +157,7 @@ public final class QuietInvariants {
             && sessions.reconnectGather().isEmpty()
             && sessions.reconnected().isEmpty()
             && sessions.rejoin().equals(Rejoin.NONE)
-            && !m.discovers().keySet().exists(m.map()::isUp));
+            && !m.discovers().keySet().exists(m.map()::isActiveOrStopping));
   }
 
   /// In a quiescent state, every dirfrag has an owner, and no dirfrag is frozen or freezing.
@@ -170,5 +170,19 @@ public final class QuietInvariants {
             .foldLeft(TreeSet.<Dir>empty(), (all, view) -> all.addAll(view.owned()));
     return owned.containsAll(model.rules().tree().parent().keySet())
         && ranks.valuesIterator().forAll(view -> !view.freezes());
+  }
+
+  /// In a quiescent state, no replica map lists a rank that has stopped.
+  ///
+  /// Without it: a lock waits forever for the stopped rank's answer, and clients hang.
+  static boolean stoppedReplicasInv(Model model, TreeMap<Rank, Boolean> listsStopped) {
+    return !listsStopped.containsValue(true);
+  }
+
+  /// Whether a rank is serving, and one of its replica maps lists a rank that has stopped.
+  static boolean listsStopped(Model model, Mds m) {
+    var stopped = m.map().state().filterValues(MdsMap.State.STOPPED::equals).keySet();
+    return Up.isUp(m)
+        && stopped.exists(q -> m.cache().exists(held -> held._2.replicas().containsKey(q)));
   }
 }

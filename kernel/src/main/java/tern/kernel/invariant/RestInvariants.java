@@ -2,6 +2,7 @@ package tern.kernel.invariant;
 
 import io.vavr.collection.Iterator;
 import tern.kernel.Event;
+import tern.kernel.Internal;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Waiter;
@@ -11,6 +12,7 @@ import tern.kernel.cluster.Enabled;
 import tern.kernel.cluster.Instance;
 import tern.kernel.cluster.Model;
 import tern.kernel.importing.Import;
+import tern.kernel.session.Session;
 import tern.kernel.stopping.Shutdown;
 
 /// The invariants of states in which no fair action is enabled: the protocol must not be stuck.
@@ -18,26 +20,31 @@ public final class RestInvariants {
   private RestInvariants() {}
 
   /// When no fair action is enabled, the system is quiescent: no migration, recovery or request of
-  /// an export is in progress. There are two exceptions. If a rank has failed permanently, or has
+  /// an export is in progress. There are three exceptions. If a rank has failed permanently, or has
   /// halted at the end of its stop, an import may wait for its resolve and a recovery may wait for
   /// a failed rank, but no export remains. An import that mds_inject_migrator_session_race delays
-  /// may wait forever.
+  /// may wait forever. A flush may wait for a client that never connects, since Ceph ends it when
+  /// the session times out.
   ///
   /// Without it: a subtree stays frozen forever, or can never freeze.
   static boolean restInv(Model model, Cluster cluster) {
     return !cluster.isAlive()
         || QuietInvariants.isQuiet(cluster)
         || (hasLost(cluster) && cluster.mds().valuesIterator().forAll(RestInvariants::onlyWaits))
-        || cluster.mds().valuesIterator().exists(RestInvariants::isInjected)
+        || cluster.mds().valuesIterator().exists(RestInvariants::isHeldUp)
         || owes(model, cluster);
   }
 
   /// When no fair action is enabled and the system is quiescent, a rank that is still stopping has
-  /// a subtree that it could export: only the model's budgets prevent that export.
+  /// a subtree that it could export: only the model's budgets prevent that export. A read-only rank
+  /// is exempt, since it cannot journal an export.
   ///
   /// Without it: a rank never stops.
   static boolean stopEndsInv(Model model, Mds m) {
-    return !Up.isUp(m) || m.state() != State.STOPPING || Shutdown.mayGiveAway(model.rules(), m);
+    return !Up.isUp(m)
+        || m.state() != State.STOPPING
+        || m.readonly()
+        || Shutdown.mayGiveAway(model.rules(), m);
   }
 
   /// Whether some rank is failed, or has crashed at the end of its shutdown. In a state with no
@@ -54,6 +61,21 @@ public final class RestInvariants {
     return !Up.isUp(m)
         || (m.exports().isEmpty()
             && m.imports().keySet().forAll(m.ambiguousImports()::containsKey));
+  }
+
+  /// Whether `RestInv` lets a migration at this rank wait for a client to connect. With the repair
+  /// `FlushUnconnected`, a flush may do so. Such a session goes stale in Ceph after a minute; the
+  /// model has no clock, and assumes that a client connects first. TLA+: `Injected`,
+  /// `AwaitsTimeout`.
+  @Internal
+  public static boolean isHeldUp(Mds m) {
+    var flushes =
+        m.sessionMap()
+            .sessions()
+            .valuesIterator()
+            .filter(s -> !s.connected())
+            .flatMap(Session::flushes);
+    return isInjected(m) || (Up.isUp(m) && flushes.exists(f -> m.exports().containsKey(f.dir())));
   }
 
   /// Whether an import at this rank is waiting for a client to connect, a delay that Ceph's debug
@@ -104,5 +126,12 @@ public final class RestInvariants {
       case Outcome.Happened _ -> true;
       case Outcome.Disabled _ -> false;
     };
+  }
+
+  /// When no fair action is enabled and the system is quiescent, no active rank has a waiter.
+  ///
+  /// Without it: a request or a look-up is never answered.
+  static boolean waitersInv(Model model, Mds m) {
+    return !Up.isUp(m) || m.state() != State.ACTIVE || m.waiting().isEmpty();
   }
 }

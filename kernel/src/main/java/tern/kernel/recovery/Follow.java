@@ -28,8 +28,8 @@ public final class Follow {
   public static Step followRecovery(Step t, MdsMap before, boolean restarted) {
     boolean changed = t.mds().state() != before.stateOf(t.mds().rank());
     var gone = gone(t);
-    var waited = t.mds().recovery();
     boolean resolves = changed && t.mds().state() == State.RESOLVE;
+    var waited = resolves ? renewRecoverySet(t) : t.mds().recovery();
     var awaited = resolves ? waited.recoverySet() : waited.resolveGather();
     boolean mayFinish =
         !awaited.intersect(gone).isEmpty()
@@ -46,6 +46,16 @@ public final class Follow {
         .then(x -> seePeers(x, before))
         .then(x -> retry(x, before))
         .then(x -> Rejoins.openRoot(x, before));
+  }
+
+  /// Returns the recovery state of a rank that enters `RESOLVE`. Reef computes the recovery set
+  /// now; Nautilus keeps the set from its replay. TLA+: `RenewRecoverySet`. Ceph:
+  /// `MDSRank::resolve_start`.
+  private static Recovery renewRecoverySet(Step t) {
+    var m = t.mds();
+    return t.rules().reef()
+        ? m.recovery().withRecoverySet(Boot.others(m.map(), m.rank()))
+        : m.recovery();
   }
 
   /// Returns the stopped ranks that the recovery should stop waiting for. The set is empty without

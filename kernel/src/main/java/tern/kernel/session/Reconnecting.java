@@ -99,15 +99,22 @@ public final class Reconnecting {
         .act(t -> evict(t, c, false));
   }
 
-  /// Kills the session of a client that did not reconnect. If the client is still alive (`lives`),
-  /// the rank records it as evicted. TLA+: `Evict`.
+  /// Ends the session of a client that did not reconnect, and records the eviction if the client is
+  /// still alive (`lives`). TLA+: `Evict`.
+  ///
+  /// The journal does not say whether a client has connected to a session that an import opened. If
+  /// the rank owns a subtree, the client may be cut off with a cap in it, and must be fenced.
+  /// `EvictionInv` allows that eviction, so the rank does not record it.
   private static Step evict(Step t, Client c, boolean lives) {
     if (!awaits(t.mds(), c)) {
       return t;
     }
     boolean forced = t.mds().sessionMap().durable().get(c).get();
-    boolean spared = !lives || (forced && t.rules().repairs(Repair.SpareForcedSessions));
-    var evicted = spared ? t : Sessions.evict(t, c);
-    return gathered(Sessions.logEnd(evicted, c, Session.State.KILLING), c);
+    boolean owns = t.mds().cache().exists(held -> held._2.auth());
+    if (forced && !owns && t.rules().repairs(Repair.SpareForcedSessions)) {
+      return gathered(Sessions.logEnd(t, c, Session.State.CLOSING), c);
+    }
+    var recorded = lives && !(forced && owns) ? Sessions.evict(t, c) : t;
+    return gathered(Sessions.logEnd(recorded, c, Session.State.KILLING), c);
   }
 }

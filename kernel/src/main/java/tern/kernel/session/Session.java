@@ -55,8 +55,8 @@ public record Session(
     OPEN,
     /// The client has not renewed its lease.
     STALE,
-    /// The end of the session is being journalled, because the rank is stopping or the client asked
-    /// for it.
+    /// The end of the session is being journalled, and the client is not fenced: the rank is
+    /// stopping, the client asked for it, or a repair closes an unused session.
     CLOSING,
     /// The end of the session is being journalled, because the client has not renewed it or is
     /// blacklisted.

@@ -24,7 +24,7 @@ import tern.kernel.journal.Entry;
 /// @param reconnectGather the clients that have yet to reconnect after a failure
 /// @param reconnected the ids of the caps that reconnecting clients have reported
 /// @param rejoin the caps from other ranks' rejoin messages, and the sessions that they need
-/// @param evicted the live clients that the rank has evicted
+/// @param evicted the live clients that the rank has evicted needlessly
 /// @param blacklist the clients that the rank knows to be blacklisted
 @With(PRIVATE)
 public record SessionMap(

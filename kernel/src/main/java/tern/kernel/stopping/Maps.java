@@ -12,6 +12,7 @@ import tern.kernel.Step;
 import tern.kernel.Transition;
 import tern.kernel.Turn;
 import tern.kernel.Waiter.On;
+import tern.kernel.exporting.Queueing;
 import tern.kernel.failure.Loss;
 import tern.kernel.recovery.Follow;
 
@@ -46,9 +47,23 @@ public final class Maps {
     return switch (map.stateOf(t.mds().rank())) {
       case STARTING, REPLAY -> seen;
       case RESOLVE, RECONNECT, REJOIN, ACTIVE, STOPPING ->
-          follow(seen, before).then(Maps::sendDeferred).wakeAll(On.Map);
+          follow(seen, before)
+              .then(x -> StoppedPeers.dropStopped(x, before))
+              .then(StoppedPeers::failDiscovers)
+              .then(x -> resumeQueue(x, before))
+              .then(Maps::sendDeferred)
+              .wakeAll(On.Map);
       case STOPPED, FAILED -> seen.wakeAll(On.Map);
     };
+  }
+
+  /// Processes the export queue when the cluster is no longer degraded (repair
+  /// `ResumeAfterCancel`). TLA+: `ResumeQueue`.
+  private static Step resumeQueue(Step t, MdsMap before) {
+    boolean recovered = before.isDegraded() && !t.mds().map().isDegraded();
+    return recovered && t.rules().repairs(Repair.ResumeAfterCancel)
+        ? Queueing.maybeDoQueuedExport(t)
+        : t;
   }
 
   /// Sends the messages that Reef has held back for ranks that have reached `RESOLVE` or are

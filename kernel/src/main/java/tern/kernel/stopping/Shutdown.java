@@ -57,7 +57,7 @@ public final class Shutdown {
   /// `MDCache::shutdown_pass`, `trim`.
   public static Transition shutdownTrimInode(Turn turn, Dir d) {
     return stopping(turn)
-        .when("MayTrimInode(mds[r], d)", m -> Trimming.mayTrimInode(turn.rules().tree(), m, d))
+        .when("MayTrimInode(mds[r], d)", m -> Trimming.mayTrimInode(turn.rules(), m, d))
         .act(t -> Trimming.trimInodeNow(t, d));
   }
 

@@ -50,6 +50,24 @@ final class BrokenClients {
             0,
             map -> map.withEvicted(map.evicted().add(C1))),
         atRank(
+            "FencingInv",
+            "a rank closes the session of an unconnected client that has a cap",
+            0,
+            BrokenClients::closing),
+        new Broken(
+            "SessionOpensInv",
+            "a client's request to open a session was dropped",
+            MODEL,
+            knowing(
+                START,
+                new ClientState(
+                    TreeMap.of(Broken.rank(0), Standing.OPENING),
+                    TreeMap.empty(),
+                    TreeMap.empty(),
+                    TreeMap.empty(),
+                    TreeSet.empty(),
+                    false))),
+        atRank(
             "BlacklistInv",
             "a blacklisted client has a session",
             0,
@@ -170,6 +188,12 @@ final class BrokenClients {
             map ->
                 new SessionMap(
                     map.sessions(), map.caps(), map.lastCapId(), TreeMap.of(Broken.A, 1))));
+  }
+
+  private static SessionMap closing(SessionMap map) {
+    var session =
+        new Session(Session.State.CLOSING, 2, 0, false, Vector.empty(), 0, TreeSet.empty());
+    return new SessionMap(TreeMap.of(C1, session), map.caps(), map.lastCapId(), TreeMap.empty());
   }
 
   private static SessionMap unsaid(SessionMap map) {

@@ -7,9 +7,12 @@ import static tern.kernel.invariant.Broken.rank;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
+import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Late;
+import tern.kernel.MdsMap;
 import tern.kernel.Message;
+import tern.kernel.Waiter;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag;
 import tern.kernel.journal.Entry;
@@ -32,6 +35,21 @@ final class BrokenLeftovers {
         new Session(Session.State.CLOSING, 2, 0, true, Vector.empty(), 0, TreeSet.empty());
     var rejoin = new Rejoin(TreeSet.empty(), TreeSet.of(C1), TreeMap.empty());
     return Vector.of(
+        broken(
+            "StoppedReplicasInv",
+            "a replica map lists a rank that has stopped",
+            0,
+            m -> m.withMap(m.map().withState(rank(1), MdsMap.State.STOPPED))),
+        broken(
+            "WaitersInv",
+            "a look-up waits for a reply that is not in flight",
+            1,
+            m ->
+                m.withWaiting(
+                    Vector.of(
+                        new Waiter(
+                            Waiter.On.Dir, TreeSet.of(A), new Context.RetryDiscoverPath(A, A))))),
+        broken("ExportMovesInv", "the only export has been cancelled", 0, m -> m.withLastTid(1)),
         broken(
             "NoncesInv",
             "a replica has another nonce than its owner has recorded",

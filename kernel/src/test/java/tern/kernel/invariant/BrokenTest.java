@@ -66,6 +66,15 @@ final class BrokenTest {
   }
 
   @Test
+  void everyGuaranteeNamesPropertiesThatExist() {
+    var names = Invariants.mustHold().map(Property::name);
+    var guaranteed = Vector.of(Guarantee.values()).flatMap(Guarantee::properties);
+    assertEquals(guaranteed, guaranteed.distinct().filter(names::contains));
+    assertEquals("one owner", Guarantee.describe("HandoverProp"));
+    assertEquals("bookkeeping", Guarantee.describe("NoncesInv"));
+  }
+
+  @Test
   void noInvariantIsLeftOut() {
     assertEquals(
         Invariants.mustHold()

@@ -41,6 +41,7 @@ final class InvariantsTest {
                 Ownership.class,
                 JournalOrder.class,
                 ExportProgress.class,
+                ExportResult.class,
                 BlacklistView.class,
                 ReachClaims.class)
             .flatMap(Texts::ofClass);

@@ -18,6 +18,7 @@ import tern.kernel.Repair;
 import tern.kernel.Scene;
 import tern.kernel.Step;
 import tern.kernel.client.ClientState.Held;
+import tern.kernel.invariant.Invariants;
 import tern.kernel.journal.Entry;
 
 /// Tests how clients reconnect to a rank that has restarted.
@@ -206,10 +207,26 @@ final class ReconnectTest {
   }
 
   @Test
-  void itIsSparedIfThatIsRepaired() {
+  void aRankWithoutSubtreesClosesThatSessionIfRepaired() {
     var scene = untold(Repair.SpareForcedSessions);
     assertEquals(TreeSet.empty(), scene.at(R1).sessionMap().evicted());
+    assertEquals(Session.State.CLOSING, scene.at(R1).sessionMap().session(C1).state());
+  }
+
+  @Test
+  void aRankThatHasImportedTheCapFencesTheClientEvenIfRepaired() {
+    var start = Scene.of("client", Repair.SpareForcedSessions);
+    var scene =
+        start
+            .then(new Event.ExportDir(R0, A, R1))
+            .until(R0, m -> !m.durable().containsKey(A))
+            .then(new Event.Halt(R1), new Event.PublishFailed(R1), new Event.PublishReplay(R1))
+            .until(R1, m -> m.state() == State.RECONNECT)
+            // The client has received no message about the migration.
+            .with(C1, _ -> start.at(C1))
+            .then(new Event.ClientReconnect(C1, R1), new Event.ReconnectTick(R1, C1));
     assertEquals(Session.State.KILLING, scene.at(R1).sessionMap().session(C1).state());
+    assertEquals(Vector.empty(), Invariants.violated(scene.model(), scene.cluster()));
   }
 
   @Test

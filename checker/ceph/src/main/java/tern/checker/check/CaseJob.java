@@ -63,7 +63,9 @@ final class CaseJob {
                         () -> Text.format("exploring %,d states, %,d queued", states, waiting)));
     var counts = new Counts(graph.size(), graph.transitions(), graph.depth(), secondsSince(begin));
     return new Found(
-        use instanceof TlcUse.Never ? withoutTlc(graph) : withTlc(graph, use, inputs),
+        use instanceof TlcUse.Never
+            ? withoutTlc(graph, TlcOnlyResults.skipped(work))
+            : withTlc(graph, use, inputs),
         new KernelResults(
             counts,
             graph.complete(),
@@ -72,9 +74,9 @@ final class CaseJob {
             PropertyResults.violations(graph, events)));
   }
 
-  private SpecResults withoutTlc(StateGraph<Cluster, Event> graph) {
-    var named = TlcOnlyResults.skipped(work);
-    if (!graph.complete() || work.large()) {
+  private SpecResults withoutTlc(StateGraph<Cluster, Event> graph, TlcOnlyResults named) {
+    boolean pinned = work.expected() != null && !work.expected().graphHash().isEmpty();
+    if (!graph.complete() || (work.large() && !pinned)) {
       return SpecResults.none(notCompared(graph), "", named);
     }
     return digest(graph)
@@ -84,7 +86,7 @@ final class CaseJob {
 
   private SpecResults withTlc(StateGraph<Cluster, Event> graph, TlcUse use, TlcInputs inputs) {
     if (!graph.complete() || work.large()) {
-      return SpecResults.none(notCompared(graph), "", checkNamed(graph));
+      return withoutTlc(graph, checkNamed(graph));
     }
     var slot = CacheSlot.of(use, inputs, spec.runs());
     return slot.flatMap(CacheSlot::read)

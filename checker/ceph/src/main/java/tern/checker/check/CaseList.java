@@ -30,6 +30,8 @@ public final class CaseList {
   ///
   /// @param models model names or files; empty to select the manifest's models
   /// @param all whether to select all of the manifest's models instead of its default set
+  /// @param large whether to compare large models with TLC, too. If no model is named, this selects
+  ///   the large models that have a graph hash
   /// @param protocol the protocol; null for `seed` and `sound`, and with `all` also for `reef`
   ///   where the manifest lists it
   /// @param repairs the repairs to add to the protocol
@@ -37,6 +39,7 @@ public final class CaseList {
   public record Wanted(
       List<String> models,
       boolean all,
+      boolean large,
       @Nullable Protocol protocol,
       Collection<Repair> repairs,
       List<String> set) {}
@@ -61,10 +64,7 @@ public final class CaseList {
   private List<Case> cases() {
     var names =
         wanted.models().isEmpty()
-            ? manifest.models().stream()
-                .filter(entry -> entry.size() == Size.DEFAULT || wanted.all())
-                .map(Entry::name)
-                .toList()
+            ? manifest.models().stream().filter(this::isSelected).map(Entry::name).toList()
             : wanted.models();
     if (names.isEmpty()) {
       throw new UserError(
@@ -83,6 +83,13 @@ public final class CaseList {
       protocols(entry).forEach(protocol -> cases.add(make(name, label, file, entry, protocol)));
     }
     return cases;
+  }
+
+  private boolean isSelected(Entry entry) {
+    if (wanted.large() && entry.size() == Size.LARGE) {
+      return entry.protocols().values().stream().noneMatch(it -> it.graphHash().isEmpty());
+    }
+    return wanted.all() || (!wanted.large() && entry.size() == Size.DEFAULT);
   }
 
   private List<Protocol> protocols(@Nullable Entry entry) {
@@ -122,7 +129,7 @@ public final class CaseList {
         config,
         model,
         entry == null || expected == null ? List.of() : entry.reaches(),
-        entry != null && entry.size() == Size.LARGE,
+        entry != null && entry.size() == Size.LARGE && !wanted.large(),
         file.properties(),
         expected);
   }

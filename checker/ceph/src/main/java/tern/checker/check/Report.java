@@ -52,7 +52,7 @@ public record Report(
   /// Whether the comparison with the spec was skipped on request, so that only the kernel was
   /// explored. False for a model that is too large for TLC anyway.
   public boolean kernelOnly() {
-    return spec == null && !graphHash.isEmpty();
+    return spec == null && !graphHash.isEmpty() && !work.large();
   }
 
   /// Returns the entry of `manifest.json` that lists this violation as expected, or empty if there

@@ -374,12 +374,12 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
     };
   }
 
-  /// Whether the node is a rank whose import is waiting for a client to connect. No client is
-  /// obliged to connect, so the wait may last forever. Such a wait occurs only in models that
-  /// switch on Ceph's debug option `mds_inject_migrator_session_race`.
+  /// Whether the node is a rank whose migration is waiting for a client to connect. No client is
+  /// obliged to connect, so the wait may last forever. Only Ceph's debug option
+  /// `mds_inject_migrator_session_race` and the repair `FlushUnconnected` cause such a wait.
   @Override
   public boolean isHeldUp(Member value) {
-    return value instanceof Member.AtRank at && RestInvariants.isInjected(at.mds());
+    return value instanceof Member.AtRank at && RestInvariants.isHeldUp(at.mds());
   }
 
   @Override

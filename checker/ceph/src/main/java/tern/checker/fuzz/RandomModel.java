@@ -105,9 +105,8 @@ public final class RandomModel {
             .withLaggy(chance(0.15))
             .withRenames(chance(0.15))
             .withUnanswered(some(dirs, 0.05));
-    // Anonymous caps stand in for clients, so a topology has only one of the two.
     return (chance(0.25) ? shape.withSizing(sizes) : shape)
-        .withCaps(some(dirs, shape.clients().isEmpty() && chance(0.15) ? 0.6 : 0))
+        .withCaps(some(dirs, chance(0.15) ? 0.6 : 0))
         .withUntargeted(some(links, chance(0.1) ? 0.3 : 0))
         .withUncommitted(some(dirs, chance(0.1) ? 0.5 : 0).removeAll(shape.owner().keySet()))
         .withRequests(some(requests, 0.5))

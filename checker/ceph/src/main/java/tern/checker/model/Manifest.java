@@ -106,7 +106,7 @@ public record Manifest(List<Entry> models) {
   /// The expected results of a model under one protocol.
   ///
   /// @param depth the number of states on the longest shortest path from the initial state
-  /// @param graphHash the hash of the state graph; empty for a large model
+  /// @param graphHash the hash of the state graph; empty for a model that is too large for TLC
   /// @param properties the temporal properties that hold
   public record Expected(
       long distinct,

@@ -23,12 +23,14 @@ class CaseListTest {
   }
 
   private static List<String> labels(String... names) {
-    var wanted = new CaseList.Wanted(List.of(names), false, Protocol.SEED, List.of(), List.of());
+    var wanted =
+        new CaseList.Wanted(List.of(names), false, false, Protocol.SEED, List.of(), List.of());
     return CaseList.of(SmallModel.SPEC, wanted).stream().map(Case::model).toList();
   }
 
   private static List<String> protocols(List<String> names, boolean all) {
-    return CaseList.of(SmallModel.SPEC, new CaseList.Wanted(names, all, null, List.of(), List.of()))
+    return CaseList.of(
+            SmallModel.SPEC, new CaseList.Wanted(names, all, false, null, List.of(), List.of()))
         .stream()
         .filter(it -> it.model().equals("cancel"))
         .map(Case::protocol)
@@ -41,6 +43,16 @@ class CaseListTest {
     assertEquals(List.of("seed", "sound"), protocols(List.of(), false));
     assertEquals(List.of("seed", "sound"), protocols(List.of("cancel"), true));
     assertEquals(List.of("seed", "sound", "reef"), protocols(List.of(), true));
+  }
+
+  @Test
+  void aLargeModelIsComparedWithTlcOnlyOnRequest() {
+    for (boolean large : List.of(false, true)) {
+      var wanted =
+          new CaseList.Wanted(
+              List.of("client-slow"), false, large, Protocol.SEED, List.of(), List.of());
+      assertEquals(!large, CaseList.of(SmallModel.SPEC, wanted).getFirst().large());
+    }
   }
 
   @Test

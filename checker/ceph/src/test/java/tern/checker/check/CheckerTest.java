@@ -24,7 +24,8 @@ class CheckerTest {
   /// Returns a case of the protocol `seed` that is marked as if every property were expected to
   /// hold.
   private static Case supposedlySound(String model) {
-    var wanted = new CaseList.Wanted(List.of(model), false, Protocol.SEED, List.of(), List.of());
+    var wanted =
+        new CaseList.Wanted(List.of(model), false, false, Protocol.SEED, List.of(), List.of());
     var seed = CaseList.of(SmallModel.SPEC, wanted).getFirst();
     return new Case(
         seed.model(),

@@ -15,7 +15,7 @@ import tern.words.codec.SmallModel;
 final class ShardTest {
   private static final List<Case> ALL =
       CaseList.of(
-          SmallModel.SPEC, new CaseList.Wanted(List.of(), true, null, List.of(), List.of()));
+          SmallModel.SPEC, new CaseList.Wanted(List.of(), true, false, null, List.of(), List.of()));
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 7, 16})

@@ -47,10 +47,11 @@ final class FindingsTest {
   /// leave the client without an auth cap, and the denial of `denied-cap` also leaves the rank with
   /// a session that the client has closed. The second reply of `answered-twice` can also lack only
   /// its dirfrag, and the abort loses the replica that the reply carries. Two candidates are the
-  /// first sign of `no-owner`.
+  /// first sign of `no-owner`. The client of `late-cap` can also wait forever for its session.
   private static final Set<String> SECOND_SYMPTOMS =
       Set.of(
           "AwaitReversal SingleCandidateInv",
+          "MatchCapExport SessionOpensInv",
           "MatchCapImport ClientCapsInv",
           "AwaitInstance SessionsAgreeInv",
           "IgnoreRepeatedReply HandleDiscoverReplyDir",

@@ -91,6 +91,14 @@ final class CheckCommand extends BindingCommand {
   private boolean all;
 
   @Option(
+      names = "--large",
+      description =
+          "Compare large models with TLC, too: the named ones, or else those that have a graph "
+              + "hash in spec/models/manifest.json. This takes hours (default: explore large "
+              + "models in the kernel only).")
+  private boolean large;
+
+  @Option(
       names = "--protocol",
       paramLabel = "PROTOCOL",
       description =
@@ -168,7 +176,7 @@ final class CheckCommand extends BindingCommand {
       ignore("--all", "only the named models are checked");
     }
     var deadline = time.deadline();
-    var wanted = new CaseList.Wanted(models, all, protocol, repairs, set.changes);
+    var wanted = new CaseList.Wanted(models, all, large, protocol, repairs, set.changes);
     var selected = CaseList.of(ModelOptions.spec(), wanted);
     var cases = shard == null ? selected : Shard.parse(shard).of(selected);
     if (all && !kernelOnly) {
@@ -184,6 +192,7 @@ final class CheckCommand extends BindingCommand {
   private boolean check(ClassBinding binding) {
     formats.check(json);
     ignore("--fresh", "TLC's results for a class are never cached");
+    ignore("--large", "a class is compared with TLC whatever its size");
     if (kernelOnly) {
       SpecOption.NAMES.forEach(option -> ignore(option, "--kernel-only skips TLC"));
     }

@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import tern.checker.liveness.Migrations;
 import tern.checker.model.PropertySentence;
+import tern.kernel.invariant.Guarantee;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.kernel.journal.Entry;
@@ -27,7 +28,11 @@ final class PropertiesCommand extends ListCommand {
     return Stream.of(
             Invariants.mustHold().toJavaStream().map(PropertiesCommand::entry),
             Stream.of(Migrations.Property.values())
-                .map(it -> new Entry(it.toString(), it.sentence(), Map.of("kind", "temporal"))),
+                .map(it ->
+                    new Entry(
+                        it.toString(),
+                        it.sentence(),
+                        Map.of("kind", "temporal", "checks", Guarantee.NO_HANG.toString()))),
             Invariants.mustBeFound().toJavaStream().map(PropertiesCommand::entry))
         .flatMap(each -> each);
   }
@@ -39,6 +44,11 @@ final class PropertiesCommand extends ListCommand {
           case PROP -> "step";
           case REACH -> "reach";
         };
-    return new Entry(property.name(), PropertySentence.of(property), Map.of("kind", kind));
+    return new Entry(
+        property.name(),
+        PropertySentence.of(property),
+        property.kind() == Property.Kind.REACH
+            ? Map.of("kind", kind)
+            : Map.of("kind", kind, "checks", Guarantee.describe(property.name())));
   }
 }

@@ -28,7 +28,8 @@ final class ForecastTest {
     var cases =
         CaseList.of(
             SPEC,
-            new CaseList.Wanted(List.of("cancel", "handover"), false, null, List.of(), List.of()));
+            new CaseList.Wanted(
+                List.of("cancel", "handover"), false, false, null, List.of(), List.of()));
     assertEquals(
         Optional.of("Checking 4 cases, 3 at a time; estimated time: 20 min"),
         Forecast.of(spec, cases, 3));

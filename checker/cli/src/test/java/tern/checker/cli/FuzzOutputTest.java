@@ -225,7 +225,7 @@ final class FuzzOutputTest {
     var command = "fuzz cancel --random-seed 1 --output TMP/src/test/java/fuzz-found --events ";
     assertContains(tern(0, command + 1).err(), "fuzz-found, which is not a valid Java name");
     tern(1, command + 5000);
-    assertEquals(List.of(2, 0), List.of(files(".ndjson").size(), files(".java").size()));
+    assertEquals(List.of(3, 0), List.of(files(".ndjson").size(), files(".java").size()));
   }
 
   @Test

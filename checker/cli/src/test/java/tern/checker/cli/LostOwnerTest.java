@@ -22,7 +22,7 @@ final class LostOwnerTest {
     var repaired = MainTest.tern("replay", "--protocol", "sound", file);
     assertEquals(1, repaired.status());
     assertTrue(
-        repaired.out().matches("(?s).*: HandleCacheRejoin\\S+ \\S+ is not enabled.*"),
+        repaired.out().matches("(?s).*: HandleCacheRejoin\\S+ \\S+ is not allowed.*"),
         repaired.out());
   }
 }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.cli.MainTest.Outcome;
+import tern.tla.trace.TraceHead;
 import tern.words.format.TraceFile;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -56,7 +57,7 @@ final class OlderTracesTest {
   }
 
   private static String withRevision(String text) {
-    return text.replace("\"tern\":1,", "\"tern\":1,\"revision\":1,");
+    return text.replace("\"tern\":1,", "\"tern\":1,\"revision\":%d,".formatted(TraceHead.REVISION));
   }
 
   @ParameterizedTest
@@ -89,7 +90,7 @@ final class OlderTracesTest {
     assertContains(outcome.err(), "step 10: PublishStopped(r1) is forbidden " + CORRECTED);
     var written = TraceFile.parse("out", outcome.out());
     assertEquals(9, written.steps().size());
-    assertEquals(1, written.head().revision());
+    assertEquals(TraceHead.REVISION, written.head().revision());
   }
 
   @Test
@@ -103,6 +104,15 @@ final class OlderTracesTest {
   }
 
   @Test
+  void aTraceOfRevisionOneIsShownWholeWithTheCorrectionsSince() {
+    var file = OLDER.resolveSibling("revision-1/untold-session.ndjson").toString();
+    var replayed = json(tern(1, "replay", "--json", file));
+    assertEquals(19, replayed.required("step").asInt());
+    assertContains(replayed.required("correction").asString(), "fenced-client");
+    assertContains(tern(1, "explain", file).out(), "ReconnectTick");
+  }
+
+  @Test
   void aMissingFieldIsExcusedOnlyInAnOlderTrace() throws IOException {
     var name = "discover.itf.json";
     assertContains(tern(0, "replay", older(name)).err(), "not comparing discovers");
@@ -113,7 +123,7 @@ final class OlderTracesTest {
   @Test
   void aTraceWithoutARevisionIsNewerIfOneStateHasANewField() throws IOException {
     var current = tern(0, "explain", "--format", "itf", older("discover.itf.json")).out();
-    var lines = current.replace(",\"revision\":1", "").lines().toList();
+    var lines = current.replace(",\"revision\":" + TraceHead.REVISION, "").lines().toList();
     var old = Files.readAllLines(OLDER.resolve("discover.itf.json"));
     int last = lines.size() - 2;
     var mixed = String.join("\n", lines).replace(lines.get(last), old.get(last));

@@ -148,7 +148,7 @@ final class ReleasedFilesTest {
   void aCorpusReproducesItsViolationsImmediately() {
     var result = json(1, "fuzz cancel --events 1 --random-seed 1 --corpus @cd61b71b/corpus");
     assertEquals(
-        List.of("HandleExportCancelUnknown 7", "ShutdownPassMigration 10"),
+        List.of("HandleExportCancelUnknown 7", "ShutdownPassMigration 10", "StoppedReplicasInv 8"),
         result
             .required("violations")
             .valueStream()

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import java.util.List;
 import tern.checker.liveness.Migrations;
 import tern.checker.model.PropertySentence;
+import tern.kernel.invariant.Guarantee;
 import tern.kernel.invariant.Invariants;
 
 /// Generates the manual's descriptions of the checked properties and of the reachability goals.
@@ -16,16 +17,23 @@ final class PropertyTable {
   static String mustHold() {
     var text =
         new StringBuilder(
-            Tables.head(List.of("property", "meaning", "consequence of a violation")));
-    Invariants.mustHold().forEach(it -> text.append(row(it.name(), it.sentence(), it.withoutIt())));
+            Tables.head(List.of("property", "checks", "meaning", "consequence of a violation")));
+    for (var it : Invariants.mustHold()) {
+      text.append(row(it.name(), Guarantee.describe(it.name()), it.sentence(), it.withoutIt()));
+    }
     for (var property : Migrations.Property.values()) {
-      text.append(row(property.toString(), property.sentence(), property.withoutIt()));
+      text.append(
+          row(
+              property.toString(),
+              Guarantee.NO_HANG.toString(),
+              property.sentence(),
+              property.withoutIt()));
     }
     return text.toString();
   }
 
-  private static String row(String name, String sentence, String withoutIt) {
-    return Tables.row(List.of("`" + name + "`", sentence, withoutIt));
+  private static String row(String name, String checks, String sentence, String withoutIt) {
+    return Tables.row(List.of("`" + name + "`", checks, sentence, withoutIt));
   }
 
   /// Returns a list of the reachability goals. Each goal is a condition that at least one model

@@ -67,7 +67,21 @@ final class PlantedDefectsTest {
               "Discover.handleExportDiscover: always known",
               "Importing",
               "known /\\ DeclineSecondDiscover",
-              "DeclineSecondDiscover"));
+              "DeclineSecondDiscover"),
+          new Defect(
+              "ExportMovesInv",
+              "client-pair",
+              "Dispatch.look: always cannotStart #2",
+              "Dispatching",
+              "ELSE IF cannotStart THEN",
+              "ELSE IF TRUE THEN"),
+          new Defect(
+              "FencingInv",
+              "client-gather-recovers",
+              "Reconnecting.evict: always !owns",
+              "Reconnecting",
+              "forced /\\ ~owns THEN",
+              "forced THEN"));
 
   private static final String EARLY_REJOIN =
       "Rejoins.rejoinSendRejoins: never !x.mds().recovery().resolveGather().isEmpty()";
@@ -92,6 +106,7 @@ final class PlantedDefectsTest {
                 "exporting/Dispatch",
                 "exporting/Prep",
                 "session/Blacklisting",
+                "session/Reconnecting",
                 "importing/Discover",
                 "recovery/Rejoins")
             .map(name -> Sources.KERNEL.resolve(name + ".java"))
@@ -113,10 +128,16 @@ final class PlantedDefectsTest {
   @FieldSource("DEFECTS")
   void aDefectInTheSpecViolatesItsProperty(Defect defect, @TempDir Path spec) throws IOException {
     plant(defect, spec);
+    // A step can violate ExportSucceedsProp and ExportMovesInv at once, and TLC names only the
+    // invariant.
+    var invariants =
+        properties(Kind.INV).stream()
+            .filter(it -> !it.equals("ExportMovesInv") || it.equals(defect.property()))
+            .toList();
     var config =
         ModelFile.find(Campaign.MODELS, defect.model())
             .changed(List.of(), Repairs.NAMES)
-            .checking(properties(Kind.INV), properties(Kind.PROP));
+            .checking(invariants, properties(Kind.PROP));
 
     try (var run =
         TLC.start(new TlcSpec(spec.resolve("Properties.tla"), config.text()), 1, _ -> {})) {

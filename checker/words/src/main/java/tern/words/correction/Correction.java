@@ -252,7 +252,58 @@ public enum Correction {
       1,
       "A rank may trim its cache within the step that reverses an import or ends an export.",
       "HandleMdsMapAndTrim HandleResolveAndTrim HandleExportNotifyAckAndTrim",
-      "");
+      ""),
+
+  FENCED_CLIENT(
+      2,
+      "A recovering rank that owns a subtree must evict a silent client, and EvictionInv allows that. SpareForcedSessions applies only to other ranks, and closes the session.",
+      "",
+      "") {
+    @Override
+    boolean concerns(Model model) {
+      return model.bounds().failures() > 0 && !model.shape().clients().isEmpty();
+    }
+  },
+
+  RESUMED_QUEUE(
+      2,
+      "ResumeAfterCancel processes the export queue only when the cluster is not degraded.",
+      "",
+      "") {
+    @Override
+    boolean concerns(Model model) {
+      return model.bounds().failures() > 0 && model.repairs().contains(Repair.ResumeAfterCancel);
+    }
+  },
+
+  REEF_RECOVERY_SET(2, "Reef computes the recovery set when a rank enters resolve.", "", "") {
+    @Override
+    boolean concerns(Model model) {
+      return model.bounds().failures() > 0 && model.reef();
+    }
+  },
+
+  SINGLE_FLUSH(
+      2,
+      "The flush before an export ends once, even if both named and anonymous clients have caps.",
+      "",
+      "") {
+    @Override
+    boolean concerns(Model model) {
+      return !model.shape().caps().isEmpty() && !model.shape().clients().isEmpty();
+    }
+  },
+
+  NARROWER_INVARIANTS(
+      2,
+      "CapsInv, ClientCapsInv, QuietRecoveryInv, ReplicaMapInv, RestInv and StopEndsInv demand no more than Ceph promises.",
+      "",
+      "CapsInv QuietRecoveryInv ReplicaMapInv RestInv StopEndsInv") {
+    @Override
+    boolean concerns(Model model) {
+      return false;
+    }
+  };
 
   private final int revision;
   private final String sentence;
@@ -263,8 +314,8 @@ public enum Correction {
   ///
   /// @param revision the first revision of the model that has the correction
   /// @param additions the optional fields and the actions that it adds, separated by spaces
-  /// @param parts pieces of the paths at which a changed step leaves another state, separated by
-  ///   spaces
+  /// @param parts pieces of the paths at which a changed step leaves another state, or the names of
+  ///   the changed properties, separated by spaces
   Correction(int revision, String sentence, String additions, String parts) {
     this.revision = revision;
     this.sentence = sentence;
@@ -294,6 +345,11 @@ public enum Correction {
   /// Whether a step that this correction changes can leave another value at `path` in the state.
   boolean touches(String path) {
     return words(parts).exists(path::contains);
+  }
+
+  /// Whether this correction can change any step of `model`.
+  boolean concerns(Model model) {
+    return true;
   }
 
   /// Whether this correction is the reason why `event` is disabled in `state`.

@@ -122,9 +122,11 @@ public final class Corrections {
         .or(() -> listed(RECOGNISED, (call == null ? "the step" : call) + " is not allowed"));
   }
 
-  /// Lists all corrections that the trace predates, if one is newer than the revision `recognised`.
+  /// Lists all corrections that the trace predates, if one is newer than the revision `recognised`
+  /// and changes either this model's steps or a property that `failure` names.
   Optional<Attribution> listed(int recognised, String failure) {
-    return later.exists(it -> it.revision() > recognised)
+    return later.exists(
+            it -> it.revision() > recognised && (it.concerns(model) || it.touches(failure)))
         ? Optional.of(Attribution.toAny(later, failure))
         : Optional.empty();
   }

@@ -196,14 +196,16 @@ final class Reporter {
   }
 
   /// Returns the earliest step of a path on which the path's last step causally depends. Returns
-  /// the last step itself if it depends on no earlier step.
-  private static Event nextStep(Path<Cluster, Event> path) {
+  /// the last step itself if it depends on no earlier step. If that step is still optional, as the
+  /// failure of a rank is before its kill point, returns the path's first step instead.
+  private Event nextStep(Path<Cluster, Event> path) {
     var causality = Causality.of(path);
     int step = 1;
     while (!causality.isBefore(step, path.length())) {
       step++;
     }
-    return path.steps().get(step - 1).event();
+    var event = path.steps().get(step - 1).event();
+    return view.cluster().isOwed(event) ? event : path.steps().getFirst().event();
   }
 
   /// Returns the wait identified by `key` as it will be after the steps of `path`. The path starts

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
+import tern.kernel.Rank;
 import tern.kernel.client.ClientState;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
@@ -38,6 +39,8 @@ final class WhyViolated extends Paragraph {
       case "BlacklistInv" -> running.forEach(this::blacklisted);
       case "UnmountInv" -> end.clients().keySet().forEach(c -> running.forEach(r -> unmount(c, r)));
       case "QueueMovesInv" -> running.forEach(this::queue);
+      case "StoppedReplicasInv" -> running.forEach(this::stoppedReplicas);
+      case "WaitersInv" -> running.forEach(this::discovers);
       case "QuietOwnerInv" -> dirs(Mds::cache).forEach(this::owner);
       case "DurableOwnerInv" -> dirs(Mds::durable).forEach(this::durable);
       default -> {}
@@ -209,6 +212,31 @@ final class WhyViolated extends Paragraph {
           rank.rank(),
           since(at(rank, mds -> mds.exports().isEmpty()), "at any time"));
     }
+  }
+
+  /// Describes each stopped rank that a rank still lists as the holder of a replica.
+  private void stoppedReplicas(Mds rank) {
+    for (var q : rank.map().down()) {
+      var dirs = rank.cache().filterValues(it -> it.replicas().containsKey(q)).keySet();
+      if (!dirs.isEmpty()) {
+        say(
+            "r%s has known that r%s has stopped %s, but still lists it in the replica map of %s.",
+            rank.rank(), q, downSince(rank, q), Words.and(dirs.toVector().map(Dir::toString)));
+      }
+    }
+  }
+
+  /// Describes each discover that a rank has sent to a stopped rank.
+  private void discovers(Mds rank) {
+    for (var asked : rank.discovers().filterKeys(q -> !rank.map().isUp(q))) {
+      say(
+          "r%s has known that r%s has stopped %s, but still waits for its reply to a discover of %s.",
+          rank.rank(), asked._1, downSince(rank, asked._1), asked._2.head().base());
+    }
+  }
+
+  private String downSince(Mds rank, Rank q) {
+    return since(at(rank, mds -> mds.map().isUp(q)));
   }
 
   /// Returns the dirfrags that a field of `Mds`, such as the cache, contains at any rank in any

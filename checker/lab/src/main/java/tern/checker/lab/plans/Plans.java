@@ -29,7 +29,15 @@ public final class Plans {
           "answered-twice",
           "It has not been tried. It needs a trim between two replies that are sent together.",
           "no-owner",
-          "Its order has been forced only in separate experiments, on Ceph 18.2.7 and 20.2.4.");
+          "Its order has been forced only in separate experiments, on Ceph 18.2.7 and 20.2.4.",
+          "stopped-replica",
+          "The plan of warned-stopped forces its order, but does not test for its symptom.",
+          "stopped-owner",
+          "It has not been tried. It needs a look-up that lasts for the whole stop of a rank.",
+          "trimmed-before-ack",
+          "It has not been tried. It needs a migration and a stop while a rejoin ack is held.",
+          "merged-abort",
+          "It has not been tried. It needs two nested migrations, and a failure during both.");
 
   private Plans() {}
 

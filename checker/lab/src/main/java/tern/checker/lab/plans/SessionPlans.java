@@ -67,7 +67,7 @@ final class SessionPlans {
         Plan.of("untold-session", SessionPlans::untoldSession)
             .order("The importer dies with a session in its journal that the client does not know.")
             .control("The client already has a session with the importer.")
-            .otherMeans("An export to rank 1 opens the session, not a transfer of caps to rank 0."),
+            .otherMeans("The monitor marks the importer failed only after its journal entry."),
         Plan.of("idle-session", SessionPlans::idleSession)
             .order(
                 "The exporter dies while the importer journals the import. The importer keeps a"
