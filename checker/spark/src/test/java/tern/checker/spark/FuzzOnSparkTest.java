@@ -53,8 +53,8 @@ final class FuzzOnSparkTest {
     assertEquals(
         List.of(
             "HandleExportCancelUnknown 7 \"IgnoreUnknownCancel\"",
-            "ShutdownPassMigration 10 \"AwaitMigrations\"",
-            "StoppedReplicasInv 8 \"DropStoppedReplicas\""),
+            "StoppedReplicasInv 8 \"DropStoppedReplicas\"",
+            "ShutdownPassMigration 10 \"AwaitMigrations\""),
         violations(report));
     assertEquals(12_001, report.get("events").asInt());
     assertEquals(2, report.get("threads").asInt());
