@@ -30,10 +30,7 @@ public final class Variables {
 
   /// Returns a hash of each variable that ignores the order of the nodes; 0 if no node has it.
   public long[] hashes(List<?> nodes) {
-    if (cache.size() > CACHED_NODES) {
-      cache.clear();
-    }
-    var all = nodes.stream().map(it -> cache.computeIfAbsent(it, this::pairs)).toList();
+    var all = nodes.stream().map(this::cachedPairs).toList();
     var hashes = new long[variables.size() + 1];
     for (var pairs : all) {
       for (int i = 0; i < pairs.length; i += 2) {
@@ -43,9 +40,27 @@ public final class Variables {
     return hashes;
   }
 
+  /// Returns one hash of all variables, which depends on the order of the nodes.
+  public long hash(List<?> nodes) {
+    long hash = 0;
+    for (var node : nodes) {
+      for (int number : cachedPairs(node)) {
+        hash = Subject.mix(hash, number);
+      }
+    }
+    return hash;
+  }
+
   /// Returns the number of distinct values that have been read.
   public int size() {
     return values.size();
+  }
+
+  private int[] cachedPairs(Object node) {
+    if (cache.size() > CACHED_NODES) {
+      cache.clear();
+    }
+    return cache.computeIfAbsent(node, this::pairs);
   }
 
   private int[] pairs(Object node) {

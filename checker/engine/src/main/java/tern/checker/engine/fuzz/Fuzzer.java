@@ -25,7 +25,7 @@ final class Fuzzer {
 
   private static final int LEAST_STEPS = 20;
 
-  /// The number of events after which a [StallSearch] gets every second one. Ordinary walks find
+  /// The number of events after which a [StallSearch] gets half of the work. Ordinary walks find
   /// shallow bugs sooner.
   private static final int SHALLOW = 20_000;
 
@@ -65,6 +65,9 @@ final class Fuzzer {
   /// The part of `events` that `stalls` has taken.
   private long stallEvents;
 
+  /// The cost of `stalls`: its events, and half an event for each step that it has reused.
+  private long stallWork;
+
   /// The maximum length of the current walk.
   private int limit;
 
@@ -103,10 +106,11 @@ final class Fuzzer {
   private void walk() {
     walks++;
     limit = plan.steps();
-    if (stalls != null && stalls.applies() && 2 * stallEvents < events - SHALLOW) {
+    if (stalls != null && stalls.applies() && stallWork < events - stallEvents - SHALLOW) {
       long before = events;
-      stalls.walk();
-      stallEvents += Math.max(1, events - before);
+      int reused = stalls.walk();
+      stallWork += Math.max(1, events - before + reused / 2);
+      stallEvents += events - before;
       return;
     }
     scheduler.begin();

@@ -3,7 +3,9 @@ package tern.checker.engine.fuzz;
 import static tern.checker.engine.Subject.mix;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Function;
@@ -11,6 +13,7 @@ import java.util.stream.IntStream;
 import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Subject.Choice;
+import tern.checker.engine.Variables;
 
 /// The part of guided fuzzing that seeks deep bugs, in which a step stays pending through several
 /// faults. It searches the *resting states*: those in which every fair step is stalled.
@@ -46,8 +49,17 @@ final class StallSearch {
     }
   }
 
-  /// A fair step, and the state in which it was taken.
-  private record Taken(Point before, Choice step) {}
+  /// A fair step, and the state in which it was taken, with that state's [#key].
+  private record Taken(Point before, long key, Choice step) {}
+
+  /// The fair steps from each visited state to its resting state. Most walks join an earlier one,
+  /// and need not take its steps again.
+  private final Map<Long, List<Taken>> runs = new HashMap<>();
+
+  private Variables variables = new Variables();
+
+  /// The number of steps that the current walk has found in `runs`.
+  private int reused;
 
   private final Fuzzer fuzzer;
   private final Subject subject;
@@ -73,9 +85,16 @@ final class StallSearch {
     return credit > 0;
   }
 
-  void walk() {
+  /// Takes one walk, and returns the number of steps that it has reused instead of taking them.
+  int walk() {
+    reused = 0;
+    if (runs.size() + variables.size() > capacity) {
+      runs.clear();
+      variables = new Variables();
+    }
     if (resting.size() > capacity) {
       resting = new RestingStates(random);
+      runs.clear();
     }
     if (resting.isEmpty() || random.nextInt(100) == 0) {
       resume(start);
@@ -94,6 +113,7 @@ final class StallSearch {
       var rest = settle();
       run = !rest.isEmpty() && random.nextBoolean() ? rest : run;
     }
+    return reused;
   }
 
   /// Takes an optional step or ends a stall, if there is either.
@@ -125,25 +145,51 @@ final class StallSearch {
   /// fails fatally or changes nothing is undone.
   private List<Taken> settle() {
     var run = new ArrayList<Taken>();
-    for (int step = 0; step < subject.steps() && fuzzer.goesOn(); step++) {
+    long key = key();
+    for (int step = 0;
+        !runs.containsKey(key) && step < subject.steps() && fuzzer.goesOn();
+        step++) {
       if (isDue(subject.choice(step)) && !subject.stutters(step)) {
-        var taken = new Taken(at, subject.choice(step));
+        var taken = new Taken(at, key, subject.choice(step));
         take(step);
         if (subject.hasFailed() || Objects.equals(at.position.state, taken.before.position.state)) {
           resume(taken.before);
         } else {
           run.add(taken);
+          key = key();
           step = -1;
         }
       }
     }
-    if (fuzzer.goesOn()) {
+    int taken = run.size();
+    if (runs.containsKey(key)) {
+      run.addAll(runs.get(key));
+      reused += run.size() - taken;
+    } else if (fuzzer.goesOn()) {
       resting.add(at, subject.nodes());
       credit++;
     } else if (subject.steps() > 0) {
       credit--;
+      return run;
+    }
+    for (int i = 0; i < taken; i++) {
+      runs.put(run.get(i).key, run.subList(i, run.size()));
     }
     return run;
+  }
+
+  /// Returns a hash of the nodes, the spent budget, the enabled steps and the stalls. Unlike a
+  /// saved state, it does not change when the subject frees its caches. It ignores the later
+  /// messages of a channel, as [RestingStates] does.
+  private long key() {
+    long key = at.spent;
+    for (int step = 0; step < subject.steps(); step++) {
+      key += mix(mix(0, subject.choice(step).name().hashCode()), 0);
+    }
+    for (var stall : at.stalls) {
+      key += mix(mix(0, stall.step.name().hashCode()), stall.wide ? 1 : 2);
+    }
+    return mix(key, variables.hash(subject.nodes()));
   }
 
   /// Takes a step, and drops the stalls that hold nothing back after it.
