@@ -55,7 +55,8 @@ IgnoreResumedDiscover == "IgnoreResumedDiscover" \in Repairs
 MatchImportStart == "MatchImportStart" \in Repairs
 
 (* A recovery does not wait for stopped ranks, since they send no resolve  *)
-(* or rejoin unless they start again and fail.                             *)
+(* or rejoin unless they start again and fail. Reef computes the recovery  *)
+(* set later, and needs FinishEmptyResolve instead.                        *)
 ForgetStopped == "ForgetStopped" \in Repairs
 
 (* An importer ignores a resumed look-up of bounds if the exporter has     *)
@@ -111,12 +112,14 @@ SpareForcedSessions == "SpareForcedSessions" \in Repairs
 
 (* A client does not accept a cap at an incarnation that has been          *)
 (* replaced, since the message is out of date. Any cap from the new        *)
-(* incarnation becomes the auth cap instead.                               *)
+(* incarnation becomes the auth cap instead. Cap messages must carry the   *)
+(* peer's incarnation for this.                                            *)
 MatchCapExport == "MatchCapExport" \in Repairs
 
 (* A client drops a migrated cap only if the issuer's incarnation also     *)
 (* matches, since two incarnations may use the same cap id. A cap that it  *)
-(* has merely reconnected still counts as the old cap.                     *)
+(* has merely reconnected still counts as the old cap. Cap messages must   *)
+(* carry the peer's incarnation for this.                                  *)
 MatchCapImport == "MatchCapImport" \in Repairs
 
 (* A rank that has become the authority ignores a late ack of the caps     *)
@@ -124,12 +127,14 @@ MatchCapImport == "MatchCapImport" \in Repairs
 IgnoreLateCapsAck == "IgnoreLateCapsAck" \in Repairs
 
 (* An active rank also opens sessions for the clients whose caps arrive    *)
-(* with a rejoin, and answers when the sessions are durable.               *)
+(* with a rejoin. It answers the rejoin when the sessions are durable,     *)
+(* even if it has become active in the meantime.                           *)
 OpenRejoinSessions == "OpenRejoinSessions" \in Repairs
 
 (* A client delays a message about a cap at a new incarnation until it has *)
 (* reconnected to that incarnation. A rank that starts after a stop        *)
-(* therefore also asks clients to reconnect.                               *)
+(* therefore also asks clients to reconnect. Cap messages must carry the   *)
+(* peer's incarnation for this.                                            *)
 AwaitInstance == "AwaitInstance" \in Repairs
 
 (* A rank that answers rejoins a second time also opens sessions for the   *)
@@ -164,8 +169,10 @@ CountSentRejoins == "CountSentRejoins" \in Repairs
 (* only when the rank is up again.                                         *)
 OpenWhenUp == "OpenWhenUp" \in Repairs
 
-(* An importer that reverses an import closes the sessions that it opened  *)
-(* for it, since their clients never learn of them.                        *)
+(* An importer closes the sessions that a reversed import has opened, if   *)
+(* they have no connection and no caps, since their clients never learn of *)
+(* them. If the import is not durable yet, it does so when the sessions    *)
+(* open.                                                                   *)
 CloseForcedSessions == "CloseForcedSessions" \in Repairs
 
 (* An importer that cannot find the directory to import waits for the      *)

@@ -42,7 +42,7 @@ const parts = it => html`<nav class="parts" aria-label="Parts of the lesson">${p
 /** @param {Finding} it */
 const finding = it => introduction(`Exercise ${data.findings.indexOf(it) + 1} of ${data.findings.length} · ${LEVELS[it.level - 1]}`, it.title, html`
   <p><b>In Tern’s model of Ceph:</b> ${line(it.consequence)}</p>
-  <p><b>On real Ceph:</b> ${it.evidence}. (Nautilus, Pacific and Reef are releases 14, 16 and 18.) The command <code>tern findings ${it.name}</code> has the details.</p>
+  <p><b>On real Ceph:</b> ${it.evidence}. (Nautilus, Pacific, Reef and Tentacle are releases 14, 16, 18 and 20.) The command <code>tern findings ${it.name}</code> has the details.</p>
   <p><b>An operator would see:</b> ${line(it.seen)}</p>
   <p class="quiet">${line(model(it.task.model)?.purpose ?? '')}</p>
   <p><a href="#lesson=free&model=${it.task.model}">Play freely with these servers</a></p>`);

@@ -52,7 +52,8 @@ public enum Repair {
       "import_logged_start"),
   ForgetStopped(
       "A recovery does not wait for stopped ranks, since they send no resolve or rejoin "
-          + "unless they start again and fail.",
+          + "unless they start again and fail. Reef computes the recovery set later, and needs "
+          + "FinishEmptyResolve instead.",
       "MDSRankDispatcher::handle_mds_map"),
   MatchResumedPrep(
       "An importer ignores a resumed look-up of bounds if the exporter has restarted since "
@@ -106,26 +107,29 @@ public enum Repair {
   MatchCapExport(
       "A client does not accept a cap at an incarnation that has been replaced, since the "
           + "message is out of date. Any cap from the new incarnation becomes the auth cap "
-          + "instead.",
-      "Migrator::finish_export_inode_caps"),
+          + "instead. Cap messages must carry the peer's incarnation for this.",
+      "Client::handle_cap_export, Migrator::finish_export_inode_caps"),
   MatchCapImport(
       "A client drops a migrated cap only if the issuer's incarnation also matches, since "
           + "two incarnations may use the same cap id. A cap that it has merely reconnected "
-          + "still counts as the old cap.",
-      "Migrator::finish_import_inode_caps"),
+          + "still counts as the old cap. Cap messages must carry the peer's incarnation for "
+          + "this.",
+      "Client::handle_cap_import, Migrator::finish_import_inode_caps"),
   IgnoreLateCapsAck(
       "A rank that has become the authority ignores a late ack of the caps that it "
           + "exported as a replica holder.",
       "handle_export_caps_ack"),
   OpenRejoinSessions(
-      "An active rank also opens sessions for the clients whose caps arrive with a rejoin, "
-          + "and answers when the sessions are durable.",
-      "MDCache::handle_cache_rejoin_weak"),
+      "An active rank also opens sessions for the clients whose caps arrive with a "
+          + "rejoin. It answers the rejoin when the sessions are durable, even if it has become "
+          + "active in the meantime.",
+      "MDCache::handle_cache_rejoin_weak, MDCache::rejoin_open_sessions_finish"),
   AwaitInstance(
-      "A client delays a message about a cap at a new incarnation until it has reconnected "
-          + "to that incarnation. A rank that starts after a stop therefore also asks clients "
-          + "to reconnect.",
-      "Migrator::finish_export_inode_caps"),
+      "A client delays a message about a cap at a new incarnation until it has "
+          + "reconnected to that incarnation. A rank that starts after a stop therefore also "
+          + "asks clients to reconnect. Cap messages must carry the peer's incarnation for "
+          + "this.",
+      "Client::handle_cap_export, Migrator::finish_export_inode_caps"),
   OpenSessionsAgain(
       "A rank that answers rejoins a second time also opens sessions for the caps that "
           + "have arrived since the first time.",
@@ -157,9 +161,10 @@ public enum Repair {
           + "the rank is up again.",
       "Client::handle_cap_export"),
   CloseForcedSessions(
-      "An importer that reverses an import closes the sessions that it opened for it, "
-          + "since their clients never learn of them.",
-      "import_reverse"),
+      "An importer closes the sessions that a reversed import has opened, if they have no "
+          + "connection and no caps, since their clients never learn of them. If the import is "
+          + "not durable yet, it does so when the sessions open.",
+      "import_reverse, import_logged_start"),
   AwaitCancel(
       "An importer that cannot find the directory to import waits for the cancel, since "
           + "the path can change only after the exporter has cancelled.",
@@ -228,7 +233,7 @@ public enum Repair {
           + "ignores a hint that names a stopped rank.",
       "MDCache::kick_discovers, MDCache::handle_discover_reply"),
   AwaitRejoinAck(
-      "A rank trims no replica while it waits for the rejoin ack of that replica's " + "authority.",
+      "A rank trims no replica while it waits for the rejoin ack of that replica's authority.",
       "MDCache::trim"),
   KeepFrozenRoot(
       "A rank does not merge a frozen subtree into its parent's subtree.",

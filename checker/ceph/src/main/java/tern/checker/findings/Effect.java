@@ -13,6 +13,9 @@ public enum Effect {
   LOSS(
       "a crash takes a rank offline",
       "Nothing, unless the new authority crashes moments later. Each standby that takes over then dies in rejoin, and the rank does not come back."),
+  LOST_FILE(
+      "an outage, or a lost file",
+      "A rank aborts in rejoin, and so does each standby that takes over. After a restart of all ranks, either the file system stays offline, or it comes up without files that were fsynced, and reports no damage."),
   HANG(
       "a directory hangs",
       "Requests in the directory wait, and the freeze does not end by itself. The cluster reports a health warning about slow requests."),
@@ -71,6 +74,11 @@ public enum Effect {
   /// Returns the symptom in full sentences.
   public String sentence() {
     return sentence;
+  }
+
+  /// Whether each standby that takes over the rank dies too.
+  public boolean keepsRankDown() {
+    return this == OFFLINE || this == LOSS || this == LOST_FILE;
   }
 
   @Override

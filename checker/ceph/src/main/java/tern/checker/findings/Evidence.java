@@ -30,11 +30,9 @@ public record Evidence(List<Result> results) {
         "on",
         "The finding's plan shows the symptom on unmodified daemons, and its control does not."),
     READ("read in the source", "of", "No plan was run, but the release's source has the flaw."),
-    FIXED("fixed", "in", "The release's source has a fix, and the plan shows no symptom."),
+    FIXED("fixed", "in", "A fix is known, and the plan shows no symptom."),
     NOT_REPRODUCED(
-        "not reproduced",
-        "on",
-        "The plan does not show the symptom, but no fix is known in the release's source."),
+        "not reproduced", "on", "The plan does not show the symptom, but no fix is known."),
     MODEL_ONLY(
         "model only",
         "for",
@@ -67,6 +65,7 @@ public record Evidence(List<Result> results) {
   /// @param function the function that Ceph's crash report names; empty if it names none
   /// @param crash the line in which Ceph itself reports the crash; empty if nothing crashed
   /// @param stack the innermost functions of the crash, if function and line do not identify it
+  /// @param caller the function that called the asserting one; empty if it is not known
   /// @param remedy the result of the finding's remedy; null if it was not tried
   public record Result(
       Release release,
@@ -75,6 +74,7 @@ public record Evidence(List<Result> results) {
       String function,
       String crash,
       List<String> stack,
+      String caller,
       @Nullable RemedyResult remedy) {}
 
   /// Reads an object that has one field for each release.
@@ -86,7 +86,7 @@ public record Evidence(List<Result> results) {
   }
 
   private static Result read(Release release, LocatedJson json) {
-    var fields = json.object("verdict", "seen", "function", "crash", "stack", "remedy");
+    var fields = json.object("verdict", "seen", "function", "crash", "stack", "caller", "remedy");
     var verdict = fields.get("verdict").oneOf(Verdict.values());
     return new Result(
         release,
@@ -95,6 +95,7 @@ public record Evidence(List<Result> results) {
         fields.text("function"),
         fields.text("crash"),
         fields.list("stack", LocatedJson::string),
+        fields.text("caller"),
         fields.has("remedy") ? fields.get("remedy").oneOf(RemedyResult.values()) : null);
   }
 
@@ -109,6 +110,18 @@ public record Evidence(List<Result> results) {
   /// Returns the releases on which the finding was reproduced, the oldest first.
   public List<Release> reproducedOn() {
     return Stream.of(Release.values()).filter(it -> on(it) == Verdict.REPRODUCED).toList();
+  }
+
+  /// Whether a version of Ceph is at least as new as one that has a fix.
+  public boolean isFixedIn(String version) {
+    return results.stream()
+        .anyMatch(it -> it.verdict() == Verdict.FIXED && it.release().isUpTo(version));
+  }
+
+  /// Whether the plan shows no symptom on the release to which a version belongs.
+  public boolean isAbsentFrom(String version) {
+    return results.stream()
+        .anyMatch(it -> it.verdict() == Verdict.NOT_REPRODUCED && it.release().includes(version));
   }
 
   /// Returns the verdicts in a few words, such as `reproduced on Nautilus and Pacific; fixed in

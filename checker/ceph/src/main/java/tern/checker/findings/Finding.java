@@ -43,7 +43,8 @@ public record Finding(
     String seedLines,
     Source source,
     Evidence evidence,
-    Production production) {
+    Production production)
+    implements Bug {
   public Finding {
     changes = List.copyOf(changes);
   }
@@ -64,6 +65,7 @@ public record Finding(
 
   /// Returns the symptom in a few words. For a rank that aborts, it names the function that appears
   /// in the rank's log.
+  @Override
   public String summary() {
     var assertion = assertion(property);
     var kind = assertion.filter(Assertion::isException).isPresent() ? "exception: " : "abort: ";
@@ -75,7 +77,7 @@ public record Finding(
         .orElse(production.effect().summary());
   }
 
-  /// Returns the symptom that an operator would see, in full sentences.
+  @Override
   public String seen() {
     var place = assertion(property).map(Finding::place);
     return Stream.of(production.effect().sentence(), place.orElse(""), production.remark())
@@ -90,14 +92,8 @@ public record Finding(
         : "The assertion is in %s.".formatted(assertion.ceph());
   }
 
-  /// Returns the finding's status in the sources after Reef, followed by any upstream report or
-  /// fix.
-  public String later() {
-    return (source.later().sentence() + " " + source.upstream()).strip();
-  }
-
-  /// Returns the status in Reef, the newest release that was run. If the evidence leaves that open,
-  /// returns the status in the sources after Reef.
+  /// Returns the status in Reef. If the evidence leaves that open, returns the status in the
+  /// sources after Reef.
   public Status today() {
     return switch (evidence.on(Release.REEF)) {
       case REPRODUCED, READ -> Status.THERE;

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tern.checker.findings.Evidence.Verdict;
 import tern.checker.model.LocatedJson;
 import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Protocol;
@@ -19,7 +20,12 @@ import tern.tla.config.Nearest;
 ///
 /// @param compared the sources after Reef with which the findings were compared
 public record Findings(
-    List<Finding> all, List<Need> needs, List<Withdrawn> withdrawn, String compared) {
+    List<Finding> all,
+    List<Unmodelled> unmodelled,
+    List<Build> builds,
+    List<Need> needs,
+    List<Withdrawn> withdrawn,
+    String compared) {
   public Findings {
     all = List.copyOf(all);
     needs = List.copyOf(needs);
@@ -62,10 +68,14 @@ public record Findings(
   /// Reads a findings file. Throws a [tern.tla.UserError] with `file:line:column:` if the file is
   /// malformed, or if a finding has no `seedLines` and `manifest` does not list its violation.
   public static Findings read(Path file, Manifest manifest) {
-    var fields = LocatedJson.read(file).object("compared", "findings", "withdrawn", "needs");
+    var fields =
+        LocatedJson.read(file)
+            .object("compared", "findings", "unmodelled", "withdrawn", "builds", "needs");
     var all = fields.get("findings").array().stream().map(it -> finding(it, manifest)).toList();
     return new Findings(
         all,
+        fields.list("unmodelled", Findings::unmodelled),
+        fields.list("builds", Findings::build),
         fields.get("needs").array().stream().map(Findings::need).toList(),
         fields.list("withdrawn", json -> withdrawn(json, all)),
         fields.get("compared").string());
@@ -93,12 +103,15 @@ public record Findings(
             "function",
             "later",
             "upstream",
+            "analysis",
             "evidence");
     var property = fields.get("property").string();
     var repair = repair(fields.get("repair"));
     var model = fields.get("model").string();
     boolean seed = !fields.has("protocol");
     var changes = fields.list("changes", LocatedJson::string);
+    var evidence = Evidence.read(fields.get("evidence"));
+    var assertion = Finding.assertion(property);
     return new Finding(
         fields.get("name").string(),
         fields.get("consequence").string(),
@@ -111,16 +124,49 @@ public record Findings(
         seed && !fields.has("seedLines")
             ? known(json, manifest, model, property, repair).seedLines()
             : fields.get("seedLines").string(),
-        source(fields, property, repair),
-        Evidence.read(fields.get("evidence")),
-        production(fields, property));
+        source(fields, assertion.map(Assertion::ceph).orElse(repair.ceph()), evidence),
+        evidence,
+        production(fields, assertion.isPresent()));
+  }
+
+  private static Unmodelled unmodelled(LocatedJson json) {
+    var fields =
+        json.object(
+            "name",
+            "consequence",
+            "likelihood",
+            "circumstances",
+            "confirmation",
+            "analysis",
+            "evidence");
+    var evidence = Evidence.read(fields.get("evidence"));
+    return new Unmodelled(
+        fields.get("name").string(),
+        fields.get("consequence").string(),
+        source(fields, evidence.function().orElse(""), evidence),
+        evidence,
+        production(fields, true));
+  }
+
+  private static Build build(LocatedJson json) {
+    var fields = json.object("repair", "outcome", "remark", "needs", "wire");
+    return new Build(
+        repair(fields.get("repair")),
+        fields.get("outcome").oneOf(Build.Outcome.values()),
+        fields.text("remark"),
+        fields.list("needs", Findings::repair),
+        fields.has("wire") && fields.get("wire").bool());
   }
 
   /// Returns the location of a bug in Ceph's source. Uses the function named in the JSON entry, if
-  /// there is one. Otherwise uses the function that contains the failed assertion or, failing that,
-  /// the function that the repair changes.
-  private static Source source(LocatedJson.Fields fields, String property, Repair repair) {
-    var place = Finding.assertion(property).map(Assertion::ceph).orElse(repair.ceph());
+  /// there is one, and otherwise the first in `place`.
+  private static Source source(LocatedJson.Fields fields, String place, Evidence evidence) {
+    var run = evidence.on(Release.TENTACLE);
+    boolean isRun = !fields.has("later") && (run == Verdict.REPRODUCED || run == Verdict.FIXED);
+    var later =
+        !isRun
+            ? fields.get("later").oneOf(Status.values())
+            : run == Verdict.FIXED ? Status.FIXED : Status.THERE;
     var function = fields.has("function") ? fields.get("function").string() : first(place);
     return new Source(
         function,
@@ -135,8 +181,10 @@ public record Findings(
                                 Stream.of(Component.values())
                                     .map(Object::toString)
                                     .collect(joining(", "))))),
-        fields.get("later").oneOf(Status.values()),
-        fields.text("upstream"));
+        later,
+        !isRun && later != Status.UNREAD,
+        fields.text("upstream"),
+        fields.list("analysis", LocatedJson::string));
   }
 
   /// Returns the first C++ function in a comma-separated list, as `Class::function`. If the list
@@ -146,8 +194,8 @@ public record Findings(
     return function.contains("::") ? function : Component.Migrator + "::" + function;
   }
 
-  private static Production production(LocatedJson.Fields fields, String property) {
-    boolean aborts = Finding.assertion(property).isPresent() && !fields.has("effect");
+  private static Production production(LocatedJson.Fields fields, boolean asserts) {
+    boolean aborts = asserts && !fields.has("effect");
     return new Production(
         fields.get("likelihood").oneOf(Likelihood.values()),
         fields.get("circumstances").string(),
@@ -194,6 +242,16 @@ public record Findings(
 
   private static Repair repair(LocatedJson json) {
     return Repairs.find(json.string()).orElseThrow(() -> json.error("no such repair"));
+  }
+
+  /// Returns the findings, and then the bugs that the model lacks.
+  public List<Bug> bugs() {
+    return Stream.<Bug>concat(all.stream(), unmodelled.stream()).toList();
+  }
+
+  /// Returns what happened when a repair was built into Ceph.
+  public Build build(Repair repair) {
+    return builds.stream().filter(it -> it.repair() == repair).findFirst().orElseThrow();
   }
 
   /// Whether a finding has this name, or had it before it was withdrawn.

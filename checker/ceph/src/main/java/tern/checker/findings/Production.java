@@ -10,7 +10,7 @@ import java.util.List;
 /// @param remark further symptoms, or empty
 /// @param signs phrases of Ceph's output, or of an operator's, by which a search finds the bug
 /// @param confirmation the evidence that tells the bug from others with the same symptom, or empty
-/// @param otherCrash a second condition that the bug fails in the same function, or empty
+/// @param otherCrash a second assertion that the bug fails, as `Class::function: LINE`; or empty
 public record Production(
     Likelihood likelihood,
     String circumstances,

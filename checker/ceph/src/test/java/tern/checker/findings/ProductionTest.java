@@ -144,9 +144,10 @@ final class ProductionTest {
   @Test
   void theEvidenceIsSummarisedByVerdict() {
     assertEquals(
-        "reproduced on Nautilus, Pacific and Reef", find("early-ack").evidence().summary());
+        "reproduced on Nautilus, Pacific, Reef and Tentacle",
+        find("early-ack").evidence().summary());
     assertEquals(
-        "reproduced on Nautilus; not reproduced on Pacific; fixed in Reef",
+        "reproduced on Nautilus; not reproduced on Pacific; fixed in Reef and Tentacle",
         find("answered-early").evidence().summary());
   }
 

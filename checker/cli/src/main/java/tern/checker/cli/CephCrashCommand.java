@@ -5,12 +5,15 @@ import static java.util.stream.Collectors.toList;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.findings.Findings;
+import tern.checker.lab.crash.Crash;
 import tern.checker.lab.crash.Diagnosis;
 import tern.checker.lab.crash.Report;
 import tern.checker.lab.evidence.Advice;
@@ -51,13 +54,23 @@ final class CephCrashCommand extends Subcommand {
   @Override
   boolean run() {
     var findings = Findings.of(ModelOptions.spec());
-    var crashes = read().stream().collect(groupingBy(Report::kind, LinkedHashMap::new, toList()));
+    // One failure may have different verdicts in different releases or processes.
+    var diagnoses = new HashMap<Crash, Diagnosis>();
+    Function<Report, Diagnosis> diagnose =
+        it -> diagnoses.computeIfAbsent(it.crash(), crash -> Diagnosis.of(crash, findings));
+    var crashes =
+        read().stream()
+            .collect(
+                groupingBy(
+                    it -> List.of(it.kind(), diagnose.apply(it).summary()),
+                    LinkedHashMap::new,
+                    toList()));
     if (crashes.isEmpty() && !json) {
       print("The list has no crashes.");
     }
     boolean known = true;
     for (var reports : crashes.values()) {
-      var diagnosis = Diagnosis.of(reports.getFirst().crash(), findings);
+      var diagnosis = diagnose.apply(reports.getFirst());
       print(json ? List.of(Advice.json(reports, diagnosis)) : Advice.text(reports, diagnosis));
       known &= diagnosis.verdict() != Diagnosis.Verdict.UNKNOWN;
     }

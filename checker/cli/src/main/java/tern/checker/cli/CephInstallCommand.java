@@ -1,5 +1,6 @@
 package tern.checker.cli;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -37,6 +38,14 @@ final class CephInstallCommand extends Subcommand {
       description = "Download from the Debian mirror at URL (default: the one that apt uses).")
   private @Nullable String mirror;
 
+  @Option(
+      names = "--keyring",
+      paramLabel = "FILE",
+      description =
+          "Check Debian's signatures with the keys in FILE (default: those of the package"
+              + " debian-archive-keyring).")
+  private @Nullable Path keyring;
+
   /// A parser for the name of a release.
   static final class ReleaseName implements ITypeConverter<Release> {
     @Override
@@ -47,20 +56,29 @@ final class CephInstallCommand extends Subcommand {
         }
       }
       throw new TypeConversionException(
-          "'" + name + "' is not a release that Tern can install; use nautilus, pacific or reef");
+          "'"
+              + name
+              + "' is not a release that Tern can install; use nautilus, pacific, reef or tentacle");
     }
   }
 
   @Override
   boolean run() {
     var installer = Installer.forUser();
+    if (keyring != null) {
+      installer = new Installer(installer.cache(), installer.programs(), keyring.toAbsolutePath());
+    }
     if (!installer.has(release)) {
       print("Installing Ceph %s from Debian %s ...".formatted(release, release.suite()));
       try (var progress = new Progress()) {
         installer.install(
             release,
             Optional.ofNullable(mirror),
-            (activity, done) -> progress.show(() -> bar(done) + " " + activity));
+            (activity, done) -> progress.show(() -> bar(done) + " " + activity),
+            line -> {
+              progress.clear();
+              note(line);
+            });
       }
     }
     print("Ceph %s is installed in %s".formatted(release, installer.root(release).directory()));

@@ -11,6 +11,7 @@ import picocli.CommandLine.Parameters;
 import tern.checker.lab.Batch;
 import tern.checker.lab.Lab;
 import tern.checker.lab.Verdict;
+import tern.checker.lab.cluster.Setup;
 import tern.checker.lab.host.Programs;
 import tern.checker.lab.plans.Scenarios;
 import tern.harness.Plain;
@@ -58,7 +59,7 @@ final class CephRecordCommand extends Subcommand {
         Scenarios.of(scenario, seed)
             .orElseThrow(() ->
                 new UserError("'%s' is not a scenario: use %s".formatted(scenario, SCENARIOS)));
-    var lab = new Lab(ceph.root(), Programs.onPath());
+    var lab = new Lab(new Setup(ceph.root()), Programs.onPath());
     var logs = output == null ? Path.of(scenario + "-" + seed) : output;
     Batch.prepare(logs, List.of(logs));
     var run = lab.run(plan, false, Optional.of(logs), step -> print(Plain.of(step)));

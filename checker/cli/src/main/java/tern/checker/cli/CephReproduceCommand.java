@@ -1,7 +1,11 @@
 package tern.checker.cli;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -14,9 +18,11 @@ import tern.checker.findings.Findings;
 import tern.checker.lab.Batch;
 import tern.checker.lab.Lab;
 import tern.checker.lab.Reproduction;
+import tern.checker.lab.cluster.Setup;
 import tern.checker.lab.host.Programs;
 import tern.checker.lab.plans.Plan;
 import tern.checker.lab.plans.Plans;
+import tern.harness.OneLine;
 import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.tla.UserError;
@@ -28,14 +34,16 @@ import tern.tla.UserError;
       "Makes findings happen on a throw-away cluster of real Ceph.",
       "Runs each finding's plan, which delays a few messages, and then its control, which leaves"
           + " out the crucial order. The verdict is confirmed, no symptom, blocked, another crash"
-          + " or control failed. Each cluster runs in namespaces of its own, and cannot reach"
-          + " another cluster.",
+          + " or control failed. After a plan that does not confirm, tests the cluster's health:"
+          + " passed, order prevented or still broken. Each cluster runs in namespaces of its own,"
+          + " and cannot reach another cluster.",
       "Exit code: 0 every finding was confirmed, and tern ceph crash matches its crashes; 1 not"
           + " so; 2 bad input or environment.",
     },
     footer = {
       "  tern ceph reproduce alone-in-doubt --release reef",
       "  tern ceph reproduce --all --jobs 4 --output logs",
+      "  tern ceph reproduce unknown-cancel --mds build/bin/ceph-mds --bisect",
     })
 final class CephReproduceCommand extends Subcommand {
   private static final int MAX_JOBS = 64;
@@ -71,21 +79,67 @@ final class CephReproduceCommand extends Subcommand {
   @Option(
       names = "--remedy",
       description =
-          "After the symptom, try the finding's remedy, and check that all ranks are active and"
-              + " serve every directory (default: off).")
+          "After the symptom, try the finding's remedy. Check that all ranks are active and serve"
+              + " every directory, and that a second file system is undisturbed (default: off).")
   private boolean remedy;
+
+  @Option(
+      names = "--set",
+      paramLabel = "OPTION=VALUE",
+      description = "Set Ceph's OPTION to VALUE in all processes; may be repeated (default: none).")
+  private Map<String, String> settings = new LinkedHashMap<>();
+
+  @Option(
+      names = "--mds",
+      paramLabel = "FILE",
+      description =
+          "Run the program FILE instead of the release's ceph-mds. It must be built against that"
+              + " release's libraries (default: the release's own).")
+  private @Nullable Path mds;
+
+  @Option(
+      names = "--bisect",
+      description =
+          "Use the exit codes of git bisect run: 0 passed; 1 confirmed or still broken; 125 the"
+              + " cluster does not start, the control fails or the order is prevented (default: off).")
+  private boolean bisect;
+
+  private List<Reproduction> results = List.of();
+
+  /// Whether the command line was accepted, so that an error is the fault of the Ceph under test.
+  private boolean begun;
+
+  @Override
+  public Integer call() {
+    try {
+      int status = super.call();
+      var statuses = results.stream().map(Reproduction::bisectStatus).toList();
+      return !bisect ? status : statuses.contains(1) ? 1 : Collections.max(statuses);
+    } catch (UserError e) {
+      if (!bisect || !begun) {
+        throw e;
+      }
+      note(OneLine.of(String.valueOf(e.getMessage())));
+      return Reproduction.NO_VERDICT;
+    }
+  }
 
   @Override
   boolean run() {
     Units.within("--jobs", jobs, 1, MAX_JOBS);
     var findings = Findings.of(ModelOptions.spec());
     var plans = plans(findings);
-    var lab = new Lab(ceph.root(), Programs.onPath(), remedy);
-    var results =
+    begun = givenOptions().contains("--ceph-root"); // a failed build leaves the root incomplete
+    var lab = new Lab(new Setup(ceph.root(), mds, settings, remedy), Programs.onPath());
+    begun = true;
+    if (mds != null && !(Files.isRegularFile(mds) && Files.isExecutable(mds))) {
+      throw new UserError("--mds: %s is not an executable file".formatted(mds));
+    }
+    results =
         new Batch(lab::run, jobs, Optional.ofNullable(output)).run(plans, new Printer(findings));
     if (!json && results.size() > 1) {
       long confirmed = results.stream().filter(Reproduction::isConfirmed).count();
-      print("%s of %s findings confirmed".formatted(confirmed, results.size()));
+      print("%s of %s plans confirmed".formatted(confirmed, results.size()));
       results.stream()
           .filter(result -> !result.isConfirmed() || !result.isMatched(findings))
           .forEach(it ->
@@ -94,6 +148,7 @@ final class CephReproduceCommand extends Subcommand {
                       + it.plan().finding()
                       + ": "
                       + it.verdict()
+                      + (it.run().health() == null ? "" : "; " + it.run().health())
                       + (it.isMatched(findings) ? "" : ", but its crash is not matched")));
     }
     if (all) {
@@ -106,10 +161,10 @@ final class CephReproduceCommand extends Subcommand {
     if (all != names.isEmpty()) {
       throw new UserError("either name findings, such as alone-in-doubt, or use --all");
     } else if (all) {
-      return findings.all().stream().flatMap(it -> Plans.of(it.name()).stream()).toList();
+      return findings.bugs().stream().flatMap(it -> Plans.allOf(it.name()).stream()).toList();
     }
     return names.stream()
-        .map(name -> findings.named(name, this::note).name())
+        .map(name -> Plans.of(name).isPresent() ? name : findings.named(name, this::note).name())
         .distinct()
         .map(name -> Plans.of(name).orElseThrow(() -> new UserError(noPlan(name))))
         .toList();

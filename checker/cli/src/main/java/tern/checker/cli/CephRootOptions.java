@@ -40,6 +40,7 @@ final class CephRootOptions {
             .or(() -> Stream.of(Release.values()).filter(installer::has).findFirst())
             .orElseThrow(() ->
                 new UserError(
-                    "no Ceph is installed: run tern ceph install reef, or use --ceph-root DIR")));
+                    "no Ceph is installed in %s: run tern ceph install reef, or use --ceph-root DIR"
+                        .formatted(installer.cache()))));
   }
 }

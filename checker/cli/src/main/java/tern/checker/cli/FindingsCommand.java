@@ -17,6 +17,7 @@ import tern.checker.engine.Limits;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Findings.Need;
+import tern.checker.findings.Unmodelled;
 import tern.checker.findings.Witness;
 import tern.checker.lab.crash.Symptoms;
 import tern.checker.lab.evidence.Advice;
@@ -110,6 +111,12 @@ final class FindingsCommand extends Subcommand {
       chosen.forEach(finding -> write(directory, finding));
       return true;
     }
+    for (var bug : findings.unmodelled()) {
+      if (bug.name().equals(name)) {
+        show(findings, bug);
+        return true;
+      }
+    }
     if (name != null && !report && !findings.has(name) && search(findings, name)) {
       return true;
     }
@@ -129,6 +136,15 @@ final class FindingsCommand extends Subcommand {
     return list(findings);
   }
 
+  private void show(Findings findings, Unmodelled bug) {
+    if (report) {
+      formats.print(_ -> BugReport.of(findings, bug), out());
+    } else {
+      formats.checkTable("name a finding that has a trace");
+      print(json ? List.of(Advice.json(bug, true).toString()) : Advice.text(bug));
+    }
+  }
+
   /// Prints the candidates for a symptom. Returns false if `text` may be a mistyped name instead.
   private boolean search(Findings findings, String text) {
     var candidates = Symptoms.search(findings, text);
@@ -141,7 +157,7 @@ final class FindingsCommand extends Subcommand {
     formats.checkTable("name a finding");
     print(
         json
-            ? candidates.stream().map(it -> Advice.json(it).toString()).toList()
+            ? candidates.stream().map(it -> Advice.json(it, false).toString()).toList()
             : Advice.candidates(candidates));
     return true;
   }

@@ -19,6 +19,7 @@ import picocli.CommandLine.Parameters;
 import tern.checker.ceph.CephBinding;
 import tern.checker.check.Units;
 import tern.checker.lesson.Course;
+import tern.checker.model.ModelFile;
 import tern.checker.page.Browser;
 import tern.checker.page.CephPage;
 import tern.checker.page.PageFile;
@@ -115,7 +116,10 @@ abstract class PageOptions extends BindingCommand {
     var course =
         new Course(
             name == null ? null : bind(models, name),
-            (model, set) -> isClass(model) ? load(model, set) : ModelOptions.with(model, set));
+            (model, set) ->
+                isClass(model) && !ModelFile.isThere(ModelOptions.directory(), model)
+                    ? load(model, set)
+                    : ModelOptions.with(model, set));
     for (int i = 0; i < lessons.size(); i++) {
       var lesson = course.add(lessons.get(i), String.valueOf(i + 1));
       err().println(Plain.of(lessons.get(i) + ": checked by search: " + lesson.summary()));

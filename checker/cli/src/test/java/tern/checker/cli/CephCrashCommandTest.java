@@ -1,6 +1,7 @@
 package tern.checker.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.regex.Pattern.MULTILINE;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,9 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The stored crashes are excerpts from runs of `tern ceph reproduce` and `tern ceph record`.
@@ -26,7 +31,7 @@ final class CephCrashCommandTest {
           "1 candidate stale-caps",
           "1 candidate stale-caps",
           "1 candidate laggy-expire",
-          "1 candidate early-ack",
+          "1 candidate no-owner early-ack",
           "1 kill point");
 
   @TempDir private Path directory = Path.of("");
@@ -78,6 +83,32 @@ final class CephCrashCommandTest {
     var crash = log.substring(log.indexOf("./src"), log.indexOf("--- begin dump"));
     assertEquals(expected, verdicts(file(crash.replace("\n", "#012"))));
     assertEquals(expected, verdicts(file(crash.replace("\"", "&quot;").replace("\n", " "))));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "list.json, true",
+    "list.json, false",
+    "moved-path.log, true",
+    "moved-path.log, false"
+  })
+  void aMailedCrashKeepsItsVerdict(String name, boolean atSpaces) throws IOException {
+    var text = Files.readString(STORED.resolve(name));
+    var expected = verdicts(file(text));
+    for (var margin : List.of("", "> ", "> > ", ">>")) {
+      var mail = "On Monday, an operator wrote:\n" + mailed(text, margin, atSpaces);
+      assertEquals(expected, verdicts(file(mail)), mail);
+    }
+  }
+
+  /// Wraps a text at 72 columns, and quotes it. A word that is longer than a line is always split.
+  private static String mailed(String text, String margin, boolean atSpaces) {
+    var piece = Pattern.compile(atSpaces ? "(.{1,72})(?: |$)|(.{72})" : "(.{1,72})()", MULTILINE);
+    return piece
+        .matcher(text)
+        .results()
+        .map(it -> margin + Objects.requireNonNullElse(it.group(1), it.group(2)) + "\n")
+        .collect(joining());
   }
 
   @Test
@@ -132,12 +163,14 @@ final class CephCrashCommandTest {
   }
 
   @Test
-  void aSymptomGivesCandidatesWithTheirEvidenceAndRemedy() {
+  void aSymptomGivesCandidatesWithTheirEvidenceButNoRemedy() {
     var told = MainTest.tern("findings", "up:resolve");
     assertEquals(0, told.status());
-    for (var part : List.of("Candidates", "stopped-in-recovery", "Confirm:", "ceph mds fail")) {
+    for (var part : List.of("Candidates", "stopped-in-recovery", "Confirm:")) {
       assertTrue(told.out().contains(part), told.out());
     }
+    assertFalse(told.out().contains("ceph mds fail"), told.out());
+    assertFalse(MainTest.tern("findings", "up:resolve", "--json").out().contains("ceph mds fail"));
     assertEquals(3, MainTest.tern("findings", "up:resolve", "--json").out().lines().count());
     assertEquals(2, MainTest.tern("findings", "behind on trimming").status());
   }

@@ -77,10 +77,11 @@ final class FindingsCommandTest {
   void theEvidenceComesBeforeTheTrace() {
     var lines = MainTest.tern("findings", "unknown-cancel").out().lines().toList();
     assertEquals(
-        "Evidence for unknown-cancel: reproduced on Nautilus, Pacific and Reef.", lines.getFirst());
+        "Evidence for unknown-cancel: reproduced on Nautilus, Pacific and Reef; fixed in Tentacle.",
+        lines.getFirst());
     assertEquals(
         "  14.2.21: Migrator.cc: 2346: ceph_abort_msg(\"got export_cancel in weird state\")",
-        lines.get(2));
+        lines.get(3));
   }
 
   @Test
@@ -102,6 +103,16 @@ final class FindingsCommandTest {
         new MainTest.Outcome(0, "", ""),
         MainTest.tern("findings", "unknown-cancel", "--report", "--output", file.toString()));
     assertEquals(printed.out(), Files.readString(file));
+  }
+
+  @Test
+  void aBugThatIsNotModelledHasTextJsonAndAReport() {
+    assertTrue(MainTest.tern("findings", "reversed-import").out().contains("not modelled"));
+    assertTrue(
+        MainTest.tern("findings", "reversed-import", "--json")
+            .out()
+            .contains("\"modelled\":false"));
+    assertTrue(MainTest.tern("findings", "reversed-import", "--report").out().contains("## Cause"));
   }
 
   @Test

@@ -59,6 +59,15 @@ final class LessonOptionTest {
   }
 
   @Test
+  void aLessonMayNameAModelBesideAClassPath() throws IOException {
+    assertEquals(
+        0,
+        page("- model: tiny\n- goal: r1 importing /a", "--class-path", directory.toString()),
+        said::toString);
+    assertTrue(written().startsWith("kernel"));
+  }
+
+  @Test
   void aLessonOnCephHasTheKernelAndTheCommandsSettings() throws IOException {
     assertEquals(
         0,

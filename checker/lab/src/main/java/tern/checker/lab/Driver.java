@@ -9,14 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import tern.checker.check.Units;
 import tern.checker.engine.Text;
+import tern.checker.findings.RemedyResult;
 import tern.checker.lab.cluster.Blocked;
 import tern.checker.lab.cluster.Cluster;
 import tern.checker.lab.cluster.Sandbox;
-import tern.checker.lab.host.CephRoot;
+import tern.checker.lab.cluster.Setup;
 import tern.checker.lab.host.Programs;
-import tern.checker.lab.plans.Plan;
 import tern.checker.lab.plans.Plans;
 import tern.checker.lab.plans.Remedy;
 import tern.checker.lab.plans.Scenarios;
@@ -27,25 +28,25 @@ import tools.jackson.databind.json.JsonMapper;
 /// The first process in a cluster's namespaces. It runs one plan, and prints a line of JSON for
 /// each `step`, and then one for the `run` or an `error`.
 final class Driver {
-  static final String CONTROL = "control";
-  static final String REMEDY = "remedy";
+  /// The driver's only argument, as JSON.
+  ///
+  /// @param plan the name of a plan or a scenario
+  /// @param output the directory for the logs; null to discard them
+  record Job(Setup setup, String plan, boolean control, @Nullable Path output) {}
 
   private final long begin = System.nanoTime();
 
   private Driver() {}
 
-  /// Takes the root, the name of the plan, `run`, [#CONTROL] or [#REMEDY], and any directory for
-  /// the logs.
   static void main(String[] args) {
     Thread.ofPlatform().daemon().start(Driver::haltWithParent);
     try {
-      var output = args.length > 3 ? Optional.of(Path.of(args[3])) : Optional.<Path>empty();
-      var sandbox = Sandbox.enter(new CephRoot(Path.of(args[0])), Programs.onPath());
+      var job = JsonMapper.shared().readValue(args[0], Job.class);
+      var sandbox = Sandbox.enter(job.setup(), Programs.onPath());
       try {
-        var plan = Plans.of(args[1]).orElseGet(() -> Scenarios.named(args[1]));
-        report("run", new Driver().run(sandbox, plan, args[2]));
+        report("run", new Driver().run(sandbox, job));
       } finally {
-        output.ifPresent(Driver::keepLogs);
+        Optional.ofNullable(job.output()).ifPresent(Driver::keepLogs);
       }
     } catch (UserError e) {
       report("error", String.valueOf(e.getMessage()));
@@ -71,8 +72,9 @@ final class Driver {
     System.out.println(JsonMapper.shared().writeValueAsString(Map.of(field, value)));
   }
 
-  private Run run(Sandbox sandbox, Plan plan, String mode) throws IOException {
-    boolean control = mode.equals(CONTROL);
+  private Run run(Sandbox sandbox, Job job) throws IOException {
+    var plan = Plans.of(job.plan()).orElseGet(() -> Scenarios.named(job.plan()));
+    boolean control = job.control();
     try (var log = new PrintWriter(Sandbox.OUT.resolve("steps.txt").toFile(), UTF_8)) {
       var cluster =
           new Cluster(
@@ -83,7 +85,6 @@ final class Driver {
                 report("step", timed(step));
               },
               delivery -> log.println(timed("    " + delivery)));
-      cluster.triesRemedy(mode.equals(REMEDY));
       Optional<String> symptom = Optional.empty();
       Optional<String> blockage = Optional.empty();
       try {
@@ -99,17 +100,26 @@ final class Driver {
       }
       var judgement = Run.judge(symptom, blockage, cluster.otherCrashes());
       var crashes = cluster.crashes();
-      var remedy =
-          cluster.triesRemedy() && judgement.verdict() == Verdict.CONFIRMED
-              ? Remedy.of(plan.finding()).attempt(cluster)
-              : null;
+      var remedy = Remedy.of(plan.finding());
+      RemedyResult result = null;
+      Aftermath health = null;
+      if (judgement.verdict() == Verdict.CONFIRMED) {
+        result = cluster.triesRemedy() ? remedy.attempt(cluster) : null;
+      } else if (!control && Plans.of(job.plan()).isPresent()) {
+        boolean healthy =
+            judgement.verdict() != Verdict.ANOTHER_CRASH
+                && remedy.isUnnecessary(cluster, blockage.isEmpty());
+        health = Aftermath.of(judgement.verdict(), healthy);
+        crashes = cluster.crashes();
+      }
       return new Run(
           cluster.version(),
           judgement.verdict(),
           judgement.detail(),
           crashes,
           Units.rounded(seconds()),
-          remedy);
+          result,
+          health);
     }
   }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tern.checker.lab.cluster.Sandbox;
-import tern.checker.lab.host.CephRoot;
+import tern.checker.lab.cluster.Setup;
 import tern.checker.lab.host.Programs;
 import tern.checker.lab.plans.Plan;
 import tern.tla.Cleanup;
@@ -32,22 +32,14 @@ public final class Lab {
           "-Djava.net.preferIPv4Stack=true",
           "-Dstdout.encoding=UTF-8");
 
-  private final CephRoot root;
+  private final Setup setup;
   private final List<String> launcher;
-  private final String mode;
-
-  public Lab(CephRoot root, Programs programs) {
-    this(root, programs, false);
-  }
 
   /// Checks that this machine can run a cluster, or throws a [UserError].
-  ///
-  /// @param remedy whether a plan that shows its symptom goes on to try the finding's remedy
-  public Lab(CephRoot root, Programs programs, boolean remedy) {
-    this.mode = remedy ? Driver.REMEDY : "run";
-    this.root = root;
+  public Lab(Setup setup, Programs programs) {
+    this.setup = setup;
     this.launcher = Sandbox.launcher(programs);
-    if (root.find("nft").isEmpty()) {
+    if (setup.root().find("nft").isEmpty()) {
       programs.require("nft", "install the package nftables");
     }
   }
@@ -61,9 +53,8 @@ public final class Lab {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(JVM_OPTIONS);
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), Driver.class.getName()));
-    command.addAll(
-        List.of(root.directory().toString(), plan.finding(), control ? Driver.CONTROL : mode));
-    output.ifPresent(directory -> command.add(directory.toString()));
+    var job = new Driver.Job(setup, plan.finding(), control, output.orElse(null));
+    command.add(JsonMapper.shared().writeValueAsString(job));
     try {
       var driver = Cleanup.start(new ProcessBuilder(command).redirectErrorStream(true));
       try (var _ = driver.getOutputStream();

@@ -13,6 +13,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// The outcome of a plan and of its control.
 public record Reproduction(Plan plan, Run run, Run control) {
+  /// The exit code by which `git bisect run` skips a commit.
+  public static final int NO_VERDICT = 125;
+
   /// Whether the plan shows the symptom, and the control runs to its end without symptom or crash.
   public boolean isConfirmed() {
     return run.verdict() == Verdict.CONFIRMED && control.verdict() == Verdict.NO_SYMPTOM;
@@ -29,7 +32,18 @@ public record Reproduction(Plan plan, Run run, Run control) {
     return run.verdict() != Verdict.CONFIRMED
         || Stream.of(Release.values()).noneMatch(it -> it.version().equals(run.ceph()))
         || run.crashes().stream()
-            .allMatch(it -> Diagnosis.of(it, findings).names().contains(plan.finding()));
+            .allMatch(
+                it -> Diagnosis.of(it, findings).names().contains(Plans.findingOf(plan.finding())));
+  }
+
+  /// Returns the exit code for `git bisect run`: 0 if the run has passed, 1 if the build has the
+  /// bug or is still broken, and [#NO_VERDICT] if the control has failed or the order was
+  /// prevented.
+  public int bisectStatus() {
+    if (control.verdict() != Verdict.NO_SYMPTOM || run.health() == Aftermath.ORDER_PREVENTED) {
+      return NO_VERDICT;
+    }
+    return run.health() == Aftermath.PASSED ? 0 : 1;
   }
 
   /// Returns the verdict, Ceph's own crash lines, and the results of the control and the remedy.
@@ -46,6 +60,9 @@ public record Reproduction(Plan plan, Run run, Run control) {
     }
     if (run.remedy() != null) {
       lines.add("  remedy:  " + run.remedy());
+    }
+    if (run.health() != null) {
+      lines.add("  health:  " + run.health());
     }
     describe("control", control, lines);
     return lines;

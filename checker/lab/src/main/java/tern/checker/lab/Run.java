@@ -12,15 +12,17 @@ import tern.checker.lab.crash.Crash;
 /// @param detail the symptom, the event that was awaited in vain, or the other crash
 /// @param crashes all processes that died, apart from those that the plan killed
 /// @param remedy the result of the finding's remedy; null if none was tried
+/// @param health the cluster's health afterwards; null for a control, or if the run has confirmed
 public record Run(
     String ceph,
     Verdict verdict,
     String detail,
     List<Crash> crashes,
     double seconds,
-    @Nullable RemedyResult remedy) {
+    @Nullable RemedyResult remedy,
+    @Nullable Aftermath health) {
   public Run(String ceph, Verdict verdict, String detail, List<Crash> crashes, double seconds) {
-    this(ceph, verdict, detail, crashes, seconds, null);
+    this(ceph, verdict, detail, crashes, seconds, null, null);
   }
 
   /// A verdict with its detail.

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tern.checker.findings.Findings;
 import tern.checker.findings.RemedyResult;
 import tern.checker.lab.cluster.Sandbox;
+import tern.checker.lab.cluster.Setup;
 import tern.checker.lab.crash.Crash;
 import tern.checker.lab.host.CephRoot;
 import tern.checker.lab.host.Programs;
@@ -81,6 +82,41 @@ final class LabTest {
   }
 
   @Test
+  void bisectSkipsABuildWhoseControlFailsOrWhoseOrderIsPrevented() {
+    assertEquals(1, new Reproduction(PLAN, CONFIRMED, CLEAN).bisectStatus());
+    assertEquals(125, new Reproduction(PLAN, CONFIRMED, CONFIRMED).bisectStatus());
+    assertEquals("passed 0", afterwards(Verdict.NO_SYMPTOM, true));
+    assertEquals("order prevented 125", afterwards(Verdict.BLOCKED, true));
+    assertEquals("still broken 1", afterwards(Verdict.NO_SYMPTOM, false));
+    assertEquals("still broken 1", afterwards(Verdict.BLOCKED, false));
+  }
+
+  /// Returns the health that the JSON gives for a run, and the exit code for git bisect.
+  private static String afterwards(Verdict verdict, boolean healthy) {
+    var run = new Run("1.2", verdict, "", List.of(), 1, null, Aftermath.of(verdict, healthy));
+    var result = new Reproduction(PLAN, run, CLEAN);
+    var health = result.json(FINDINGS).at("/plan/health").asString();
+    assertTrue(result.text(FINDINGS).contains("  health:  " + health));
+    return health + " " + result.bisectStatus();
+  }
+
+  @Test
+  void aSettingCannotAddLinesToTheConfiguration() {
+    var root = new CephRoot(directory);
+    assertRefused("--set a b:", () -> new Setup(root, null, Map.of("a b", "1"), false));
+    assertRefused("--set a:", () -> new Setup(root, null, Map.of("a", "1\n[mon]"), false));
+  }
+
+  @Test
+  void aJobReachesTheDriverUnchanged() {
+    var odd = directory.resolve("a b%20\"#");
+    var setup = new Setup(new CephRoot(odd), odd, Map.of("debug_ms", "1/5"), true);
+    var job = new Driver.Job(setup, "no-owner", true, odd);
+    var json = JsonMapper.shared();
+    assertEquals(job, json.readValue(json.writeValueAsString(job), Driver.Job.class));
+  }
+
+  @Test
   void aResultShowsCephsOwnCrashLine() {
     var result = new Reproduction(PLAN, CONFIRMED, CLEAN);
     assertEquals(
@@ -100,7 +136,7 @@ final class LabTest {
   void aCrashOfARecordedReleaseMustMatchItsFinding() {
     var evidence = FINDINGS.named(PLAN.finding()).evidence().results().getLast();
     var own = new Crash("c", evidence.function(), evidence.crash(), List.of(), "");
-    var run = new Run("18.2.7", Verdict.CONFIRMED, "", List.of(own), 1, RemedyResult.FAILED);
+    var run = new Run("18.2.7", Verdict.CONFIRMED, "", List.of(own), 1, RemedyResult.FAILED, null);
     var result = new Reproduction(PLAN, run, CLEAN);
     assertTrue(result.isMatched(FINDINGS));
     assertEquals(
@@ -169,7 +205,7 @@ final class LabTest {
   @Test
   void aMachineWithoutNamespacesOrNftIsToldWhatToDo() throws IOException {
     var programs = new Programs(List.of(directory));
-    var root = new CephRoot(directory);
+    var root = new Setup(new CephRoot(directory));
     assertRefused("needs Linux with util-linux", () -> new Lab(root, programs));
     FakePrograms.write(directory, "unshare", "true");
     FakePrograms.write(directory, "mount", "true");
@@ -185,6 +221,6 @@ final class LabTest {
   void aClusterDoesNotStartOutsideNewNamespaces() {
     assertRefused(
         "only in new namespaces",
-        () -> Sandbox.enter(new CephRoot(directory), new Programs(List.of())));
+        () -> Sandbox.enter(new Setup(new CephRoot(directory)), new Programs(List.of())));
   }
 }

@@ -71,9 +71,6 @@ public final class Documents {
                 "docs/reference/properties.md",
                 Map.of("properties", PropertyTable.mustHold(), "goals", PropertyTable.goals())),
             entry("docs/reference/repairs.md", Map.of("repairs", Lists.repairs(findings.needs()))),
-            entry(
-                "docs/troubleshooting-ceph.md",
-                Map.of("remedies", FindingsParts.remedies(findings))),
             entry("spec/coverage/COVERAGE.md", Map.of("functions", MigratorTable.of(home))));
     return contents.entrySet().stream()
         .sorted(Map.Entry.comparingByKey())

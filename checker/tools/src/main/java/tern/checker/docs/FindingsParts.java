@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -85,20 +84,6 @@ final class FindingsParts {
     return "[%s](%s#%s)".formatted(name, PAGE, name);
   }
 
-  /// Returns a table of the remedies that have worked, each with its findings.
-  static String remedies(Findings findings) {
-    var rows = new LinkedHashMap<String, List<String>>();
-    for (var finding : findings.all().stream().sorted(FindingsList.ORDER).toList()) {
-      Advice.remedy(finding)
-          .ifPresent(
-              it -> rows.computeIfAbsent(it, _ -> new ArrayList<>()).add(link(finding.name())));
-    }
-    var table = new StringBuilder(Tables.head(List.of("findings", "remedy")));
-    rows.forEach(
-        (text, names) -> table.append(Tables.row(List.of(String.join(", ", names), text))));
-    return table.toString();
-  }
-
   /// Returns a section for each withdrawn finding, which says what became of it.
   static String withdrawn(Findings findings) {
     return findings.withdrawn().stream()
@@ -139,8 +124,7 @@ final class FindingsParts {
     %s
     - An operator sees: %s
     - Likelihood (model-labelled): *%s*. %s
-    - Component: %s. Place in Nautilus: %s
-    - Sources after Reef: %s
+    - Component: %s. Place in Nautilus: %s%s
     - %s: [%s steps](spec/findings/%s.ndjson) in the model `%s`%s, with %s. To see it, run `tern findings %s`.
     - Violation: the %s `%s` fails in the action `%s`. Phases at that moment: %s.
     - Repair: `%s`
@@ -154,7 +138,7 @@ final class FindingsParts {
             production.circumstances(),
             finding.source().component(),
             finding.seedLines(),
-            finding.later(),
+            finding.upstream().isEmpty() ? "" : "\n- " + finding.upstream(),
             finding.shortest() ? "Shortest trace" : "Trace (not proven shortest)",
             witness.length(),
             finding.name(),
@@ -176,7 +160,7 @@ final class FindingsParts {
     evidence.observations().forEach(it -> items.add("  - " + it));
     evidence.crashes().forEach(it -> items.add("  - " + it.replaceFirst(": (.*)", ": `$1`")));
     Advice.remedy(finding).ifPresent(it -> items.add("- Remedy: " + it));
-    Plans.of(name).ifPresent(plan -> items.add("- Plan: " + plan.order()));
+    Plans.allOf(name).forEach(plan -> items.add("- Plan: " + plan.order()));
     Plans.otherMeans(name).ifPresent(it -> items.add("- Other means than the trace: " + it));
     Plans.whyNoPlan(name).ifPresent(it -> items.add("- No plan: " + it));
     return String.join("\n", items);

@@ -15,7 +15,6 @@ import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Likelihood;
 import tern.checker.findings.Release;
-import tern.checker.findings.Status;
 import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Size;
 import tern.kernel.Repair;
@@ -49,12 +48,8 @@ final class CountsTest {
             "%d models of up to %,d states", MANIFEST.models().size() - large, states(Size.ALL)),
         "%d models, of up to %d million states,".formatted(large, states(Size.LARGE) / 1_000_000),
         "%d findings come from large models".formatted(findings(CountsTest::isInALargeModel)),
-        "%d of them happen on unmodified daemons of Nautilus, %d on Pacific and %d on Reef"
+        "%d of them happen on unmodified daemons of Nautilus, %d on Pacific, %d on Reef and %d on Tentacle"
             .formatted(Stream.of(Release.values()).map(CountsTest::reproduced).toArray()),
-        "%d findings are still present".formatted(later(Status.THERE)),
-        "%d are fixed".formatted(later(Status.FIXED)),
-        "%d fails elsewhere".formatted(later(Status.MOVED)),
-        "%d were not compared".formatted(later(Status.UNREAD)),
         "%d findings have a trace that was chosen by hand"
             .formatted(findings(it -> !it.shortest())),
         "%d need improbable timing"
@@ -79,10 +74,6 @@ final class CountsTest {
 
   private static long reproduced(Release release) {
     return findings(finding -> finding.evidence().reproducedOn().contains(release));
-  }
-
-  private static long later(Status status) {
-    return findings(finding -> finding.source().later() == status);
   }
 
   private static long findings(Predicate<Finding> filter) {

@@ -203,13 +203,15 @@ public final class RankChanges extends Changes<Mds> {
     queued.forEach(context -> say("ready to run: " + Labels.title(context)));
   }
 
-  /// Describes the journal entries that the step has submitted or made durable.
+  /// Describes the journal entries that the step has submitted, made durable or lost.
   private void entries() {
+    boolean restarts = differs(Mds::incarnation);
     for (var entry : removed(Mds::journal)) {
-      say(
-          entry instanceof Entry.ExportGo
-              ? "the journal is flushed"
-              : Labels.of(entry).title() + " is durable");
+      if (!(entry instanceof Entry.ExportGo)) {
+        say(Labels.of(entry).title() + (restarts ? " is lost" : " is durable"));
+      } else if (!restarts) {
+        say("the journal is flushed");
+      }
     }
     for (var entry : added(Mds::journal)) {
       say(

@@ -43,7 +43,10 @@ record Bootstrap(Processes processes, Waiter waiter) {
     }
   }
 
-  Monitor start(Client admin) {
+  /// Starts the daemons, and creates the file system.
+  ///
+  /// @param other whether to create another file system first, which is then Ceph's default one
+  Monitor start(Client admin, boolean other) {
     format("mon", "ceph-mon", "--id", "m", "--mkfs");
     processes.start("mon", "ceph-mon", "--id", "m", "-f");
     var osd = UUID.randomUUID().toString();
@@ -56,15 +59,27 @@ record Bootstrap(Processes processes, Waiter waiter) {
     processes.start("osd", "ceph-osd", "--id", "0", "-f");
     waiter.until(
         "the OSD", () -> monitor.command("osd dump", Map.of()).at("/osds/0/up").asInt(0) == 1);
-    for (var pool : List.of("metadata", "data")) {
-      monitor.command("osd pool create", Map.of("pool", pool, "pg_num", 1));
+    if (other) {
+      monitor.command(
+          "fs flag set",
+          Map.of("flag_name", "enable_multiple", "val", "true", "yes_i_really_mean_it", true));
+      create(monitor, Monitor.OTHER);
+      processes.start(Monitor.OTHER, "ceph-mds", "--id", Monitor.OTHER, "-f");
+      waiter.until("the other file system", () -> monitor.other().contains("up:active"));
     }
-    monitor.command(
-        "fs new", Map.of("fs_name", Monitor.FILE_SYSTEM, "metadata", "metadata", "data", "data"));
+    create(monitor, Monitor.FILE_SYSTEM);
     // Long timeouts keep a slow client from being evicted.
     monitor.set("session_timeout", 3600);
     monitor.set("session_autoclose", 3600);
     return monitor;
+  }
+
+  private static void create(Monitor monitor, String name) {
+    for (var pool : List.of("metadata", "data")) {
+      monitor.command("osd pool create", Map.of("pool", name + pool, "pg_num", 1));
+    }
+    monitor.command(
+        "fs new", Map.of("fs_name", name, "metadata", name + "metadata", "data", name + "data"));
   }
 
   /// Runs a daemon's `--mkfs` to its end.

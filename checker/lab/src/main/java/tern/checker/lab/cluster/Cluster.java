@@ -36,6 +36,7 @@ public final class Cluster {
   /// The number of ticks for which a plan looks for a symptom.
   public static final int WATCH = 10;
 
+  private final Setup setup;
   private final boolean control;
   private final Consumer<String> steps;
   private final Relay relay;
@@ -48,7 +49,6 @@ public final class Cluster {
   private @Nullable Monitor monitor;
   private String version = "";
   private boolean starting;
-  private boolean triesRemedy;
   private int fileCount;
   private char nextName = 'a';
 
@@ -60,6 +60,7 @@ public final class Cluster {
   public Cluster(
       Sandbox sandbox, boolean control, Consumer<String> steps, Consumer<String> deliveries)
       throws IOException {
+    this.setup = sandbox.setup;
     this.control = control;
     this.steps = steps;
     this.relay = new Relay(steps, deliveries);
@@ -79,11 +80,7 @@ public final class Cluster {
 
   /// Whether a remedy follows the plan, which must therefore leave its symptom in place.
   public boolean triesRemedy() {
-    return triesRemedy;
-  }
-
-  public void triesRemedy(boolean value) {
-    triesRemedy = value;
+    return setup.remedy() && !control;
   }
 
   /// Sets an option of `ceph.conf`, before the start.
@@ -98,10 +95,12 @@ public final class Cluster {
   public void start(int ranks, int clientCount, String... files) {
     starting = true;
     try {
+      options.putAll(setup.settings());
       Bootstrap.writeFiles(options);
       var admin = new Client("admin", processes, waiter, _ -> {});
-      monitor = new Bootstrap(processes, waiter).start(admin);
+      monitor = new Bootstrap(processes, waiter).start(admin, triesRemedy());
       startRank(0);
+      setup.settings().keySet().forEach(this::requireOption);
       // A client's first request goes to a random rank, so they mount while there is only one.
       admin.mount();
       for (int i = 1; i <= clientCount; i++) {
@@ -125,6 +124,13 @@ public final class Cluster {
   private void startRank(int rank) {
     startDaemon();
     until("rank " + rank, () -> state(rank).equals("active"));
+  }
+
+  /// Throws a [UserError] for an option that Ceph lacks, and would silently ignore.
+  private void requireOption(String option) {
+    if (!send("mds.a", "config show", Map.of()).value().has(option)) {
+      throw new UserError("--set: this Ceph has no option " + option);
+    }
   }
 
   private Mds startDaemon() {
@@ -159,7 +165,7 @@ public final class Cluster {
     var reason =
         crashes().stream().findFirst().map(it -> it.process() + ": " + it.line()).orElse(otherwise);
     return new UserError(
-        "the Ceph cluster does not start: keep its logs with --output DIR, and read them (%s)"
+        "the Ceph cluster does not start (%s); the logs that --output DIR keeps may say why"
             .formatted(reason));
   }
 
@@ -222,7 +228,8 @@ public final class Cluster {
     monitor().holders();
     monitor()
         .command(
-            "mds fail", Map.of("role_or_gid", String.valueOf(rank), "yes_i_really_mean_it", true));
+            "mds fail",
+            Map.of("role_or_gid", Monitor.FILE_SYSTEM + ":" + rank, "yes_i_really_mean_it", true));
   }
 
   /// Kills the daemon of a rank, fails the rank, and starts a standby for it.
@@ -243,6 +250,21 @@ public final class Cluster {
   public void set(String setting, int value) {
     step("set %s to %s".formatted(setting, value));
     monitor().set(setting, value);
+  }
+
+  /// Runs a command line of Ceph's, as an operator would type it, with `FS` replaced by the file
+  /// system's name. Returns whether the command has succeeded.
+  public boolean operate(String commandLine) {
+    var line = commandLine.replace("FS", Monitor.FILE_SYSTEM);
+    step(line);
+    var process = processes.start("operator", line.split(" "));
+    try {
+      until("the end of " + line, () -> !process.isAlive());
+      return process.exitValue() == 0;
+    } finally {
+      processes.forget("operator");
+      process.destroyForcibly();
+    }
   }
 
   // The relay

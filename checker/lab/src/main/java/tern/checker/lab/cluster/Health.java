@@ -51,6 +51,12 @@ public record Health(Cluster c) {
         .forEach(it -> c.mds(it.name()).set("mds_reconnect_timeout", 1));
   }
 
+  /// Returns a text that changes if a daemon of the second file system fails or restarts. Only a
+  /// cluster that tries a remedy has that file system.
+  public String otherFileSystem() {
+    return c.monitor().other();
+  }
+
   /// Returns the number of clients that the ranks' current daemons have evicted for not
   /// reconnecting.
   public long evictions() {

@@ -10,6 +10,9 @@ import tools.jackson.databind.JsonNode;
 final class Monitor {
   static final String FILE_SYSTEM = "fs";
 
+  /// The name of a second file system, and of its daemon.
+  static final String OTHER = "other";
+
   /// The daemon that holds a rank, and the rank's state without the prefix `up:`.
   record Holder(String name, String state) {}
 
@@ -48,6 +51,12 @@ final class Monitor {
   /// Returns the rank with which a daemon was last seen.
   Optional<Integer> lastRank(String name) {
     return Optional.ofNullable(lastRanks.get(name));
+  }
+
+  /// Returns the id and the state of each daemon of the file system [#OTHER].
+  String other() {
+    var info = command("fs get", Map.of("fs_name", OTHER)).at("/mdsmap/info");
+    return info.propertyNames() + " " + info.findValuesAsString("state");
   }
 
   JsonNode map() {

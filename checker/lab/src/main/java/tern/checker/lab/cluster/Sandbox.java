@@ -34,12 +34,14 @@ public final class Sandbox {
           "CEPH_CONF", "/lab/run/ceph.conf",
           "PYTHONPYCACHEPREFIX", "/lab/run/python");
 
+  final Setup setup;
   private final CephRoot root;
   private final Programs programs;
   private final String chroot;
 
-  private Sandbox(CephRoot root, Programs programs) {
-    this.root = root;
+  private Sandbox(Setup setup, Programs programs) {
+    this.setup = setup;
+    this.root = setup.root();
     this.programs = programs;
     this.chroot = programs.require("chroot", "install coreutils");
   }
@@ -63,18 +65,19 @@ public final class Sandbox {
       refusal = trial.complaint();
     }
     throw new UserError(
-        ("cannot create the cluster's namespaces: allow unprivileged user namespaces, or run as"
-                + " root outside an unprivileged container (%s)")
+        ("cannot create the cluster's namespaces: allow unprivileged user namespaces (on Ubuntu,"
+                + " sysctl kernel.apparmor_restrict_unprivileged_userns=0), or run as root outside an"
+                + " unprivileged container, with XDG_CACHE_HOME set to your own cache (%s)")
             .formatted(refusal));
   }
 
   /// Builds the file system and starts the loopback interface. Refuses unless [#launcher] has
   /// started this process, because it would otherwise change the machine's mounts and network.
-  public static Sandbox enter(CephRoot root, Programs programs) throws IOException {
+  public static Sandbox enter(Setup setup, Programs programs) throws IOException {
     if (ProcessHandle.current().pid() != 1 || hasAddress()) {
       throw new UserError("a cluster runs only in new namespaces: use tern ceph reproduce");
     }
-    var sandbox = new Sandbox(root, programs);
+    var sandbox = new Sandbox(setup, programs);
     sandbox.mountAll();
     sandbox.runTool("ip", "iproute2", "link", "set", "lo", "up");
     return sandbox;
@@ -97,6 +100,10 @@ public final class Sandbox {
     }
     if (Files.isDirectory(TOP.resolve("etc/ceph"), NOFOLLOW_LINKS)) {
       mount("-t", "tmpfs", "lab", directory("etc/ceph"));
+    }
+    var mds = setup.mds();
+    if (mds != null) {
+      mount("--bind", mds.toString(), TOP + root.find("ceph-mds").orElseThrow());
     }
     mount("-t", "proc", "proc", directory("proc"));
     for (var name : List.of("dev", "tmp", "lab/run/osd", "lab/out/crash")) {

@@ -19,15 +19,35 @@ public record Crash(
   /// Describes a death by the process's standard error and exit code.
   public static Crash of(String process, String errors, int status) {
     var last = errors.lines().filter(line -> !line.isBlank()).reduce((_, line) -> line);
-    return CrashText.first(process, errors)
+    return CrashText.first(errors)
+        .map(it -> it.in(process, it.version))
         .orElse(new Crash(process, "", last.orElse("exit code " + status), List.of(), ""));
   }
 
-  /// Returns the failed condition or the message of the abort, without spaces and backslashes; or
-  /// an empty string.
+  /// Returns this crash as one of a known process.
+  Crash in(String name, String cephVersion) {
+    return new Crash(name, function, line, stack, cephVersion);
+  }
+
+  /// Whether the process is known to be neither a metadata server nor a client.
+  boolean isOfOtherDaemon() {
+    return process.matches("(ceph-([-\\da-f]{36}-)?)?(osd|mon)\\b.*|radosgw");
+  }
+
+  boolean isOfMds() {
+    return process.matches("(ceph-([-\\da-f]{36}-)?)?mds\\b.*");
+  }
+
+  /// Returns the functions that led to the failed assertion, the innermost first.
+  public List<String> callers() {
+    return stack.stream().filter(it -> it.contains("::") && !it.equals(asserting())).toList();
+  }
+
+  /// Returns the failed condition or the message of the abort, or an empty string. Leaves out the
+  /// characters that quoting may add or remove: spaces, backslashes and `>`.
   static String condition(String line) {
     var parts = line.split("assert(?=\\()|ceph_abort_msg|^Assertion", 2);
-    return parts.length == 2 ? parts[1].replaceAll("[\\s\\\\]", "") : "";
+    return parts.length == 2 ? parts[1].replaceAll("[\\s\\\\>]", "") : "";
   }
 
   /// Returns the function whose assertion failed, by the report or else by the stack; or an empty

@@ -3,7 +3,9 @@ package tern.checker.lab.crash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,23 +27,34 @@ final class CrashText {
       Pattern.compile(
           ESCAPES.keySet().stream().map(Pattern::quote).collect(Collectors.joining("|")));
 
-  /// The parts of a crash. They may have any prefix, and a paste may join them on one line.
+  /// The parts of a crash. They may have any prefix, and a paste may join them on one line, or wrap
+  /// them at any space.
   private static final Pattern PART =
       Pattern.compile(
           """
-          In\\ function\\ '[^(]{0,300}?(?<function>[\\w:~]{1,200}+)\\(
-          | (?<assertion>(?:\\b\\w{1,99}+\\.\\w++:\\ ?\\d++:?\\ )?
-              (?:FAILED\\ (?:ceph_)?assert | \\bceph_assert | ceph_abort_msg))\\(
-          | (?<death>Assertion\\ [`'].{1,500}?'\\ failed | terminate\\ called\\ after[^']{0,99}'[^']{1,200}')
-          | (?<what>what\\(\\):.{0,200})
-          | (?<signal>Caught\\ signal\\ \\([^)]{1,50}\\))
-          | (?<start>"backtrace" | ceph\\ version\\ (?=\\d))
-          | (?<=ceph\\ version\\ |"ceph_version":\\ ?")(?<version>\\d[\\w.-]{0,50})
-          | (?:(?<![^\\s:])\\d{1,3}:\\ |")(?<frame>\\([\\w:~]*+(?=[(<+\\[]) | \\w++(?=\\(\\)) | [^\\s"(]{1,300}+\\(\\+0x)
+          In\\s+function\\s+'[^(]{0,300}?(?<function>[\\w:~]{1,200}+)\\(
+          | (?<assertion>(?:[A-Za-z_]{1,99}+\\d?\\.\\w++:\\s*+\\d++:?\\s++)?
+              (?:FAILED\\s++(?:ceph_)?assert | \\bceph_assert | ceph_abort_msg))\\(
+          | (?<death>Assertion\\s[`'](?s:.){1,500}?'\\sfailed
+              | terminate\\s+called\\s+after[^']{0,99}'[^']{1,200}')
+          | (?<what>what\\(\\):\\s*+[^\\n*]{0,200})
+          | (?<signal>Caught\\s+signal\\s+\\([^)]{1,50}\\))
+          | (?<start>"backtrace" | ceph\\s+version\\s+(?=\\d))
+          | (?<=ceph\\s{1,2}version\\s{1,2}|"ceph_version":\\s?")(?<version>\\d[\\w.-]{0,50})
+          | (?<program>(?<![\\w.-])[\\w.-]{1,99}+(?=\\[\\d+]:|,\\spid))
+          | (?:(?<![^\\s:)\\]])\\d{1,3}:\\s*+|")
+              (?<frame>\\([\\w:~]*+(?=[(<+\\[]) | \\w++(?=\\(\\)) | [^\\s"(]{1,300}+\\(\\+0x)
+          | \\#\\d{1,3}\\s++(?:0x\\w++\\s++in\\s++)?(?<gdb>[\\w:~]++)(?=\\s?[(<])
           """,
           Pattern.COMMENTS);
 
-  /// A line without any of these has no part of a crash. They are much faster to find than [#PART].
+  /// A line that is longer than this has not been wrapped.
+  private static final int UNWRAPPED = 132;
+
+  /// The number of short lines after which the next one with a blank margin begins a new paragraph.
+  private static final int PARAGRAPH = 200;
+
+  /// Text without any of these has no part of a crash. They are much faster to find than [#PART].
   private static final List<String> HINTS =
       List.of(
           "ssert",
@@ -52,63 +65,114 @@ final class CrashText {
           "()",
           "+0x",
           "+0)",
-          "ceph version",
-          "ceph_version",
+          "version",
+          " in ",
           "backtrace");
 
-  private final String process;
   private final List<Report> reports = new ArrayList<>();
   private final List<String> frames = new ArrayList<>();
+  private final Paste paragraph = new Paste();
+
+  /// The place of each line of the paragraph, by the line's index in it.
+  private final NavigableMap<Integer, String> places = new TreeMap<>();
+
+  /// The program that the text has last named, such as `ceph-osd`; empty if it is not Ceph's.
+  private String program = "";
+
+  private String process = "";
   private String place = "";
   private String function = "";
   private String line = "";
   private String version = "";
 
-  CrashText(String process) {
-    this.process = process;
+  /// Returns the different crashes in a text.
+  static List<Report> all(String text, String where) {
+    var reader = new CrashText();
+    text.lines().forEach(line -> reader.read(line, where));
+    return reader.finish();
   }
 
-  static Optional<Crash> first(String process, String text) {
-    var reader = new CrashText(process);
-    text.lines().forEach(line -> reader.read(line, ""));
-    return reader.end().stream().findFirst().map(Report::crash);
+  static Optional<Crash> first(String text) {
+    return all(text, "").stream().findFirst().map(Report::crash);
   }
 
   /// Reads the next line, which is at the place `where`.
   void read(String raw, String where) {
-    if (HINTS.stream().noneMatch(raw::contains)) {
-      return;
+    if (places.size() > PARAGRAPH * (raw.isEmpty() || raw.startsWith(" ") ? 1 : 10)) {
+      readParagraph();
     }
+    places.put(paragraph.add(raw), where);
+    if (raw.length() > UNWRAPPED) {
+      readParagraph();
+    }
+  }
+
+  /// Returns all crashes, after the last line.
+  List<Report> finish() {
+    readParagraph();
+    end();
+    return reports;
+  }
+
+  private void readParagraph() {
+    var text = paragraph.take();
+    if (HINTS.stream().anyMatch(text::contains)) {
+      readParts(text);
+    }
+    places.clear();
+  }
+
+  private void readParts(String escaped) {
+    var lost =
+        new TreeMap<Integer, Integer>(Map.of(0, 0)); // the characters that escapes have saved
     var text =
-        ESCAPE.matcher(raw).replaceAll(it -> Matcher.quoteReplacement(ESCAPES.get(it.group())));
+        ESCAPE
+            .matcher(escaped)
+            .replaceAll(it -> {
+              var plain = ESCAPES.getOrDefault(it.group(), "");
+              int saved = lost.lastEntry().getValue() + it.group().length() - plain.length();
+              lost.put(it.end() - saved, saved);
+              return Matcher.quoteReplacement(plain);
+            });
     for (var part = PART.matcher(text); part.find(); ) {
+      int start = part.start();
       if (part.group("function") != null) {
         end();
         function = part.group("function");
       } else if (part.group("assertion") != null) {
         endIf(!line.isEmpty() || !frames.isEmpty());
         int end = endOfCondition(text, part.end());
-        line = end < 0 ? "" : text.substring(part.start(), end);
+        line = end < 0 ? "" : spaced(text.substring(start, end));
         part.region(Math.max(end, part.end()), text.length());
       } else if (part.group("death") != null) {
         end();
-        line = part.group();
+        line = spaced(part.group());
       } else if (part.group("what") != null && line.endsWith("'")) {
-        line += " " + part.group().strip().replaceAll("\\s+", " ");
+        line += " " + spaced(part.group());
       } else if (part.group("signal") != null) {
-        endIf(!frames.isEmpty() || !part.group().equals(ABORTED) || line.startsWith("Caught"));
-        line = line.isEmpty() && function.isEmpty() ? part.group() : line;
+        var signal = spaced(part.group());
+        endIf(!frames.isEmpty() || !signal.equals(ABORTED) || line.startsWith("Caught"));
+        line = line.isEmpty() && function.isEmpty() ? signal : line;
       } else if (part.group("start") != null) {
         endIf(!frames.isEmpty());
       } else if (part.group("version") != null) {
         version = part.group();
+      } else if (part.group("program") != null) {
+        program = part.group().matches("ceph-.*|radosgw") ? part.group() : "";
       } else if (part.group("frame") != null) {
         frames.add(part.group("frame").replace("(", ""));
+      } else if (part.group("gdb") != null) {
+        frames.add(part.group("gdb"));
       }
       if (place.isEmpty() && !(frames.isEmpty() && (function + line).isEmpty())) {
-        place = where;
+        place = places.floorEntry(start + lost.floorEntry(start).getValue()).getValue();
+        process = program;
       }
     }
+  }
+
+  private static String spaced(String text) {
+    return text.strip().replaceAll("\\s+", " ");
   }
 
   /// Returns the index after the parenthesis that closes a condition, or -1 if it is cut off.
@@ -128,8 +192,8 @@ final class CrashText {
     }
   }
 
-  /// Ends the current crash, and returns all crashes so far.
-  List<Report> end() {
+  /// Ends the current crash.
+  private void end() {
     var crash = new Crash(process, function, line, stack(), version);
     var recent = reports.subList(Math.max(0, reports.size() - REMEMBERED), reports.size());
     if (!(crash.stack().isEmpty() && (function + line).isEmpty())
@@ -139,7 +203,6 @@ final class CrashText {
     }
     place = function = line = "";
     frames.clear();
-    return reports;
   }
 
   /// Whether `crash` says nothing that `other` does not.

@@ -1,15 +1,15 @@
 package tern.checker.lab.crash;
 
-import static java.util.Comparator.comparing;
-
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tern.checker.findings.Bug;
+import tern.checker.findings.Component;
 import tern.checker.findings.Evidence.Result;
-import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.kernel.KillPoint;
 import tern.kernel.KillPoint.Role;
@@ -18,10 +18,11 @@ import tern.kernel.KillPoint.Role;
 ///
 /// @param reason sentences that say what the verdict rests on
 /// @param findings the likeliest first
-public record Diagnosis(Verdict verdict, String reason, List<Finding> findings) {
+public record Diagnosis(Verdict verdict, String reason, List<Bug> findings) {
   private static final Pattern KILL_OPTION = Pattern.compile("(mds_kill_\\w+)(?:\\W*!=(\\d+))?");
 
-  /// A match has the function and the condition of a finding; a candidate lacks one of them.
+  /// A match has the function and the condition of a finding. A candidate lacks one of them, has
+  /// another caller, or comes from a release on which the finding was not reproduced.
   public enum Verdict {
     MATCH,
     CANDIDATE,
@@ -38,31 +39,40 @@ public record Diagnosis(Verdict verdict, String reason, List<Finding> findings) 
     var condition = Crash.condition(crash.line());
     var function = crash.asserting();
     var option = KILL_OPTION.matcher(condition);
-    if (option.find()) {
+    if (crash.isOfOtherDaemon()) {
+      return unknown("The process is neither a metadata server nor a client.");
+    } else if (option.find()) {
       return killPoint("", option.group(1), Objects.toString(option.group(2), "this point"));
     } else if (condition.isEmpty() && crash.stackBeginsWith(List.of(Crash.PLAIN_ASSERT))) {
       return plainAssertion(function);
     } else if (condition.isEmpty() && function.isEmpty()) {
       return select(
+          crash,
           findings,
-          Verdict.CANDIDATE,
           crash.stack().isEmpty() ? "no stack, only the exception" : "no assertion, only the stack",
           (_, run) -> run.function().isEmpty() && diesAlike(crash, run));
     }
-    var file = crash.line().matches("\\w+\\.\\w+:.*") ? crash.line().split(":", 2)[0] : "";
     var lacks = function.isEmpty() ? "function" : condition.isEmpty() ? "condition" : "";
     return select(
+        crash,
         findings,
-        lacks.isEmpty() ? Verdict.MATCH : Verdict.CANDIDATE,
-        "an assertion without its " + lacks,
-        (finding, run) ->
-            !run.function().isEmpty()
-                && (crash.stack().isEmpty() || crash.stack().containsAll(run.stack()))
-                && (function.isEmpty()
-                    ? run.crash().startsWith(file)
-                    : function.equals(run.function()))
-                && Stream.of("", run.crash(), finding.production().otherCrash())
-                    .anyMatch(it -> Crash.condition(it).equals(condition)));
+        lacks.isEmpty() ? "" : "an assertion without its " + lacks,
+        (finding, run) -> {
+          var other = finding.production().otherCrash().split(": ", 2);
+          return (!run.function().isEmpty()
+                  && (crash.stack().isEmpty() || crash.stack().containsAll(run.stack()))
+                  && assertsAlike(crash, run.function(), run.crash()))
+              || (other.length == 2 && assertsAlike(crash, other[0], other[1]));
+        });
+  }
+
+  /// Whether the parts that a crash has of its assertion agree with a recorded one.
+  private static boolean assertsAlike(Crash crash, String function, String line) {
+    var file = crash.line().matches("\\w+\\.\\w+:.*") ? crash.line().split(":", 2)[0] : "";
+    return (crash.asserting().isEmpty()
+            ? line.startsWith(file)
+            : crash.asserting().equals(function))
+        && List.of("", Crash.condition(line)).contains(Crash.condition(crash.line()));
   }
 
   private static boolean diesAlike(Crash crash, Result run) {
@@ -76,21 +86,53 @@ public record Diagnosis(Verdict verdict, String reason, List<Finding> findings) 
         : line && crash.stackBeginsWith(run.stack());
   }
 
+  /// Diagnoses a crash by the findings that have a run which passes `test`.
+  ///
+  /// @param partial a description of the input if it is not a whole assertion; otherwise empty
   private static Diagnosis select(
-      Findings findings, Verdict verdict, String input, BiPredicate<Finding, Result> test) {
-    var found =
-        findings.all().stream()
+      Crash crash, Findings findings, String partial, BiPredicate<Bug, Result> test) {
+    var alike =
+        findings.bugs().stream()
+            .filter(it -> !crash.isOfMds() || it.source().component() != Component.Client)
             .filter(it -> it.evidence().results().stream().anyMatch(run -> test.test(it, run)))
-            .sorted(comparing(it -> it.production().likelihood()))
+            .sorted(Bug.BY_IMPORTANCE)
             .toList();
-    if (found.isEmpty()) {
+    var unfixed = alike.stream().filter(it -> !it.evidence().isFixedIn(crash.version())).toList();
+    var present =
+        unfixed.stream().filter(it -> !it.evidence().isAbsentFrom(crash.version())).toList();
+    if (alike.isEmpty()) {
       return unknown();
+    } else if (unfixed.isEmpty()) {
+      return unknown(
+          "The finding %s crashes in this way, but Ceph %s has its fix."
+              .formatted(alike.getFirst().name(), crash.version()));
+    } else if (!partial.isEmpty()) {
+      return candidate("The input has " + partial, present.isEmpty() ? unfixed : present);
+    } else if (present.isEmpty()) {
+      return candidate("The finding was not reproduced on this release", unfixed);
+    } else if (present.stream().allMatch(it -> hasOtherCaller(crash, it))) {
+      return candidate("In Tern's runs, the function had another caller", present);
     }
-    var reason =
-        verdict == Verdict.MATCH
-            ? "Function and condition are the same, but a cause outside Tern's model can fail the same assertion."
-            : "The input has %s, so the cause may be another.".formatted(input);
-    return new Diagnosis(verdict, reason, found);
+    return new Diagnosis(
+        Verdict.MATCH,
+        "Function and condition are the same, but a cause outside Tern's model can fail the same assertion.",
+        present);
+  }
+
+  /// Whether the stack has callers, but none that a run of the finding had.
+  private static boolean hasOtherCaller(Crash crash, Bug finding) {
+    var known =
+        finding.evidence().results().stream()
+            .filter(run -> run.function().equals(crash.asserting()) && !run.caller().isEmpty())
+            .map(Result::caller)
+            .toList();
+    return !known.isEmpty()
+        && !crash.callers().isEmpty()
+        && Collections.disjoint(known, crash.callers());
+  }
+
+  private static Diagnosis candidate(String doubt, List<Bug> findings) {
+    return new Diagnosis(Verdict.CANDIDATE, doubt + ", so the cause may be another.", findings);
   }
 
   /// Diagnoses a failure of the C library's `assert`, whose condition reaches neither the log nor
@@ -119,9 +161,14 @@ public record Diagnosis(Verdict verdict, String reason, List<Finding> findings) 
   }
 
   private static Diagnosis unknown() {
+    return unknown("No finding has crashed in this way.");
+  }
+
+  private static Diagnosis unknown(String reason) {
     return new Diagnosis(
         Verdict.UNKNOWN,
-        "No finding has crashed in this way. Tern knows only bugs of subtree migration and recovery; search tracker.ceph.com for the function and the condition.",
+        reason
+            + " Tern knows only bugs of subtree migration and recovery; search tracker.ceph.com for the function and the condition.",
         List.of());
   }
 
@@ -131,6 +178,6 @@ public record Diagnosis(Verdict verdict, String reason, List<Finding> findings) 
   }
 
   public List<String> names() {
-    return findings.stream().map(Finding::name).toList();
+    return findings.stream().map(Bug::name).toList();
   }
 }

@@ -1,8 +1,10 @@
 package tern.checker.lab.crash;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static tools.jackson.databind.DeserializationFeature.FAIL_ON_TRAILING_TOKENS;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -17,13 +19,15 @@ import tools.jackson.databind.json.JsonMapper;
 ///
 /// @param place the id of the crash report, or `FILE:LINE`
 public record Report(String place, Crash crash) {
+  private static final String FIELD = "crash_id|backtrace|assert_\\w+";
+
+  /// A report at the start of a line, or an empty list.
   private static final Pattern JSON =
       Pattern.compile(
-          "(?s)\ufeff?\\s*+(\\[\\s*+]\\s*+|(\\[\\s*+)?\\{.*\"(crash_id|backtrace|assert_\\w+)\"\\s*+:.*)");
+          "(?m)^[\ufeff\\h]*+(\\[\\s*+]\\s*+$|(\\[\\s*+)?\\{(?s:.)*\"(" + FIELD + ")\"\\s*+:)");
 
-  /// A line between pasted reports, such as a shell's prompt.
-  private static final Pattern PROMPT =
-      Pattern.compile("(?m)(^|(?<=^[}\\]]))\\[?[\\p{Alpha}$#].*|\\A\ufeff");
+  private static final Pattern ONLY_JSON = Pattern.compile("[\ufeff\\s\\[]*+\\{");
+  private static final Pattern OBJECT = Pattern.compile("\\{\\s*+\"");
 
   /// Returns a key that is equal for reports of the same failure, in any release.
   public List<Object> kind() {
@@ -32,35 +36,50 @@ public record Report(String place, Crash crash) {
         crash.function(), condition.isEmpty() ? crash.line() : condition, crash.innermost());
   }
 
-  /// Whether a file begins like the JSON of `ceph crash info` or `ceph crash ls`.
+  /// Whether the first lines of a file have the JSON of `ceph crash info` or `ceph crash ls`.
   public static boolean isJson(DaemonLog log) {
-    return JSON.matcher(log.files().getLast().start()).matches();
+    return JSON.matcher(Paste.restore(log.files().getLast().start())).find();
   }
 
   /// Returns the different crashes in a log, or in any other text.
   public static List<Report> readText(DaemonLog log) {
-    var reader = new CrashText("");
+    var reader = new CrashText();
     for (LogEntry entry;
         (entry = log.next(it -> it.level() <= 0 || it.contains("FAILED"))) != null; ) {
-      reader.read(entry.text(), entry.place());
+      reader.read(log.rawLine(), entry.place());
     }
-    return reader.end();
+    return reader.finish();
   }
 
-  /// Returns a crash for each report in a list, or in a sequence of reports.
+  /// Returns a crash for each report in a file, and the crashes in any text between the reports.
   public static List<Report> readJson(DaemonLog log) {
     var name = log.name();
     var reports = new ArrayList<Report>();
-    try {
-      var text = new String(log.files().getLast().content().readAllBytes(), UTF_8);
-      var values =
-          JsonMapper.shared()
-              .readerFor(JsonNode.class)
-              .<JsonNode>readValues(PROMPT.matcher(text).replaceAll("").replace('\u00a0', ' '));
-      while (values.hasNextValue()) {
-        var json = values.nextValue();
-        reports.add(new Report(json.path("crash_id").asString(name), crash(json)));
+    try (var file = log.files().getLast()) {
+      var text =
+          Paste.restore(new String(file.content().readAllBytes(), UTF_8))
+              .replace('\u00a0', ' ')
+              .replace('\n', ' ');
+      var reader = JsonMapper.shared().reader().without(FAIL_ON_TRAILING_TOKENS);
+      int end = 0;
+      var object = OBJECT.matcher(text);
+      for (int from = 0; object.find(from); from = Math.max(end, object.end())) {
+        var rest = new StringReader(text);
+        var _ = rest.skip(object.start());
+        try (var parser = reader.createParser(rest)) {
+          JsonNode json = parser.readValueAsTree();
+          if (json.propertyNames().stream().anyMatch(it -> it.matches(FIELD))) {
+            reports.addAll(CrashText.all(text.substring(end, object.start()), name));
+            reports.add(new Report(json.path("crash_id").asString(name), crash(json)));
+            end = object.start() + (int) parser.currentLocation().getCharOffset();
+          }
+        } catch (JacksonException e) {
+          if (ONLY_JSON.matcher(text).lookingAt()) { // in a mail, a shortened report counts as text
+            throw e;
+          }
+        }
       }
+      reports.addAll(CrashText.all(text.substring(end), name));
       return reports;
     } catch (JacksonException | IOException e) {
       throw new UserError(
@@ -78,12 +97,8 @@ public record Report(String place, Crash crash) {
       text.append(condition.equals("abort") ? "" : "\nFAILED ceph_assert(" + condition + ")");
     }
     json.path("backtrace").forEach(frame -> text.append("\n1: ").append(frame.asString("")));
-    var crash = CrashText.first("", text.toString()).orElse(new Crash("", "", "", List.of(), ""));
-    return new Crash(
-        json.path("entity_name").asString(""),
-        crash.function(),
-        crash.line(),
-        crash.stack(),
-        json.path("ceph_version").asString(""));
+    return CrashText.first(text.toString())
+        .orElse(new Crash("", "", "", List.of(), ""))
+        .in(json.path("entity_name").asString(""), json.path("ceph_version").asString(""));
   }
 }

@@ -1,12 +1,10 @@
 package tern.checker.lab.crash;
 
-import static java.util.Comparator.comparing;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import tern.checker.findings.Finding;
+import tern.checker.findings.Bug;
 import tern.checker.findings.Findings;
 
 /// Searches the findings for a symptom. Each result is only a candidate, because most symptoms also
@@ -16,8 +14,8 @@ public final class Symptoms {
 
   /// Returns the findings of a crash in `text`; or else those with a sign that occurs in `text`; or
   /// else those whose description has all its words.
-  public static List<Finding> search(Findings findings, String text) {
-    var crash = CrashText.first("", text).filter(it -> !Crash.condition(it.line()).isEmpty());
+  public static List<Bug> search(Findings findings, String text) {
+    var crash = CrashText.first(text).filter(it -> !Crash.condition(it.line()).isEmpty());
     if (crash.isPresent()) {
       var found = Diagnosis.of(crash.get(), findings).findings();
       return found.isEmpty() ? withSign(findings, text) : found;
@@ -30,13 +28,14 @@ public final class Symptoms {
   }
 
   /// Returns the findings with a sign that occurs in `text`.
-  public static List<Finding> withSign(Findings findings, String text) {
-    var whole = words(text);
+  public static List<Bug> withSign(Findings findings, String text) {
+    // A rank that changes its state is not stuck in it.
+    var whole = words(text.replaceAll("state change \\S+ --> \\S+", ""));
     return select(
         findings, it -> it.production().signs().stream().anyMatch(s -> whole.contains(words(s))));
   }
 
-  private static String description(Finding finding) {
+  private static String description(Bug finding) {
     var parts =
         List.of(
             finding.summary(),
@@ -54,10 +53,7 @@ public final class Symptoms {
     return (" " + text.toLowerCase(Locale.ROOT) + " ").replaceAll("s?[^\\p{L}\\d_-]+", " ");
   }
 
-  private static List<Finding> select(Findings findings, Predicate<Finding> test) {
-    return findings.all().stream()
-        .filter(test)
-        .sorted(comparing(it -> it.production().likelihood()))
-        .toList();
+  private static List<Bug> select(Findings findings, Predicate<Bug> test) {
+    return findings.bugs().stream().filter(test).sorted(Bug.BY_IMPORTANCE).toList();
   }
 }

@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tern.checker.findings.Bug;
 import tern.checker.findings.Finding;
 import tern.checker.findings.RemedyResult;
+import tern.checker.findings.Unmodelled;
 import tern.checker.lab.crash.Crash;
 import tern.checker.lab.crash.Diagnosis;
 import tern.checker.lab.crash.Report;
@@ -37,7 +39,7 @@ public final class Advice {
     var frames = crash.stack().stream().limit(crash.function().isEmpty() ? SHOWN_FRAMES : 0);
     item(lines, "Stack", String.join(", from ", frames.toList()));
     item(lines, "Verdict", diagnosis.summary() + ". " + diagnosis.reason());
-    lines.addAll(findings(diagnosis.findings()));
+    diagnosis.findings().forEach(it -> describe(lines, it, isMatch(diagnosis)));
     lines.add("");
     return lines;
   }
@@ -47,45 +49,62 @@ public final class Advice {
     return String.join(", ", values.distinct().toList());
   }
 
-  /// Returns the text for the findings that have a symptom.
-  public static List<String> candidates(List<Finding> findings) {
+  private static boolean isMatch(Diagnosis diagnosis) {
+    return diagnosis.verdict() == Diagnosis.Verdict.MATCH;
+  }
+
+  /// Returns the findings that have a symptom, each with the evidence that would confirm it.
+  public static List<String> candidates(List<Bug> findings) {
     var lines =
         new ArrayList<>(
             wrap(
-                "Candidates, the likeliest first (model-labelled): %s. A symptom alone proves nothing: most public reports have causes outside Tern's model, such as the kernel client. Confirm a candidate before you try its remedy, because a restart or an eviction can cost a client its mount."
-                    .formatted(Words.and(findings.stream().map(Finding::name).toList()))));
-    lines.addAll(findings(findings));
-    return lines;
-  }
-
-  private static List<String> findings(List<Finding> findings) {
-    var lines = new ArrayList<String>();
+                "Candidates, the likeliest first (model-labelled). A symptom alone proves nothing: most public reports have causes outside Tern's model, such as the kernel client. If you can confirm a candidate, tern findings NAME shows its cause and any remedy."));
     for (var finding : findings) {
-      lines.addAll(List.of("", "%s (%s)".formatted(finding.name(), finding.summary())));
-      item(lines, "Cause", finding.consequence());
-      item(lines, "Needs", finding.production().circumstances());
-      item(lines, "Confirm", confirmation(finding));
-      item(
-          lines,
-          "Releases",
-          finding.evidence().summary() + ". Sources after Reef: " + finding.later());
-      item(lines, "Remedy", remedy(finding).orElse("None has been shown to work."));
+      heading(lines, finding);
+      item(lines, "Confirm", finding.production().confirmation());
     }
     return lines;
   }
 
-  /// Returns the evidence that would confirm a finding: its own text, or else its crash.
-  private static String confirmation(Finding finding) {
-    var text = finding.production().confirmation();
-    var run = finding.evidence().results().getFirst();
-    return text.isEmpty()
-        ? "The crash is in %s, with %s."
-            .formatted(run.function(), run.crash().replaceFirst(".*?\\d: ", ""))
-        : text;
+  /// Returns all that is known of a bug which has no trace.
+  public static List<String> text(Unmodelled bug) {
+    var lines = new ArrayList<String>();
+    describe(lines, bug, true);
+    bug.evidence().crashes().forEach(crash -> item(lines, "Crash", crash));
+    item(lines, "Plan", "tern ceph reproduce " + bug.name());
+    return lines.subList(1, lines.size());
+  }
+
+  private static void heading(List<String> lines, Bug finding) {
+    lines.addAll(List.of("", "%s (%s)".formatted(finding.name(), finding.summary())));
+  }
+
+  private static void describe(List<String> lines, Bug finding, boolean isMatch) {
+    heading(lines, finding);
+    item(lines, "Cause", finding.consequence());
+    item(lines, "Needs", finding.production().circumstances());
+    item(lines, "Confirm", finding.production().confirmation());
+    item(lines, "Releases", (finding.evidence().summary() + ". " + finding.upstream()).strip());
+    var later = "If you can confirm this finding, see tern findings " + finding.name() + ".";
+    item(
+        lines,
+        "Remedy",
+        remedy(finding)
+            .map(it -> isMatch ? it : later)
+            .or(() -> warning(finding))
+            .orElse("None has been shown to work."));
+  }
+
+  /// Returns the advice for a finding after which a rank cannot start again.
+  static Optional<String> warning(Bug finding) {
+    return Optional.of(
+            "None has been shown to work. Keep the journal: resetting or truncating it discards acknowledged updates. Ask Ceph's developers, with the output of tern findings %s --report."
+                .formatted(finding.name()))
+        .filter(_ -> finding.production().effect().keepsRankDown());
   }
 
   /// Returns a finding's remedy with the releases on which it has worked, if there are any.
-  public static Optional<String> remedy(Finding finding) {
+  public static Optional<String> remedy(Bug finding) {
     var worked = releases(finding, RemedyResult.WORKED, RemedyResult.WORKED_WITH_EVICTION);
     var failed = releases(finding, RemedyResult.FAILED);
     var evicted = releases(finding, RemedyResult.WORKED_WITH_EVICTION);
@@ -99,7 +118,7 @@ public final class Advice {
         .filter(_ -> !worked.isEmpty());
   }
 
-  private static List<String> releases(Finding finding, RemedyResult... results) {
+  private static List<String> releases(Bug finding, RemedyResult... results) {
     return finding.evidence().results().stream()
         .filter(run -> Stream.of(results).anyMatch(it -> it == run.remedy()))
         .map(run -> run.release().title())
@@ -124,18 +143,20 @@ public final class Advice {
     ObjectNode json = JsonMapper.shared().valueToTree(reports.getFirst().crash());
     reports.stream().map(Report::place).forEach(json.putArray("places")::add);
     json.put("verdict", diagnosis.verdict().toString()).put("reason", diagnosis.reason());
-    json.putArray("findings").addAll(diagnosis.findings().stream().map(Advice::json).toList());
+    var findings = json.putArray("findings");
+    diagnosis.findings().forEach(it -> findings.add(json(it, isMatch(diagnosis))));
     return JsonMapper.shared().writer().with(ESCAPE_NON_ASCII).writeValueAsString(json);
   }
 
-  /// Returns the fields of a finding that an operator needs.
-  public static ObjectNode json(Finding finding) {
+  /// Returns the fields of a finding that an operator needs. A mere candidate has no remedy.
+  public static ObjectNode json(Bug finding, boolean isMatch) {
     return JsonMapper.shared()
         .createObjectNode()
         .put("name", finding.name())
+        .put("modelled", finding instanceof Finding)
         .put("consequence", finding.consequence())
-        .put("confirmation", confirmation(finding))
+        .put("confirmation", finding.production().confirmation())
         .put("releases", finding.evidence().summary())
-        .put("remedy", remedy(finding).orElse(null));
+        .put("remedy", remedy(finding).filter(_ -> isMatch).orElse(null));
   }
 }

@@ -1,45 +1,88 @@
 package tern.checker.lab.evidence;
 
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import tern.checker.findings.Bug;
+import tern.checker.findings.Build;
 import tern.checker.findings.Component;
 import tern.checker.findings.Evidence;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Release;
+import tern.checker.findings.Unmodelled;
 import tern.checker.findings.Witness;
 import tern.checker.lab.plans.Plan;
 import tern.checker.lab.plans.Plans;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.SpecActions;
 
-/// A bug report about one finding, in Markdown, for a Ceph developer who does not know Tern.
+/// A bug report about one finding or other bug, in Markdown, for a Ceph developer who does not know
+/// Tern.
 public final class BugReport {
-  private final Finding finding;
+  private static final String BUILD_METHOD =
+      "Method: the change was written from its description, behind a switch, in a rebuilt `ceph-mds`"
+          + " 18.2.7. The plan then ran, in most cases once and without its control. A cluster"
+          + " counted as serving if a new client could list and write every directory. Ceph's own"
+          + " tests were not run, and Tern has no patch to offer.";
+
+  private final Bug finding;
   private final Evidence evidence;
   private final List<String> blocks = new ArrayList<>();
+  private final List<String> limits = new ArrayList<>();
 
-  private BugReport(Finding finding) {
+  private BugReport(Bug finding, Findings findings) {
     this.finding = finding;
     this.evidence = finding.evidence();
+    symptom();
+    releases(findings.compared());
+    if (!finding.source().analysis().isEmpty()) {
+      section("Cause");
+      blocks.addAll(finding.source().analysis());
+    }
+    reproduction();
+    limits.add(
+        evidence.reproducedOn().isEmpty()
+            ? "No recorded run of Ceph shows this bug, so it may be an error in Tern's model."
+            : "The order of events was forced. The runs show that the bug exists, not how often it"
+                + " occurs.");
+    limits.add(
+        "A language model rates the bug's likelihood in production as \"%s\"; nothing was measured."
+            .formatted(finding.production().likelihood()));
   }
 
-  /// Returns the text of the report.
+  /// Returns the text of the report on a finding.
   ///
   /// @param spec the directory of the spec, whose comments name Ceph's function for each action
   public static String of(Path spec, Findings findings, Witness witness) {
-    var report = new BugReport(witness.finding());
-    report.symptom();
-    report.releases(findings.compared());
-    report.reproduction();
+    var finding = witness.finding();
+    var report = new BugReport(finding, findings);
+    report.add(
+        "`tern findings %s` shows the bug in Tern's model of Ceph, step by step.", finding.name());
     report.section("Steps");
     report.blocks.addAll(ReportSteps.of(witness, SpecActions.read(spec)));
-    report.change();
-    report.limits();
-    return String.join("\n\n", report.blocks) + "\n";
+    report.change(finding);
+    report.build(findings.build(finding.repair()));
+    report.limitsOfModel(finding);
+    return report.finish();
+  }
+
+  public static String of(Findings findings, Unmodelled bug) {
+    var report = new BugReport(bug, findings);
+    report.limits.add(
+        "This bug was seen on Ceph and is not modelled, so Tern has checked no change for it.");
+    return report.finish();
+  }
+
+  private String finish() {
+    section("Limits");
+    blocks.add("- " + String.join("\n- ", limits));
+    return String.join("\n\n", blocks) + "\n";
   }
 
   private void symptom() {
@@ -64,51 +107,67 @@ public final class BugReport {
     section("Releases");
     blocks.add(
         evidence.results().stream()
-            .map(BugReport::row)
+            .collect(
+                groupingBy(
+                    it -> it.verdict() + " | " + it.seen(),
+                    LinkedHashMap::new,
+                    mapping(BugReport::title, joining(", "))))
+            .entrySet()
+            .stream()
+            .map(it -> "| %s | %s |".formatted(it.getValue(), it.getKey()))
             .collect(joining("\n", "| release | evidence | seen |\n|---|---|---|\n", "")));
-    add("Sources after Reef: %s", finding.later());
+    if (!evidence.reproducedOn().isEmpty()) {
+      blocks.add(
+          "\"Reproduced\" means that Debian's unmodified daemons showed the symptom, and that a control run did not.");
+    }
+    if (!finding.upstream().isEmpty()) {
+      blocks.add(finding.upstream());
+    }
     if (finding.source().isCompared()) {
       add("Those sources were read, not run. They are %s.", compared);
     }
   }
 
-  private static String row(Evidence.Result result) {
-    var release = result.release();
-    var version = result.seen().isEmpty() ? "" : " " + release.version();
-    return "| %s%s | %s | %s |"
-        .formatted(release.title(), version, result.verdict(), result.seen());
+  private static String title(Evidence.Result result) {
+    return result.release().title()
+        + (result.seen().isEmpty() ? "" : " " + result.release().version());
   }
 
   private void reproduction() {
     section("How to reproduce");
-    Plans.of(finding.name()).ifPresent(this::commands);
     Plans.whyNoPlan(finding.name())
-        .ifPresent(
-            reason -> add("Tern has no plan that makes this happen on real Ceph. %s", reason));
-    add("`tern findings %s` shows the bug in Tern's model of Ceph, step by step.", finding.name());
+        .ifPresentOrElse(
+            reason -> add("Tern has no plan that makes this happen on real Ceph. %s", reason),
+            () -> commands(Plans.allOf(finding.name())));
   }
 
-  private void commands(Plan plan) {
+  private void commands(List<Plan> plans) {
     var reproduced = evidence.reproducedOn();
     var release = reproduced.isEmpty() ? Release.NAUTILUS : reproduced.getLast();
     blocks.add(
         "Tern is a model checker for subtree migration; in a clone of it, `tern` is `checker/tern`."
             + " These commands unpack Debian's Ceph packages without installing them, start a"
             + " throw-away cluster, and force the order of events with a relay that delays"
-            + " messages. They keep the daemons' logs and crash reports in `logs`.");
+            + " messages, including journal writes to the OSD. Such a script is called a plan; it"
+            + " starts exports with `export dir`, not the balancer. The commands need Debian, JDK 25"
+            + " and Maven, and keep the daemons' logs and crash reports in `logs`.");
     code(
         "sh",
         List.of(
             "tern ceph install " + release,
             "tern ceph reproduce %s --release %s --output logs"
-                .formatted(finding.name(), release)));
-    add("- Forced order: %s\n- Control run: %s", plan.order(), plan.control());
+                .formatted(plans.stream().map(Plan::finding).collect(joining(" ")), release)));
+    for (var plan : plans) {
+      var name = plans.size() > 1 ? " in `" + plan.finding() + "`" : "";
+      add("- Forced order%s: %s\n- Control run: %s", name, plan.order(), plan.control());
+    }
     blocks.add(
-        "To test another build, such as one with a fix, replace `--release` with `--ceph-root DIR`,"
-            + " a root file system that contains the build.");
+        "To test a fix, add `--mds FILE` for a `ceph-mds` that was built against those packages, or"
+            + " replace `--release` with `--ceph-root DIR` for a whole root file system. `--bisect`"
+            + " gives the exit codes of `git bisect run`.");
   }
 
-  private void change() {
+  private void change(Finding finding) {
     var repair = finding.repair();
     section("Proposed change");
     add("In `%s`: %s", repair.ceph().replace(", ", "`, `"), repair.sentence());
@@ -119,16 +178,27 @@ public final class BugReport {
         lines.matches(".*\\bL\\d.*") ? " L numbers are lines of `Migrator.cc` in 14.2.9." : "");
   }
 
-  private void limits() {
-    var limits = new ArrayList<String>();
-    limits.add(
-        evidence.reproducedOn().isEmpty()
-            ? "No recorded run of Ceph shows this bug, so it may be an error in Tern's model."
-            : "The order of events was forced. The runs show that the bug exists, not how often it"
-                + " occurs.");
-    limits.add(
-        "A language model rates the bug's likelihood in production as \"%s\"; nothing was measured."
-            .formatted(finding.production().likelihood()));
+  private void build(Build build) {
+    section("The change in real Ceph");
+    boolean tried = build.outcome() != Build.Outcome.UNTRIED;
+    blocks.add("**%s** %s".formatted(build.outcome().sentence(), build.remark()).strip());
+    var needs = build.needs().stream().map(it -> "`%s`. %s".formatted(it, it.sentence()));
+    var none =
+        tried && build.outcome() != Build.Outcome.FAILS
+            ? "none."
+            : "not known. The model checks this change together with all of Tern's others.";
+    add(
+        "- Other changes needed: %s\n- Wire format: %s",
+        build.needs().isEmpty() ? none : needs.collect(joining(" ")),
+        build.wire()
+            ? "**changes**, in the MDS and in both clients."
+            : tried ? "unchanged." : "no change is expected.");
+    if (tried) {
+      blocks.add(BUILD_METHOD);
+    }
+  }
+
+  private void limitsOfModel(Finding finding) {
     Plans.otherMeans(finding.name())
         .ifPresent(means -> limits.add("The run uses other means than the steps above. " + means));
     if (finding.protocol() == Protocol.SOUND) {
@@ -137,11 +207,8 @@ public final class BugReport {
               + " unmodified Ceph may depart from them.");
     }
     limits.add(
-        ("The proposed change was checked only in Tern's model, where it is the repair `%s`, on"
-                + " clusters of up to four ranks. It has not been built into Ceph.")
+        "In Tern's model, the proposed change is the repair `%s`, and was checked on clusters of up to four ranks."
             .formatted(finding.repair()));
-    section("Limits");
-    blocks.add("- " + String.join("\n- ", limits));
   }
 
   private void section(String title) {

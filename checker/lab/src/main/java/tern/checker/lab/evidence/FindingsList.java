@@ -12,18 +12,17 @@ import java.util.function.Function;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Likelihood;
-import tern.checker.findings.Status;
 import tern.checker.lab.plans.Plans;
 import tern.harness.Paper;
-import tern.words.story.Words;
 
 /// The list that `tern findings` prints: one line for each finding, grouped by its evidence and
 /// then by its likelihood.
 public final class FindingsList {
   /// Orders findings by the number of releases on which they were reproduced, the most first, and
-  /// then by likelihood, the likeliest first.
+  /// then by likelihood, the likeliest first. A finding that loses data comes before all others.
   public static final Comparator<Finding> ORDER =
-      Comparator.<Finding>comparingInt(it -> -it.evidence().reproducedOn().size())
+      Comparator.comparing((Finding it) -> !it.losesData())
+          .thenComparingInt(it -> -it.evidence().reproducedOn().size())
           .thenComparing(it -> it.production().likelihood());
 
   private static final String OTHER_MEANS = "*";
@@ -46,11 +45,17 @@ public final class FindingsList {
         0);
     findings.all().stream()
         .sorted(ORDER)
-        .collect(groupingBy(it -> it.evidence().summary(), LinkedHashMap::new, toList()))
+        .collect(
+            groupingBy(
+                it -> (it.losesData() ? "loses data; " : "") + it.evidence().summary(),
+                LinkedHashMap::new,
+                toList()))
         .forEach(list::group);
+    for (var bug : findings.unmodelled()) {
+      list.paragraph("%s (%s): %s.".formatted(bug.name(), bug.summary(), bug.evidence().summary()));
+    }
     list.plans();
     list.likelihoods();
-    list.laterSources(findings.compared());
     return list.lines;
   }
 
@@ -102,13 +107,6 @@ public final class FindingsList {
         add("  " + level + ": " + level.sentence(), 4);
       }
     }
-  }
-
-  private void laterSources(String compared) {
-    var fixed = findings.stream().filter(it -> it.source().later() == Status.FIXED);
-    paragraph(
-        "Sources after Reef, which were read but not run, fix %s. They are %s."
-            .formatted(Words.and(fixed.map(Finding::name).toList()), compared));
   }
 
   private void paragraph(String text) {

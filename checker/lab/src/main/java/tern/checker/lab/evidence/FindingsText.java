@@ -3,6 +3,7 @@ package tern.checker.lab.evidence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Witness;
 import tern.checker.lab.plans.Plans;
@@ -23,10 +24,12 @@ public final class FindingsText {
         new ArrayList<>(List.of("Evidence for %s: %s.".formatted(name, evidence.summary())));
     lines.addAll(evidence.observations());
     evidence.crashes().forEach(crash -> lines.add("  " + crash));
-    Advice.remedy(finding).ifPresent(remedy -> lines.add("Remedy: " + remedy));
-    Plans.of(name)
-        .ifPresent(
-            plan -> lines.add("Plan (tern ceph reproduce %s): %s".formatted(name, plan.order())));
+    Advice.remedy(finding)
+        .or(() -> Advice.warning(finding))
+        .ifPresent(remedy -> lines.add("Remedy: " + remedy));
+    Plans.allOf(name)
+        .forEach(plan ->
+            lines.add("Plan (tern ceph reproduce %s): %s".formatted(plan.finding(), plan.order())));
     Plans.otherMeans(name)
         .ifPresent(means -> lines.add("The plan uses other means than the trace below. " + means));
     Plans.whyNoPlan(name).ifPresent(reason -> lines.add("No plan for real Ceph. " + reason));
@@ -37,15 +40,17 @@ public final class FindingsText {
   public static List<String> notes(Finding finding) {
     var production = finding.production();
     var source = finding.source();
-    return List.of(
-        "Finding %s: %s".formatted(finding.name(), finding.consequence()),
-        "Evidence: " + finding.evidence().summary() + ".",
-        "An operator would see: " + finding.seen(),
-        "Likelihood in production (model-labelled): %s. %s"
-            .formatted(production.likelihood(), production.circumstances()),
-        "Component: %s (%s)".formatted(source.component(), source.component().sentence()),
-        "Nautilus source: " + finding.seedLines(),
-        "Sources after Reef: " + finding.later());
+    return Stream.of(
+            "Finding %s: %s".formatted(finding.name(), finding.consequence()),
+            "Evidence: " + finding.evidence().summary() + ".",
+            "An operator would see: " + finding.seen(),
+            "Likelihood in production (model-labelled): %s. %s"
+                .formatted(production.likelihood(), production.circumstances()),
+            "Component: %s (%s)".formatted(source.component(), source.component().sentence()),
+            "Nautilus source: " + finding.seedLines(),
+            finding.upstream())
+        .filter(it -> !it.isEmpty())
+        .toList();
   }
 
   /// Returns a finding and its trace as one line of JSON.
@@ -86,6 +91,7 @@ public final class FindingsText {
           .put("seen", result.seen())
           .put("function", result.function())
           .put("crash", result.crash())
+          .put("caller", result.caller())
           .put("remedy", Objects.toString(result.remedy(), ""));
     }
     json.put("confirmation", finding.production().confirmation());

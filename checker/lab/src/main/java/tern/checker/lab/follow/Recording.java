@@ -100,6 +100,7 @@ final class Recording {
     Incarnation current = null;
     int epoch = 0;
     var address = "";
+    var addresses = new HashSet<String>();
     Predicate<LogLine> needed =
         it ->
             it.level() <= LEVEL
@@ -114,6 +115,11 @@ final class Recording {
       } else if (map.group(1) != null) {
         epoch = Integer.parseInt(map.group(1));
       } else if (map.group(2) != null) {
+        if (!addresses.add(map.group(2)) && !address.equals(map.group(2))) {
+          throw new UserError(
+              line.place()
+                  + ": the lines of several daemons alternate; --check needs a file for each");
+        }
         address = map.group(2);
       } else if (current != null && current.address.equals(address)) {
         current.map(epoch, line);

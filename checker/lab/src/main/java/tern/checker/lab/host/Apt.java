@@ -51,7 +51,7 @@ final class Apt {
     this.aptGet = programs.require("apt-get", Installer.WITHOUT_APT);
     if (!Files.isReadable(keyring)) {
       throw new UserError(
-          "cannot check Debian's signatures without %s: install the package debian-archive-keyring"
+          "cannot check Debian's signatures without %s: install the package debian-archive-keyring, or use --keyring FILE"
               .formatted(keyring));
     }
     this.keyring = keyring;
@@ -75,7 +75,8 @@ final class Apt {
         .map(source -> source.group(1))
         .findFirst()
         .orElseThrow(() ->
-            new UserError("apt has no Debian mirror on this machine: name one with --mirror URL"));
+            new UserError(
+                "apt has no Debian mirror on this machine, as on Ubuntu: name one with --mirror URL"));
   }
 
   /// Downloads packages with all their dependencies, and returns their files. Keeps the files that
@@ -90,9 +91,10 @@ final class Apt {
     Files.writeString(state.resolve("apt.conf"), CONFIGURATION);
     // With an empty status file no package counts as installed, so apt fetches every dependency.
     Files.writeString(state.resolve("status"), "");
+    // Apt decodes the percent signs, which keep a user's path from adding options.
     Files.writeString(
         state.resolve("sources.list"),
-        "deb [signed-by=%s] %s %s main\n".formatted(keyring, mirror, suite));
+        "deb [signed-by=%s] %s %s main\n".formatted(keyring.toUri().getRawPath(), mirror, suite));
     check(suite, Programs.run(command(state, List.of("update"))));
     check(suite, Programs.run(command(state, List.of("autoclean"))));
     var install = new ArrayList<>(List.of("install", "--yes", "--download-only"));
@@ -141,12 +143,12 @@ final class Apt {
         || result.mentions("no longer has a Release file")
         || result.mentions("Unable to locate package")) {
       throw new UserError(
-          "the mirror %s has no Ceph for Debian %s: name another mirror with --mirror URL"
+          "the mirror %s has no Ceph for Debian %s: name another mirror with --mirror URL, or for a suite that is no longer supported, Debian's archive of old releases"
               .formatted(shownMirror(), suite));
     } else if (result.mentions("is not signed") || result.mentions("NO_PUBKEY")) {
       throw new UserError(
           ("the suite %s at %s has no valid signature by Debian: update the package"
-                  + " debian-archive-keyring, or name another mirror with --mirror URL")
+                  + " debian-archive-keyring, pass a newer copy of its keyring with --keyring FILE, or name another mirror with --mirror URL")
               .formatted(suite, shownMirror()));
     }
     throw new UserError(

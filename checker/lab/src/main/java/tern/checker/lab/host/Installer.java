@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.ObjDoubleConsumer;
+import java.util.regex.Pattern;
 import tern.checker.findings.Release;
 import tern.tla.Cleanup;
 import tern.tla.TextFiles;
@@ -26,6 +28,8 @@ public record Installer(Path cache, Programs programs, Path keyring) {
   static final String WITHOUT_APT =
       "install apt, or unpack a container image of Ceph and pass it to tern ceph reproduce"
           + " --ceph-root DIR";
+
+  private static final Pattern MDS_PACKAGE = Pattern.compile("^ceph-mds_(?:\\d+%3a)?([\\d.]*\\d)");
 
   /// Ceph, the tools that set up the cluster's network, and the root's top-level directories.
   private static final List<String> PACKAGES =
@@ -63,7 +67,9 @@ public record Installer(Path cache, Programs programs, Path keyring) {
   /// Returns the root of an installed release, or throws a [UserError].
   public CephRoot root(Release release) {
     if (!has(release)) {
-      throw new UserError("%1$s is not installed: run tern ceph install %1$s".formatted(release));
+      throw new UserError(
+          "%1$s is not installed in %2$s: run tern ceph install %1$s, or set XDG_CACHE_HOME to the cache that has it"
+              .formatted(release, cache));
     }
     try {
       return CephRoot.at(directory(release));
@@ -79,8 +85,12 @@ public record Installer(Path cache, Programs programs, Path keyring) {
   ///
   /// @param mirror the mirror's URL, or empty for this machine's Debian mirror
   /// @param progress receives the current activity, and the fraction of it that is done
+  /// @param notes receives a line if the suite has another version than that of the recorded runs
   public void install(
-      Release release, Optional<String> mirror, ObjDoubleConsumer<String> progress) {
+      Release release,
+      Optional<String> mirror,
+      ObjDoubleConsumer<String> progress,
+      Consumer<String> notes) {
     var apt = new Apt(programs, keyring, mirror);
     var dpkgDeb = programs.require("dpkg-deb", WITHOUT_APT);
     try {
@@ -95,6 +105,7 @@ public record Installer(Path cache, Programs programs, Path keyring) {
           var files =
               apt.download(
                   release.suite(), PACKAGES, work, done -> progress.accept("downloading", done));
+          checkVersion(release, files, notes);
           unpack(dpkgDeb, files, work.resolve("root"), progress);
           Files.move(work.resolve("root"), directory(release));
           Cleanup.delete(work);
@@ -105,6 +116,25 @@ public record Installer(Path cache, Programs programs, Path keyring) {
           "cannot write to %s (%s): free 1 GB there, or set XDG_CACHE_HOME to another directory"
               .formatted(cache, TextFiles.reason(e)),
           e);
+    }
+  }
+
+  /// Checks the version in the name of the package `ceph-mds`, since Debian's testing suite moves.
+  private static void checkVersion(Release release, List<Path> files, Consumer<String> notes) {
+    var version =
+        files.stream()
+            .flatMap(file -> MDS_PACKAGE.matcher(String.valueOf(file.getFileName())).results())
+            .map(name -> name.group(1))
+            .findFirst()
+            .orElse("of an unknown version");
+    if (!release.includes(version)) {
+      throw new UserError(
+          "Debian %s now has Ceph %s, which is not %s: name a snapshot of Debian that has Ceph %s with --mirror URL"
+              .formatted(release.suite(), version, release.title(), release.version()));
+    } else if (!version.equals(release.version())) {
+      notes.accept(
+          "Debian %s now has Ceph %s; Tern's verdicts are for %s"
+              .formatted(release.suite(), version, release.version()));
     }
   }
 

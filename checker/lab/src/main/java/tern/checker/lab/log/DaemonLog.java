@@ -12,11 +12,16 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tern.tla.UserError;
 
 /// The log of one daemon: its rotated files, read once from the oldest to the newest. The methods
 /// that describe the log cover the lines read so far.
 public final class DaemonLog implements AutoCloseable {
   private static final Pattern VERSION = Pattern.compile("ceph version (\\d+\\.\\d+\\S*)");
+  private static final Pattern RANK_AFTER_PREFIX = Pattern.compile("(: |\")mds\\.\\d+\\.\\w");
+
+  /// The offset of the word `ustar` in a tar archive.
+  private static final int TAR_MAGIC = 257;
 
   /// The level at which a rank logs the steps of a migration, and a line every few seconds.
   private static final int DETAIL = 7;
@@ -33,9 +38,12 @@ public final class DaemonLog implements AutoCloseable {
   private final List<LogFile> files;
   private final Deque<LogFile> unread;
   private final LogLine line = new LogLine();
-  private final byte[] buffer = new byte[1 << 16];
-  private final long[] recent = new long[1 << 14]; // a dump has 10,000 lines by default
   private final Map<Long, Integer> repeatable = new HashMap<>();
+
+  // The first line allocates these, because a directory may have thousands of small files.
+  private byte[] buffer = {};
+  private long[] recent = {};
+
   private String block = "";
   private int position;
   private long number;
@@ -45,6 +53,14 @@ public final class DaemonLog implements AutoCloseable {
   private boolean debugMs;
   private boolean isLive;
   private boolean endsLinesWithCr;
+  private boolean hasLongLine;
+
+  /// Whether a mail program or a terminal has wrapped the lines.
+  boolean isWrapped;
+
+  /// Whether a line of a metadata server has a prefix that [LogLine] cannot read.
+  boolean hasUnknownPrefix;
+
   final List<String> notes = new ArrayList<>();
   long shift;
 
@@ -91,13 +107,16 @@ public final class DaemonLog implements AutoCloseable {
         detail.from = line.micros - detail.to > GAP ? line.micros : detail.from;
         detail.to = Math.max(detail.to, line.micros);
       }
-    } else if (line.startsWith("...") || line.startsWith("[...]")) {
+    } else if (line.marksGap() || line.isWrapped()) {
+      isWrapped |= line.isWrapped();
       details.values().forEach(it -> it.from = it.to + 1);
     } else if (line.startsWith("-- ")) {
       debugMs |= !line.dumped && line.level() == 1;
     } else if (line.startsWith("ceph version ") || line.startsWith(" ceph version ")) {
       version =
           VERSION.matcher(line.text()).results().map(it -> it.group(1)).findAny().orElse(version);
+    } else if (debugMds < 0 && !hasUnknownPrefix && line.thread().isEmpty()) {
+      hasUnknownPrefix = line.contains("mds.") && RANK_AFTER_PREFIX.matcher(line.text()).find();
     }
     return true;
   }
@@ -105,14 +124,26 @@ public final class DaemonLog implements AutoCloseable {
   /// Appends more of the file to the unread part of the block, and returns false at its end. Keeps
   /// only the start of a line that is longer than half the buffer.
   private boolean fill() {
+    if (buffer.length == 0) {
+      buffer = new byte[1 << 16];
+      recent = new long[1 << 14]; // a dump has 10,000 lines by default
+    }
+    var file = unread.getFirst();
     int kept = Math.min(block.length() - position, buffer.length / 2);
+    if (kept < block.length() - position && !hasLongLine && block.contains("\"backtrace\"")) {
+      hasLongLine = true;
+      notes.add(
+          "%s:%s is too long for a log, and may lose crashes; save its JSON in a file of its own"
+              .formatted(file.name, number + 1));
+    }
     System.arraycopy(buffer, position, buffer, 0, kept);
     position = 0;
-    var file = unread.getFirst();
     try {
       int length = file.read(buffer, kept);
       block = new String(buffer, 0, kept + Math.max(length, 0), ISO_8859_1);
-      if (number == 0) {
+      if (number == 0 && block.startsWith("ustar", TAR_MAGIC) && block.contains("\0")) {
+        throw new UserError(file.name + " is a tar archive; unpack it, and name its directory");
+      } else if (number == 0) {
         endsLinesWithCr = block.indexOf('\n') < 0 && block.indexOf('\r') < block.lastIndexOf('\r');
       }
       block = endsLinesWithCr ? block.replace('\r', '\n') : block;
@@ -141,6 +172,11 @@ public final class DaemonLog implements AutoCloseable {
     return false;
   }
 
+  /// Returns the line that [#next] has just returned, with its prefix and header.
+  public String rawLine() {
+    return line.raw();
+  }
+
   /// Returns the name of the newest file.
   public String name() {
     return files.getLast().name;
@@ -163,7 +199,7 @@ public final class DaemonLog implements AutoCloseable {
   }
 
   /// Returns the microseconds for which the rank of `entry` goes on logging at level 7 or higher;
-  /// or 0 if an ellipsis or a minute without such lines interrupts it.
+  /// or 0 if missing lines or a minute without such lines interrupt it.
   long detailAfter(LogEntry entry) {
     var detail = detail(entry.rank());
     long micros = entry.micros() - shift;

@@ -1,5 +1,8 @@
 package tern.checker.lab.log;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.FileInputStream;
@@ -8,7 +11,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -18,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 import org.tukaani.xz.XZInputStream;
 import tern.tla.UserError;
 
-/// A file, or standard input, that may be compressed with gzip or xz. It is opened at the first
-/// read.
+/// A file, or standard input, in UTF-8 or UTF-16, that may be compressed with gzip or xz. It is
+/// opened at the first read.
 public final class LogFile implements AutoCloseable {
-  /// The first bytes of zstd, bzip2, zip, lz4 and UTF-16.
-  private static final String UNREADABLE = "(28b52ffd|425a68|504b0304|04224d18|fffe|feff).*";
+  /// The first bytes of zstd, bzip2, zip and lz4.
+  private static final String UNREADABLE = "(28b52ffd|425a68|504b0304|04224d18).*";
 
   final Path path;
   final String name;
@@ -45,7 +47,7 @@ public final class LogFile implements AutoCloseable {
     return path.toString().equals("-");
   }
 
-  /// Returns the uncompressed content.
+  /// Returns the uncompressed content in UTF-8.
   public InputStream content() throws IOException {
     if (in == null) {
       var raw =
@@ -63,12 +65,16 @@ public final class LogFile implements AutoCloseable {
       var magic = HexFormat.of().formatHex(raw.readNBytes(4));
       raw.reset();
       if (magic.matches(UNREADABLE)) {
-        throw new UserError(name + " is not UTF-8 text, gzip or xz; unpack or convert it first");
+        throw new UserError(name + " is not text, gzip or xz; unpack it first");
       } else if (magic.startsWith("1f8b")) {
         in = new GZIPInputStream(raw, 1 << 13);
       } else if (magic.equals("fd377a58")) {
         in = new XZInputStream(raw);
         xz = true;
+      } else if (magic.matches("(fffe|feff).*")) {
+        try (raw) {
+          in = new ByteArrayInputStream(new String(raw.readAllBytes(), UTF_16).getBytes(UTF_8));
+        }
       }
     }
     return in;
@@ -88,7 +94,7 @@ public final class LogFile implements AutoCloseable {
     if (in != null) {
       in = new SequenceInputStream(new ByteArrayInputStream(start, 0, length), in);
     }
-    return new String(start, 0, length, StandardCharsets.UTF_8);
+    return new String(start, 0, length, UTF_8);
   }
 
   /// Reads a block. It is small for xz, which loses the whole block if the file ends within it.

@@ -14,6 +14,10 @@ import tern.checker.engine.Text;
 /// Ceph writes `TIME THREAD LEVEL TEXT`; a container, the journal or a tracker may add a prefix.
 public final class LogLine {
   private static final int LONGEST_PREFIX = 300;
+
+  /// A length that a line with a whole dirfrag or inode always exceeds.
+  private static final int SHORT = 82;
+
   private static final String MONTHS = "JanFebMarAprMayJunJulAugSepOctNovDec";
   private static final Pattern DUMPED = Pattern.compile("\\d(>|&gt;) $");
   private static final Pattern PREFIX =
@@ -23,6 +27,7 @@ public final class LogLine {
 
   // The block holds one character for each byte of the file, and so allows the JDK's fast searches.
   private String block = "";
+  private int begin;
   private int at;
   private int text;
   private int end;
@@ -44,6 +49,7 @@ public final class LogLine {
   /// Moves to the line from `start` to `stop` of `lines`.
   void parse(String lines, int start, int stop) {
     block = lines;
+    begin = start;
     end = stop > start && lines.charAt(stop - 1) == '\r' ? stop - 1 : stop;
     boolean headed = (!header.isEmpty() && block.startsWith(header, start)) || findHeader(start);
     if (headed) {
@@ -204,6 +210,19 @@ public final class LogLine {
     return block.startsWith("mds.", text);
   }
 
+  /// Returns true if the line says that a person, the journal or rsyslog has left lines out.
+  boolean marksGap() {
+    return startsWith("...")
+        || startsWith("[...]")
+        || startsWith("Suppressed ")
+        || (header.isEmpty() && contains(" due to rate-limiting"));
+  }
+
+  /// Returns true if the line is a piece from the middle of a wrapped line.
+  boolean isWrapped() {
+    return header.isEmpty() && end - begin <= SHORT && contains(",head]");
+  }
+
   /// Returns a hash that is the same for a line and its copy in a dump of recent events.
   long fingerprint() {
     return (micros * 31 + level) * 1_000_003 + end - text;
@@ -214,6 +233,14 @@ public final class LogLine {
   }
 
   String text() {
-    return new String(block.substring(text, end).getBytes(ISO_8859_1), UTF_8);
+    return from(text);
+  }
+
+  String raw() {
+    return from(begin);
+  }
+
+  private String from(int start) {
+    return new String(block.substring(start, end).getBytes(ISO_8859_1), UTF_8);
   }
 }

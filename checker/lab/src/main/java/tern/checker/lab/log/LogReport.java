@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import tern.checker.check.Units;
-import tern.checker.findings.Finding;
+import tern.checker.findings.Bug;
 import tern.checker.lab.log.Migration.Phase;
 import tern.harness.Paper;
 import tern.harness.Plain;
@@ -26,13 +26,13 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /// @param candidates finds the findings that have a sign, such as `export freezing`
 /// @param out receives each line of the report
 public record LogReport(
-    Function<String, List<Finding>> candidates, boolean json, Consumer<String> out) {
+    Function<String, List<Bug>> candidates, boolean json, Consumer<String> out) {
   /// The microseconds without a step after which a migration is called stuck.
-  private static final long STUCK = 10_000_000;
+  static final long STUCK = 10_000_000;
 
   public LogReport {
     var search = candidates;
-    var known = new HashMap<String, List<Finding>>();
+    var known = new HashMap<String, List<Bug>>();
     candidates = sign -> known.computeIfAbsent(sign, search);
   }
 
@@ -62,7 +62,7 @@ public record LogReport(
     }
     logs.notes().forEach(notes);
     limits(logs).forEach(notes);
-    if (outcomes.isEmpty()) {
+    if (outcomes.isEmpty() && logs.daemons().stream().noneMatch(it -> it.isWrapped)) {
       notes.accept(
           "a migration that got stuck before these logs begin is not listed; look for a freezing or frozen directory in ceph tell mds.NAME get subtrees");
     }
@@ -75,8 +75,13 @@ public record LogReport(
     for (var log : logs.daemons()) {
       Consumer<String> add =
           limit -> names.computeIfAbsent(limit, _ -> new ArrayList<>()).add(log.name());
-      if (log.debugMds() < 0) {
-        add.accept("no line of a metadata server; Tern reads the logs of ceph-mds");
+      if (log.isWrapped) {
+        add.accept("its lines are wrapped, so steps are missing; use the original log");
+      } else if (log.debugMds() < 0) {
+        add.accept(
+            log.hasUnknownPrefix
+                ? "Tern cannot read the prefix of its lines; save a journal with journalctl -o short-iso-precise"
+                : "no debug line of a metadata server; Tern reads the logs of ceph-mds, with debug_mds 10");
       } else if (log.hasRank() && log.debugMds() < 10) {
         add.accept(
             "too little detail for %s; set debug_mds to 10"
@@ -160,7 +165,7 @@ public record LogReport(
     lines.forEach(line -> out.accept("  " + Plain.of(line)));
   }
 
-  private List<Finding> candidates(Migration it) {
+  private List<Bug> candidates(Migration it) {
     if (it.obstacle.equals(Wait.JOURNAL)) {
       return List.of();
     } else if (it.phase() == Phase.WARNING && !it.awaited.isEmpty()) {

@@ -1,8 +1,10 @@
 package tern.checker.lab.log;
 
+import static java.nio.file.FileVisitOption.FOLLOW_LINKS;
 import static java.util.Comparator.comparingLong;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,6 +30,9 @@ public final class Logs implements AutoCloseable {
   private static final String NEW_MAP = " Updating MDS map to version ";
   private static final long MINUTE = 60_000_000;
   private static final int LINES_TO_ALIGN = 5000;
+
+  /// The depth of a report in cephadm's directory: `FSID/crash/posted/ID/meta`.
+  private static final int DEPTH = 5;
 
   private final List<DaemonLog> daemons = new ArrayList<>();
   private long size;
@@ -81,21 +86,32 @@ public final class Logs implements AutoCloseable {
   }
 
   /// Returns the path of a file, or a directory's logs: only those of metadata servers, if the
-  /// names tell them apart.
+  /// names tell them apart. Looks into subdirectories if the directory has no log but cephadm's.
+  /// There, the files `meta` of Ceph's crash directory come before the logs of other daemons.
   private static Stream<Path> expand(Path path) {
     if (!Files.isDirectory(path)) {
       return Stream.of(path);
     }
-    try (var list = Files.list(path)) {
-      var logs =
-          list.filter(it -> Files.isRegularFile(it) && isNamed(it, ".log")).sorted().toList();
-      if (logs.isEmpty()) {
-        throw new UserError(path + " has no file named *.log*; name the log files themselves");
-      }
-      var servers = logs.stream().filter(it -> isNamed(it, "mds")).toList();
-      return (servers.isEmpty() ? logs : servers).stream();
-    } catch (IOException e) {
-      throw new UserError("cannot list the directory " + path, e);
+    Predicate<Path> isLog = it -> isNamed(it, ".log");
+    var isOfServer = isLog.and(it -> isNamed(it, "mds"));
+    var own = list(path, 1).filter(isLog.and(it -> !isNamed(it, "cephadm"))).toList();
+    var files = own.isEmpty() ? list(path, DEPTH).toList() : own;
+    return Stream.of(isOfServer, it -> it.endsWith("meta"), isLog)
+        .filter(kind -> files.stream().anyMatch(kind))
+        .findFirst()
+        .map(kind -> files.stream().filter(kind).sorted())
+        .orElseThrow(() ->
+            new UserError(path + " has no file named *.log* or meta; name the files themselves"));
+  }
+
+  private static Stream<Path> list(Path directory, int depth) {
+    try (var files = Files.walk(directory, depth, FOLLOW_LINKS)) {
+      return files.filter(Files::isRegularFile).toList().stream();
+    } catch (IOException | UncheckedIOException e) {
+      throw new UserError(
+          "cannot list the directory %s or one below it; name the files themselves"
+              .formatted(directory),
+          e);
     }
   }
 

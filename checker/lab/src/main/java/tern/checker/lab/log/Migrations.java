@@ -27,6 +27,7 @@ final class Migrations {
   };
 
   private final Map<Integer, RankLog> ranks = new HashMap<>();
+  private final Holders holders = new Holders();
 
   /// For each rank, the first and the last time at which its log shows a phase of an export.
   private final Map<Integer, long[]> exporting = new HashMap<>();
@@ -42,6 +43,7 @@ final class Migrations {
   static List<Migration> read(Logs logs, Consumer<Migration> listener) {
     var all = new Migrations(listener);
     logs.read(all::needs, all::accept);
+    logs.daemons().forEach(all.holders::end);
     var open = new ArrayList<Migration>();
     all.ranks.values().forEach(rank -> open.addAll(rank.open()));
     open.stream().filter(it -> it.phase() == Phase.BEGUN).forEach(it -> it.outcome = "unknown");
@@ -62,7 +64,7 @@ final class Migrations {
     } else if (line.isFrom("mig")) {
       for (var start : CONTENTS) {
         if (line.startsWith(start)) {
-          return false;
+          return line.contains(" exporting to ");
         }
       }
       return true;
@@ -82,14 +84,17 @@ final class Migrations {
     var text = entry.text();
     var failure = FAILURE.matcher(text);
     if (!text.startsWith("mds.")) { // a crash or a start, perhaps long after the daemon had a rank
+      holders.end(entry.log());
       interrupt(entry.rank(), entry, it -> it.last.log().equals(entry.log()));
     } else if (text.contains("--> up:replay")) {
+      holders.add(entry);
       interrupt(entry.rank(), entry, _ -> true);
     } else if (failure.lookingAt()) {
       int failed = Integer.parseInt(failure.group(1));
       interrupt(failed, entry, _ -> true);
       rank(entry.rank()).open().forEach(it -> it.peerFails(entry, failed));
     } else {
+      holders.add(entry);
       rank(entry.rank()).read(entry);
     }
     release(WINDOW);

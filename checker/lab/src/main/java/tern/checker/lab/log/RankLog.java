@@ -166,6 +166,12 @@ final class RankLog {
       }
       case "export_finish" ->
           open.orElseGet(() -> step.to(Phase.BEGUN, " dir_auth=")).end(entry, "moved");
+      case "show_exporting exporting to :", "exporting to :" ->
+          Stream.of(Phase.values())
+              .filter(it -> entry.text().contains(") " + it.word + " ") && it != Phase.CANCELLING)
+              .filter(it -> open.isEmpty() || open.get().phase() == Phase.BEGUN)
+              .findFirst()
+              .ifPresent(phase -> step.to(phase, "exporting to "));
       case "export_try_cancel" -> {
         locking.ifPresent(it -> it.cancel(entry, "an auth pin on its path was refused"));
         open.ifPresent(it -> it.cancel(entry, "its freeze was stale and blocked others"));

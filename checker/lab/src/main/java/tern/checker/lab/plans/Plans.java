@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 public final class Plans {
   private static final List<Plan> ALL =
       Stream.of(
+              OwnerPlans.all(),
               CancelPlans.all(),
               StopPlans.all(),
               MapPlans.all(),
@@ -28,10 +29,6 @@ public final class Plans {
               + " which libcephfs resumes the session and the flush is sent again.",
           "answered-twice",
           "It has not been tried. It needs a trim between two replies that are sent together.",
-          "no-owner",
-          "Its order has been forced only in separate experiments, on Ceph 18.2.7 and 20.2.4.",
-          "stopped-replica",
-          "The plan of warned-stopped forces its order, but does not test for its symptom.",
           "stopped-owner",
           "It has not been tried. It needs a look-up that lasts for the whole stop of a rank.",
           "trimmed-before-ack",
@@ -47,6 +44,16 @@ public final class Plans {
 
   public static Optional<Plan> of(String finding) {
     return ALL.stream().filter(plan -> plan.finding().equals(finding)).findFirst();
+  }
+
+  /// Returns the finding that a plan shows. Most plans have their finding's name.
+  public static String findingOf(String plan) {
+    return plan.equals("stale-owner") ? "no-owner" : plan;
+  }
+
+  /// Returns all plans that show a finding.
+  public static List<Plan> allOf(String finding) {
+    return ALL.stream().filter(plan -> findingOf(plan.finding()).equals(finding)).toList();
   }
 
   /// Returns the sentences that say how a finding's plan departs from its trace, if it does.

@@ -15,6 +15,15 @@ import tern.checker.lab.cluster.Health;
 /// @param advice a sentence that tells an operator to take the steps
 /// @param isGone a test for a symptom that a cluster can have while it serves its file system
 public record Remedy(String advice, Consumer<Cluster> steps, Predicate<Cluster> isGone) {
+  // The advice prints these command lines, and the steps run them.
+  private static final String FAIL = "ceph mds fail FS:RANK";
+  private static final String EVICT = "ceph tell mds.FS:RANK client evict id=ID";
+  private static final String GROW = "ceph fs set FS max_mds N";
+  private static final String FORCE = "--yes-i-really-mean-it";
+
+  private static final String EVICTION =
+      EVICT + ". That client loses its mount, and any data that it has not written back.";
+
   private static final Remedy STANDBY =
       new Remedy(
           "Let a standby take over each rank whose daemon has died, or start that daemon again.",
@@ -28,8 +37,18 @@ public record Remedy(String advice, Consumer<Cluster> steps, Predicate<Cluster> 
           restart(0, "the rank that is stuck in up:resolve");
       case "unanswered-rejoin" -> restart(1, "the rank that is stuck in up:rejoin");
       case "endless-stop" -> restart(1, "the rank that is stuck in up:stopping");
-      case "cancelled-other" -> restart(0, "the exporter");
+      case "cancelled-other" ->
+          new Remedy(
+              restart(0, "the exporter").advice,
+              c -> {
+                // The plan has shrunk this cache, which raises MDS_CACHE_OVERSIZED.
+                c.mds("b").set("mds_cache_memory_limit", 1 << 30);
+                c.pass(WATCH);
+                fail(c, 0);
+              },
+              _ -> true);
       case "warned-stopped" -> restart(1, "the exporter");
+      case "stopped-replica" -> restart(1, "the rank whose lock waits");
       case "crossed-requests" -> restart(1, "one of the two exporters");
       case "kept-pin" -> restart(0, "the rank that keeps the request");
       case "denied-flush" ->
@@ -42,64 +61,106 @@ public record Remedy(String advice, Consumer<Cluster> steps, Predicate<Cluster> 
               _ -> true);
       case "stopped-exporter" ->
           new Remedy(
-              "Do not restart the importer while it is the only rank: it would abort at every start, as in alone-in-doubt. Raise max_mds until the stopped rank is active again. "
-                  + restart(0, "the importer").advice,
+              "Do not restart the importer while it is the only rank: it would abort at every start, as in alone-in-doubt. Raise max_mds until the stopped rank is active again: %s, with %s if the monitor asks for it. %s"
+                  .formatted(GROW, FORCE, restart(0, "the importer").advice),
               c -> {
-                c.set("max_mds", 2);
+                var grow = GROW.replace("N", "2");
+                var _ = c.operate(grow) || c.operate(grow + " " + FORCE);
                 c.standby();
                 c.awaitState(1, "active");
-                c.fail(0);
-                c.standby();
+                fail(c, 0);
               },
               _ -> true);
       case "marked-sessions", "ignored-close", "spared-session" ->
           new Remedy(
               restart(1, "the rank that keeps the session").advice
-                  + " If the session is still there, evict the client.",
+                  + " If the session is still there, evict the client: "
+                  + EVICTION,
               Remedy::closeSession,
               c -> c.holder(1).session(c.client("c1")).isEmpty());
       case "unanswered-revoke" ->
           new Remedy(
-              "Evict the client that does not answer: ceph tell mds.NAME client evict id=ID. That"
-                  + " client loses its mount, and any data that it has not written back.",
-              c -> c.holder(0).evict(c.client("c1")).value(),
-              _ -> true);
+              "Evict the client that does not answer: " + EVICTION, c -> evict(c, 0), _ -> true);
       case "untold-session", "idle-session", "cap-at-dead-rank", "late-import" ->
           new Remedy(
-              "When all ranks are active, evict the client's old session if one is left, and mount"
-                  + " the file system again.",
+              "When all ranks are active, evict the client's old session if one is left: %s. Then mount the file system again."
+                  .formatted(EVICT),
               Remedy::remount,
               c -> c.isRunning("c1") && c.client("c1").begin("create", "/again").error().isEmpty());
+      case "no-owner", "stale-owner" ->
+          new Remedy(STANDBY.advice, STANDBY.steps, OwnerPlans::hasSavedFile);
       default -> STANDBY;
     };
   }
 
   private static Remedy restart(int rank, String role) {
     return new Remedy(
-        "With a standby ready, restart %s: ceph mds fail RANK.".formatted(role),
-        c -> {
-          c.fail(rank);
-          c.standby();
-        },
+        ("With a standby ready, restart %s: %s, where FS names the file system. The rank serves"
+                + " nothing until it has recovered, which can take very long if ceph health shows"
+                + " MDS_TRIM or MDS_CACHE_OVERSIZED; do not restart it then.")
+            .formatted(role, FAIL),
+        c -> fail(c, rank),
         _ -> true);
   }
 
-  private static void closeSession(Cluster c) {
-    c.fail(1);
+  private static void fail(Cluster c, int rank) {
+    if (!c.operate(FAIL.replace("RANK", "" + rank))) {
+      throw new Blocked("the monitor refuses to fail rank " + rank);
+    }
     c.standby();
+  }
+
+  /// Evicts `c1`. The command fails if the session has gone, which is no fault.
+  private static void evict(Cluster c, int rank) {
+    var _ = c.operate(EVICT.replace("RANK", "" + rank).replace("ID", "" + c.client("c1").id()));
+  }
+
+  private static void closeSession(Cluster c) {
+    fail(c, 1);
     new Health(c).finishReconnects();
-    c.holder(1).evict(c.client("c1")).error();
+    evict(c, 1);
   }
 
   private static void remount(Cluster c) {
     STANDBY.steps.accept(c);
     new Health(c).finishReconnects();
-    c.holder(0).evict(c.client("c1")).error();
+    evict(c, 0);
     c.restartClient("c1").mount();
   }
 
+  /// Whether the symptom goes within a few ticks. Tests once a tick, since a test that makes
+  /// requests would keep a tick from ending.
+  private boolean goes(Cluster c) {
+    for (int tick = 0; tick < WATCH; tick++) {
+      if (isGone.test(c)) {
+        return true;
+      }
+      c.pass(1);
+    }
+    return false;
+  }
+
+  /// Lets all messages flow in a cluster that has not shown the symptom, and replaces the daemons
+  /// that the plan has killed. Returns whether the cluster then serves, and nothing has crashed.
+  ///
+  /// @param complete whether the plan has run to its end, which [#isGone] assumes
+  public boolean isUnnecessary(Cluster c, boolean complete) {
+    var health = new Health(c);
+    try {
+      c.step("end all holds, and test the cluster's health");
+      c.releaseAll();
+      c.pass(1);
+      health.replaceDead();
+      health.finishReconnects();
+      return health.serves(2 * WATCH) && (!complete || goes(c)) && c.crashes().isEmpty();
+    } catch (Blocked e) {
+      c.step(String.valueOf(e.getMessage()));
+      return false;
+    }
+  }
+
   /// Lets all messages flow in a cluster that shows the symptom, and takes the steps if the cluster
-  /// does not recover by itself.
+  /// does not recover by itself. Steps that disturb the cluster's other file system have failed.
   public RemedyResult attempt(Cluster c) {
     var health = new Health(c);
     try {
@@ -109,10 +170,13 @@ public record Remedy(String advice, Consumer<Cluster> steps, Predicate<Cluster> 
         return RemedyResult.NOT_NEEDED;
       }
       var before = health.evictions();
+      var other = health.otherFileSystem();
       steps.accept(c);
       health.finishReconnects();
-      if (!health.serves(2 * WATCH) || !c.within(WATCH, () -> isGone.test(c))) {
+      if (!health.serves(2 * WATCH) || !goes(c)) {
         return RemedyResult.FAILED;
+      } else if (!health.otherFileSystem().equals(other)) {
+        throw new Blocked("the remedy has disturbed the other file system");
       }
       return health.evictions() > before ? RemedyResult.WORKED_WITH_EVICTION : RemedyResult.WORKED;
     } catch (Blocked e) {

@@ -12,6 +12,7 @@ import static tern.checker.lab.plans.Recipes.waitsForResolve;
 import static tern.checker.lab.relay.Message.BEACON_REJOIN;
 import static tern.checker.lab.relay.Message.DISCOVER;
 import static tern.checker.lab.relay.Message.DISCOVER_REPLY;
+import static tern.checker.lab.relay.Message.EXPORT_ACK;
 import static tern.checker.lab.relay.Message.EXPORT_CANCEL;
 import static tern.checker.lab.relay.Message.EXPORT_DIR;
 import static tern.checker.lab.relay.Message.EXPORT_DISCOVER;
@@ -63,7 +64,7 @@ final class ResolvePlans {
             .order(
                 "An importer takes the journal's confirmation of a reversed import for that of the"
                     + " next import, and then dies.")
-            .control("The confirmation arrives before the next import.")
+            .control("The confirmation arrives before the first import is reversed.")
             .delays(journal("ImportLoggedStart", 1)));
   }
 
@@ -161,10 +162,12 @@ final class ResolvePlans {
     var confirmation = c.hold("osd", "b", OSD_REPLY);
     first.release();
     confirmation.await();
+    // After the reversal, the confirmation would abort Tentacle, as in reversed-import.
+    c.hold("b", "a", EXPORT_ACK);
+    releaseInControl(c, confirmation);
     c.replace(0);
     c.awaitState(0, "active");
     c.settle();
-    releaseInControl(c, confirmation);
     c.client("c1").create("/a/second");
     c.client("c1").call("unmount");
     var second = exportUntil(c, "c", 1, "c", "b", EXPORT_DIR);

@@ -29,10 +29,13 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import tern.checker.lab.cluster.Blocked;
 import tern.checker.lab.cluster.Cluster;
+import tern.checker.lab.cluster.Held;
 
 /// Plans in which an import leaves a client's session in a wrong state.
 final class SessionPlans {
   private static final String BEFORE_SUBTREE = "The exporter dies before the subtree arrives.";
+  private static final String DURABLE_FIRST = "The import is durable before the exporter dies.";
+  private static final String NO_TRACE = "There is no trace, because the bug is not modelled.";
 
   /// The shortest session timeout that the monitor accepts, in seconds.
   static final int SHORTEST_TIMEOUT = 30;
@@ -57,7 +60,7 @@ final class SessionPlans {
             .order(
                 "A stopping importer reverses an import, and closes its sessions before the import"
                     + " is durable.")
-            .control("The import is durable before the exporter dies.")
+            .control(DURABLE_FIRST)
             .delays(journal("ImportLoggedStart", 2)),
         Plan.of("crossed-close", SessionPlans::crossedClose)
             .order(
@@ -77,7 +80,16 @@ final class SessionPlans {
         Plan.of("endless-stop", SessionPlans::endlessStop)
             .order("The exporter dies while the importer journals the import. The importer stops.")
             .control(BEFORE_SUBTREE)
-            .delays(journal("ImportLoggedStart", 1)));
+            .delays(journal("ImportLoggedStart", 1)),
+        Plan.of("reversed-import", SessionPlans::reversedImport)
+            .order("The exporter dies while the importer journals the import.")
+            .control(DURABLE_FIRST)
+            .otherMeans(NO_TRACE),
+        Plan.of("half-open-session", SessionPlans::halfOpenSession)
+            .order(
+                "The exporter dies while the importer journals the import, which becomes durable while its reversal waits for a bystander. Then the export is repeated.")
+            .control(DURABLE_FIRST)
+            .otherMeans(NO_TRACE));
   }
 
   private static Optional<String> markedSessions(Cluster c) {
@@ -98,8 +110,7 @@ final class SessionPlans {
     c.settle();
     finishReconnect(c, c.replace(0), 0);
     c.awaitState(0, "active");
-    return keepsSession(c, "unmounting")
-        .filter(_ -> c.mds("b").hasLogged("ignoring close req on importing session"));
+    return keepsSession(c, "unmounting");
   }
 
   private static Optional<String> sparedSession(Cluster c) {
@@ -233,5 +244,46 @@ final class SessionPlans {
         () -> c.state(1).equals(NONE),
         () -> c.state(1).equals("stopping") && isPinnedByImport(c.mds("b"), file),
         "rank 1 stays in the state stopping: the pin importingcaps keeps /a/f in its cache");
+  }
+
+  private static Optional<String> reversedImport(Cluster c) {
+    c.start(2, 1, "/a/f");
+    failExporter(c, submitImport(c));
+    return c.abortsIn("b", "import_logged_start");
+  }
+
+  private static Optional<String> halfOpenSession(Cluster c) {
+    c.start(3, 1, "/a/f", "/a/b/f");
+    c.mds("a").move("/a/b", 2);
+    var journal = submitImport(c);
+    var bystander = c.hold("c", "b");
+    failExporter(c, journal);
+    c.pass(1);
+    bystander.release();
+    c.standby();
+    c.awaitState(0, "active");
+    c.settle();
+    c.holder(0).export("/a", 1);
+    return c.abortsIn("b", "finish_force_open_sessions");
+  }
+
+  /// Has rank 1 submit an import of `/a` with a session of `c1`, and returns the hold on its
+  /// journal write. Rank 0 never gets the ack.
+  private static Held submitImport(Cluster c) {
+    c.client("c1").open("/a/f");
+    var subtree = exportUntil(c, "a", 1, "a", "b", EXPORT_DIR);
+    var journal = c.hold("b", "osd");
+    c.hold("b", "a");
+    subtree.release();
+    c.mds("b").awaitLog(IMPORT_SUBMITTED);
+    releaseInControl(c, journal);
+    return journal;
+  }
+
+  private static void failExporter(Cluster c, Held journal) {
+    c.kill("a");
+    c.fail(0);
+    c.mds("b").awaitMap();
+    journal.release();
   }
 }

@@ -59,6 +59,12 @@ final class StopPlans {
             .order("A stopping rank's last cache expires are lost, so the next export warns it.")
             .control("The cache expires arrive before the rank has stopped.")
             .delays(delivery(CACHE_EXPIRE, 2, 1).leftPending()),
+        Plan.of("stopped-replica", StopPlans::stoppedReplica)
+            .order(
+                "A stopping rank's last cache expires are lost. Then a client changes an inode that the rank had replicated.")
+            .control("The cache expires arrive before the rank has stopped.")
+            .otherMeans(
+                "The plan has three ranks, and the replica comes from a finished migration."),
         Plan.of("kept-pin", StopPlans::keptPin)
             .order(
                 "A stopping rank's export takes an auth pin on a locked ancestor at rank 0, which sees the stop before the release of that pin.")
@@ -146,8 +152,9 @@ final class StopPlans {
     return c.abortsIn("a", "disambiguate_my_imports");
   }
 
-  private static Optional<String> warnedStopped(Cluster c) {
-    c.configure("mds_freeze_tree_timeout", 2);
+  /// Stops rank 2, which has replicas in rank 1's subtree `/a`. Rank 1 sees the stop before the
+  /// cache expires for them.
+  private static void stopBeforeExpires(Cluster c) {
     c.start(3, 1, "/a/f", "/a/b/f");
     c.client("c1").call("chdir", "/a");
     c.mds("a").move("/a", 1);
@@ -163,6 +170,21 @@ final class StopPlans {
     c.awaitState(2, NONE);
     c.settle();
     expires.release();
+  }
+
+  private static Optional<String> stoppedReplica(Cluster c) {
+    stopBeforeExpires(c);
+    var chmod = c.client("c1").begin("chmod", "b");
+    return hangs(
+        c,
+        chmod::isDone,
+        () -> c.mds("b").hasLogged("mds.2 not up, dropping lock"),
+        "a lock on /a/b waits for the stopped rank 2, so a chmod does not end");
+  }
+
+  private static Optional<String> warnedStopped(Cluster c) {
+    c.configure("mds_freeze_tree_timeout", 2);
+    stopBeforeExpires(c);
     c.mds("b").export("/a", 0);
     c.pass(2);
     var create = c.client("c1").begin("create", "new");

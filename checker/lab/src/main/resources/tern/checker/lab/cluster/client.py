@@ -78,6 +78,26 @@ class Client:
     def sync(self):
         self.fs.sync_fs()
 
+    def save(self, parent, name):
+        """Writes a new file, and calls fsync on it and on its directory."""
+        # A second look-up of the parent could go to a rank that has a replica.
+        self.fs.chdir(parent)
+        directory = self.fs.open(".", "r")
+        file = self.fs.open(name, "w", 0o644)
+        self.write(file)
+        for descriptor in file, directory:
+            self.fs.fsync(descriptor, 0)
+            self.fs.close(descriptor)
+
+    def entries(self, path):
+        directory = self.fs.opendir(path)
+        entries = list(iter(lambda: self.fs.readdir(directory), None))
+        self.fs.closedir(directory)
+        return [entry for entry in entries if not entry.d_name.startswith((b".", b"probe"))]
+
+    def names(self, path):
+        return sorted(entry.d_name.decode() for entry in self.entries(path))
+
     def start_work(self, seed, directories, parents):
         """Makes random requests in the background, at most 20 ms apart, until stop_work.
         New directories are made in the parents."""
@@ -101,13 +121,10 @@ class Client:
         """Creates a file in every directory, and returns the number of other files."""
         if not self.fs:
             self.mount()
-        directory = self.fs.opendir(path)
-        entries = list(iter(lambda: self.fs.readdir(directory), None))
-        self.fs.closedir(directory)
+        entries = self.entries(path)
         self.create(path + b"probe%d" % time.monotonic_ns())
         self.sync()
-        return sum(self.probe(path + entry.d_name + b"/") if entry.is_dir() else 1
-                   for entry in entries if not entry.d_name.startswith((b".", b"probe")))
+        return sum(self.probe(path + entry.d_name + b"/") if entry.is_dir() else 1 for entry in entries)
 
 
 client = Client(sys.argv[1])

@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import tern.checker.findings.Finding;
+import tern.checker.findings.Bug;
 import tern.checker.findings.Findings;
 import tern.checker.model.Installation;
 
@@ -26,13 +27,13 @@ final class DiagnosisTest {
   }
 
   private static List<String> search(String text) {
-    return Symptoms.search(FINDINGS, text).stream().map(Finding::name).toList();
+    return Symptoms.search(FINDINGS, text).stream().map(Bug::name).toList();
   }
 
   @Test
   void eachRecordedCrashIsItsFindingAndOthersOnlyIfTheLogCanTellThemApart() {
     int crashes = 0;
-    for (var finding : FINDINGS.all()) {
+    for (var finding : FINDINGS.bugs()) {
       for (var run : finding.evidence().results()) {
         if (!run.crash().isEmpty()) {
           var line = run.crash().replaceFirst(": \\d+:", ": 1:");
@@ -50,6 +51,50 @@ final class DiagnosisTest {
       }
     }
     assertTrue(crashes > 100, "crashes: " + crashes);
+  }
+
+  @Test
+  void eachRecordedAssertionKeepsItsVerdictInAMailOfAnyWidth() {
+    for (var bug : FINDINGS.bugs()) {
+      for (var run : bug.evidence().results()) {
+        if (!run.caller().isEmpty()) {
+          var frames = new ArrayList<>(List.of("ceph::__ceph_assert_fail", run.function()));
+          frames.addAll(run.stack().isEmpty() ? List.of(run.caller()) : run.stack());
+          var text = new ArrayList<>(List.of(in(run.function()), "./src/mds/" + run.crash()));
+          text.add(" ceph version %s (0)".formatted(run.release().version()));
+          frames.forEach(it -> text.add(frame(it)));
+          var clean = diagnose(text.toArray(String[]::new));
+          assertTrue(clean.summary().matches("match:.* " + bug.name() + "( .*)?"), clean.summary());
+          // The indentation moves the end of the line through the text.
+          for (int indent = 0; indent < 72; indent++) {
+            var mail =
+                String.join("\n", text).indent(indent).replaceAll("(?m)(.{72})(?=.)", "$1\n");
+            assertEquals(clean.summary(), diagnose(mail.replaceAll("(?m)^", "> ")).summary(), mail);
+          }
+        }
+      }
+    }
+  }
+
+  @Test
+  void bothAbortsOfTheLostOwnerNameIt() {
+    assertEquals(
+        "match: no-owner or early-ack",
+        diagnose(in("MDCache::open_undef_inodes_dirfrags"), "FAILED assert(in->get_parent_dir())")
+            .summary());
+    assertEquals(
+        "match: no-owner",
+        diagnose(in("MDCache::rejoin_send_rejoins"), "FAILED assert(auth >= 0)").summary());
+  }
+
+  @Test
+  void theReleaseDecidesBetweenBugsWithOneAssertion() {
+    var failed =
+        in("Server::finish_force_open_sessions")
+            + "\nFAILED ceph_assert(session->is_open() || session->is_stale())";
+    assertEquals("match: closed-session", diagnose(failed, "ceph version 18.2.4").summary());
+    assertEquals("match: half-open-session", diagnose(failed, "ceph version 20.2.0").summary());
+    assertEquals("match: half-open-session or closed-session", diagnose(failed).summary());
   }
 
   @Test
@@ -141,7 +186,8 @@ final class DiagnosisTest {
     assertEquals(
         "unanswered-revoke",
         search("currently failed to authpin, subtree is being exported").getFirst());
-    assertEquals(search("slow request"), search("1 MDSs report slow requests"));
+    assertEquals(List.of(), search("1 MDSs report slow requests"));
+    assertEquals(List.of(), search("mds.0.7 handle_mds_map state change up:rejoin --> up:active"));
     assertEquals(List.of("rejoin-ends-twice"), search("open_snaprealms"));
     assertEquals(
         List.of("rejoin-ends-twice"), search("MDCache.cc: 1: FAILED ceph_assert(rejoin_done)"));

@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tern.checker.findings.Build;
 import tern.checker.findings.Evidence.Verdict;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
@@ -17,6 +19,7 @@ import tern.checker.findings.Release;
 import tern.checker.findings.Witness;
 import tern.checker.lab.plans.Plans;
 import tern.checker.model.Installation;
+import tern.kernel.Repair;
 import tern.words.story.Actions;
 
 final class EvidenceTest {
@@ -37,7 +40,7 @@ final class EvidenceTest {
   @Test
   void aFindingHasTheVerdictOfARunOnEachReleaseIfAndOnlyIfItHasAPlan() {
     var ofARun = List.of(Verdict.REPRODUCED, Verdict.FIXED, Verdict.NOT_REPRODUCED);
-    for (var finding : FINDINGS.all()) {
+    for (var finding : FINDINGS.bugs()) {
       for (var release : Release.values()) {
         assertEquals(
             Plans.of(finding.name()).isPresent(),
@@ -59,9 +62,10 @@ final class EvidenceTest {
   }
 
   @Test
-  void theListBeginsWithTheStrongestEvidenceAndSaysWhyAFindingHasNoPlan() {
+  void theListBeginsWithTheLossOfDataAndSaysWhyAFindingHasNoPlan() {
     var lines = FindingsList.of(FINDINGS);
-    assertHas(lines.get(lines.indexOf("") + 1), "Reproduced on Nautilus, Pacific and Reef (");
+    assertHas(
+        String.join("\n", lines.subList(0, lines.indexOf("") + 5)), "Loses data", " no-owner ");
     assertHas(
         String.join(" ", lines),
         "lost-flush has no plan. " + Plans.whyNoPlan("lost-flush").orElseThrow());
@@ -90,11 +94,51 @@ final class EvidenceTest {
         "# mds: the file system is offline (MDCache::rejoin_send_rejoins)\n",
         "\nAn operator would see: A rank aborts at every start",
         "\n18.2.7: MDCache.cc: 4061: FAILED ceph_assert(rejoins.count(dir->authority().first))\n",
-        "\n| Pacific 16.2.15 | reproduced | Three standbys in a row",
-        "\ntern ceph reproduce alone-in-doubt --release reef --output logs\n",
+        "Pacific 16.2.15, Reef 18.2.7, Tentacle 20.2.4 | reproduced | Three standbys in a row",
+        "\ntern ceph reproduce alone-in-doubt --release tentacle --output logs\n",
         "`import_logged_start`: ",
         "In `MDSRank::replay_done`: A rank that recovers as the only rank",
         "The order of events was forced.");
+  }
+
+  @Test
+  void aReportSaysHowItsRepairFaredInCeph() {
+    assertEquals(List.of(Repair.values()), FINDINGS.builds().stream().map(Build::repair).toList());
+    assertHas(report(FINDINGS.named("unknown-cancel")), "With this change alone", "Method: ");
+    assertHas(
+        report(FINDINGS.named("late-discover")), "needed: `IgnoreUnknownCancel`. An importer");
+    var untried = report(FINDINGS.named("late-cap"));
+    assertHas(untried, "has not been built into Ceph", "Wire format: **changes**");
+    assertFalse(untried.contains("Method: "), untried);
+  }
+
+  @Test
+  void theReportOnTheLostOwnerHasBothPlansAndTheCause() {
+    assertHas(
+        report(FINDINGS.named("no-owner")),
+        "tern ceph reproduce no-owner stale-owner --release tentacle",
+        "## Cause",
+        "import /a: ambiguous; EImportFinish /a, failed is lost;");
+  }
+
+  @Test
+  void aBugThatIsNotModelledHasAReportWithoutARepair() {
+    var report = BugReport.of(FINDINGS, FINDINGS.unmodelled().getFirst());
+    assertHas(report, "Migrator::import_logged_start", "--release tentacle", "is not modelled");
+    assertFalse(report.contains("Proposed change"), report);
+  }
+
+  @Test
+  void eachCommandOfARemedyNamesTheFileSystem() {
+    var command = Pattern.compile("ceph (mds fail|tell|fs set) \\S+");
+    var commands =
+        FINDINGS.all().stream()
+            .flatMap(it -> Advice.remedy(it).stream())
+            .flatMap(it -> command.matcher(it).results().map(MatchResult::group));
+    assertEquals(
+        List.of("ceph fs set FS", "ceph mds fail FS:RANK,", "ceph tell mds.FS:RANK"),
+        commands.distinct().sorted().toList());
+    assertHas(Advice.remedy(FINDINGS.named("warned-stopped")).orElseThrow(), "MDS_TRIM");
   }
 
   @Test

@@ -19,12 +19,13 @@ import tern.checker.lab.FakePrograms;
 
 final class InstallerTest {
   private static final String DOWNLOAD =
-      "echo dlstatus:1:50.0:x; echo deb > \"$state/archives/ceph.deb\"";
+      "echo dlstatus:1:50.0:x; echo deb > \"$state/archives/ceph-mds_18.2.7+ds-1_amd64.deb\"";
   private static final String UNPACK =
       "mkdir -p \"$3/usr/bin\"; cd \"$3/usr/bin\"; touch ceph-mon ceph-osd ceph-mds python3";
 
   @TempDir private Path directory = Path.of("");
   private final List<String> progress = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
 
   @BeforeEach
   void prepare() throws IOException {
@@ -59,7 +60,8 @@ final class InstallerTest {
   }
 
   private void install(Optional<String> mirror) {
-    installer().install(Release.REEF, mirror, (what, done) -> progress.add(what + " " + done));
+    installer()
+        .install(Release.REEF, mirror, (what, done) -> progress.add(what + " " + done), notes::add);
   }
 
   private void assertInstallRefused(String text) {
@@ -71,7 +73,8 @@ final class InstallerTest {
   void aReleaseComesFromTheMachinesMirrorAndMustBeSignedByDebian() throws IOException {
     install(Optional.empty());
     assertEquals(
-        "deb [signed-by=%s/keys] file:/debian/ trixie main\n".formatted(directory),
+        "deb [signed-by=%s/keys] file:/debian/ trixie main\n"
+            .formatted(directory.toUri().getRawPath().replaceFirst("/$", "")),
         Files.readString(directory.resolve("seen")));
     assertEquals(directory.resolve("cache/reef"), installer().root(Release.REEF).directory());
     assertEquals(List.of("downloading 0.5", "unpacking 0.0"), progress.subList(1, 3));
@@ -105,10 +108,20 @@ final class InstallerTest {
   }
 
   @Test
+  void aSuiteThatHasMovedIsRefusedOrNamed() throws IOException {
+    apt("true", DOWNLOAD.replace("18.2.7", "21.2.0"));
+    assertInstallRefused("Debian trixie now has Ceph 21.2.0, which is not Reef");
+    apt("rm \"$state\"/archives/*.deb", DOWNLOAD.replace("18.2.7", "18.2.10"));
+    install(Optional.empty());
+    assertEquals(
+        List.of("Debian trixie now has Ceph 18.2.10; Tern's verdicts are for 18.2.7"), notes);
+  }
+
+  @Test
   void anInterruptedDownloadIsResumed() throws IOException {
     apt("true", DOWNLOAD + "; echo 'E: Failed to fetch b.deb'; exit 100");
     assertInstallRefused("run the command again to resume it");
-    apt("true", "test -f \"$state/archives/ceph.deb\"");
+    apt("true", "test -f \"$state/archives/ceph-mds_18.2.7+ds-1_amd64.deb\"");
     install(Optional.empty());
     assertTrue(installer().has(Release.REEF));
   }

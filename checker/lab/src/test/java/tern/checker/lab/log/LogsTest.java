@@ -191,12 +191,10 @@ final class LogsTest {
 
   @Test
   void badInputIsNamedWithItsCause() throws IOException {
-    assertRefused(directory, " has no file named *.log*; name the log files themselves");
+    assertRefused(directory, " has no file named *.log* or meta; name the files themselves");
     assertRefused(directory.resolve("none"), ": no such file");
     var file = directory.resolve("log");
-    assertRefused(
-        Files.writeString(file, "BZh9"),
-        " is not UTF-8 text, gzip or xz; unpack or convert it first");
+    assertRefused(Files.writeString(file, "BZh9"), " is not text, gzip or xz; unpack it first");
     assertRefused(
         Files.write(file, new byte[] {0x1f, (byte) 0x8b, 8}),
         " is cut off or damaged after line 0");
@@ -204,7 +202,7 @@ final class LogsTest {
         List.of("", "2024-01-01 00:00:00.001 7f0000000700  1 osd.0 12 state: booting")) {
       assertRefused(
           Files.writeString(file, text),
-          ": no line of a metadata server; Tern reads the logs of ceph-mds");
+          ": no debug line of a metadata server; Tern reads the logs of ceph-mds, with debug_mds 10");
     }
   }
 

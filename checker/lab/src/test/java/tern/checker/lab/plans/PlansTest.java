@@ -28,9 +28,11 @@ final class PlansTest {
   private static final Findings FINDINGS = Findings.of(Installation.spec());
 
   @Test
-  void eachPlanIsForAFindingOfItsOwn() {
-    var names = Plans.all().stream().map(plan -> FINDINGS.named(plan.finding()).name()).toList();
+  void eachPlanHasANameOfItsOwnAndShowsOneBug() {
+    var names = Plans.all().stream().map(Plan::finding).sorted().toList();
     assertEquals(names.stream().distinct().toList(), names);
+    var ofBugs = FINDINGS.bugs().stream().flatMap(bug -> Plans.allOf(bug.name()).stream());
+    assertEquals(names, ofBugs.map(Plan::finding).sorted().toList());
   }
 
   @Test
@@ -80,7 +82,7 @@ final class PlansTest {
   }
 
   private static boolean isInTrace(String name, Delay delay) {
-    var finding = FINDINGS.named(name);
+    var finding = FINDINGS.named(Plans.findingOf(name));
     var steps =
         TextFiles.read(Witness.trace(Installation.spec().resolve("findings"), finding))
             .lines()
