@@ -110,6 +110,10 @@ public record Findings(
     var model = fields.get("model").string();
     boolean seed = !fields.has("protocol");
     var changes = fields.list("changes", LocatedJson::string);
+    var seedLines =
+        seed && !fields.has("seedLines")
+            ? known(json, manifest, model, property, repair).seedLines()
+            : fields.get("seedLines").string();
     var evidence = Evidence.read(fields.get("evidence"));
     var assertion = Finding.assertion(property);
     return new Finding(
@@ -121,9 +125,7 @@ public record Findings(
         seed ? Protocol.SEED : Protocol.of(fields.get("protocol").string()),
         changes,
         changes.isEmpty() && (!fields.has("shortest") || fields.get("shortest").bool()),
-        seed && !fields.has("seedLines")
-            ? known(json, manifest, model, property, repair).seedLines()
-            : fields.get("seedLines").string(),
+        seedLines,
         source(fields, assertion.map(Assertion::ceph).orElse(repair.ceph()), evidence),
         evidence,
         production(fields, assertion.isPresent()));

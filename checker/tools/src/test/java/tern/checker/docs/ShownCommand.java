@@ -20,6 +20,7 @@ import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Release;
 import tern.checker.lab.crash.Symptoms;
+import tern.checker.lab.plans.Plans;
 import tern.checker.model.Manifest;
 import tern.checker.userclass.Examples;
 import tern.kernel.Assertion;
@@ -140,7 +141,7 @@ record ShownCommand(List<String> arguments) {
       case "help" -> TERN.getSubcommands().containsKey(word);
       case "findings" ->
           FINDINGS.contains(word) || !Symptoms.withSign(Findings.of(SPEC), word).isEmpty();
-      case "ceph reproduce" -> FINDINGS.contains(word);
+      case "ceph reproduce" -> Plans.of(word).isPresent();
       case "ceph crash" -> word.equals("-") || isModelOrFile(word);
       case "ceph install" -> names(Arrays.stream(Release.values())).contains(word);
       default -> isModelOrFile(word);

@@ -29,12 +29,12 @@ final class OwnerPlans {
             .order(
                 "Rank 0 dies during an export, so rank 1 reverses the import. Before the reversal is durable, the subtree migrates to rank 2, and both importers die. At the end, all ranks restart.")
             .control(CONTROL)
-            .delays(journal("JournalSafe", 1).leftPending()),
+            .delays(journal("JournalSafe", 1)),
         Plan.of("stale-owner", OwnerPlans::staleOwner)
             .order(
                 "As in no-owner, and a client fsyncs a file between the exports. Rank 2 concedes the subtree, but rank 1 dies again before it hears of that. At the end, all ranks restart.")
             .control(CONTROL)
-            .delays(journal("JournalSafe", 1).leftPending())
+            .delays(journal("JournalSafe", 1))
             .otherMeans("The plan adds a fourth failure to the trace of no-owner."));
   }
 
