@@ -11,7 +11,7 @@ import tern.kernel.Repair;
 /// @param wire whether the repair changes the wire format
 public record Build(
     Repair repair, Outcome outcome, String remark, List<Repair> needs, boolean wire) {
-  /// What the plans of the repair's findings showed.
+  /// The result of running the plans of the repair's findings.
   public enum Outcome {
     WORKS("With this change alone, the plan showed no symptom, and the cluster served afterwards."),
     PREVENTS_THE_ORDER("The change blocked the plan, and the cluster served afterwards."),

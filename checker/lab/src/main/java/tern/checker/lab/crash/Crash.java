@@ -39,7 +39,7 @@ public record Crash(
   }
 
   /// Returns the functions that led to the failed assertion, the innermost first.
-  public List<String> callers() {
+  List<String> callers() {
     return stack.stream().filter(it -> it.contains("::") && !it.equals(asserting())).toList();
   }
 

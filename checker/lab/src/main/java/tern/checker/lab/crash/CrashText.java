@@ -123,15 +123,15 @@ final class CrashText {
   }
 
   private void readParts(String escaped) {
-    var lost =
-        new TreeMap<Integer, Integer>(Map.of(0, 0)); // the characters that escapes have saved
+    // Maps an index in the plain text to its distance from the index in the escaped text.
+    var shifts = new TreeMap<Integer, Integer>(Map.of(0, 0));
     var text =
         ESCAPE
             .matcher(escaped)
             .replaceAll(it -> {
               var plain = ESCAPES.getOrDefault(it.group(), "");
-              int saved = lost.lastEntry().getValue() + it.group().length() - plain.length();
-              lost.put(it.end() - saved, saved);
+              int saved = shifts.lastEntry().getValue() + it.group().length() - plain.length();
+              shifts.put(it.end() - saved, saved);
               return Matcher.quoteReplacement(plain);
             });
     for (var part = PART.matcher(text); part.find(); ) {
@@ -165,7 +165,7 @@ final class CrashText {
         frames.add(part.group("gdb"));
       }
       if (place.isEmpty() && !(frames.isEmpty() && (function + line).isEmpty())) {
-        place = places.floorEntry(start + lost.floorEntry(start).getValue()).getValue();
+        place = places.floorEntry(start + shifts.floorEntry(start).getValue()).getValue();
         process = program;
       }
     }

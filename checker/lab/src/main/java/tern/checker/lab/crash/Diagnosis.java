@@ -17,7 +17,7 @@ import tern.kernel.KillPoint.Role;
 /// The findings whose runs on real Ceph ended in a given crash. Line numbers play no part.
 ///
 /// @param reason sentences that say what the verdict rests on
-/// @param findings the likeliest first
+/// @param findings in the order of [Bug#BY_IMPORTANCE]
 public record Diagnosis(Verdict verdict, String reason, List<Bug> findings) {
   private static final Pattern KILL_OPTION = Pattern.compile("(mds_kill_\\w+)(?:\\W*!=(\\d+))?");
 
