@@ -172,13 +172,15 @@ public final class Walk<S, N, M, E> {
   /// Whether the current state is within the protocol's bounds and has no fatal failure, but no
   /// step is enabled in it.
   public boolean isDeadEnd() {
-    return isWithinBound()
-        && nodes.stream().allMatch(node -> system.failure(node).isEmpty())
-        && options(false).isEmpty();
+    return mayGoOn() && options(false).isEmpty();
+  }
+
+  private boolean mayGoOn() {
+    return isWithinBound() && nodes.stream().allMatch(node -> system.failure(node).isEmpty());
   }
 
   /// Returns the steps that are enabled in the current state. A state outside the protocol's bounds
-  /// has none.
+  /// has none, nor has a state with a [fatal failure][NodeSystem#failure].
   public List<Step<S, E>> steps() {
     return successors(false).stream().map(Successor::step).toList();
   }
@@ -295,7 +297,7 @@ public final class Walk<S, N, M, E> {
   }
 
   private List<Option<N, M, E>> options(boolean lenient) {
-    if (!results(lenient, () -> List.of(isWithinBound())).contains(true)) {
+    if (!results(lenient, () -> List.of(mayGoOn())).contains(true)) {
       return List.of();
     }
     var options = new ArrayList<Option<N, M, E>>();
