@@ -270,6 +270,9 @@ public final class Fuzz<S, E> {
     if (bounded) {
       notes.add("Walks end at the protocol's bound: no state beyond it was searched.");
     }
+    if (triage.found().isEmpty()) {
+      warnings(campaign).forEach(it -> notes.add(FuzzResult.WARNING + it + "."));
+    }
     for (var found : triage.found()) {
       var why = "No memory was left to replay these steps.";
       violations.putIfAbsent(
@@ -282,6 +285,18 @@ public final class Fuzz<S, E> {
         unreached,
         properties.stream().filter(it -> it.kind().isLiveness()).map(Property::name).toList(),
         notes);
+  }
+
+  /// Returns a sentence for each reason to doubt a campaign that has found nothing.
+  @Internal
+  public List<String> warnings(Campaign campaign) {
+    var warnings = new ArrayList<String>();
+    if (properties.stream().allMatch(it -> it.kind().isLiveness())
+        && (calm == null || calm.goals().isEmpty())) {
+      warnings.add("the fuzzer has no property to check, so it finds only exceptions and failures");
+    }
+    campaign.warning().ifPresent(warnings::add);
+    return warnings;
   }
 
   /// Runs the fuzzer, and returns its result if it found no violation. Intended for tests.

@@ -15,7 +15,7 @@ import tern.checker.engine.Text;
 /// @param unreached the `sometimes` properties that no walk satisfied; they may still be reachable
 /// @param unchecked the liveness properties, which only [Check] can decide
 /// @param notes a sentence for each thing that limited the run, such as stale corpus entries or a
-///   simulation that is not deterministic
+///   simulation that is not deterministic; those that begin with `Warning` are the [#warnings]
 public record FuzzResult<S, E>(
     long seed,
     long events,
@@ -23,6 +23,8 @@ public record FuzzResult<S, E>(
     List<String> unreached,
     List<String> unchecked,
     List<String> notes) {
+  static final String WARNING = "Warning: ";
+
   public FuzzResult {
     violations = Collections.unmodifiableSortedMap(new TreeMap<>(violations));
     unreached = List.copyOf(unreached);
@@ -45,7 +47,16 @@ public record FuzzResult<S, E>(
     return violations.isEmpty();
   }
 
-  /// Returns this result if the run found no violation. Intended for tests.
+  /// Returns a sentence for each reason why the run may have been unable to find a violation.
+  public List<String> warnings() {
+    return notes.stream()
+        .filter(it -> it.startsWith(WARNING))
+        .map(it -> it.substring(WARNING.length(), it.length() - (it.endsWith(".") ? 1 : 0)))
+        .toList();
+  }
+
+  /// Returns this result if the run found no violation. Intended for tests. Prints any warnings on
+  /// standard error, as a test that passes shows nothing else.
   ///
   /// @throws AssertionError with a diagram of each violation and the random seed
   public FuzzResult<S, E> requireHolds() {
@@ -53,6 +64,7 @@ public record FuzzResult<S, E>(
       var commands = violations.values().stream().map(Schedule::save).collect(Collectors.joining());
       throw new AssertionError(("\n" + this + "\n" + commands).stripTrailing());
     }
+    warnings().forEach(it -> System.err.println(WARNING + Plain.of(it) + "."));
     return this;
   }
 

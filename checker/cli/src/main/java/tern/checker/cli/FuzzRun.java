@@ -33,6 +33,7 @@ import tern.harness.Plain;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
 import tern.words.correction.Corrections;
+import java.util.ArrayList;
 
 /// A run of `tern fuzz` on one model or class.
 final class FuzzRun {
@@ -116,7 +117,12 @@ final class FuzzRun {
     traces.keySet().stream().sorted(target.order()).forEach(found -> summarise(found, report));
     faults.stream().map(Fault::toString).forEach(report.json.putArray("network")::add);
     campaign.notes().forEach(report.json.putArray("corpusNotes")::add);
-    var notes = target.coverage(campaign, isDone(), report.json.put("corpus", campaign.corpus()));
+    report.json.put("corpus", campaign.corpus());
+    var notes = new ArrayList<>(target.coverage(campaign, isDone(), report.json));
+    for (var warning : traces.isEmpty() ? target.warnings(campaign) : List.<String>of()) {
+      notes.add("Warning: " + warning + ".");
+      report.json.withArray("warnings").add(warning);
+    }
     boolean found =
         report.finish(
             campaign.walks(), Text.format(", %,d novel states", campaign.corpus()), notes);

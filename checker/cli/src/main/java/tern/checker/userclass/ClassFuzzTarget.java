@@ -35,6 +35,7 @@ final class ClassFuzzTarget implements FuzzTarget {
   private final ClassBinding binding;
   private final List<String> goals;
   private final Set<String> unreached;
+  private final Fuzz<Object, ?> fuzz;
   private final Subject subject;
   private final String situation;
   private final ClassTestSource test;
@@ -59,7 +60,7 @@ final class ClassFuzzTarget implements FuzzTarget {
     this.unreached = new LinkedHashSet<>(goals);
     // The fuzzer checks only invariants. So the user's search predicate is negated and checked as
     // an invariant. A violation then means that it was reached.
-    var fuzz = Fuzz.of(system);
+    this.fuzz = Fuzz.of(system);
     if (!situation.isEmpty()) {
       fuzz.check(Property.always(situation, plain.situation(situation).negate()));
     }
@@ -123,6 +124,11 @@ final class ClassFuzzTarget implements FuzzTarget {
             "Liveness is not checked: " + String.join(", ", liveness))
         .filter(line -> !line.endsWith(": "))
         .toList();
+  }
+
+  @Override
+  public List<String> warnings(Campaign campaign) {
+    return fuzz.warnings(campaign);
   }
 
   @Override

@@ -44,6 +44,13 @@ final class FuzzCommandTest {
   }
 
   @Test
+  void walksThatAllEndAtTheirLimitGiveAWarning() {
+    var command = "fuzz two-phase-commit --steps 2 --events 20 --random-seed 1";
+    says("\nWarning: every walk ended at the limit on its steps (2)", 0, command);
+    says("\"warnings\":[\"every walk ended", 0, command + " --json");
+  }
+
+  @Test
   void aViolationIsWrittenReplaysAndStaysInTheCorpus() {
     var command = "fuzz cancel --scale 2 --random-seed 1 --corpus TMP/corpus --events ";
     tern(1, command + "5000 --output TMP");

@@ -40,6 +40,11 @@ public interface FuzzTarget {
   /// @param early whether the run stopped at its first violation
   List<String> coverage(Campaign campaign, boolean early, ObjectNode json);
 
+  /// Returns a sentence for each reason to doubt a campaign that has found nothing.
+  default List<String> warnings(Campaign campaign) {
+    return campaign.warning().stream().toList();
+  }
+
   /// Returns a short description of the coverage so far, for the progress line.
   default String progress(Campaign campaign) {
     return Text.format("%,d novel states", campaign.corpus());

@@ -41,6 +41,7 @@ public record Batch(Plan plan, List<Line> starts) implements Serializable {
       List<Hit> hits,
       long events,
       long walks,
+      boolean hasEnded,
       Set<String> actions,
       List<String> longest)
       implements Serializable {}
@@ -63,6 +64,7 @@ public record Batch(Plan plan, List<Line> starts) implements Serializable {
         select(fuzzer.hits),
         fuzzer.events,
         fuzzer.walks,
+        fuzzer.hasEnded,
         fuzzer.actions,
         fuzzer.longest.schedule());
   }

@@ -14,6 +14,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
+import tern.checker.engine.Text;
 
 /// A fuzzing run. It executes random walks in rounds of a fixed number of steps. Threads exchange
 /// the states that gave new coverage only between rounds and in a fixed order, so the result does
@@ -170,6 +171,17 @@ public final class Campaign {
   /// large corpus, the list grows until the run ends.
   public List<String> notes() {
     return List.copyOf(notes);
+  }
+
+  /// Returns a warning if the limit on the length of a walk has kept all walks from their end.
+  public Optional<String> warning() {
+    if (fuzzers.stream().anyMatch(it -> it.hasEnded) || longest().size() < plan.steps()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Text.format(
+            "every walk ended at the limit on its steps (%,d), so no later state was checked",
+            plan.steps()));
   }
 
   /// Fuzzes until a violation satisfies `wanted`, and returns it. Empty if a limit is reached

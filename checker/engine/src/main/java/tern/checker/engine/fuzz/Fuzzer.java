@@ -56,6 +56,9 @@ final class Fuzzer {
   long events;
   long walks;
 
+  /// Whether a walk has run out of steps, rather than into a limit.
+  boolean hasEnded;
+
   /// The part of `events` that calm phases have taken.
   private long calmEvents;
 
@@ -132,6 +135,7 @@ final class Fuzzer {
     while (goesOn() && step()) {
       longest = trail.length > longest.length ? trail : longest;
     }
+    hasEnded |= subject.steps() == 0 || goesOn();
     endInCalm();
     if (stalls == null && strategy == Strategy.GUIDED && subject.nodes().size() > 1) {
       stalls = new StallSearch(this, subject, plan.threads(), random);

@@ -76,6 +76,7 @@ final class RemoteRounds {
     }
     total.events += result.events();
     total.walks += result.walks();
+    total.hasEnded |= result.hasEnded();
     total.actions.addAll(result.actions());
     if (result.longest().size() > total.longest.length) {
       total.longest = Trail.of(subject.replay(result.longest()));

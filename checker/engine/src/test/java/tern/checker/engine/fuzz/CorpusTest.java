@@ -61,7 +61,7 @@ class CorpusTest {
   @ParameterizedTest
   @CsvSource({"Key(1; %d), 0", "Key(%d), 1"})
   void entriesOfAChangedProtocolAreDroppedAndHideNothing(String event, int shift) {
-    assertEquals(List.of(), lock("Key(%d)", 0).run().notes());
+    assertEquals(List.of(), lock("Key(%d)", 0).always("True", it -> true).run().notes());
     var changed = lock(event, shift).check(always("Shut", it -> !it.equals("l")));
     var result = changed.run();
     assertFalse(result.holds());
@@ -127,7 +127,7 @@ class CorpusTest {
       }
     }
     Files.writeString(directory.resolve("large.corpus"), text);
-    return Fuzz.of(Corridor::new).seed(1).corpus(directory);
+    return Fuzz.of(Corridor::new).always("True", it -> true).seed(1).corpus(directory);
   }
 
   @Test
