@@ -3,6 +3,7 @@ package tern.checker.cli;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -33,7 +34,6 @@ import tern.harness.Plain;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
 import tern.words.correction.Corrections;
-import java.util.ArrayList;
 
 /// A run of `tern fuzz` on one model or class.
 final class FuzzRun {

@@ -16,6 +16,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.UnmatchedArgumentException;
 import tern.checker.engine.CheckpointException;
+import tern.checker.engine.HangException;
 import tern.checker.engine.TooLargeException;
 import tern.harness.OneLine;
 import tern.harness.Plain;
@@ -202,6 +203,7 @@ public final class Main {
           case UserError _,
               BadTrace _,
               CheckpointException _,
+              HangException _,
               StopException _,
               TooLargeException _ ->
               String.valueOf(e.getMessage());

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import tern.checker.engine.ExplorationException;
+import tern.checker.engine.HangException;
 import tern.checker.engine.InvalidProtocolException;
 import tern.harness.UnboundedException;
 import tern.tla.UserError;
@@ -30,7 +31,7 @@ public final class UserCodeErrors {
       if (name.isEmpty() || e instanceof OutOfMemoryError) {
         throw e;
       }
-      if (e instanceof InvalidProtocolException) {
+      if (e instanceof InvalidProtocolException || e instanceof HangException) {
         throw new UserError(name + ": " + e.getMessage(), e);
       }
       if (e instanceof ExplorationException

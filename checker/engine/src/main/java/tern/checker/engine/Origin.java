@@ -85,7 +85,8 @@ public final class Origin {
     return frames;
   }
 
-  private static Stream<StackTraceElement> own(Stream<StackTraceElement> stack) {
+  /// Leaves out repeated frames and those of libraries.
+  static Stream<StackTraceElement> own(Stream<StackTraceElement> stack) {
     return stack.distinct().filter(it -> !LIBRARY.matcher(it.getClassName()).matches());
   }
 
