@@ -193,6 +193,16 @@ final class WrittenTraceTest {
     assertEquals("", outcome.out());
   }
 
+  @Test
+  void aTraceOfAClassCannotGoOnAfterAFatalFailure() throws IOException {
+    tern(1, "explore org.example.Mistakes$Dying --output TMP/t --format ndjson");
+    tern(0, "replay TMP/t");
+    var lines = Files.readAllLines(directory.resolve("t"));
+    write("t", String.join("\n", lines) + "\n" + lines.getLast() + "\n");
+    var outcome = tern(1, "replay TMP/t");
+    assertContains(outcome.out() + outcome.err(), "is not enabled");
+  }
+
   /// The class is compiled here, because Maven may run in a locale that cannot name its file.
   @Test
   void anActionMayHaveANameOutsideAscii() throws IOException {

@@ -203,13 +203,12 @@ public final class MachineWalker<S, N, M, E> implements Subject {
     var violated = position.violated;
     boolean outside = false;
     try {
+      var failure = system.failure(state.value);
+      failure.ifPresent(violated::add);
       outside =
           !shared.bounds.isEmpty()
               && Bounded.excludes(shared.bounds, Machines.state(system, state.value));
-      var failure = system.failure(state.value);
-      if (failure.isPresent()) {
-        violated.add(failure.get());
-      } else if (!outside) {
+      if (failure.isEmpty() && !outside) {
         position.enabled = choices.sorted(Machines.moves(system, state.value, violated::recover));
       }
     } catch (Throwable e) {

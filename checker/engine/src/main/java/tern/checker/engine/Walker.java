@@ -247,7 +247,7 @@ public final class Walker<S, N, M, E> implements Subject {
   private void list(int[] cells) {
     clear();
     try {
-      outside = cells.length > 0 && shared.tables.cache.isOutside(cells);
+      outside = cells.length > 0 && isOutside(cells);
       if (outside) {
         owed = true; // the state is not known to be stuck
         failure = shared.tables.cache.failure(cells);
@@ -268,6 +268,15 @@ public final class Walker<S, N, M, E> implements Subject {
     failed = enabled.isEmpty() && !violated.names().isEmpty();
   }
 
+  /// Whether a state is outside the bound, as it is taken to be if the bound throws.
+  private boolean isOutside(int[] cells) {
+    try {
+      return shared.tables.cache.isOutside(cells);
+    } catch (Throwable e) {
+      return violated.recover(e);
+    }
+  }
+
   private void listMoves(int[] cells) {
     var cache = shared.tables.cache;
     int nodes = cache.nodeCount();
@@ -276,6 +285,9 @@ public final class Walker<S, N, M, E> implements Subject {
       var own = cache.moves(node, cells[node]);
       failure = own.failure();
       add(own, new Source(node, Trigger.NO_LINK, -1, 0), affordable, cells);
+    }
+    if (failure != null) {
+      violated.clear(); // a step that cannot be taken throws nothing
     }
     for (int link = 0; link < cache.links().size() && failure == null; link++) {
       if (!cache.isEmpty(cells[nodes + link])) {
