@@ -84,10 +84,12 @@ final class CalmPhase<S> {
               .min(Comparator.comparing(CalmPhase::due));
       if (next.isEmpty()) {
         end = "no fair step is enabled";
-      } else if (taken == steps) {
-        end = "it has reached its limit of steps";
-      } else if (due(next.get()).minus(start).compareTo(time) > 0) {
-        end = "it has reached its limit of time";
+      } else if (taken == steps || due(next.get()).minus(start).compareTo(time) > 0) {
+        end = "it has reached its limit of " + (taken == steps ? "steps" : "time");
+        if (!simulator.mustRecoverInTime()) {
+          end += ", which is no violation after a wait; see Simulator.waits";
+          waiting.clear();
+        }
       } else {
         counter.run();
         simulator.reach(due(next.get()));

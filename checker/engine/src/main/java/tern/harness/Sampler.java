@@ -38,8 +38,12 @@ public final class Sampler<S, E> {
     var taken = new ArrayList<String>();
     takeUnlisted(subject.seeding(random), taken);
     var idle = new BitSet();
-    while (taken.size() < steps && !isViolated() && idle.cardinality() < subject.steps()) {
-      int step = scheduler.pick(subject, idle);
+    while (taken.size() < steps && !isViolated()) {
+      int step = subject.waiting(random);
+      if (step < 0 && idle.cardinality() >= subject.steps()) {
+        break;
+      }
+      step = step < 0 ? scheduler.pick(subject, idle) : step;
       var name = subject.choice(step).name();
       var before = subject.save();
       subject.take(step);

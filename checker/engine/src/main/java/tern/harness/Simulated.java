@@ -5,6 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
 
@@ -16,6 +19,11 @@ final class Simulated<S extends Simulation> extends MutableSubject<S> {
   /// The last outline of the simulation.
   private String shown = "";
 
+  /// The instance of the last walk, with its enabled steps and its outline at the start.
+  private @Nullable S last;
+
+  private List<Object> beginning = List.of();
+
   Simulated(Supplier<S> start, List<Property<S>> invariants) {
     super(invariants);
     this.start = start;
@@ -24,6 +32,20 @@ final class Simulated<S extends Simulation> extends MutableSubject<S> {
   @Override
   public void reset() {
     begin(start, () -> {});
+    states().forEach(this::requireFresh);
+  }
+
+  /// Refuses an instance that goes on from its last walk. A factory may reset and return it.
+  @SuppressWarnings("ReferenceEquality") // an equal instance is a new one
+  private void requireFresh(S instance) {
+    var seen = List.<Object>of(IntStream.range(0, steps()).mapToObj(this::choice).toList(), shown);
+    if (instance == last && !seen.equals(beginning)) {
+      throw new InvalidProtocolException(
+          "the factory returns the simulation of the last walk again",
+          "create a new one each time");
+    }
+    last = instance;
+    beginning = seen;
   }
 
   @Override
@@ -38,7 +60,15 @@ final class Simulated<S extends Simulation> extends MutableSubject<S> {
   @Override
   List<Choice> list(S current) {
     // The simulation's own order may come from a hash table.
-    return current.enabled().stream().sorted().map(this::named).toList();
+    var names = current.enabled().stream().sorted().toList();
+    for (int i = 1; i < names.size(); i++) {
+      if (names.get(i).equals(names.get(i - 1))) {
+        throw new InvalidProtocolException(
+            "two enabled steps are called " + OneLine.name(names.get(i)),
+            "give each a name of its own");
+      }
+    }
+    return names.stream().map(this::named).toList();
   }
 
   private Choice named(String step) {

@@ -52,6 +52,11 @@ public final class SimulatedNode implements Executor {
       timers.remove(this);
     }
 
+    @Override
+    public int hashCode() {
+      return Long.hashCode(number); // as for a node
+    }
+
     private void fire() {
       cancel();
       simulator.reach(due);
@@ -221,6 +226,12 @@ public final class SimulatedNode implements Executor {
     up = !up;
     timers.clear();
     handler.run();
+  }
+
+  /// Returns the same number in every walk, so that a hash table of nodes keeps its order.
+  @Override
+  public int hashCode() {
+    return index;
   }
 
   @Override

@@ -1,5 +1,7 @@
 package tern.harness;
 
+import java.time.Duration;
+
 /// A step of a [Simulator], as [Schedule#events] returns it. Nodes are given by their names.
 public sealed interface SimulatedStep {
   /// A message arrives at `node`. If that node is down, the message is discarded.
@@ -23,6 +25,9 @@ public sealed interface SimulatedStep {
 
   /// The simulation begins with another seed than 0 for [Simulator#random].
   record Seed(int seed) implements SimulatedStep {}
+
+  /// Time passes, while no message arrives and no timer fires; see [Simulator#clock].
+  record Wait(Duration time) implements SimulatedStep {}
 
   /// The whole calm phase runs; see [Fuzz#afterCalm].
   record Calm() implements SimulatedStep {}

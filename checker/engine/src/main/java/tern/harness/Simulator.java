@@ -40,6 +40,7 @@ public final class Simulator {
   static final Duration LATENCY = Duration.ofMillis(1);
 
   private static final int MOST_TASKS = 1_000_000;
+  private static final int MOST_DAYS = 10_000;
   private static final Instant START = Instant.parse("2000-01-01T00:00:00Z");
 
   final List<SimulatedNode> nodes = new ArrayList<>();
@@ -56,6 +57,9 @@ public final class Simulator {
   private Duration now = Duration.ZERO;
   private boolean calm;
   private boolean random;
+  private boolean readsClock;
+  private boolean waited;
+  private @Nullable Duration longestWait;
 
   /// A named limit on the number of times that some steps, such as faults, occur in one walk.
   /// Several kinds of step may share a budget.
@@ -73,6 +77,11 @@ public final class Simulator {
     /// Returns the number of steps that the budget still allows.
     public int left() {
       return left;
+    }
+
+    @Override
+    public int hashCode() {
+      return index; // gives a hash table the same order in every walk
     }
 
     @Override
@@ -132,10 +141,41 @@ public final class Simulator {
   }
 
   /// Returns the clock that all nodes share. It starts at the beginning of the year 2000, and moves
-  /// forward when a timer fires that is not yet due.
+  /// forward when a timer fires that is not yet due. In some walks the fuzzer also moves it between
+  /// two steps, by a step such as `Wait(300 ms)`; see [#waits].
   public Clock clock() {
+    readsClock = true;
     InstantSource source = () -> START.plus(now);
     return source.withZone(ZoneOffset.UTC);
+  }
+
+  /// Sets the longest time that one `Wait` step lets pass (default: a day). With zero, only timers
+  /// move the clock.
+  ///
+  /// Correct code may take long to recover from a wait, for example if it adapts its timeouts. So
+  /// after a wait, the limits of the [calm phase][Fuzz#afterCalm] end it without a violation,
+  /// unless this method has been called.
+  public void waits(Duration longest) {
+    if (longest.isNegative() || longest.toDays() > MOST_DAYS) {
+      throw new InvalidProtocolException(
+          "the longest wait is " + longest, Text.format("use 0 to %,d days", MOST_DAYS));
+    }
+    longestWait = longest;
+  }
+
+  /// Returns the longest time that the next step may let pass, in milliseconds.
+  long longestWait() {
+    return readsClock ? Objects.requireNonNullElse(longestWait, Duration.ofDays(1)).toMillis() : 0;
+  }
+
+  void pass(Duration time) {
+    now = now.plus(time);
+    waited = true;
+  }
+
+  /// Whether a calm phase that reaches one of its limits has failed; see [#waits].
+  boolean mustRecoverInTime() {
+    return !waited || longestWait != null;
   }
 
   /// Returns a new, independent source of random numbers. The fuzzer varies the numbers between

@@ -1,5 +1,6 @@
 package tern.harness;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,12 +12,18 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
 
-/// Adapts code that runs in a [Simulator] to the fuzzer's [Subject] interface. Two steps are not
-/// listed, and have the indices after those that are: the calm phase, and the choice of a seed.
+/// Adapts code that runs in a [Simulator] to the fuzzer's [Subject] interface. Three steps are not
+/// listed: the choice of a seed, a wait, and the calm phase. The one that was last asked for has
+/// the index after the listed steps.
 final class SimulatorSubject<S> extends MutableSubject<S> {
-  private static final Choice CALM = new Choice("Calm", "Calm", 0, 0, 0, Move.FREE, false);
+  private static final String CALM = "Calm";
   private static final Pattern SEED = Pattern.compile("Seed\\((0|[1-9]\\d{0,8})\\)");
+  private static final Pattern WAIT = Pattern.compile("Wait\\(([1-9]\\d{0,11}) ms\\)");
   private static final int SEEDS = 1_000_000_000;
+
+  /// The values of `stepsPerWait`, of which each walk draws one. Most walks never wait, because a
+  /// wait makes every timeout expire, and so hides other bugs.
+  private static final int[] STEPS_PER_WAIT = {0, 0, 0, 0, 0, 0, 0, 0, 0, 4, 16, 64};
 
   private final Function<Simulator, S> start;
   private final CalmPhase<S> calm;
@@ -29,8 +36,11 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   private boolean usesRandom;
   private int work;
 
-  /// The seed that the unlisted step offers.
-  private int seed;
+  /// The mean number of steps between two waits in this walk: 0 for none, negative until drawn.
+  private int stepsPerWait;
+
+  private SimulatedStep unlisted = new SimulatedStep.Calm();
+  private String unlistedName = CALM;
 
   /// The parts of a step that determine its [Choice].
   private record Identity(
@@ -46,6 +56,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   public void reset() {
     create(0);
     begun = false;
+    stepsPerWait = -1;
   }
 
   private void create(int seed) {
@@ -73,20 +84,29 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
         simulator.take(it);
         testInvariants();
       });
-    } else if (step == steps()) {
+    } else if (unlisted instanceof SimulatedStep.Seed(int seed)) {
+      if (journal != null) {
+        journal = new Journal();
+        journal.begin(unlistedName, 0);
+      }
+      create(seed);
+    } else if (unlisted instanceof SimulatedStep.Wait(Duration time)) {
       advance(() -> {
         if (journal != null) {
-          journal.begin(CALM.name(), 0);
+          journal.begin(unlistedName, 0);
+          journal.note("the time passes at all nodes");
+        }
+        simulator.pass(time);
+        testInvariants();
+      });
+    } else {
+      advance(() -> {
+        if (journal != null) {
+          journal.begin(CALM, 0);
           journal.highlight("faults end at all nodes, and fair steps follow in the order of time");
         }
         calm.run(simulator, instance(), invariants, violated, () -> work++);
       });
-    } else {
-      if (journal != null) {
-        journal = new Journal();
-        journal.begin(choice(step).name(), 0);
-      }
-      create(seed);
     }
   }
 
@@ -137,23 +157,50 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
 
   @Override
   public Choice choice(int step) {
-    if (step <= steps()) {
-      return step < steps() ? super.choice(step) : CALM;
-    }
-    return new Choice("Seed(" + seed + ")", "Seed", 0, 0, 0, Move.FREE, false);
+    return step < steps()
+        ? super.choice(step)
+        : new Choice(unlistedName, Names.ofAction(unlisted), 0, 0, 0, Move.FREE, false);
   }
 
   @Override
   public int find(String name) {
-    if (name.equals(CALM.name())) {
-      return canCalm() ? steps() : -1;
+    if (name.equals(CALM)) {
+      return goesOn() ? offer(name, new SimulatedStep.Calm()) : -1;
     }
     var seeding = begun ? null : SEED.matcher(name);
     if (seeding != null && seeding.matches()) {
-      seed = Integer.parseInt(seeding.group(1));
-      return steps() + 1;
+      return offer(name, new SimulatedStep.Seed(Integer.parseInt(seeding.group(1))));
+    }
+    var wait = WAIT.matcher(name);
+    if (wait.matches() && goesOn() && Long.parseLong(wait.group(1)) <= simulator.longestWait()) {
+      return offer(name, new SimulatedStep.Wait(Duration.ofMillis(Long.parseLong(wait.group(1)))));
     }
     return super.find(name);
+  }
+
+  private int offer(String name, SimulatedStep step) {
+    unlistedName = name;
+    unlisted = step;
+    return steps();
+  }
+
+  @Override
+  public boolean canWait() {
+    return simulator.longestWait() > 0 && goesOn();
+  }
+
+  /// Draws a digit times a power of ten, in milliseconds, so that every scale of time is as likely.
+  @Override
+  public int waiting(RandomGenerator random) {
+    if (stepsPerWait < 0 && canWait()) {
+      stepsPerWait = STEPS_PER_WAIT[random.nextInt(STEPS_PER_WAIT.length)];
+    }
+    if (stepsPerWait <= 0 || random.nextInt(steps() == 0 ? 2 : stepsPerWait) > 0) {
+      return -1;
+    }
+    long longest = simulator.longestWait();
+    long unit = (long) Math.pow(10, random.nextInt(Long.toString(longest).length()));
+    return find("Wait(" + Math.min(longest, random.nextInt(1, 10) * unit) + " ms)");
   }
 
   @Override
@@ -163,10 +210,10 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
 
   @Override
   public int calm() {
-    return canCalm() && !calm.goals().isEmpty() ? steps() : -1;
+    return calm.goals().isEmpty() ? -1 : find(CALM);
   }
 
-  private boolean canCalm() {
+  private boolean goesOn() {
     return !simulator.isCalm() && !hasFailed() && !states().isEmpty();
   }
 
@@ -203,10 +250,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
       reset();
       for (int i = 0; i < steps.size(); i++) {
         int step = require(steps, i);
-        events.add(
-            step < steps()
-                ? enabled.get(step).event()
-                : step == steps() ? new SimulatedStep.Calm() : new SimulatedStep.Seed(seed));
+        events.add(step < steps() ? enabled.get(step).event() : unlisted);
         take(step);
       }
       var recorded = journal;

@@ -83,6 +83,27 @@ class SimulationTest {
     }
   }
 
+  @Test
+  void twoEnabledStepsWithOneNameAreRefused() {
+    var fuzz = listing(() -> List.of("One", "Hundred", "One"));
+    assertSays(assertThrows(IllegalArgumentException.class, fuzz::run), "steps are called One");
+  }
+
+  @Test
+  void anInstanceMayServeAnotherWalkOnlyIfItIsReset() {
+    var adder = new Adder(unused -> {});
+    adder.steps = () -> adder.sum == 0 ? List.of("One", "Hundred") : List.of();
+    assertSays(
+        assertThrows(IllegalArgumentException.class, of(() -> adder)::run),
+        "the simulation of the last walk again");
+    Supplier<Adder> resetting =
+        () -> {
+          adder.sum = 0;
+          return adder;
+        };
+    of(resetting).always("Small", it -> it.sum <= 100).requireHolds();
+  }
+
   private void failOnce(int call) {
     if (calls.incrementAndGet() == call) {
       throw new AssertionError("lost update");

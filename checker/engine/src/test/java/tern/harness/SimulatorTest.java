@@ -3,18 +3,21 @@ package tern.harness;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -129,6 +132,117 @@ class SimulatorTest {
     assertEquals(List.of(3, 3, 5), schedule.states().getFirst().log);
     assertEquals(new SimulatedStep.Timeout("b", "Other"), schedule.events().getFirst());
     assertThrows(IllegalArgumentException.class, () -> fuzz.replay("Timeout(a, Late)"));
+  }
+
+  /// Node `a` sends the end of its lease of ten seconds, and `b` logs a message that comes later.
+  private static void lease(Pair pair) {
+    var clock = pair.sim.clock();
+    long start = clock.millis();
+    pair.a
+        .step("Write", () -> pair.send((int) ((clock.millis() - start) / 1_000) + 10))
+        .costs(pair.sim.budget("writes", 3));
+    pair.network.listen(
+        pair.b,
+        (from, end) -> {
+          if ((clock.millis() - start) / 1_000 > end.number) {
+            pair.log.add(end.number);
+          }
+        });
+  }
+
+  private Fuzz<Pair, SimulatedStep> leases(Consumer<Pair> setUp) {
+    return pair(setUp.andThen(SimulatorTest::lease)).always("InTime", it -> it.log.isEmpty());
+  }
+
+  @Test
+  void aMessageCanOutlastALeaseWithoutAnyTimer() {
+    for (var scheduling : Scheduling.values()) {
+      var steps = steps(leases(it -> {}).strategy(scheduling).untilFirst(), "InTime");
+      assertLinesMatch(
+          List.of("Write at a", "Wait\\(\\d+ ms\\)", "Deliver(a, b, Note)"),
+          steps,
+          scheduling.name());
+    }
+    var sampler = leases(it -> {}).sampler();
+    assertTrue(LongStream.range(0, 1_000).anyMatch(seed -> !sampler.draw(seed, 10).holds()));
+  }
+
+  @Test
+  void aWaitIsReplayedAndDrawn() {
+    var fuzz = leases(it -> {});
+    assertTrue(fuzz.replay("Write at a", "Wait(10000 ms)", "Deliver(a, b, Note)").holds());
+    var late = fuzz.replay("Write at a", "Wait(11000 ms)", "Deliver(a, b, Note)");
+    assertEquals(List.of("InTime"), late.violated());
+    assertEquals(new SimulatedStep.Wait(ofSeconds(11)), late.events().get(1));
+    assertSays(late, "the time passes at all nodes");
+  }
+
+  @Test
+  void waitsCanBeLimitedOrTurnedOff() {
+    leases(it -> it.sim.waits(Duration.ZERO)).requireHolds();
+    var brief = leases(it -> it.sim.waits(ofSeconds(1)));
+    assertTrue(brief.replay("Wait(1000 ms)").holds());
+    assertThrows(IllegalArgumentException.class, () -> brief.replay("Wait(1001 ms)"));
+    refused("the longest wait is PT-1S", it -> it.sim.waits(ofSeconds(-1)));
+  }
+
+  @Test
+  void timePassesEvenIfNoStepIsEnabled() {
+    var fuzz =
+        pair(it -> {
+          var end = it.sim.clock().instant().plusSeconds(10);
+          it.b.step("Seize", () -> it.log.add(1)).when(() -> it.sim.clock().instant().isAfter(end));
+        });
+    var steps = steps(fuzz.always("Empty", it -> it.log.isEmpty()).untilFirst(), "Empty");
+    assertEquals("Seize at b", steps.getLast());
+  }
+
+  /// Node `b` waits for twice the time that the first message took, and then logs it.
+  private static void adapt(Pair pair) {
+    var start = pair.sim.clock().instant();
+    pair.send(1);
+    pair.network.listen(
+        pair.b,
+        (from, note) -> {
+          var delay = Duration.between(start, pair.sim.clock().instant()).multipliedBy(2);
+          pair.b.schedule("Log", delay, () -> pair.log.add(1));
+        });
+  }
+
+  @Test
+  void aSlowRecoveryFromAWaitIsAViolationOnlyIfWaitsAreDeclared() {
+    Function<Consumer<Pair>, Fuzz<Pair, SimulatedStep>> logs =
+        setUp -> pair(setUp).afterCalm("Logs", it -> !it.log.isEmpty()).calmTime(ofSeconds(1));
+    Consumer<Pair> adapts = SimulatorTest::adapt;
+    logs.apply(adapts).requireHolds();
+    assertSays(logs.apply(adapts).replay("Wait(900 ms)", "Calm"), "no violation after a wait");
+    var declared = logs.apply(adapts.andThen(it -> it.sim.waits(ofSeconds(1))));
+    assertFalse(declared.replay("Wait(900 ms)", "Calm").holds());
+    assertFalse(logs.apply(SimulatorTest::lease).replay("Wait(900 ms)", "Calm").holds());
+  }
+
+  @Test
+  void aHashSetOfNodesOrTimersHasTheSameOrderInEveryWalk() {
+    var orders = new HashSet<List<Integer>>();
+    pair(
+            it -> {
+              var alarm = it.a.schedule("Tick", ofSeconds(1), () -> {});
+              var parts = List.of(it.a, it.b, alarm, it.sim.budget("faults", 1));
+              orders.add(new HashSet<>(parts).stream().map(parts::indexOf).toList());
+            })
+        .events(50)
+        .run();
+    assertEquals(1, orders.size());
+  }
+
+  @Test
+  void delaysCanReverseThreeMessages() {
+    var delay = "Delay(a, b, Note)";
+    var deliver = "Deliver(a, b, Note)";
+    var schedule =
+        pair(it -> List.of(1, 2, 3).forEach(it.allow(Fault.REORDER, 3)::send))
+            .replay(delay, delay, deliver, delay, deliver, deliver);
+    assertEquals(List.of(3, 2, 1), schedule.states().getFirst().log);
   }
 
   @Test

@@ -48,6 +48,17 @@ public interface Subject {
     return -1;
   }
 
+  /// Whether [#waiting] may return a step in the current state.
+  default boolean canWait() {
+    return false;
+  }
+
+  /// Now and then returns the index of a step that lets a random time pass, and otherwise -1. The
+  /// step is not among the listed [#steps], but [#find] knows its name.
+  default int waiting(RandomGenerator random) {
+    return -1;
+  }
+
   /// Whether the system marks its timers and faults in [Choice#kind].
   default boolean hasTimers() {
     return false;

@@ -96,8 +96,8 @@ class InterpretersProperties {
   }
 
   private static void assertAgrees(Graph expected, Graph found, String interpreter) {
-    expected.steps.forEach(
-        (state, steps) -> assertEquals(steps, found.steps.get(state), interpreter + " in " + state));
+    expected.steps.forEach((state, steps) ->
+        assertEquals(steps, found.steps.get(state), interpreter + " in " + state));
     assertEquals(expected.steps.size(), found.steps.size(), interpreter);
     assertEquals(expected.deadEnds, found.deadEnds, interpreter);
     assertEquals(expected.mishaps, found.mishaps, interpreter);

@@ -102,7 +102,7 @@ public final class Campaign {
 
   private void fuzz(Predicate<List<Hit>> enough) {
     subject.reset();
-    boolean stuck = subject.steps() == 0 && subject.calm() < 0;
+    boolean stuck = subject.steps() == 0 && subject.calm() < 0 && !subject.canWait();
     addHits(List.of());
     var late = plan.clock();
     long begin = System.nanoTime();

@@ -132,7 +132,7 @@ final class Fuzzer {
     } else {
       mutate(corpus.draw().trail.schedule());
     }
-    while (goesOn() && step()) {
+    while (waits() || (goesOn() && step())) {
       longest = trail.length > longest.length ? trail : longest;
     }
     hasEnded |= subject.steps() == 0 || goesOn();
@@ -151,6 +151,15 @@ final class Fuzzer {
   /// Returns the current state, for [#resume].
   Corpus.Entry position() {
     return new Corpus.Entry(0, trail, subject.save());
+  }
+
+  /// Lets time pass if the subject chooses to, which may enable a step, and returns whether it did.
+  private boolean waits() {
+    int step = events < share && trail.length < limit ? subject.waiting(random) : -1;
+    if (step >= 0) {
+      take(step);
+    }
+    return step >= 0;
   }
 
   /// Runs the calm phase, if there is one, unless such phases have had their share of the events.
