@@ -4,10 +4,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import tern.checker.model.TlaModule.Definition;
 import tern.checker.tlc.SpecService;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
@@ -23,8 +21,8 @@ final class CompanionModule {
   private static final int LONGEST = 250;
 
   /// The key under which an operator's value is cached: the names of the module and the operator,
-  /// and all definitions that the operator may use.
-  private record Question(String module, Map<String, Definition> definitions, String operator) {}
+  /// and the texts of all modules that the operator may use.
+  private record Question(String module, List<String> texts, String operator) {}
 
   /// Caches evaluated operators, because TLC takes a second to start and a command may read its
   /// model more than once.
@@ -50,29 +48,20 @@ final class CompanionModule {
     return Files.isRegularFile(file);
   }
 
-  private SpecModules modules() {
+  /// Returns the operators that the module defines or imports.
+  SpecModules modules() {
     SpecModules known = modules;
     if (known == null) {
-      known = SpecModules.in(List.of(file.resolveSibling(""), spec), SpecModules.name(file));
+      known = SpecModules.of(file, List.of(spec));
       modules = known;
     }
     return known;
   }
 
-  /// Returns an operator that the module defines or inherits, or null if there is none.
-  @Nullable Definition operator(String name) {
-    return modules().operator(name);
-  }
-
-  /// Returns the names of the operators without parameters.
-  Set<String> names() {
-    return modules().names();
-  }
-
   /// Evaluates an operator with TLC; throws a [UserError] if that fails.
   Value value(String operator) {
     return ANSWERS.computeIfAbsent(
-        new Question(SpecModules.name(file), modules().operators(), operator),
+        new Question(SpecModules.name(file), modules().parsed().texts(), operator),
         _ -> evaluate(operator));
   }
 

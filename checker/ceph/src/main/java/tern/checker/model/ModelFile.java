@@ -1,5 +1,7 @@
 package tern.checker.model;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +25,8 @@ import tern.kernel.cluster.Model;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tern.tla.config.Config;
-import tern.tla.config.ConfigParser;
+import tern.tla.config.ConfigFile;
+import tern.tla.config.ConfigSubset;
 import tern.tla.config.Excerpt;
 import tern.tla.config.Nearest;
 import tern.words.codec.CodecException;
@@ -60,9 +63,9 @@ public record ModelFile(
     String name = isConfig(file) ? file.substring(0, file.length() - SUFFIX.length()) : file;
     IntFunction<String> place = line -> path + (line == 0 ? "" : ":" + line);
     ModelNames names = new ModelNames(spec, path.resolveSibling(name + ".tla"), place);
-    ConfigParser parser = new ConfigParser(place, text, names::value);
-    Config config = parser.parse();
-    SpecProperties properties = names.of(parser);
+    ConfigFile entries = new ConfigFile(place, text);
+    Config config = ConfigSubset.of(entries, names::value);
+    SpecProperties properties = names.of(entries);
     return new ModelFile(
         name,
         path,
@@ -71,7 +74,8 @@ public record ModelFile(
             .checking(List.of(), List.of())
             .withDefaults(ModelCodec.DEFAULTS),
         properties,
-        parser.lines(),
+        entries.assignments().stream()
+            .collect(toMap(it -> it.name().text(), it -> it.name().line())),
         Purpose.of(text));
   }
 

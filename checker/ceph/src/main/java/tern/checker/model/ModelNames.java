@@ -3,7 +3,6 @@ package tern.checker.model;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
@@ -15,7 +14,8 @@ import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.tla.UserError;
 import tern.tla.config.Config.Behaviours;
-import tern.tla.config.ConfigParser;
+import tern.tla.config.ConfigFile;
+import tern.tla.config.ConfigSubset;
 import tern.tla.config.ConfigToken;
 import tern.tla.config.Nearest;
 
@@ -59,15 +59,18 @@ final class ModelNames {
           name,
           "%s must be defined in %s, which does not exist".formatted(name.shown(), own.file()));
     }
-    var definition = own.operator(name.text());
+    var definition = own.modules().operator(name.text());
     if (definition == null) {
       throw error(
           name,
           "%s does not define %s%s"
-              .formatted(own.file(), name.shown(), Nearest.suggestion(name.text(), own.names())));
+              .formatted(
+                  own.file(),
+                  name.shown(),
+                  Nearest.suggestion(name.text(), own.modules().names())));
     }
     try {
-      return new ConfigParser(_ -> "", definition.body()).parseValue();
+      return ConfigSubset.literal("", definition.body());
     } catch (UserError _) {
       return evaluate(name);
     }
@@ -84,11 +87,11 @@ final class ModelNames {
   /// Returns the properties that a model file names and that only TLC can check. Throws a
   /// [UserError] if the file names an undefined operator, or if the behaviours that it specifies
   /// differ from those of Tern's spec.
-  SpecProperties of(ConfigParser file) {
-    var behaviours = behaviours(file.single());
+  SpecProperties of(ConfigFile file) {
+    var behaviours = behaviours(file);
     var all = new ArrayList<Named>();
-    file.invariants().forEach(token -> add(all, token, true));
-    file.properties().forEach(token -> add(all, token, false));
+    file.after("INVARIANT", "INVARIANTS").forEach(token -> add(all, token, true));
+    file.after("PROPERTY", "PROPERTIES").forEach(token -> add(all, token, false));
     boolean needed = all.stream().anyMatch(it -> modules().operator(it.name()) == null);
     return new SpecProperties(behaviours, all, needed ? own.file() : null);
   }
@@ -105,9 +108,9 @@ final class ModelNames {
   /// Rejects a name that has different definitions in the model's own module and in the spec.
   /// Otherwise the spec's definition would silently be checked instead of the user's.
   private void requireOneMeaning(ConfigToken token) {
-    var definition = own.exists() ? own.operator(token.text()) : null;
+    var definition = own.exists() ? own.modules().operator(token.text()) : null;
     var other = definition == null ? null : modules().operator(token.text());
-    if (other != null && !other.equals(definition)) {
+    if (definition != null && other != null && !other.isLike(definition)) {
       throw error(
           token,
           "%s has different definitions in %s and in the spec; choose another name"
@@ -125,11 +128,11 @@ final class ModelNames {
     if (operator != null) {
       return token.text();
     }
-    var definition = own.exists() ? own.operator(token.text()) : null;
+    var definition = own.exists() ? own.modules().operator(token.text()) : null;
     if (definition == null) {
       var all = new TreeSet<>(modules().names());
       if (own.exists()) {
-        all.addAll(own.names());
+        all.addAll(own.modules().names());
       }
       boolean near = !Nearest.to(token.text(), all).isEmpty();
       var names = near ? all : CHECKED;
@@ -145,20 +148,24 @@ final class ModelNames {
     if (definition.parameters()) {
       throw error(token, token.text() + " has parameters: name an operator without parameters");
     }
-    return modules().names().contains(definition.body()) ? definition.body() : token.text();
+    return isOfSpec(definition.body()) ? definition.body() : token.text();
   }
 
-  private Behaviours behaviours(Map<String, ConfigToken> said) {
-    var formula = said.get("SPECIFICATION");
-    var init = said.get("INIT");
-    var next = said.get("NEXT");
-    if (formula != null) {
-      return new Behaviours.Specification(same("SPECIFICATION", "Spec", formula));
-    }
-    if (init != null && next != null) {
-      return new Behaviours.InitNext(same("INIT", "Init", init), same("NEXT", "Next", next));
-    }
-    throw new IllegalStateException("a configuration without behaviours");
+  /// Whether a name denotes an operator of the spec, wherever the model's own modules use it.
+  private boolean isOfSpec(String name) {
+    var known = modules().parsed().declarations(name);
+    return modules().names().contains(name)
+        && own.modules().parsed().declarations(name).stream()
+            .allMatch(it -> known.stream().anyMatch(it::isLike));
+  }
+
+  private Behaviours behaviours(ConfigFile file) {
+    var formula = file.after("SPECIFICATION");
+    return formula.isEmpty()
+        ? new Behaviours.InitNext(
+            same("INIT", "Init", file.after("INIT").getFirst()),
+            same("NEXT", "Next", file.after("NEXT").getFirst()))
+        : new Behaviours.Specification(same("SPECIFICATION", "Spec", formula.getFirst()));
   }
 
   /// Checks that `token`, a name in the model file, denotes an operator equivalent to the spec's

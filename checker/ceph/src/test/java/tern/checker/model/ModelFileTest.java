@@ -197,6 +197,47 @@ final class ModelFileTest {
         refused(text.replace("const_1", "const_2")));
   }
 
+  private void module(String name, String body) throws IOException {
+    Files.writeString(
+        directory.resolve(name + ".tla"), "---- MODULE %s ----\n%s\n====\n".formatted(name, body));
+  }
+
+  @Test
+  void aNoteAboveTheHeaderDefinesNothing() throws IOException {
+    Files.writeString(
+        directory.resolve("own.tla"), "Mine == Small\n---- MODULE own ----\nMine == x = 7\n====\n");
+    assertEquals("Mine", model("SPECIFICATION Spec INVARIANT Mine").properties().names());
+  }
+
+  @Test
+  void anInstanceImportsItsOperators() throws IOException {
+    module("own", "INSTANCE Shared");
+    module("Shared", "Some == {-1, \"a\\\\n\"}");
+    assertEquals(
+        "{-1, \"a\\\\n\"}",
+        model("SPECIFICATION Spec CONSTANT A <- Some").config().constant("A").toString());
+  }
+
+  @Test
+  void aNameThatOnlyLooksLikeThatOfTheSpecIsNoAlias() throws IOException {
+    for (var helper : List.of("LOCAL Small == FALSE", "CONSTANT Small")) {
+      module("own", "INSTANCE Helper");
+      module("Helper", helper + "\nMine == Small");
+      assertEquals("Mine", model("SPECIFICATION Spec INVARIANT Mine").properties().names());
+    }
+    module("own", "INSTANCE Properties WITH x <- 0");
+    assertTrue(refused("SPECIFICATION Spec INVARIANT Small").contains("different definitions"));
+  }
+
+  @Test
+  void aSyntaxErrorIsRefusedWithItsLine() throws IOException {
+    var text = "SPECIFICATION Spec INVARIANT Mine";
+    module("own", "Mine == (1 +\n)");
+    assertEquals("own.tla:3: syntax error near )", refused(text));
+    Files.writeString(directory.resolve("own.tla"), "Mine == Small");
+    assertEquals("own.tla contains no TLA+ module", refused(text));
+  }
+
   @Test
   void conflictingDefinitionsOfANameAreRefused() throws IOException {
     var module = "---- MODULE own ----\nSmall == x < 9\nNoAssertionInv == TRUE\n====\n";

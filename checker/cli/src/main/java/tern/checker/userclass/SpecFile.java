@@ -3,18 +3,19 @@ package tern.checker.userclass;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tern.tla.TextFiles;
 import tern.tla.UserError;
+import tern.tla.syntax.Declaration;
+import tern.tla.syntax.Declaration.Kind;
+import tern.tla.syntax.ParsedSpec;
 
 /// The file of the TLA+ module that specifies a user's class.
 record SpecFile(Path path) {
   private static final String SUFFIX = ".tla";
   private static final List<String> SOURCES = List.of("src/main", "src/test");
-  private static final Pattern EXTENDS = Pattern.compile("\\bEXTENDS\\s+(\\w+(?:\\s*,\\s*\\w+)*)");
 
   /// Returns the TLA+ module of a user's class: the file `given`, or the result of [#find] if
   /// `given` is null. Throws a [UserError] if no module is found.
@@ -71,34 +72,20 @@ record SpecFile(Path path) {
   /// Returns the `FILE:LINE` at which an operator is defined, or only the file if the definition is
   /// not found.
   String locationOf(String operator) {
-    var found = find("^\\s*" + Pattern.quote(operator) + "\\b[^=\n]*==");
-    return found == null ? path.toString() : found;
+    return location(new ParsedSpec(path, List.of()).declarations(operator));
   }
 
   /// Returns the `FILE:LINE` at which the variables are declared, or only the file if no
   /// declaration is found.
   String locationOfVariables() {
-    var found = find("^\\s*VARIABLES?\\b");
-    return found == null ? path.toString() : found;
+    return location(new ParsedSpec(path, List.of()).visible(Kind.VARIABLE));
   }
 
-  private @Nullable String find(String regex) {
-    var text = TextFiles.read(path);
-    var found = Pattern.compile(regex, Pattern.MULTILINE).matcher(text);
-    if (found.find()) {
-      var before = text.substring(0, found.end());
-      return path + ":" + (1 + before.chars().filter(c -> c == '\n').count());
-    }
-    var extended = EXTENDS.matcher(text);
-    if (extended.find()) {
-      for (var module : extended.group(1).split("\\s*,\\s*", -1)) {
-        var file = path.resolveSibling(module + SUFFIX);
-        var location = Files.isRegularFile(file) ? new SpecFile(file).find(regex) : null;
-        if (location != null) {
-          return location;
-        }
-      }
-    }
-    return null;
+  /// Returns the location of the first declaration in the root module, or else in any module.
+  private String location(List<Declaration> declarations) {
+    return declarations.stream()
+        .min(Comparator.comparing(it -> !it.file().equals(path)))
+        .map(it -> it.file() + ":" + it.line())
+        .orElse(path.toString());
   }
 }

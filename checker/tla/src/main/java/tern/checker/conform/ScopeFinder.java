@@ -1,14 +1,11 @@
 package tern.checker.conform;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import tern.checker.tlc.SpecOutline;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcResult;
@@ -17,19 +14,15 @@ import tern.harness.Assumes;
 import tern.harness.Fairness;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
+import tern.tla.config.ConfigFile;
+import tern.tla.config.ConfigToken;
+import tern.tla.syntax.ParsedSpec;
 
 /// Works out the [ComparisonScope] of a user's protocol from its spec and the spec's configuration.
 record ScopeFinder(Object protocol, Path module, ConfigFile config, SpecOutline outline) {
   // The levels of TLA+ formulas. Level 0 is a constant, and level 2 an action.
   private static final int STATE = 1;
   private static final int TEMPORAL = 3;
-
-  /// Matches a name, also as the subscript of an action or of a fairness condition.
-  private static final Pattern NAME = Pattern.compile("(?:[WS]F_|_)?(\\w+)");
-
-  /// Matches the text that uses no definition in a check: a theorem, and all after the module's
-  /// end.
-  private static final Pattern UNCHECKED = Pattern.compile("\\b(?:THEOREM|LEMMA)\\b.*|====(?s:.*)");
 
   /// Whether the spec defines a property's name as a formula that can be evaluated in one state,
   /// and the property's test stands for that formula.
@@ -105,51 +98,39 @@ record ScopeFinder(Object protocol, Path module, ConfigFile config, SpecOutline 
   /// Returns the state and temporal formulas that neither the spec nor its configuration uses. TLA+
   /// does not mark properties, but such a formula has no other purpose.
   private List<String> unusedFormulas() {
-    var uses = new HashMap<String, Integer>();
-    outline.operators().values().stream()
-        .map(operator -> module.resolveSibling(operator.spot().module() + ".tla"))
-        .distinct()
-        .filter(Files::isRegularFile)
-        .forEach(file -> countNames(file, uses));
-    return outline.operators().keySet().stream()
-        .filter(name -> has(name, STATE) || has(name, TEMPORAL))
-        .filter(name -> uses.getOrDefault(name, 0) == 1 && !config.mentions(name))
-        .toList();
-  }
-
-  private static void countNames(Path file, Map<String, Integer> uses) {
-    var code = UNCHECKED.matcher(TlaText.code(TlaText.read(file))).replaceAll("");
-    NAME.matcher(code).results().forEach(name -> uses.merge(name.group(1), 1, Integer::sum));
+    return new ParsedSpec(module, List.of())
+        .unused().stream()
+            .filter(name -> (has(name, STATE) || has(name, TEMPORAL)) && !config.mentions(name))
+            .toList();
   }
 
   /// Returns the notes on the configuration, in the order of its lines.
   private List<String> notes() {
-    var notes = new TreeMap<Integer, String>();
+    var notes = new TreeMap<ConfigToken, String>(Comparator.comparingInt(ConfigToken::start));
     for (var entry : config.entries(ConfigFile.IGNORED)) {
       var effect =
-          switch (entry.keyword()) {
+          switch (entry.keyword().text()) {
             case "VIEW" -> "left out: states were compared and checked by all their variables";
             case "SYMMETRY" ->
                 "left out: all states were compared and checked, also symmetric ones";
             default -> "ignored";
           };
-      notes.put(entry.start(), entry + " was " + effect);
+      notes.put(entry.keyword(), entry + " was " + effect);
     }
     for (var entry : config.entries(ConfigFile.CONSTRAINTS)) {
-      notes.put(entry.start(), entry + " bounds both sides: steps beyond it were not compared");
+      notes.put(entry.keyword(), entry + " bounds both sides: steps beyond it were not compared");
     }
     for (var it : config.assignments()) {
-      if (outline.operators().containsKey(it.name())) {
+      var name = it.name().text();
+      if (outline.operators().containsKey(name) || it.sign().is("!")) {
         notes.put(
-            it.start(),
-            "the spec was compared with its definition of %s replaced".formatted(it.name()));
-      } else if (it.substitution() && ByName.hasComponent(protocol, it.name())) {
-        notes.put(
-            it.start(), "the value of %s was not compared with the class's".formatted(it.name()));
+            it.name(), "the spec was compared with its definition of %s replaced".formatted(name));
+      } else if (it.isSubstitution() && ByName.hasComponent(protocol, name)) {
+        notes.put(it.name(), "the value of %s was not compared with the class's".formatted(name));
       }
     }
     return notes.entrySet().stream()
-        .map(note -> config.place(note.getKey()) + ": " + note.getValue())
+        .map(note -> config.place(note.getKey().line()) + ": " + note.getValue())
         .toList();
   }
 }

@@ -26,6 +26,7 @@ import tern.harness.Check;
 import tern.harness.Promises;
 import tern.harness.Property;
 import tern.tla.UserError;
+import tern.tla.config.ConfigFile;
 
 /// Runs the comparison of a user's protocol with its TLA+ spec, for [SameGraph] and for the command
 /// line.
@@ -62,10 +63,10 @@ public final class SpecComparison<S, E> {
     this.mapping = options.names() ? mapping : new Mapping<>(mapping.variables(), null);
     this.required = List.copyOf(required);
     this.properties = Stream.concat(own(protocol).stream(), required.stream()).distinct().toList();
-    this.config = Constants.config(module, options.config(), protocol);
+    this.config = Constants.config(module, options.config(), library, protocol);
     if (config.entries(Set.of("SPECIFICATION", "INIT")).isEmpty()) {
       throw new UserError(
-          config.path() + " names no behaviour: add SPECIFICATION, or INIT and NEXT");
+          config.place(0) + " names no behaviour: add SPECIFICATION, or INIT and NEXT");
     }
   }
 

@@ -60,11 +60,8 @@ public record Config(
   ///
   /// @throws UserError if the text is invalid; the message begins with `file:line:`
   public static Config parse(String file, String text) {
-    return parser(file, text).parse();
-  }
-
-  static ConfigParser parser(String file, String text) {
-    return new ConfigParser(line -> file + (line == 0 ? "" : ":" + line), text);
+    return ConfigSubset.of(
+        new ConfigFile(line -> file + (line == 0 ? "" : ":" + line), text), unused -> null);
   }
 
   /// Returns the value of a constant.
@@ -120,11 +117,7 @@ public record Config(
         throw new UserError(Excerpt.of(assignment) + ": " + e.getMessage(), e);
       }
     }
-    return with(
-        name,
-        word
-            ? Value.of(text)
-            : new ConfigParser(unused -> Excerpt.of(assignment), text).parseValue());
+    return with(name, word ? Value.of(text) : ConfigSubset.literal(Excerpt.of(assignment), text));
   }
 
   /// Returns a copy in which missing constants take their values from `defaults`. In the copy, the

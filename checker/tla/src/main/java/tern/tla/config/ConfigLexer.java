@@ -9,6 +9,9 @@ import tern.tla.config.ConfigToken.Kind;
 /// Splits a configuration into tokens, and drops its comments: `\*` to the end of the line, and
 /// `(*` to `*)`, which may nest. A line ends with a line feed, a carriage return, or both.
 final class ConfigLexer {
+  /// The characters of TLA+'s infix operators, which a configuration may replace.
+  private static final String OPERATORS = "+-*/\\&|%^#$<>@.:~=";
+
   private final IntFunction<String> place;
   private final String text;
   private int position;
@@ -25,7 +28,8 @@ final class ConfigLexer {
     while (skipBlank()) {
       tokens.add(next());
     }
-    tokens.add(new ConfigToken(Kind.END, "", tokens.isEmpty() ? 1 : tokens.getLast().line()));
+    int last = tokens.isEmpty() ? 1 : tokens.getLast().line();
+    tokens.add(new ConfigToken(Kind.END, "", last, position));
     return tokens;
   }
 
@@ -35,18 +39,26 @@ final class ConfigLexer {
       return string();
     }
     if (isWord(first)) {
-      String word = take(wordLength());
-      return new ConfigToken(isNumber(word) ? Kind.NUMBER : Kind.WORD, word, line);
+      int end = wordEnd(position);
+      return take(isNumber(text.substring(position, end)) ? Kind.NUMBER : Kind.WORD, end);
     }
-    if (first == '-' && position + 1 < text.length() && isWord(text.charAt(position + 1))) {
-      position++;
-      return new ConfigToken(Kind.NUMBER, "-" + take(wordLength()), line);
+    if ((first == '-' || first == '\\') && wordEnd(position + 1) > position + 1) {
+      return take(first == '-' ? Kind.NUMBER : Kind.OPERATOR, wordEnd(position + 1));
     }
     if (text.startsWith("<-", position)) {
-      return new ConfigToken(Kind.SIGN, take(2), line);
+      return take(Kind.SIGN, position + 2);
     }
-    if ("={},".indexOf(first) >= 0) {
-      return new ConfigToken(Kind.SIGN, take(1), line);
+    if ("={},()[]!".indexOf(first) >= 0) {
+      return take(Kind.SIGN, position + 1);
+    }
+    int end = position;
+    while (end < text.length()
+        && OPERATORS.indexOf(text.charAt(end)) >= 0
+        && !text.startsWith("<-", end)) {
+      end++;
+    }
+    if (end > position) {
+      return take(Kind.OPERATOR, end);
     }
     int character = text.codePointAt(position);
     boolean visible = character > ' ' && Character.getType(character) != Character.FORMAT;
@@ -58,30 +70,15 @@ final class ConfigLexer {
   }
 
   private ConfigToken string() {
-    StringBuilder content = new StringBuilder();
     int end = position + 1;
     while (end < text.length() && text.charAt(end) != '"' && !isLineEnd(end)) {
       boolean escaped = text.charAt(end) == '\\' && end + 1 < text.length() && !isLineEnd(end + 1);
-      end += escaped ? 1 : 0;
-      content.append(escaped ? unescaped(text.charAt(end)) : text.charAt(end));
-      end++;
+      end += escaped ? 2 : 1;
     }
     if (end == text.length() || isLineEnd(end)) {
       throw error("unterminated string");
     }
-    position = end + 1;
-    return new ConfigToken(Kind.STRING, content.toString(), line);
-  }
-
-  /// Returns the character that a backslash followed by `letter` denotes in TLA+.
-  private static char unescaped(char letter) {
-    return switch (letter) {
-      case 'n' -> '\n';
-      case 't' -> '\t';
-      case 'r' -> '\r';
-      case 'f' -> '\f';
-      default -> letter;
-    };
+    return take(Kind.STRING, end + 1);
   }
 
   private boolean isLineEnd(int at) {
@@ -95,18 +92,18 @@ final class ConfigLexer {
     position++;
   }
 
-  private int wordLength() {
-    int end = position;
+  private int wordEnd(int start) {
+    int end = start;
     while (end < text.length() && isWord(text.charAt(end))) {
       end++;
     }
-    return end - position;
+    return end;
   }
 
-  private String take(int length) {
-    String taken = text.substring(position, position + length);
-    position += length;
-    return taken;
+  private ConfigToken take(Kind kind, int end) {
+    ConfigToken token = new ConfigToken(kind, text.substring(position, end), line, position);
+    position = end;
+    return token;
   }
 
   /// Skips whitespace and comments, and returns whether a token follows.

@@ -2,31 +2,33 @@ package tern.tla.config;
 
 /// A token of a TLC configuration.
 ///
-/// @param text the token as written; for a string, its contents without the quotes
-public record ConfigToken(Kind kind, String text, int line) {
+/// @param text the token as written
+/// @param start the index of the token's first character in the file
+public record ConfigToken(Kind kind, String text, int line, int start) {
   enum Kind {
     WORD,
     NUMBER,
     STRING,
     SIGN,
+    OPERATOR,
     END
   }
 
   public boolean is(String sign) {
-    return kind != Kind.STRING && text.equals(sign);
+    return text.equals(sign);
+  }
+
+  boolean isKeyword() {
+    return Keywords.has(text);
   }
 
   /// Whether this token can name a constant or an operator.
   boolean isName() {
-    return kind == Kind.WORD && !Keywords.has(text);
+    return kind == Kind.WORD && !isKeyword();
   }
 
   /// Returns this token in the form in which error messages quote it.
   public String shown() {
-    return switch (kind) {
-      case STRING -> '"' + Excerpt.of(text) + '"';
-      case END -> "the end of the file";
-      case WORD, NUMBER, SIGN -> Excerpt.of(text);
-    };
+    return kind == Kind.END ? "the end of the file" : Excerpt.of(text);
   }
 }

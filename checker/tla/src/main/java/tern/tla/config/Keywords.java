@@ -31,6 +31,8 @@ final class Keywords {
           Map.entry("TYPE", TLC),
           Map.entry("TYPE_CONSTRAINT", TLC),
           Map.entry("POSTCONDITION", TLC),
+          Map.entry("POSTCONDITIONS", TLC),
+          Map.entry("_POSSIBLE", TLC),
           Map.entry("_PERIODIC", TLC),
           Map.entry("_RL_REWARD", TLC));
 

@@ -186,7 +186,8 @@ final class PublishedStyleTest {
   void modelValuesAreComparedWithTheConstantsOfTheClass() {
     record Constant(Set<?> Towns, double unrelated) {}
     var module = directory.resolve("Post.tla");
-    var unused = Constants.config(module, config, new Constant(Set.of(Town.values()), 0));
+    var unused =
+        Constants.config(module, config, List.of(), new Constant(Set.of(Town.values()), 0));
     var prefix = config + ": Towns is {\"east\", \"west\"} in this file but ";
     Map.of(
             Set.of("east"), "{\"east\"} in Constant: give both the same value",
@@ -197,7 +198,7 @@ final class PublishedStyleTest {
                 prefix + rest,
                 assertThrows(
                         UserError.class,
-                        () -> Constants.config(module, config, new Constant(towns, 0)))
+                        () -> Constants.config(module, config, List.of(), new Constant(towns, 0)))
                     .getMessage()));
   }
 

@@ -330,6 +330,31 @@ final class SpecComparisonTest {
   }
 
   @Test
+  void constantsComeFromTheExtendedModulesAndNotFromNotes() throws IOException {
+    Files.writeString(directory.resolve("Base.tla"), "---- MODULE Base ----\nCONSTANT most\n====");
+    var module = directory.resolve("Top.tla");
+    for (var body : List.of("Two == 2", "Two \u225c 2")) { // only a newer TLC reads the second
+      Files.writeString(
+          module,
+          "CONSTANT old\n---- MODULE Top ----\nEXTENDS Base\n%s\nCONSTANTS a, b\n===="
+              .formatted(body));
+      record Holder(int most, int a, int b) {}
+      assertEquals(
+          "SPECIFICATION Spec\nCONSTANT most = 3\nCONSTANT a = 1\nCONSTANT b = 2\n",
+          Constants.config(module, new Holder(3, 1, 2)));
+    }
+  }
+
+  @Test
+  void noCharacterOfTheConfigurationHidesAnInvariantFromTlc() throws IOException {
+    var definitions = UP_TO_THREE + "Any == x < 9\nSmall == x < 2";
+    assertEquals(
+        "Count.cfg:2: unexpected ;", refusal(count(3), spec(definitions, "INVARIANT Any; Small")));
+    var message = failure(count(3), spec(definitions, "INVARIANT Any\u00a0Small"));
+    assertTrue(message.contains("Small is violated in the spec"), message);
+  }
+
+  @Test
   void aConfigurationMustNameABehaviour() throws IOException {
     var module = spec(UP_TO_THREE, "");
     var config = Files.writeString(directory.resolve("Count.cfg"), "\\* SPECIFICATION Spec\n");

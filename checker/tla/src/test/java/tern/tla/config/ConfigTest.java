@@ -87,7 +87,7 @@ final class ConfigTest {
           MaxExports="3"    | MaxExports must be a number, such as 2, not a string: "3"
           MaxExports=       | expected NAME=VALUE, such as MaxPins=2, not MaxExports=
           =3                | expected NAME=VALUE, such as MaxPins=2, not =3
-          MaxExports=3 4    | MaxExports=3 4: expected nothing after the value, not 4
+          MaxExports=3 4    | MaxExports=3 4: expected nothing more, found '4'
           Repairs={1}       | Repairs must be a set containing a string, such as {"A", "B"}, not a set containing a number: {1}
           Lossy=yes         | Lossy=yes: expected a number, a string, TRUE, FALSE or a set of them, not yes; put a string in quotes
           Lossy             | expected NAME=VALUE, such as MaxPins=2, not Lossy
@@ -105,7 +105,10 @@ final class ConfigTest {
           CONSTANT A <- B              | m.cfg:2: cannot substitute an operator for A: write = and a value
           CONSTANT A = B               | m.cfg:2: expected a number, a string, TRUE, FALSE or a set of them, not B; put a string in quotes
           CONSTANT A = 99999999999     | m.cfg:2: not a 32-bit integer: 99999999999
-          CONSTANT A = {1 2}           | m.cfg:2: expected , or } in a set, not 2
+          CONSTANT A = {1 2}           | m.cfg:2: expected }, found '2'
+          CONSTANT A = {1              | m.cfg:2: expected }, not the end of the file
+          CONSTANT A = {B}             | m.cfg:2: expected a number, a string, TRUE, FALSE or a set of them, not B; put a string in quotes
+          CONSTANT A(1) = 2            | m.cfg:2: expected = after A, not (
           CONSTANT A = 1 A = 2         | m.cfg:2: A occurs twice
           CONSTANT A = "x              | m.cfg:2: unterminated string
           CONSTANT A = ?               | m.cfg:2: unexpected ?
@@ -129,6 +132,27 @@ final class ConfigTest {
   }
 
   @Test
+  void aSetMayEndWithAComma() {
+    assertEquals(Value.set(Value.of(1)), parse("INIT I NEXT N CONSTANT A = {1,}").constant("A"));
+  }
+
+  @Test
+  void aFileMayUseAllOfTlcsLanguage() {
+    var text =
+        """
+        CONSTANTS f(1, a) = {a, {"VIEW"}} I!c = c Nat <- [Naturals]Few ++<-Plus \\o <- Join
+        VIEW (* INVARIANT Old *) Seen INVARIANT Safe
+        """;
+    var file = new ConfigFile(line -> "", text);
+    assertEquals(
+        List.of("f", "I", "Nat", "++", "\\o"),
+        file.assignments().stream().map(it -> it.name().text()).toList());
+    assertEquals(
+        text.lines().toList().getFirst() + "\n" + " ".repeat(30) + "INVARIANT Safe\n",
+        file.without(ConfigFile.IGNORED).text());
+  }
+
+  @Test
   void anyLineEndAndBlankIsRead() {
     for (var end : List.of("\r\n", "\r")) {
       assertEquals(parse(TEXT), parse(TEXT.replace("\n", end)));
@@ -142,8 +166,8 @@ final class ConfigTest {
   @Test
   void whatIsTooLargeIsRefusedInAShortLine() {
     assertEquals(
-        "m.cfg:1: sets are nested more than 100 deep",
-        error(() -> parse("CONSTANT A = " + "{".repeat(100_000)).text()));
+        "m.cfg:1: the value is nested too deeply",
+        error(() -> parse("CONSTANT A = " + "{".repeat(100_000) + "}".repeat(100_000)).text()));
     for (var text : List.of("9".repeat(1000), "x".repeat(100_000), "A " + "y".repeat(1_000))) {
       var message = error(() -> parse("CONSTANT A = " + text).text());
       assertTrue(message.startsWith("m.cfg:1: ") && message.length() < 250, message);

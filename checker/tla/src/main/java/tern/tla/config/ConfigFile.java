@@ -1,0 +1,233 @@
+package tern.tla.config;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntFunction;
+import tern.checker.value.Value;
+import tern.tla.UserError;
+import tern.tla.config.ConfigToken.Kind;
+import tern.tla.trace.ValueReader;
+
+/// A TLC configuration, split into its entries. It may use all of TLC's language; [Config] admits
+/// only a part.
+public final class ConfigFile {
+  /// The keywords that state what TLC checks in the spec.
+  public static final Set<String> CHECKS =
+      Set.of("INVARIANT", "INVARIANTS", "PROPERTY", "PROPERTIES");
+
+  /// The keywords that remove states or steps from the spec.
+  public static final Set<String> CONSTRAINTS =
+      Set.of("CONSTRAINT", "CONSTRAINTS", "ACTION_CONSTRAINT", "ACTION_CONSTRAINTS");
+
+  /// The keywords that a comparison ignores. `VIEW` and `SYMMETRY` would make TLC skip states, and
+  /// the others have no effect on the state graph.
+  public static final Set<String> IGNORED =
+      Set.of(
+          "VIEW",
+          "SYMMETRY",
+          "ALIAS",
+          "POSTCONDITION",
+          "POSTCONDITIONS",
+          "TYPE",
+          "TYPE_CONSTRAINT");
+
+  private final IntFunction<String> place;
+  private final String text;
+  private final List<ConfigToken> tokens;
+  private final List<Entry> entries = new ArrayList<>();
+  private final List<Assignment> assignments = new ArrayList<>();
+  private int position;
+
+  /// A keyword with the tokens that follow it.
+  public record Entry(ConfigToken keyword, List<ConfigToken> tokens) {
+    @Override
+    public String toString() {
+      return keyword.text()
+          + " "
+          + String.join(" ", tokens.stream().map(ConfigToken::text).toList());
+    }
+  }
+
+  /// An assignment `name = value`, or a substitution `name <- value`.
+  ///
+  /// @param sign the token after the name, which is neither `=` nor `<-` in `f(1) = 2` and `I!c =
+  ///   2`
+  public record Assignment(ConfigToken name, ConfigToken sign, List<ConfigToken> value) {
+    public boolean isSubstitution() {
+      return sign.is("<-");
+    }
+  }
+
+  /// Reads a configuration, or throws a [UserError].
+  ///
+  /// @param place maps a line number to the location that begins an error message; line 0 stands
+  ///   for the whole file
+  public ConfigFile(IntFunction<String> place, String text) {
+    this.place = place;
+    this.text = text;
+    this.tokens = new ConfigLexer(place, text).tokens();
+    while (peek().kind() != Kind.END) {
+      var keyword = take();
+      int start = position;
+      section(keyword);
+      entries.add(new Entry(keyword, tokens.subList(start, position)));
+    }
+  }
+
+  public List<Entry> entries() {
+    return entries;
+  }
+
+  public List<Entry> entries(Set<String> keywords) {
+    return entries.stream().filter(entry -> keywords.contains(entry.keyword().text())).toList();
+  }
+
+  /// Returns the tokens that follow any of these keywords.
+  public List<ConfigToken> after(String... keywords) {
+    return entries(Set.of(keywords)).stream().flatMap(entry -> entry.tokens().stream()).toList();
+  }
+
+  /// Returns the names that follow any of these keywords.
+  public List<String> names(Set<String> keywords) {
+    return after(keywords.toArray(String[]::new)).stream().map(ConfigToken::text).toList();
+  }
+
+  /// Whether a name occurs in any entry.
+  public boolean mentions(String name) {
+    return tokens.stream().anyMatch(token -> token.is(name));
+  }
+
+  public List<Assignment> assignments() {
+    return assignments;
+  }
+
+  /// Whether the file has `CHECK_DEADLOCK TRUE`. TLC's default is not enough, because most bounded
+  /// protocols have a last state.
+  public boolean checksDeadlock() {
+    return names(Set.of("CHECK_DEADLOCK")).contains("TRUE");
+  }
+
+  /// Returns a copy for TLC, without the entries that have one of these keywords. The other entries
+  /// keep their lines and columns. All else becomes spaces, because TLC silently ignores the rest
+  /// of a file after a character that it does not know, such as a non-breaking space.
+  public ConfigFile without(Set<String> keywords) {
+    var rest = new StringBuilder();
+    text.chars().forEach(c -> rest.append(c == '\n' || c == '\r' ? (char) c : ' '));
+    boolean kept = true;
+    for (var token : tokens) {
+      kept = token.isKeyword() ? !keywords.contains(token.text()) : kept;
+      if (kept) {
+        rest.replace(token.start(), token.start() + token.text().length(), token.text());
+      }
+    }
+    return new ConfigFile(place, rest.toString());
+  }
+
+  public String text() {
+    return text;
+  }
+
+  /// Returns the location of a line, or of the whole file for line 0.
+  public String place(int line) {
+    return place.apply(line);
+  }
+
+  /// Parses the tokens of a value. A model value becomes the string of its name.
+  ///
+  /// @throws ValueReader.BadText if they are not a value
+  public static Value value(List<ConfigToken> tokens) {
+    var text = String.join(" ", tokens.stream().map(ConfigToken::text).toList());
+    return ValueReader.parse(text);
+  }
+
+  private void section(ConfigToken keyword) {
+    if (!keyword.isKeyword()) {
+      throw error(
+          keyword,
+          "expected a keyword such as CONSTANTS, not "
+              + keyword.shown()
+              + Keywords.hint(keyword.text()));
+    }
+    switch (keyword.text()) {
+      case "SPECIFICATION", "INIT", "NEXT", "ALIAS" -> {
+        var name = take();
+        if (!name.isName()) {
+          throw error(name, "expected a name after " + keyword.text() + ", not " + name.shown());
+        }
+      }
+      case "CHECK_DEADLOCK" -> {
+        var truth = take();
+        if (!truth.is("TRUE") && !truth.is("FALSE")) {
+          throw error(truth, "expected TRUE or FALSE, not " + truth.shown());
+        }
+      }
+      case "CONSTANT", "CONSTANTS" -> {
+        while (peek().isName() || peek().kind() == Kind.OPERATOR) {
+          assignments.add(assignment());
+        }
+      }
+      default -> {
+        while (peek().isName()) {
+          position++;
+        }
+      }
+    }
+  }
+
+  private Assignment assignment() {
+    var name = take();
+    var sign = peek();
+    while (peek().is("!")) {
+      position++;
+      take();
+    }
+    skip("(", ")");
+    var found = take();
+    if (!found.is("=") && !found.is("<-")) {
+      throw missingSign(name, found);
+    }
+    int start = position;
+    skip("[", "]"); // the module in which the name is replaced
+    if (!skip("{", "}")) {
+      var value = take();
+      if (value.kind() == Kind.SIGN || value.kind() == Kind.END) {
+        throw error(value, "expected a value, not " + value.shown());
+      }
+    }
+    return new Assignment(name, sign, tokens.subList(start, position));
+  }
+
+  /// Skips a pair of brackets with their contents, and returns whether there was one.
+  private boolean skip(String open, String close) {
+    int start = position;
+    for (int depth = 0; depth > 0 || (position == start && peek().is(open)); ) {
+      var token = take();
+      if (token.isKeyword() || token.kind() == Kind.END) {
+        throw error(token, "expected " + close + ", not " + token.shown());
+      }
+      depth += token.is(open) ? 1 : token.is(close) ? -1 : 0;
+    }
+    return position > start;
+  }
+
+  private ConfigToken peek() {
+    return tokens.get(position);
+  }
+
+  private ConfigToken take() {
+    var token = peek();
+    position += token.kind() == Kind.END ? 0 : 1;
+    return token;
+  }
+
+  UserError missingSign(ConfigToken name, ConfigToken found) {
+    return error(
+        found,
+        "expected = after " + name.shown() + ", not " + found.shown() + Keywords.hint(name.text()));
+  }
+
+  public UserError error(ConfigToken at, String message) {
+    return new UserError(place(at.line()) + ": " + message);
+  }
+}

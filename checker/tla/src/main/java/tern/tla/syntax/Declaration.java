@@ -1,0 +1,37 @@
+package tern.tla.syntax;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/// A constant, a variable or an operator of a TLA+ module.
+///
+/// @param parameters whether the operator has parameters
+/// @param body the defining expression, without comments and with whitespace collapsed, followed by
+///   the substitutions of each `INSTANCE` through which it is imported
+/// @param conjuncts the conjuncts of the body, apart from `WF_` and `SF_` formulas
+/// @param line the line of `file` on which the statement begins
+public record Declaration(
+    String name,
+    Kind kind,
+    boolean parameters,
+    String body,
+    List<String> conjuncts,
+    Path file,
+    int line) {
+  public enum Kind {
+    CONSTANT,
+    VARIABLE,
+    OPERATOR
+  }
+
+  /// Whether both declarations have the same text, wherever they are.
+  public boolean isLike(Declaration other) {
+    return kind == other.kind && parameters == other.parameters && body.equals(other.body);
+  }
+
+  /// Returns this operator as an instance with these substitutions imports it.
+  Declaration with(String substitutions) {
+    var whole = body + " WITH " + substitutions;
+    return new Declaration(name, kind, parameters, whole, List.of(whole), file, line);
+  }
+}

@@ -1,0 +1,186 @@
+package tern.tla.syntax;
+
+import static tern.tla.syntax.Trees.children;
+import static tern.tla.syntax.Trees.last;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tern.tla.UserError;
+import tern.tla.syntax.Declaration.Kind;
+import tla2sany.st.TreeNode;
+
+/// The declarations of a root module and of the modules that it extends or instantiates. Only the
+/// syntax is read: TLC checks the rest.
+public final class ParsedSpec {
+  private final List<Path> directories;
+  private final List<ParsedModule> modules = new ArrayList<>();
+  private final List<Declaration> declarations = new ArrayList<>();
+  private final Map<String, Map<String, Declaration>> exports = new HashMap<>();
+  private final Map<String, Declaration> visible;
+
+  /// Reads the module in `root`. Other modules come from its directory, or else from the first
+  /// directory of `library` that has them. Any other module, such as a standard one, is empty.
+  public ParsedSpec(Path root, List<Path> library) {
+    directories = Stream.concat(Stream.of(root.resolveSibling("")), library.stream()).toList();
+    visible = read(root, new HashMap<>());
+  }
+
+  /// Returns this spec, or throws a [UserError] if a module has a syntax error.
+  public ParsedSpec requireValid() {
+    for (var module : modules) {
+      if (module.error() != null) {
+        throw new UserError(module.error());
+      }
+    }
+    return this;
+  }
+
+  /// Returns the declaration that a name denotes in the root module.
+  public Optional<Declaration> find(String name) {
+    return Optional.ofNullable(visible.get(name));
+  }
+
+  /// Returns the declarations of one kind that the root module has or imports.
+  public List<Declaration> visible(Kind kind) {
+    return visible.values().stream().filter(it -> it.kind() == kind).toList();
+  }
+
+  /// Returns the declarations of a name in every module, even those that the root cannot see.
+  public List<Declaration> declarations(String name) {
+    return declarations.stream().filter(it -> it.name().equals(name)).toList();
+  }
+
+  /// Returns the text of each module.
+  public List<String> texts() {
+    return modules.stream().map(ParsedModule::text).toList();
+  }
+
+  /// Returns the tokens of all modules. A string has its quotes.
+  public Set<String> tokens() {
+    return texts().stream()
+        .flatMap(text -> ParsedModule.tokens(text).stream())
+        .collect(Collectors.toSet());
+  }
+
+  /// Returns the operators whose names occur nowhere but in their definitions and in theorems.
+  public List<String> unused() {
+    var counts =
+        modules.stream()
+            .map(ParsedModule::tree)
+            .filter(Objects::nonNull)
+            .flatMap(ParsedSpec::statements)
+            .filter(it -> !it.getImage().equals("N_Theorem"))
+            .flatMap(Trees::tokens)
+            .collect(Collectors.toMap(TreeNode::getImage, token -> 1, Integer::sum));
+    return visible.keySet().stream().filter(name -> counts.getOrDefault(name, 0) == 1).toList();
+  }
+
+  private static Stream<TreeNode> statements(TreeNode module) {
+    return children(module, "N_Body").stream().flatMap(body -> Stream.of(body.heirs()));
+  }
+
+  /// Returns the declarations that other modules can import from a module, by name.
+  private Map<String, Declaration> exports(TreeNode name) {
+    var exported = new LinkedHashMap<String, Declaration>();
+    var known = exports.putIfAbsent(name.getImage(), exported);
+    if (known != null) {
+      return known;
+    }
+    directories.stream()
+        .map(directory -> directory.resolve(name.getImage() + ".tla"))
+        .filter(Files::isRegularFile)
+        .findFirst()
+        .ifPresent(file -> read(file, exported));
+    return exported;
+  }
+
+  private Map<String, Declaration> read(Path file, Map<String, Declaration> exported) {
+    var module = ParsedModule.read(file);
+    modules.add(module);
+    return module.tree() == null ? Map.of() : scope(file, module.tree(), exported);
+  }
+
+  /// Returns the declarations that are visible in a module, and adds those that are not `LOCAL` to
+  /// `exported`.
+  private Map<String, Declaration> scope(
+      Path file, TreeNode module, Map<String, Declaration> exported) {
+    var extended = children(module, "N_Extends").getFirst().heirs();
+    for (int i = 1; i < extended.length; i += 2) {
+      exported.putAll(exports(extended[i]));
+    }
+    var scope = new LinkedHashMap<>(exported);
+    for (var statement : statements(module).toList()) {
+      boolean local =
+          Trees.tokens(statement).limit(1).anyMatch(it -> Trees.text(it).equals("LOCAL"));
+      for (var declaration : declared(file, statement)) {
+        declarations.add(declaration);
+        scope.put(declaration.name(), declaration);
+        if (!local) {
+          exported.put(declaration.name(), declaration);
+        }
+      }
+    }
+    return scope;
+  }
+
+  private List<Declaration> declared(Path file, TreeNode statement) {
+    int line = statement.getLocation().beginLine();
+    var parts =
+        Stream.of(statement.heirs()).filter(it -> !it.getImage().matches("LOCAL|,")).toList();
+    return switch (statement.getImage()) {
+      case "N_ParamDeclaration", "N_VariableDeclaration" -> {
+        var kind =
+            statement.getImage().equals("N_ParamDeclaration") ? Kind.CONSTANT : Kind.VARIABLE;
+        yield parts.stream()
+            .skip(1)
+            .map(it -> new Declaration(name(it), kind, false, "", List.of(), file, line))
+            .toList();
+      }
+      case "N_OperatorDefinition", "N_FunctionDefinition" -> {
+        var left = parts.getFirst();
+        var body = left.heirs().length == 0 ? statement : parts.getLast(); // f[x \in S] == ...
+        boolean parameters = left.heirs().length > 1;
+        var conjuncts = Trees.conjuncts(body).map(Trees::text).toList();
+        yield List.of(
+            new Declaration(
+                name(left), Kind.OPERATOR, parameters, Trees.text(body), conjuncts, file, line));
+      }
+      case "N_Instance" -> instance(last(statement));
+      case "N_ModuleDefinition" -> {
+        var unused = instance(last(statement)); // reads the module, whose names need a prefix
+        yield List.of();
+      }
+      case "N_Module" -> {
+        var exported = new LinkedHashMap<String, Declaration>();
+        exports.put(parts.getFirst().heirs()[1].getImage(), exported);
+        var unused = scope(file, statement, exported);
+        yield List.of();
+      }
+      default -> List.of();
+    };
+  }
+
+  /// Returns the name in `Name`, `Name(x)` or `Name(_)`, or the whole text of `a + b`.
+  private static String name(TreeNode node) {
+    return Trees.text(
+        node.getImage().startsWith("N_Ident") && node.heirs().length > 0 ? node.heirs()[0] : node);
+  }
+
+  private List<Declaration> instance(TreeNode instance) {
+    var substitutions = children(instance, "N_Substitution").stream().map(Trees::text).toList();
+    return exports(instance.heirs()[1]).values().stream()
+        .filter(it -> it.kind() == Kind.OPERATOR)
+        .map(it -> substitutions.isEmpty() ? it : it.with(String.join(", ", substitutions)))
+        .toList();
+  }
+}

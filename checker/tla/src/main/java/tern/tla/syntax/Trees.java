@@ -1,0 +1,58 @@
+package tern.tla.syntax;
+
+import java.util.List;
+import java.util.stream.Stream;
+import tern.checker.value.Value;
+import tla2sany.st.SyntaxTreeConstants;
+import tla2sany.st.TreeNode;
+
+/// Queries on SANY's syntax trees.
+final class Trees {
+  private Trees() {}
+
+  /// Returns the children of one kind, such as `N_Body`.
+  static List<TreeNode> children(TreeNode node, String kind) {
+    return Stream.of(node.heirs()).filter(it -> it.getImage().equals(kind)).toList();
+  }
+
+  static TreeNode last(TreeNode node) {
+    return List.of(node.heirs()).getLast();
+  }
+
+  /// Returns the tokens, without the empty nodes for optional parts.
+  static Stream<TreeNode> tokens(TreeNode node) {
+    return node.heirs().length == 0
+        ? Stream.of(node).filter(it -> !it.getImage().matches("N_(IdPrefix|Extends|Body)"))
+        : Stream.of(node.heirs()).flatMap(Trees::tokens);
+  }
+
+  /// Returns the source text, with one space in place of any comments and whitespace.
+  static String text(TreeNode node) {
+    var text = new StringBuilder();
+    var end = node.getLocation();
+    for (var token : tokens(node).toList()) {
+      var at = token.getLocation();
+      boolean adjacent = at.beginLine() == end.endLine() && at.beginColumn() == end.endColumn() + 1;
+      var image = token.getImage();
+      text.append(adjacent || text.isEmpty() ? "" : " ")
+          .append( // the parser has decoded a string's escapes
+              token.isKind(SyntaxTreeConstants.N_String)
+                  ? Value.of(image.substring(1, image.length() - 1))
+                  : image);
+      end = at;
+    }
+    return text.toString();
+  }
+
+  /// Returns the conjuncts of an expression, apart from `WF_` and `SF_` formulas.
+  static Stream<TreeNode> conjuncts(TreeNode node) {
+    var parts = node.heirs();
+    return switch (node.getImage()) {
+      case "N_ConjList" -> Stream.of(parts).map(Trees::last).flatMap(Trees::conjuncts);
+      case "N_FairnessExpr" -> Stream.empty();
+      case String kind when kind.equals("N_InfixExpr") && text(parts[1]).equals("/\\") ->
+          Stream.of(parts[0], parts[2]).flatMap(Trees::conjuncts);
+      default -> Stream.of(node);
+    };
+  }
+}
