@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
+import tern.checker.engine.EarlyStop;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Guard;
@@ -46,18 +47,19 @@ public final class Check<S, E> {
   private int threads = Runtime.getRuntime().availableProcessors();
   private Limits limits =
       new Limits(10_000_000, Duration.ofMinutes(10), Runtime.getRuntime().maxMemory());
+  private EarlyStop earlyStop = EarlyStop.NEVER;
   private Paper paper = Paper.PLAIN;
 
   /// A protocol with the questions to evaluate on it. This record hides the types of nodes and
   /// messages, so that `Check` needs no type parameters for them.
   private record Explored<S, N, M, E>(
       NodeSystem<S, N, M, E> system, List<Question<S, N>> questions) {
-    StateGraph<S, E> explore(Check<S, E> check) {
+    StateGraph<S, E> explore(Check<S, E> check, EarlyStop stop) {
       var bounded = Guard.within(system, check.bounds);
       Purity.requireStartWithinBound(bounded);
       return check.symmetric
-          ? check.explore(Guard.of(check.reduced()), List.of())
-          : check.explore(bounded, questions);
+          ? check.explore(Guard.of(check.reduced()), List.of(), stop)
+          : check.explore(bounded, questions, stop);
     }
 
     Explored<S, N, M, E> withoutQuestions() {
@@ -257,6 +259,20 @@ public final class Check<S, E> {
     return within(new Limits(limits.states(), time, limits.heap()));
   }
 
+  /// Sets the depth at which the search gives up (default: none). As in the result, the depth
+  /// counts states, so the search checks those within `depth - 1` steps of an initial state.
+  public Check<S, E> maxDepth(int depth) {
+    earlyStop = new EarlyStop(depth, earlyStop.afterViolation());
+    return this;
+  }
+
+  /// Stops the search at the first violation. The other properties may then be
+  /// [undecided][Result#undecided].
+  public Check<S, E> untilFirst() {
+    earlyStop = new EarlyStop(earlyStop.depth(), 0);
+    return this;
+  }
+
   /// Sets the number of threads of the search (default: the number of processors).
   public Check<S, E> threads(int threads) {
     if (threads < 1) {
@@ -288,20 +304,30 @@ public final class Check<S, E> {
   ///   property changes a state
   /// @throws tern.checker.engine.ExplorationException if [NodeSystem#state] throws
   public Result<S, E> run() {
-    return requireEnded(evaluate(protocol.explore(this)));
+    return run(earlyStop);
   }
 
-  private <N> StateGraph<S, E> explore(NodeSystem<S, N, ?, E> system, List<Question<S, N>> more) {
+  private Result<S, E> run(EarlyStop stop) {
+    return requireEnded(evaluate(protocol.explore(this, stop)));
+  }
+
+  private <N> StateGraph<S, E> explore(
+      NodeSystem<S, N, ?, E> system, List<Question<S, N>> more, EarlyStop stop) {
     var all = new ArrayList<>(Check.<S, N>questions(properties));
     all.addAll(more);
-    return new Explorer(threads).catching().explore(system, all, limits, ExploreProgress.NONE);
+    return new Explorer(threads)
+        .catching()
+        .stopping(stop)
+        .explore(system, all, limits, ExploreProgress.NONE);
   }
 
   /// Explores the protocol, and returns the result if every property holds. Intended for tests.
+  /// After a violation, the search stops as soon as it has checked 100,000 states in all.
   ///
   /// @throws AssertionError with a diagram of each violation, or if there is no property to check
   public Result<S, E> requireHolds() {
-    return run().requireHolds();
+    int states = Math.min(earlyStop.afterViolation(), EarlyStop.SMALL_SEARCH);
+    return run(new EarlyStop(earlyStop.depth(), states)).requireHolds();
   }
 
   /// Returns `result`, or throws an [UnboundedException] if its search has reached a limit without
@@ -309,7 +335,7 @@ public final class Check<S, E> {
   @Internal
   public Result<S, E> requireEnded(Result<S, E> result) {
     if (!result.graph().complete() && result.violations().isEmpty()) {
-      throw new UnboundedException(result.graph().extent().expanded(), limits);
+      throw new UnboundedException(result.graph(), limits);
     }
     return result;
   }

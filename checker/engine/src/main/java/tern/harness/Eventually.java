@@ -12,6 +12,7 @@ import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.StateGraph.Caught;
 import tern.checker.engine.Thrown;
+import tern.checker.engine.liveness.Answer;
 import tern.checker.engine.liveness.Demands;
 import tern.checker.engine.liveness.Demands.Response;
 import tern.checker.engine.liveness.Ends;
@@ -39,23 +40,42 @@ final class Eventually<S, E> {
   }
 
   private List<Ends<S, E>> check() {
-    var names = wanted.stream().map(Property::name).toList();
+    var results = search(wanted);
+    warnings.addAll(fair.warnings());
+    var passed = new ArrayList<Property<S>>();
+    for (int i = 0; i < wanted.size(); i++) {
+      var it = wanted.get(i);
+      var lasso = results.get(i).lasso();
+      if (lasso.isPresent()) {
+        fair.unfairStep(it.name(), lasso.get(), graph).ifPresent(warnings::add);
+      } else if (it.kind() == Kind.LEADS_TO && isNeverTrue(premise(it)) && !throwing.contains(it)) {
+        warnings.add("the premise of " + it.name() + " is true in none of the states found");
+      } else if (graph.outside() > 0 && !throwing.contains(it)) {
+        passed.add(new Property<>(it.name(), it.kind(), state -> false, it.premise()));
+      }
+    }
+    // A property that still holds with an impossible goal has no behaviour to judge.
+    for (var it : passed.isEmpty() ? List.<Ends<S, E>>of() : search(passed)) {
+      if (it.answer() == Answer.HOLDS) {
+        warnings.add(
+            it.property()
+                + " cannot fail: every fair behaviour that it applies to leaves the bound");
+      }
+    }
+    return results;
+  }
+
+  private List<Ends<S, E>> search(List<Property<S>> properties) {
+    var names = properties.stream().map(Property::name).toList();
     var responses = new ArrayList<Response<S>>();
-    for (var it : wanted) {
+    for (var it : properties) {
       if (it.kind() != Kind.EVENTUALLY) {
         responses.add(
             new Response<>(task(it), premise(it), it.kind() == Kind.INEVITABLY, goal(it)));
       }
     }
-    var demands = new Demands<S, E>(names, this::tasks, responses, fair);
-    var results = Liveness.check(graph, demands, visited -> true).orElseThrow().ends();
-    warnings.addAll(fair.warnings());
-    for (var it : wanted) {
-      if (it.kind() == Kind.LEADS_TO && isNeverTrue(premise(it)) && !throwing.contains(it)) {
-        warnings.add("the premise of " + it.name() + " is true in none of the states found");
-      }
-    }
-    return results;
+    var demands = new Demands<S, E>(names, state -> tasks(properties, state), responses, fair);
+    return Liveness.check(graph, demands, visited -> true).orElseThrow().ends();
   }
 
   private boolean isNeverTrue(Predicate<S> test) {
@@ -66,9 +86,9 @@ final class Eventually<S, E> {
     return new Task(property.name(), property.name());
   }
 
-  private List<Task> tasks(S state) {
+  private List<Task> tasks(List<Property<S>> properties, S state) {
     var tasks = new ArrayList<Task>();
-    for (var property : wanted) {
+    for (var property : properties) {
       if (!goal(property).test(state)) {
         tasks.add(task(property));
       }
@@ -102,7 +122,8 @@ final class Eventually<S, E> {
     return ends.isEmpty() ? "" : fair.toString();
   }
 
-  /// Returns a sentence for each fairness declaration and each premise that has had no effect.
+  /// Returns a sentence for each declaration, premise or property that has had no effect, and for
+  /// each counterexample that may be due to missing fairness.
   List<String> warnings() {
     return warnings;
   }

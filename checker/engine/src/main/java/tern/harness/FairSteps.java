@@ -6,21 +6,26 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.StateGraph;
+import tern.checker.engine.Step;
 import tern.checker.engine.Thrown;
 import tern.checker.engine.liveness.Demands;
 import tern.checker.engine.liveness.Demands.Condition;
+import tern.checker.engine.liveness.Lasso;
 
 /// Applies [Fairness] declarations to the steps of one liveness check, and notices the declarations
 /// that match none.
 final class FairSteps<E> implements Demands.Conditions<E> {
   private final boolean isStateMachine;
   private final NodeSystem<?, ?, ?, E> system;
+  private final Fairness<?> byDefault;
   private final List<Fairness<?>> declared;
   private final Set<Fairness<?>> unmatched;
   private final Set<String> actions = new TreeSet<>();
@@ -28,7 +33,7 @@ final class FairSteps<E> implements Demands.Conditions<E> {
   FairSteps(NodeSystem<?, ?, ?, E> protocol, List<Fairness<?>> fairness) {
     this.isStateMachine = protocol instanceof StateMachine;
     this.system = Guard.of(protocol);
-    var byDefault = defaultOf(protocol);
+    this.byDefault = defaultOf(protocol);
     this.declared =
         fairness.stream()
             .filter(it -> !it.equals(Fairness.none()))
@@ -87,6 +92,40 @@ final class FairSteps<E> implements Demands.Conditions<E> {
     return unmatched.stream()
         .map(it -> "the " + it + " matches no step that changes the state" + known)
         .toList();
+  }
+
+  /// Returns a sentence about a step that is enabled where a counterexample ends or repeats, but
+  /// that it never takes because no fairness requires that. Faults are never suggested.
+  <S> Optional<String> unfairStep(String property, Lasso<S, E> lasso, StateGraph<S, E> graph) {
+    var repeated = lasso.cycle().stream().map(Step::event).toList();
+    var unfair = new ArrayList<E>();
+    var cursor = graph.cursor();
+    int state = graph.endOf(lasso.stem());
+    for (int i = 0; i < Math.max(1, repeated.size()) && unfair.isEmpty(); i++) {
+      int from = state;
+      cursor.go(from);
+      cursor.forEachStep((id, owed, next) -> {
+        var event = cursor.event(id);
+        if (next != from
+            && !repeated.contains(event)
+            && !Pitfalls.isFault(event)
+            && of(event, cursor.node(), owed, cursor::state).stream()
+                .noneMatch(Condition::enables)) {
+          unfair.add(event);
+        }
+      });
+      state = repeated.isEmpty() ? from : graph.after(from, lasso.cycle().get(i));
+    }
+    return unfair.stream()
+        .findFirst()
+        .map(it ->
+            "in the counterexample to %s, \"%s\" is enabled but not fair; if it must happen, declare Fairness.%s(\"%s\").each()%s"
+                .formatted(
+                    property,
+                    Names.text(it),
+                    repeated.isEmpty() ? "weak" : "strong",
+                    system.action(it),
+                    declared.equals(List.of(byDefault)) ? " and Fairness.byDefault()" : ""));
   }
 
   /// Returns the whole assumption in words.

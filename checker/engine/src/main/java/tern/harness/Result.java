@@ -14,11 +14,11 @@ import tern.checker.engine.Text;
 /// @param violations the fatal failures, the exceptions, then the violated properties in their
 ///   order
 /// @param undecided the names of the properties that are neither violated nor known to hold,
-///   because a limit was reached, a node failed, or a step or the property itself threw
+///   because the search stopped early, a node failed, or a step or the property itself threw
 /// @param fairness the assumption under which the liveness properties were checked; empty if none
 ///   was checked
 /// @param warnings a sentence for each likely mistake that leaves the verdicts valid, such as a
-///   [Fairness] that matches no step
+///   check that cannot fail, or a [Fairness] that matches no step
 /// @param symmetrySample the number of states on whose steps the symmetry was tested; 0 without
 ///   [symmetry reduction][Check#symmetry()]
 public record Result<S, E>(
@@ -80,7 +80,7 @@ public record Result<S, E>(
       graph.caught().forEach(it -> error.addSuppressed(it.thrown().exception()));
       throw error;
     }
-    warnings.forEach(it -> System.err.println("tern: warning: " + Plain.of(it)));
+    warnings.forEach(it -> System.err.println("Warning: " + Plain.of(it) + "."));
     return this;
   }
 
@@ -98,11 +98,7 @@ public record Result<S, E>(
             : Text.format(
                 "The bound cut the search at %,d further state%s, checked but not explored.\n",
                 cuts, cuts == 1 ? "" : "s"))
-        + (symmetrySample == 0
-            ? ""
-            : Text.format(
-                "States are counted up to symmetry, which was tested on a sample of %,d, not proved.\n",
-                symmetrySample))
+        + (symmetrySample == 0 ? "" : "States are counted up to symmetry.\n")
         + Text.format(
             "%,d state%s, %,d step%s, depth %d%s: %s",
             states,

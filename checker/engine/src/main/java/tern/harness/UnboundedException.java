@@ -1,6 +1,8 @@
 package tern.harness;
 
 import tern.checker.engine.Limits;
+import tern.checker.engine.StateGraph;
+import tern.checker.engine.Stop;
 import tern.checker.engine.Text;
 
 /// Thrown when a [Check] reaches a limit before it has explored all states or found a violation.
@@ -8,10 +10,14 @@ import tern.checker.engine.Text;
 public final class UnboundedException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  UnboundedException(long states, Limits limits) {
+  UnboundedException(StateGraph<?, ?> graph, Limits limits) {
     super(
-        Text.format(
-            "the search is incomplete after expanding %,d states (limits: %,d states, %d s and the heap); bound values that keep growing, such as counters and lists, or raise the limits",
-            states, limits.states(), limits.time().toSeconds()));
+        graph.stopped().filter(Stop.DEPTH::equals).isPresent()
+            ? Text.format(
+                "the search found no violation up to depth %,d, but is incomplete; raise or remove the limit on depth",
+                graph.depth())
+            : Text.format(
+                "the search is incomplete after expanding %,d states (limits: %,d states, %d s and the heap); bound values that keep growing, such as counters and lists, or raise the limits",
+                graph.extent().expanded(), limits.states(), limits.time().toSeconds()));
   }
 }

@@ -30,6 +30,7 @@ final class Verdicts<S, E> {
   private final Paper paper;
   private final List<Violation<S, E>> violations = new ArrayList<>();
   private final List<String> undecided = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
 
   /// For each counterexample, a function that saves it with the truth of the given properties.
   private final List<Function<List<Property<S>>, String>> traces = new ArrayList<>();
@@ -65,6 +66,7 @@ final class Verdicts<S, E> {
   private Result<S, E> result(List<Property<S>> properties, FairSteps<E> fair) {
     int symmetrySample = reduced == null ? 0 : reduced.test(graph);
     var eventually = new Eventually<>(properties, fair, graph);
+    warnings.addAll(eventually.warnings());
     graph.failures().forEach((name, state) -> violated(name, name, graph.path(state)));
     graph.caught().forEach(this::addException);
     eventually.caught().forEach(this::addException);
@@ -80,6 +82,14 @@ final class Verdicts<S, E> {
     while (question < graph.questions().size()) {
       addQuestion(question++);
     }
+    if (symmetrySample > 0 && graph.complete() && violations.size() < checked) {
+      warnings.add(
+          Text.format(
+              "the symmetry was tested on a sample of %,d states, not proved; also check a small instance without it",
+              symmetrySample));
+    }
+    warnings.addAll(Pitfalls.ofDeclarations(system));
+    warnings.addAll(Pitfalls.hiddenDeadlock(system, properties, graph));
     Supplier<String> save =
         () -> traces.stream().map(it -> it.apply(properties)).collect(joining());
     return new Result<>(
@@ -88,7 +98,7 @@ final class Verdicts<S, E> {
         new Traced<>(violations, save),
         undecided,
         eventually.fairness(),
-        eventually.warnings(),
+        warnings,
         symmetrySample);
   }
 
@@ -131,6 +141,7 @@ final class Verdicts<S, E> {
   private void addQuestion(int question) {
     var verdict = graph.verdicts().get(question);
     var name = verdict.name();
+    warnings.addAll(Pitfalls.ofQuestion(graph.questions().get(question)));
     if (verdict.witness().isEmpty() && !isExhaustive(name)) {
       undecided.add(name);
     } else if (!verdict.holds() && verdict.kind() == Question.Kind.REACH) {

@@ -49,6 +49,7 @@ class BoundAndDeadlockTest {
   void aCutIsNoDeadlockAndNoLivenessViolation() {
     assertEquals(
         """
+        Warning: Nine cannot fail: every fair behaviour that it applies to leaves the bound.
         Liveness assumes weak fairness of each action as a whole, not of each of its parameter values.
         The bound cut the search at 1 further state, checked but not explored.
         4 states, 4 steps, depth 5: all 2 properties hold within the bound\

@@ -86,6 +86,7 @@ class FairnessTest {
              ∞ no fair step is enabled, so the trace can end here.
         ✗ Lit does not hold: at the end it stays false forever
 
+        Warning: in the counterexample to Lit, "Reset" is enabled but not fair; if it must happen, declare Fairness.weak("Reset").each().
         Liveness assumes weak fairness of Trip as a whole, and no other fairness.
         2 states, 2 steps, depth 2: 1 violated\
         """,

@@ -56,8 +56,9 @@ final class BudgetTable {
   private Payments firstPayments(int number) {
     var budget = value(number);
     if (budget.size() > MAX_KINDS) {
-      throw new IllegalArgumentException(
-          "purse() must not return more than " + MAX_KINDS + " budgets");
+      throw new InvalidProtocolException(
+          "the protocol has %s budgets, but a search allows %s".formatted(budget.size(), MAX_KINDS),
+          "let several steps share one");
     }
     long affordable = need(Move.FREE);
     var after = new int[budget.size()];

@@ -20,6 +20,8 @@ final class Exploration<S, N, M, E> {
   private final int threads;
   private final boolean untilTrue;
   private final LimitMonitor limitMonitor;
+  private final EarlyStop earlyStop;
+  private final ViolationWatch violations;
   private final @Nullable Checkpoints<N, M, E> checkpoints;
 
   private final ReentrantLock lock = new ReentrantLock();
@@ -40,6 +42,7 @@ final class Exploration<S, N, M, E> {
       PropertyEvaluator<S, N> evaluator,
       StateGraph<S, E> graph,
       Limits limits,
+      EarlyStop earlyStop,
       ExploreProgress progress,
       int threads,
       boolean untilTrue,
@@ -48,6 +51,8 @@ final class Exploration<S, N, M, E> {
     this.evaluator = evaluator;
     this.graph = graph;
     this.limitMonitor = new LimitMonitor(limits, cache.tree);
+    this.earlyStop = earlyStop;
+    this.violations = new ViolationWatch(graph.questions());
     this.progress = progress;
     this.threads = threads;
     this.untilTrue = untilTrue;
@@ -58,8 +63,10 @@ final class Exploration<S, N, M, E> {
   }
 
   void run() {
-    if (limitMonitor.isTooMany(graph.size())) {
-      graph.stop(Stop.STATES);
+    violations.scan(graph.totals().tally, graph.failures(), List.of()); // from a checkpoint
+    var early = reasonToStop();
+    if (early != null) {
+      graph.stop(early);
       return;
     }
     var workers = new ArrayList<Thread>();
@@ -165,15 +172,17 @@ final class Exploration<S, N, M, E> {
   /// Adds the results of an expanded chunk to the state graph. Returns true if the exploration must
   /// stop, because it has reached a limit or found the state that it searches for.
   private boolean add(Chunk chunk) {
+    violations.scan(chunk.tally, chunk.failures, chunk.caught.values());
     for (int state = 0; state < chunk.states(); state++) {
       graph.addSteps(chunk, state);
-      if (limitMonitor.isTooMany(graph.size())) {
-        graph.addCounts(state + 1 == chunk.states() ? chunk : expandPrefix(chunk, state + 1));
-        graph.stop(Stop.STATES);
+      var reason = reasonToStop();
+      if (reason != null) {
+        addCounts(state + 1 == chunk.states() ? chunk : expandPrefix(chunk, state + 1));
+        graph.stop(reason);
         return true;
       }
     }
-    graph.addCounts(chunk);
+    addCounts(chunk);
     progress.at(graph.size(), graph.size() - graph.expanded(), graph.transitions(), graph.depth());
     limitMonitor.check().ifPresent(graph::stop);
     if (checkpoints != null) {
@@ -182,8 +191,25 @@ final class Exploration<S, N, M, E> {
     return chunk.found != Chunk.NONE || graph.stopped().isPresent();
   }
 
+  private void addCounts(Chunk chunk) {
+    graph.addCounts(chunk);
+    violations.report(graph.expanded(), name -> progress.found(name, graph));
+  }
+
+  /// Returns the reason to stop after the states expanded so far, or null. Unlike the limits on
+  /// time and memory, these reasons give the same graph in every run.
+  private @Nullable Stop reasonToStop() {
+    if (graph.expanded() >= earlyStop.afterViolation() && violations.anyBelow(graph.expanded())) {
+      return Stop.VIOLATION;
+    }
+    if (limitMonitor.isTooMany(graph.size())) {
+      return Stop.STATES;
+    }
+    return graph.completeDepth() >= earlyStop.depth() ? Stop.DEPTH : null;
+  }
+
   /// Expands the beginning of a chunk again, and returns it as a shorter chunk. This gives exact
-  /// counts when the state limit is reached in the middle of a chunk.
+  /// counts when the search stops in the middle of a chunk.
   ///
   /// @param states the number of states to expand
   private Chunk expandPrefix(Chunk chunk, int states) {

@@ -14,4 +14,9 @@ public interface ExploreProgress {
   /// @param transitions the number of transitions found
   /// @param depth the breadth-first level being expanded, where the initial state is level 1
   void at(int states, int waiting, long transitions, int depth);
+
+  /// Reports a violated question, a fatal failure or an exception as soon as the search finds it.
+  /// The graph does not grow during this call.
+  @Internal
+  default void found(String violation, StateGraph<?, ?> graph) {}
 }

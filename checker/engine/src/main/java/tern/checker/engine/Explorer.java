@@ -8,22 +8,30 @@ import org.jspecify.annotations.Nullable;
 public final class Explorer {
   private final int threads;
   private final boolean catching;
+  private final EarlyStop earlyStop;
 
   /// Creates an explorer that uses `threads` worker threads, which must be at least 1.
   public Explorer(int threads) {
-    this(threads, false);
+    this(threads, false, EarlyStop.NEVER);
   }
 
-  private Explorer(int threads, boolean catching) {
+  private Explorer(int threads, boolean catching, EarlyStop earlyStop) {
     this.threads = threads;
     this.catching = catching;
+    this.earlyStop = earlyStop;
   }
 
   /// Returns an explorer that records the exceptions of a user's steps and properties in
   /// [StateGraph#caught], and goes on. A call that throws contributes no steps to the graph.
   @Internal
   public Explorer catching() {
-    return new Explorer(threads, true);
+    return new Explorer(threads, true, earlyStop);
+  }
+
+  /// Returns an explorer that also stops under the given conditions.
+  @Internal
+  public Explorer stopping(EarlyStop conditions) {
+    return new Explorer(threads, catching, conditions);
   }
 
   /// Explores the states of `system` until all have been visited or a limit is reached. Evaluates
@@ -92,7 +100,8 @@ public final class Explorer {
       if (checkpoints != null) {
         checkpoints.begin(graph, cache);
       }
-      new Exploration<>(cache, evaluator, graph, limits, progress, threads, untilTrue, checkpoints)
+      new Exploration<>(
+              cache, evaluator, graph, limits, earlyStop, progress, threads, untilTrue, checkpoints)
           .run();
       done = true;
     } finally {

@@ -319,6 +319,33 @@ public final class StateGraph<S, E> {
     return new Path<>(state(at), steps);
   }
 
+  /// Returns the number of the last state of a path through expanded states.
+  @Internal
+  public int endOf(Path<S, E> path) {
+    int at = 0;
+    while (at + 1 < starts() && !state(at).equals(path.initial())) {
+      at++;
+    }
+    for (var step : path.steps()) {
+      at = after(at, step);
+    }
+    return at;
+  }
+
+  /// Returns the number of the state that a step leads to from the expanded state `from`.
+  @Internal
+  public int after(int from, Step<S, E> step) {
+    var matches = new ArrayList<Integer>();
+    forEachStep(
+        from,
+        (event, next) -> {
+          if (event.equals(step.event()) && state(next).equals(step.next())) {
+            matches.add(next);
+          }
+        });
+    return matches.isEmpty() ? from : matches.getFirst();
+  }
+
   /// Returns the event that first led to a state.
   private E arrival(int number) {
     return arrivals.get(number) > 0

@@ -1,6 +1,6 @@
 package tern.checker.engine;
 
-/// The limit that stopped an exploration before it was complete; see [Limits].
+/// The reason why an exploration stopped before it was complete; see [Limits].
 public enum Stop {
   /// The search found more states than [Limits#states] or [Limits#MAX_STATES] allows.
   STATES,
@@ -9,5 +9,11 @@ public enum Stop {
   TIME,
 
   /// The search reached [Limits#heap], or nearly filled the JVM's heap.
-  MEMORY
+  MEMORY,
+
+  /// The search checked all states up to the requested depth.
+  DEPTH,
+
+  /// The search found a violation, and was asked to stop there.
+  VIOLATION
 }

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Counts states by their combination of question results, and records the first state that has
@@ -44,6 +45,20 @@ final class Tally {
     group.count += count;
     group.first = Math.min(group.first, first);
     latest = group;
+  }
+
+  /// Returns those of the given questions that are false in some state, each with the first such
+  /// state.
+  Map<Integer, Integer> firstFalse(BitSet questions) {
+    var first = new TreeMap<Integer, Integer>();
+    for (var group : groups.values()) {
+      if (group.falses.intersects(questions)) {
+        group.falses.stream()
+            .filter(questions::get)
+            .forEach(question -> first.merge(question, group.first, Math::min));
+      }
+    }
+    return first;
   }
 
   /// Writes the counts to a checkpoint. A combination is saved as the questions that are true.

@@ -1,0 +1,20 @@
+package tern.checker.engine;
+
+/// The conditions under which a search stops before it reaches its [Limits].
+///
+/// @param depth the number of breadth-first levels to check; the initial states are level 1
+/// @param afterViolation the number of states to check before a violation stops the search
+@Internal
+public record EarlyStop(int depth, int afterViolation) {
+  /// No condition.
+  public static final EarlyStop NEVER = new EarlyStop(Integer.MAX_VALUE, Integer.MAX_VALUE);
+
+  /// The number of states up to which a search is short enough to wait for its end.
+  public static final int SMALL_SEARCH = 100_000;
+
+  public EarlyStop {
+    if (depth < 1) {
+      throw new IllegalArgumentException("the depth must be at least 1: " + depth);
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package tern.checker.engine;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import tern.checker.engine.StateGraph.Caught;
+
+/// Notices each violation of a running exploration, in the order of the states that first show it.
+final class ViolationWatch {
+  private final List<? extends Question<?, ?>> questions;
+
+  /// The questions that a single state can violate, and that none has violated so far.
+  private final BitSet open = new BitSet();
+
+  private final Set<String> seen = new HashSet<>();
+  private final TreeMap<Integer, List<String>> unreported = new TreeMap<>();
+  private int first = Integer.MAX_VALUE;
+
+  ViolationWatch(List<? extends Question<?, ?>> questions) {
+    this.questions = questions;
+    for (int i = 0; i < questions.size(); i++) {
+      open.set(i, questions.get(i).kind() != Question.Kind.REACH);
+    }
+  }
+
+  /// Looks for new violations in the results of further states.
+  void scan(Tally tally, Map<String, Integer> failures, Collection<Caught> caught) {
+    failures.forEach(this::add);
+    for (var it : caught) {
+      var thrown = it.thrown();
+      if (seen.add("at " + thrown.key())) {
+        add(seen.contains(thrown.name()) ? thrown.key() : thrown.name(), it.state());
+      }
+    }
+    tally
+        .firstFalse(open)
+        .forEach((question, state) -> {
+          open.clear(question);
+          add(questions.get(question).name(), state);
+        });
+  }
+
+  private void add(String name, int state) {
+    if (seen.add(name)) {
+      unreported.computeIfAbsent(state, key -> new ArrayList<>()).add(name);
+      first = Math.min(first, state);
+    }
+  }
+
+  /// Whether a state whose number is below `states` has a violation.
+  boolean anyBelow(int states) {
+    return first < states;
+  }
+
+  /// Passes on the names of the new violations in the states whose numbers are below `states`.
+  void report(int states, Consumer<String> listener) {
+    while (!unreported.isEmpty() && unreported.firstKey() < states) {
+      unreported.pollFirstEntry().getValue().forEach(listener);
+    }
+  }
+}

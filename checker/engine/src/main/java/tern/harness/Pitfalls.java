@@ -1,0 +1,113 @@
+package tern.harness;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import tern.checker.engine.Bounded;
+import tern.checker.engine.Guard;
+import tern.checker.engine.Link;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Question;
+import tern.checker.engine.StateGraph;
+
+/// Finds the ways in which a [Check] can pass without testing what its author meant. Each method
+/// returns the sentences for [Result#warnings].
+final class Pitfalls {
+  private Pitfalls() {}
+
+  /// Warns of a method that Tern does not call, because the class lacks its interface.
+  static List<String> ofDeclarations(NodeSystem<?, ?, ?, ?> system) {
+    return Stream.of(system.getClass().getMethods())
+        .filter(it -> it.getParameterCount() == 0 && it.getReturnType() == List.class)
+        .flatMap(it ->
+            Stream.of(Promises.class, Bounded.class, Assumes.class)
+                .filter(type -> !type.isInstance(system) && declares(type, it.getName()))
+                .limit(1)
+                .map(type ->
+                    "%s() is ignored, because %s does not implement %s"
+                        .formatted(it.getName(), Guard.name(system), type.getSimpleName())))
+        .sorted()
+        .toList();
+  }
+
+  private static boolean declares(Class<?> type, String method) {
+    return Stream.of(type.getDeclaredMethods()).anyMatch(it -> it.getName().equals(method));
+  }
+
+  /// Warns of a goal that counts as true in every state in which its test does not apply.
+  static List<String> ofQuestion(Question<?, ?> question) {
+    var scope = question.scope();
+    return question.kind() != Question.Kind.REACH
+            || scope instanceof Question.OfState
+            || scope instanceof Question.OfNode
+            || scope instanceof Question.OfNodes
+        ? List.of()
+        : List.of(
+            "%s counts as reached wherever %s does not apply its test; use OfState, OfNode or OfNodes"
+                .formatted(question.name(), scope.getClass().getSimpleName()));
+  }
+
+  /// Warns of the nearest state that is no deadlock only because it allows a fault, or a step that
+  /// changes nothing. In a [StateMachine], such a step is the usual way to mark a proper end.
+  static <S, E> List<String> hiddenDeadlock(
+      NodeSystem<S, ?, ?, E> system, List<Property<S>> properties, StateGraph<S, E> graph) {
+    var wanted = properties.stream().filter(it -> it.kind() == Property.Kind.NO_DEADLOCK).toList();
+    if (wanted.isEmpty() || !canHideDeadlock(system) || !holds(wanted.getFirst(), graph)) {
+      return List.of();
+    }
+    var property = wanted.getFirst();
+    var cursor = graph.cursor();
+    for (int number = 0; number < graph.size(); number++) {
+      int state = number;
+      var idle = new ArrayList<E>();
+      var progresses = new boolean[1];
+      cursor.go(state);
+      cursor.forEachStep((event, owed, next) -> {
+        if (next == state || isFault(cursor.event(event))) {
+          idle.add(cursor.event(event));
+        } else {
+          progresses[0] = true;
+        }
+      });
+      if (!progresses[0] && !idle.isEmpty() && !isFinal(property, cursor.state())) {
+        return List.of(
+            "%s holds only because a fault or a step without effect counts as a step: after %s, the system is stuck but for \"%s\""
+                .formatted(
+                    property.name(),
+                    Check.steps(graph.path(state).length()),
+                    Names.text(idle.getFirst())));
+      }
+    }
+    return List.of();
+  }
+
+  private static <S> boolean isFinal(Property<S> noDeadlock, S state) {
+    try {
+      return noDeadlock.test().test(state);
+    } catch (RuntimeException e) {
+      return false; // the test was written for states without steps
+    }
+  }
+
+  private static boolean canHideDeadlock(NodeSystem<?, ?, ?, ?> system) {
+    return !system.purse().isEmpty()
+        || system.links().stream().anyMatch(it -> it.kind() == Link.Kind.SET);
+  }
+
+  private static boolean holds(Property<?> property, StateGraph<?, ?> graph) {
+    return graph.complete()
+        && !graph.isExcerpt()
+        && graph.verdicts().stream()
+            .anyMatch(it -> it.name().equals(property.name()) && it.holds());
+  }
+
+  /// Whether an event is a crash, or a fault of the network.
+  static boolean isFault(Object event) {
+    return event instanceof Unreliable.OfProtocol<?> own
+        ? isFault(own.event())
+        : event instanceof ActorEvent.Crash
+            || event instanceof ActorEvent.Lose
+            || event instanceof ActorEvent.Duplicate
+            || event instanceof Unreliable.OfNetwork;
+  }
+}

@@ -1,0 +1,238 @@
+package tern.harness;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.Question;
+import tern.checker.engine.Step;
+
+class PitfallsTest {
+  /// An actor that tells the actor `counter` of its vote.
+  private record Voter() implements Actor<Boolean, String> {
+    @Override
+    public Boolean start(Context<String> me) {
+      me.send(me.address("counter"), "Yes");
+      return false;
+    }
+
+    @Override
+    public Boolean receive(Boolean state, Address from, String message, Context<String> me) {
+      return state;
+    }
+  }
+
+  /// An actor that notes whether it has received a message.
+  private record Counter() implements Actor<Boolean, String> {
+    @Override
+    public Boolean start(Context<String> me) {
+      return false;
+    }
+
+    @Override
+    public Boolean receive(Boolean state, Address from, String message, Context<String> me) {
+      return true;
+    }
+  }
+
+  /// An actor whose timer spends a budget, which makes it optional.
+  private record Retrier() implements Actor<Boolean, String> {
+    @Override
+    public Boolean start(Context<String> me) {
+      me.setTimer("retry");
+      return false;
+    }
+
+    @Override
+    public Boolean timeout(Boolean state, String timer, Context<String> me) {
+      me.spend("retries");
+      return true;
+    }
+
+    @Override
+    public Boolean receive(Boolean state, Address from, String message, Context<String> me) {
+      return state;
+    }
+  }
+
+  private record Undeclared() implements StateMachine<Integer, Object> {
+    @Override
+    public Integer initial() {
+      return 0;
+    }
+
+    @Override
+    public List<Step<Integer, Object>> steps(Integer state) {
+      return Machine.go(1);
+    }
+
+    public List<Fairness<?>> fairness() {
+      return List.of(Fairness.none());
+    }
+  }
+
+  private static Check<World<String>, ActorEvent> actors(Consumer<Actors<String>> define) {
+    ActorSystem<String> system = define::accept;
+    return Check.of(system);
+  }
+
+  private static Check<Integer, Object> countingUpToABound() {
+    return Check.of(new Machine<>(0, n -> Machine.go(n + 1))).bound(n -> n < 3);
+  }
+
+  private static void assertWarns(String text, Result<?, ?> result) {
+    assertEquals(1, result.warnings().size(), result.toString());
+    assertTrue(result.toString().contains("Warning: " + text), result.toString());
+  }
+
+  @Test
+  @ResourceLock(Resources.SYSTEM_ERR)
+  void livenessWithoutAFairBehaviourInsideTheBoundWarnsOnStandardError() {
+    var printed = new ByteArrayOutputStream();
+    var before = System.err;
+    System.setErr(new PrintStream(printed, true, UTF_8));
+    try {
+      assertWarns("Never cannot fail", countingUpToABound().eventually("Never", n -> false).requireHolds());
+    } finally {
+      System.setErr(before);
+    }
+
+    assertTrue(printed.toString(UTF_8).startsWith("Warning: Never cannot fail"));
+  }
+
+  @Test
+  void aPremiseThatOnlyLeadsOutOfTheBoundWarns() {
+    var fork =
+        new Machine<Integer>(
+            0,
+            n ->
+                n == 0
+                    ? List.of(new Step<>("Go", 1), new Step<>("Go", -1))
+                    : n > 0 ? Machine.go(n + 1) : List.of());
+
+    var result =
+        Check.of(fork)
+            .bound(n -> n < 3)
+            .leadsTo("Up", n -> n == 1, n -> false)
+            .leadsTo("Down", n -> n == 0, n -> n != 0)
+            .run();
+
+    assertWarns("Up cannot fail", result);
+  }
+
+  @Test
+  void aRepeatedDeliveryThatHidesADeadlockWarns() {
+    var result =
+        actors(s -> {
+              s.add("voter", new Voter());
+              s.add("counter", new Counter());
+              s.persistent().noDeadlock();
+            })
+            .run();
+
+    assertTrue(result.holds());
+    assertWarns("NoDeadlock holds only because", result);
+    assertTrue(result.toString().contains("after 1 step, the system is stuck but for \"counter receives Yes from voter\""));
+  }
+
+  @Test
+  void aProperEndOnAPersistentNetworkDoesNotWarn() {
+    var result =
+        actors(s -> {
+              s.add("voter", new Voter());
+              var counter = s.add("counter", new Counter());
+              s.persistent().noDeadlock(w -> w.state(counter));
+            })
+            .run();
+
+    assertEquals(List.of(), result.warnings());
+  }
+
+  @Test
+  void aCrashThatHidesADeadlockWarns() {
+    var result =
+        actors(s -> {
+              var counter = s.add("counter", new Counter());
+              s.crashes(1).noDeadlock(w -> !w.isUp(counter.address()) || w.state(counter));
+            })
+            .run();
+
+    assertWarns("NoDeadlock holds only because", result);
+  }
+
+  @Test
+  void aSampledSymmetryWarns() {
+    var check = actors(s -> s.addSymmetric("counter", 2, new Counter()));
+
+    assertWarns("the symmetry was tested on a sample", check.always("True", w -> true).symmetry().run());
+  }
+
+  @Test
+  void aLivenessFailureNamesTheUnfairStepAndADeclarationThatCuresIt() {
+    Consumer<Actors<String>> define = s -> {
+      var client = s.add("client", new Retrier());
+      s.budget("retries", 1).eventually("Done", w -> w.state(client));
+    };
+
+    assertWarns(
+        "in the counterexample to Done, \"client: timeout retry\" is enabled but not fair; if it must happen, declare Fairness.weak(\"Timeout\").each() and Fairness.byDefault().",
+        actors(define).run());
+    assertTrue(actors(define).fair(Fairness.weak("Timeout").each(), Fairness.byDefault()).run().holds());
+  }
+
+  @Test
+  void anUnfairWayOutOfALoopIsNamed() {
+    var loop =
+        new Machine<Integer>(
+            0,
+            n ->
+                switch (n) {
+                  case 0 -> Machine.go(1);
+                  case 1 -> List.of(new Step<>("Go", 0), new Step<>("Leave", 2));
+                  default -> List.of();
+                });
+
+    var result = Check.of(loop).eventually("Left", n -> n == 2).fair(Fairness.weak("Go")).run();
+
+    assertWarns("in the counterexample to Left, \"Leave\" is enabled but not fair", result);
+    assertTrue(result.toString().contains("Fairness.strong(\"Leave\").each()."), result.toString());
+  }
+
+  @Test
+  void fairnessWithoutItsInterfaceWarns() {
+    assertWarns(
+        "fairness() is ignored, because Undeclared does not implement Assumes",
+        Check.of(new Undeclared()).eventually("One", n -> n == 1).run());
+  }
+
+  @Test
+  void aGoalThatAppliesOnlyAtTheEndWarns() {
+    var goal = new Question<Integer, Integer>("Ends", Question.Kind.REACH, new Question.AtEnd<>(n -> false));
+
+    assertWarns("Ends counts as reached", Check.of(new Machine<>(0, Machine::go), List.of(goal)).run());
+  }
+
+  @Test
+  void tooManyBudgetsAreRefusedInTheUsersTerms() {
+    var check =
+        actors(s -> {
+          s.add("counter", new Counter());
+          for (int i = 0; i < 64; i++) {
+            s.budget("b" + i, 1);
+          }
+        });
+
+    var message = assertThrows(InvalidProtocolException.class, check::run).getMessage();
+
+    assertTrue(message.startsWith("the protocol has 64 budgets, but a search allows 63"), message);
+  }
+}
