@@ -40,7 +40,11 @@ class EarlyStopTest {
   @Test
   void untilFirstStopsAtAnExceptionButNotAtAnUnreachedGoal() {
     var result =
-        tree().sometimes("Never", n -> n == 0).always("Odd", n -> 1 / (n - 9) < 2).untilFirst().run();
+        tree()
+            .sometimes("Never", n -> n == 0)
+            .always("Odd", n -> 1 / (n - 9) < 2)
+            .untilFirst()
+            .run();
 
     assertEquals(9, result.graph().expanded());
     assertEquals("Odd throws ArithmeticException", result.violations().getFirst().property());
@@ -50,7 +54,8 @@ class EarlyStopTest {
   void requireHoldsStopsSoonAfterAViolationAndNamesTheUndecidedProperties() {
     var check = tree().always("Early", n -> n != 5).always("Late", n -> n != 100_001);
 
-    var message = assertThrows(AssertionError.class, check::requireHolds).getMessage();
+    var message =
+        String.valueOf(assertThrows(AssertionError.class, check::requireHolds).getMessage());
 
     assertTrue(message.contains("200,001 states"), message);
     assertTrue(message.contains("1 violated; not decided: Late"), message);
@@ -58,9 +63,11 @@ class EarlyStopTest {
 
   @Test
   void requireHoldsFinishesASmallSearch() {
-    var check = tree().bound(n -> n < 100).always("Early", n -> n != 5).always("Late", n -> n != 99);
+    var check =
+        tree().bound(n -> n < 100).always("Early", n -> n != 5).always("Late", n -> n != 99);
 
-    var message = assertThrows(AssertionError.class, check::requireHolds).getMessage();
+    var message =
+        String.valueOf(assertThrows(AssertionError.class, check::requireHolds).getMessage());
 
     assertTrue(message.contains("2 violated"), message);
     assertFalse(message.contains("incomplete"), message);
@@ -80,7 +87,8 @@ class EarlyStopTest {
 
     assertEquals(4, found.graph().depth());
     assertEquals(List.of("Next"), found.undecided());
-    var message = assertThrows(UnboundedException.class, missed::requireHolds).getMessage();
+    var message =
+        String.valueOf(assertThrows(UnboundedException.class, missed::requireHolds).getMessage());
     assertTrue(message.startsWith("the search found no violation up to depth 4"), message);
   }
 

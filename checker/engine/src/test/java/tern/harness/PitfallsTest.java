@@ -64,7 +64,7 @@ class PitfallsTest {
     }
   }
 
-  private record Undeclared() implements StateMachine<Integer, Object> {
+  record Undeclared() implements StateMachine<Integer, Object> {
     @Override
     public Integer initial() {
       return 0;
@@ -101,7 +101,8 @@ class PitfallsTest {
     var before = System.err;
     System.setErr(new PrintStream(printed, true, UTF_8));
     try {
-      assertWarns("Never cannot fail", countingUpToABound().eventually("Never", n -> false).requireHolds());
+      assertWarns(
+          "Never cannot fail", countingUpToABound().eventually("Never", n -> false).requireHolds());
     } finally {
       System.setErr(before);
     }
@@ -132,26 +133,32 @@ class PitfallsTest {
   @Test
   void aRepeatedDeliveryThatHidesADeadlockWarns() {
     var result =
-        actors(s -> {
-              s.add("voter", new Voter());
-              s.add("counter", new Counter());
-              s.persistent().noDeadlock();
-            })
+        actors(
+                s -> {
+                  s.add("voter", new Voter());
+                  s.add("counter", new Counter());
+                  s.persistent().noDeadlock();
+                })
             .run();
 
     assertTrue(result.holds());
     assertWarns("NoDeadlock holds only because", result);
-    assertTrue(result.toString().contains("after 1 step, the system is stuck but for \"counter receives Yes from voter\""));
+    assertTrue(
+        result
+            .toString()
+            .contains(
+                "after 1 step, the system is stuck but for \"counter receives Yes from voter\""));
   }
 
   @Test
   void aProperEndOnAPersistentNetworkDoesNotWarn() {
     var result =
-        actors(s -> {
-              s.add("voter", new Voter());
-              var counter = s.add("counter", new Counter());
-              s.persistent().noDeadlock(w -> w.state(counter));
-            })
+        actors(
+                s -> {
+                  s.add("voter", new Voter());
+                  var counter = s.add("counter", new Counter());
+                  s.persistent().noDeadlock(w -> w.state(counter));
+                })
             .run();
 
     assertEquals(List.of(), result.warnings());
@@ -160,10 +167,11 @@ class PitfallsTest {
   @Test
   void aCrashThatHidesADeadlockWarns() {
     var result =
-        actors(s -> {
-              var counter = s.add("counter", new Counter());
-              s.crashes(1).noDeadlock(w -> !w.isUp(counter.address()) || w.state(counter));
-            })
+        actors(
+                s -> {
+                  var counter = s.add("counter", new Counter());
+                  s.crashes(1).noDeadlock(w -> !w.isUp(counter.address()) || w.state(counter));
+                })
             .run();
 
     assertWarns("NoDeadlock holds only because", result);
@@ -173,20 +181,23 @@ class PitfallsTest {
   void aSampledSymmetryWarns() {
     var check = actors(s -> s.addSymmetric("counter", 2, new Counter()));
 
-    assertWarns("the symmetry was tested on a sample", check.always("True", w -> true).symmetry().run());
+    assertWarns(
+        "the symmetry was tested on a sample", check.always("True", w -> true).symmetry().run());
   }
 
   @Test
   void aLivenessFailureNamesTheUnfairStepAndADeclarationThatCuresIt() {
-    Consumer<Actors<String>> define = s -> {
-      var client = s.add("client", new Retrier());
-      s.budget("retries", 1).eventually("Done", w -> w.state(client));
-    };
+    Consumer<Actors<String>> define =
+        s -> {
+          var client = s.add("client", new Retrier());
+          s.budget("retries", 1).eventually("Done", w -> w.state(client));
+        };
 
     assertWarns(
         "in the counterexample to Done, \"client: timeout retry\" is enabled but not fair; if it must happen, declare Fairness.weak(\"Timeout\").each() and Fairness.byDefault().",
         actors(define).run());
-    assertTrue(actors(define).fair(Fairness.weak("Timeout").each(), Fairness.byDefault()).run().holds());
+    assertTrue(
+        actors(define).fair(Fairness.weak("Timeout").each(), Fairness.byDefault()).run().holds());
   }
 
   @Test
@@ -216,9 +227,12 @@ class PitfallsTest {
 
   @Test
   void aGoalThatAppliesOnlyAtTheEndWarns() {
-    var goal = new Question<Integer, Integer>("Ends", Question.Kind.REACH, new Question.AtEnd<>(n -> false));
+    var goal =
+        new Question<Integer, Integer>(
+            "Ends", Question.Kind.REACH, new Question.AtEnd<>(n -> false));
 
-    assertWarns("Ends counts as reached", Check.of(new Machine<>(0, Machine::go), List.of(goal)).run());
+    assertWarns(
+        "Ends counts as reached", Check.of(new Machine<>(0, Machine::go), List.of(goal)).run());
   }
 
   @Test
@@ -231,7 +245,8 @@ class PitfallsTest {
           }
         });
 
-    var message = assertThrows(InvalidProtocolException.class, check::run).getMessage();
+    var message =
+        String.valueOf(assertThrows(InvalidProtocolException.class, check::run).getMessage());
 
     assertTrue(message.startsWith("the protocol has 64 budgets, but a search allows 63"), message);
   }

@@ -136,6 +136,11 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
         Violation.pageCommand(arguments(), found.violations()));
   }
 
+  @Override
+  public String describe(String violation, StateGraph<Cluster, Event> graph, Paper paper) {
+    return ExploreReport.describe(violation, graph);
+  }
+
   /// Adds the properties of the model's file that only TLC can check, if there are any, to `json`.
   private ObjectNode withSkipped(ObjectNode json) {
     file.properties().all().forEach(it -> json.withArrayProperty("notChecked").add(it.name()));

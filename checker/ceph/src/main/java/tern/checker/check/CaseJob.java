@@ -8,6 +8,7 @@ import tern.checker.conform.Conformance;
 import tern.checker.conform.GraphDigest;
 import tern.checker.conform.Outcome;
 import tern.checker.conform.Translation;
+import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
@@ -21,6 +22,7 @@ import tern.checker.tlc.Verdict;
 import tern.checker.value.Value;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
+import tern.tla.FoundSoFar;
 import tern.tla.UserError;
 import tern.words.codec.ClusterCodec;
 import tern.words.codec.EventCodec;
@@ -57,10 +59,7 @@ final class CaseJob {
                 new ClusterSystem(work.kernel()),
                 ClusterQuestions.all(work.kernel()),
                 new Limits(Integer.MAX_VALUE, deadline.left()),
-                (states, waiting, _, _) ->
-                    progressLine.show(
-                        work,
-                        () -> Text.format("exploring %,d states, %,d queued", states, waiting)));
+                new Exploring());
     var counts = new Counts(graph.size(), graph.transitions(), graph.depth(), secondsSince(begin));
     return new Found(
         use instanceof TlcUse.Never
@@ -183,6 +182,29 @@ final class CaseJob {
 
   private static double secondsSince(long nanos) {
     return (System.nanoTime() - nanos) / 1e9;
+  }
+
+  /// Shows the progress of the exploration, and the violations that the manifest does not expect.
+  private final class Exploring implements ExploreProgress {
+    private final FoundSoFar found = new FoundSoFar();
+
+    @Override
+    public void at(int states, int waiting, long transitions, int depth) {
+      found.at(states);
+      progressLine.show(
+          work, () -> Text.format("exploring %,d states, %,d queued", states, waiting));
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // the graph is that of the kernel
+    public void found(String violation, StateGraph<?, ?> graph) {
+      var expected = work.expected();
+      if (expected == null
+          || expected.violations().stream().noneMatch(it -> it.property().equals(violation))) {
+        var text = ExploreReport.describe(violation, (StateGraph<Cluster, Event>) graph);
+        found.add(text.isEmpty() ? "" : work + ": " + text);
+      }
+    }
   }
 
   /// Translates the kernel's states and events to the spec's values and actions.

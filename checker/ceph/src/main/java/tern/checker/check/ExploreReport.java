@@ -1,5 +1,6 @@
 package tern.checker.check;
 
+import static java.util.stream.Collectors.joining;
 import static tern.checker.check.Units.number;
 
 import java.util.ArrayList;
@@ -31,6 +32,16 @@ public final class ExploreReport {
     this.properties = PropertyResults.properties(graph);
     this.violations = PropertyResults.violations(graph, new EventCodec());
     this.memory = new MemoryReport(graph);
+  }
+
+  /// Returns the text of one violation, as it appears among the [#lines], or an empty string if
+  /// they omit it.
+  public static String describe(String property, StateGraph<Cluster, Event> graph) {
+    return PropertyResults.violations(graph, new EventCodec()).stream()
+        .filter(it -> it.property().equals(property))
+        .map(it -> it.lines().stream().map(Plain::of).collect(joining("\n", "", "\n\n")))
+        .findFirst()
+        .orElse("");
   }
 
   /// Returns the violations, shortest trace first.

@@ -24,6 +24,8 @@ import tern.checker.check.TlcCache;
 import tern.checker.check.TlcUse;
 import tern.checker.check.Verdict;
 import tern.checker.check.Violation;
+import tern.checker.engine.Explorer;
+import tern.checker.engine.Guard;
 import tern.checker.model.Installation;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.page.PageHint;
@@ -151,6 +153,7 @@ final class CheckCommand extends BindingCommand {
               + " (default: off).")
   private boolean kernelOnly;
 
+  @Mixin private StopOptions stop = new StopOptions();
   @Mixin private TimeOption time = new TimeOption();
   @Mixin private TlcOption tlc = new TlcOption();
   @Mixin private SpecOption module = new SpecOption();
@@ -172,6 +175,9 @@ final class CheckCommand extends BindingCommand {
     }
     refuseClassOptions();
     formats.checkClassOnly(this);
+    refuse(
+        option -> option.matches(StopOptions.NAMES),
+        "%s applies only to a class here; for a model, use tern explore");
     if (!models.isEmpty()) {
       ignore("--all", "only the named models are checked");
     }
@@ -196,17 +202,27 @@ final class CheckCommand extends BindingCommand {
     if (kernelOnly) {
       SpecOption.NAMES.forEach(option -> ignore(option, "--kernel-only skips TLC"));
     }
+    var limits = time.limits(binding.limits());
+    var explorer = new Explorer(CORES).catching().stopping(stop.earlyStop());
+    var progress = new Progress();
+    var printer = new ViolationPrinter<>(this, binding, formats, progress);
     var check =
         new ClassCheck(
             binding,
-            time.limits(binding.limits()),
+            limits,
+            () -> {
+              try (progress) {
+                return explorer.explore(
+                    Guard.of(binding.searched()), binding.questions(), limits, printer);
+              }
+            },
             kernelOnly ? null : tlc.jar(),
             module.file,
             module.options());
     if (junitXml != null) {
       OutputFile.write(junitXml, check.junitXml());
     }
-    return print(check.result(), formats);
+    return print(printer.remainderOf(check.result()), formats);
   }
 
   private List<Report> json(List<Case> cases, Deadline deadline) {

@@ -9,6 +9,7 @@ import picocli.CommandLine.Parameters;
 import tern.checker.bind.Binding;
 import tern.checker.ceph.CephBinding;
 import tern.checker.check.Units;
+import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Guard;
 import tern.checker.engine.Limits;
@@ -96,6 +97,7 @@ final class ExploreCommand extends BindingCommand {
           it -> it.matches(SparkExploreOptions.LOCAL_ONLY), "%s cannot be combined with --spark");
     }
     Units.within("--threads", threads, 1, MAX_THREADS);
+    var _ = limits.earlyStop(); // validate before any file is written
     formats.check(json);
     OutputFile.checkAny(dot);
     if (dot != null && symmetry.wanted) {
@@ -138,12 +140,14 @@ final class ExploreCommand extends BindingCommand {
               size.get().depth()));
     }
     long begin = System.nanoTime();
+    var progress = new Progress();
+    var printer = new ViolationPrinter<>(this, binding, formats, progress);
     var graph =
         onSpark
             ? spark.explore(binding, effectiveLimits, this::note)
-            : graph(binding, binding.searched(), effectiveLimits);
-    boolean holds =
-        print(binding.evaluate(graph, effectiveLimits, (System.nanoTime() - begin) / 1e9), formats);
+            : graph(binding, binding.searched(), effectiveLimits, progress, printer);
+    var result = binding.evaluate(graph, effectiveLimits, (System.nanoTime() - begin) / 1e9);
+    boolean holds = print(printer.remainderOf(result), formats);
     var stop = graph.stopped();
     if (stop.isPresent() && !json) {
       var hint =
@@ -180,12 +184,14 @@ final class ExploreCommand extends BindingCommand {
   }
 
   private <S, N, M, E> StateGraph<S, E> graph(
-      Binding<S, N, E> binding, NodeSystem<S, N, M, E> system, Limits effectiveLimits) {
-    var expected = binding.expectedSize().stream().mapToLong(Binding.Size::states).findFirst();
-    try (var progress = new Progress()) {
-      var line = new ExploreLine(progress, binding.name(), expected);
+      Binding<S, N, E> binding,
+      NodeSystem<S, N, M, E> system,
+      Limits effectiveLimits,
+      Progress progress,
+      ExploreProgress line) {
+    try (progress) {
       var checkpoints = checkpointOptions.<N, M, E>checkpoints(progress, err());
-      var explorer = new Explorer(threads).catching();
+      var explorer = new Explorer(threads).catching().stopping(limits.earlyStop());
       return checkpoints == null
           ? explorer.explore(Guard.of(system), binding.questions(), effectiveLimits, line)
           : explorer.explore(system, binding.questions(), effectiveLimits, line, checkpoints);

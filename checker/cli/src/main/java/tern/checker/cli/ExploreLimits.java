@@ -3,12 +3,13 @@ package tern.checker.cli;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tern.checker.engine.EarlyStop;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Stop;
 import tern.checker.engine.Text;
 import tern.tla.UserError;
 
-/// The options of `tern explore` that limit the number of states, the time and the memory.
+/// The options of `tern explore` that limit the states, the depth, the time and the memory.
 final class ExploreLimits {
   private static final long MIN_MEMORY = 256L << 20;
 
@@ -20,6 +21,7 @@ final class ExploreLimits {
               + "limit, for a model; 10,000,000 for your own Java class).")
   private @Nullable Integer maxStates;
 
+  @Mixin private StopOptions stop = new StopOptions();
   @Mixin private TimeOption time = new TimeOption();
 
   @Option(
@@ -46,6 +48,10 @@ final class ExploreLimits {
         states, time.limits(defaults).time(), maxMemory == null ? memory() : heap(maxMemory));
   }
 
+  EarlyStop earlyStop() {
+    return stop.earlyStop();
+  }
+
   /// Returns the number of bytes available to the heap if the whole process may use `memory` bytes.
   /// The launcher `checker/tern` uses the same formula to set the JVM's maximum heap size.
   private static long heap(long memory) {
@@ -58,6 +64,8 @@ final class ExploreLimits {
       case STATES -> "--max-states " + Math.min(2L * reached.states(), Limits.MAX_STATES);
       case TIME -> "--time " + 2 * Math.max(1, reached.time().toSeconds()) + "s";
       case MEMORY -> "--max-memory " + (Math.max(2 * memory(), MIN_MEMORY) >> 20) + "m";
+      case DEPTH -> "--max-depth " + 2 * earlyStop().depth();
+      case VIOLATION -> "--until all";
     };
   }
 
@@ -79,6 +87,8 @@ final class ExploreLimits {
       case STATES -> "--max-states";
       case TIME -> "--time";
       case MEMORY -> maxMemory == null ? "a full heap" : "--max-memory";
+      case DEPTH -> "--max-depth";
+      case VIOLATION -> "--until first";
     };
   }
 }

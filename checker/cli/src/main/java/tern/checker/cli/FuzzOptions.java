@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import tern.checker.cli.StopOptions.Until;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.fuzz.Plan;
@@ -24,11 +25,6 @@ import tern.words.format.TraceFormat;
 /// The options of `tern fuzz` that apply both to Ceph's models and to a user's class.
 final class FuzzOptions {
   private static final Duration TIME = Duration.ofSeconds(30);
-
-  private enum Until {
-    FIRST,
-    ALL
-  }
 
   @Option(
       names = "--time",

@@ -14,7 +14,8 @@ import tern.tla.UserError;
 /// The options that run `tern explore` on Spark.
 final class SparkExploreOptions {
   /// Matches the options of `tern explore` that apply only to a search in one process.
-  static final String LOCAL_ONLY = "--dot|--threads|--max-memory|--checkpoint.*|--resume";
+  static final String LOCAL_ONLY =
+      "--dot|--threads|--max-memory|--checkpoint.*|--resume|" + StopOptions.NAMES;
 
   @Mixin private SparkOption spark = new SparkOption();
 

@@ -31,6 +31,7 @@ import tern.checker.value.Value;
 import tern.harness.Check;
 import tern.harness.Fault;
 import tern.harness.PageGraph;
+import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.harness.Promises;
 import tern.harness.Property;
@@ -203,6 +204,12 @@ public record ClassBinding(
           .forCommand();
     }
     return new ClassResult(this, properties(), check().within(limits), graph).forCommand();
+  }
+
+  @Override
+  public String describe(String violation, StateGraph<Object, Object> graph, Paper paper) {
+    var safety = properties().stream().filter(it -> !it.kind().isLiveness()).toList();
+    return new ClassResult(this, safety, check().withoutLiveness(), graph).text(violation, paper);
   }
 
   @Override

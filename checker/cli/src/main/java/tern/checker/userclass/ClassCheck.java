@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.bind.CommandResult;
-import tern.checker.bind.Search;
 import tern.checker.check.Deadline;
 import tern.checker.check.JUnitXml;
 import tern.checker.check.PropertyCase;
@@ -32,11 +32,13 @@ public final class ClassCheck {
 
   /// Checks the class's properties, and compares the class with its TLA+ spec if it has one.
   ///
+  /// @param search explores the class within `limits`
   /// @param tlc the jar of the TLC model checker, or null to skip the comparison with the spec
   /// @param module the TLA+ file, or null to search the default locations
   public ClassCheck(
       ClassBinding binding,
       Limits limits,
+      Supplier<StateGraph<Object, Object>> search,
       @Nullable TlcJar tlc,
       @Nullable Path module,
       ComparisonOptions options) {
@@ -52,7 +54,7 @@ public final class ClassCheck {
           "the comparison with a spec needs every state: remove --symmetry, or add --kernel-only");
     }
     var comparison = tlc != null && hasSpec ? new ClassConformance(binding, module, options) : null;
-    var graph = Search.explore(binding.name(), binding.searched(), binding.questions(), limits);
+    var graph = search.get();
     this.binding = binding;
     this.explored = binding.evaluate(graph, limits, 0);
     this.compared =
@@ -67,7 +69,7 @@ public final class ClassCheck {
   }
 
   private static String obstacle(StateGraph<?, ?> graph) {
-    return graph.complete() ? "the class throws an exception" : "the exploration reached a limit";
+    return graph.complete() ? "the class throws an exception" : "the exploration is incomplete";
   }
 
   /// Returns the combined result of checking the class's properties and of comparing the class with

@@ -44,6 +44,15 @@ record ClassResult(
         .toList();
   }
 
+  /// Returns the part of the text that shows the violation of `property`.
+  String text(String property, Paper paper) {
+    return result.violations().stream()
+        .filter(it -> it.property().equals(property))
+        .map(it -> view(it).diagram(paper) + "\n")
+        .findFirst()
+        .orElse("");
+  }
+
   private String text(Paper paper) {
     var violations =
         result.violations().stream()

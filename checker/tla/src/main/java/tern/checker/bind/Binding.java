@@ -15,6 +15,7 @@ import tern.checker.engine.StateGraph;
 import tern.checker.engine.diff.Change;
 import tern.checker.tlc.TlcJar;
 import tern.harness.Fault;
+import tern.harness.Paper;
 import tern.tla.trace.Behaviour;
 import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
@@ -60,6 +61,10 @@ public interface Binding<S, N, E> {
   ///
   /// @param seconds the duration of the exploration
   CommandResult evaluate(StateGraph<S, E> graph, Limits limits, double seconds);
+
+  /// Returns the text with which [#evaluate] will report a violation that a running search has
+  /// found.
+  String describe(String violation, StateGraph<S, E> graph, Paper paper);
 
   /// Checks the liveness properties; throws a [tern.tla.UserError] if a limit is reached.
   CommandResult liveness(Limits limits);
