@@ -2,15 +2,21 @@ package tern.harness;
 
 import static java.util.stream.Collectors.joining;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Fingerprint;
+import tern.checker.engine.HangException;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Text;
+import tern.checker.engine.Watchdog;
 
 /// A record of the operations that clients invoke on a concurrent object, and of their results, in
 /// real-time order. Thread-safe.
@@ -37,6 +43,11 @@ public final class History<O, R extends @Nullable Object> {
 
   /// The index in `calls` of each client's pending operation.
   private final Map<Object, Integer> pending = new HashMap<>();
+
+  /// The operations and results, which the caller could still change.
+  private final List<Recorded> recorded = new ArrayList<>();
+
+  private record Recorded(@Nullable Object value, long fingerprint) {}
 
   private int time;
 
@@ -71,6 +82,7 @@ public final class History<O, R extends @Nullable Object> {
               .formatted(Names.text(client), Names.text(operation)));
     }
     calls.add(new Call<>(client, operation, time++, Integer.MAX_VALUE, null));
+    recorded.add(new Recorded(operation, Fingerprint.of(operation)));
   }
 
   /// Records that a client's pending operation has returned.
@@ -84,6 +96,7 @@ public final class History<O, R extends @Nullable Object> {
     }
     var call = calls.get(index);
     calls.set(index, new Call<>(client, call.operation(), call.invoked(), time++, result));
+    recorded.add(new Recorded(result, Fingerprint.of(result)));
     checked = null;
   }
 
@@ -100,25 +113,83 @@ public final class History<O, R extends @Nullable Object> {
 
   /// Whether this history is linearizable. The time taken is linear in the length of the history,
   /// and at worst exponential in the number of concurrent operations.
+  ///
+  /// @throws InvalidProtocolException if the model is not pure, or if an operation or a result has
+  ///   been changed since it was recorded
   public boolean isLinearizable(Sequential<?, O, R> model) {
     return failure(model).isEmpty();
   }
 
-  /// Checks that this history is linearizable. Intended for tests.
+  /// Like [#isLinearizable], but the result is undecided if the search outlasts `limit`. The model
+  /// runs on another thread, which is abandoned some seconds after the limit if the model blocks.
+  public synchronized HistoryResult check(Sequential<?, O, R> model, Duration limit) {
+    if (!limit.isPositive()) {
+      throw new IllegalArgumentException("the time limit must be more than 0");
+    }
+    long begin = System.nanoTime();
+    Runnable requireTime =
+        () -> {
+          Watchdog.at("");
+          if (Duration.ofNanos(System.nanoTime() - begin).compareTo(limit) > 0) {
+            throw new OutOfTime();
+          }
+        };
+    var copy = calls();
+    try {
+      remember(model, new Watchdog(limit).call(() -> Linearizer.check(copy, model, requireTime)));
+    } catch (OutOfTime | HangException e) {
+      return new HistoryResult(false, false, warnings(), "Undecided: " + e.getMessage() + ".\n");
+    }
+    return result(model);
+  }
+
+  private static final class OutOfTime extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    OutOfTime() {
+      super("the time limit has passed");
+    }
+  }
+
+  private synchronized HistoryResult result(Sequential<?, O, R> model) {
+    boolean holds = isLinearizable(model);
+    var text = holds ? "The history is linearizable.\n" : describe(model);
+    return new HistoryResult(holds, true, warnings(), text);
+  }
+
+  synchronized List<String> warnings() {
+    return calls.stream().anyMatch(Call::isComplete)
+        ? List.of()
+        : List.of("no operation completes, so the history is linearizable for any model");
+  }
+
+  /// Checks that this history is linearizable. Intended for tests. Prints a warning on standard
+  /// error if no operation has completed.
   ///
   /// @throws AssertionError with the text of [#describe]
   public void requireLinearizable(Sequential<?, O, R> model) {
-    if (!isLinearizable(model)) {
-      throw new AssertionError("\n" + describe(model));
-    }
+    result(model).requireHolds();
   }
 
   private synchronized Optional<Linearizer.Failure> failure(Sequential<?, O, R> model) {
     if (!model.equals(checked)) {
-      failure = Linearizer.check(calls, model);
-      checked = model;
+      remember(model, Linearizer.check(calls, model, () -> {}));
     }
     return failure;
+  }
+
+  /// Stores the outcome of a search, unless that has read other values than were recorded.
+  private void remember(Sequential<?, O, R> model, Optional<Linearizer.Failure> found) {
+    for (var it : recorded) {
+      if (Fingerprint.differs(it.fingerprint, it.value)) {
+        throw new InvalidProtocolException(
+            "an operation or result was changed to %s after the history had recorded it"
+                .formatted(Plain.of(Names.text(it.value))),
+            "record a copy, or mark a field that the model ignores as transient");
+      }
+    }
+    failure = found;
+    checked = model;
   }
 
   /// Draws the operations on a time line. If the history is not linearizable, the drawing ends with
@@ -126,7 +197,7 @@ public final class History<O, R extends @Nullable Object> {
   public synchronized String describe(Sequential<?, O, R> model) {
     var found = failure(model);
     if (found.isEmpty()) {
-      return toString();
+      return this + HistoryResult.lines(warnings());
     }
     int index = found.get().call();
     var wrong = calls.get(index);
@@ -138,7 +209,12 @@ public final class History<O, R extends @Nullable Object> {
             .mapToObj(calls::get)
             .toList();
     int omitted = calls.size() - shown.size();
-    var results = found.get().results().stream().map(Names::text).sorted().collect(joining(" or "));
+    var allowed = found.get().results();
+    boolean alike = allowed.stream().map(Names::text).anyMatch(Names.text(wrong.result())::equals);
+    Function<@Nullable Object, String> text =
+        it ->
+            Names.text(it) + (alike && it != null ? " (" + it.getClass().getTypeName() + ")" : "");
+    var results = allowed.stream().map(text).distinct().sorted().collect(joining(" or "));
     return "The history is not linearizable%s:\n"
             .formatted(omitted == 0 ? "" : Text.format(" (%,d operations are not shown)", omitted))
         + draw(shown, wrong.completed())
@@ -147,9 +223,9 @@ public final class History<O, R extends @Nullable Object> {
                 .formatted(
                     Names.text(wrong.operation()),
                     Names.text(wrong.client()),
-                    Names.text(wrong.result()),
+                    text.apply(wrong.result()),
                     results))
-        + "\n";
+        + (alike ? " Results that print alike differ by equals().\n" : "\n");
   }
 
   /// Draws the operations on a time line, one in each row.

@@ -11,16 +11,24 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Fingerprint;
+import tern.checker.engine.InvalidProtocolException;
 import tern.harness.History.Call;
+import tern.harness.Sequential.Next;
 
 /// A depth-first search for a linearization of a [History]. It passes the completions in real-time
 /// order, and lets an operation take effect only when the next completion needs that. No position
 /// is visited twice, and a position records only the operations in progress, so the search is
 /// linear in the length of the history. Operations are identified by their index.
 final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object> {
+  /// The number of the model's answers that are asked for again, as a test of its purity.
+  private static final int REPEATED = 100;
+
   private final List<Call<O, R>> calls;
   private final Sequential<S, O, R> model;
+  private final Runnable beforeCall;
 
   /// The operations that complete, in that order.
   private final List<Integer> completions;
@@ -31,6 +39,11 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
   private final List<Integer> incomplete;
   private final Map<Position<S>, List<Set<Integer>>> seen = new HashMap<>();
   private final ArrayDeque<Attempt<S>> stack = new ArrayDeque<>();
+
+  /// The first states in which the model has given an operation's recorded result.
+  private final List<Answer<S>> answers = new ArrayList<>();
+
+  private record Answer<S extends @Nullable Object>(S state, int call) {}
 
   /// The first operation whose result no linearization explains, with the results that it can have.
   record Failure(int call, Set<@Nullable Object> results) {}
@@ -44,7 +57,8 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
   /// A position, with the incomplete operations that have taken effect on the way to it.
   private record Attempt<S extends @Nullable Object>(Position<S> at, Set<Integer> used) {}
 
-  private Linearizer(List<Call<O, R>> calls, Sequential<S, O, R> model) {
+  private Linearizer(List<Call<O, R>> calls, Sequential<S, O, R> model, Runnable beforeCall) {
+    this.beforeCall = beforeCall;
     this.calls = calls;
     this.model = model;
     var all = IntStream.range(0, calls.size()).boxed().toList();
@@ -68,9 +82,47 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
   }
 
   /// Searches for a linearization of `calls`, which are in the order of their invocations.
+  ///
+  /// @param beforeCall runs before each call of the model, and may throw to end the search
   static <S extends @Nullable Object, O, R extends @Nullable Object> Optional<Failure> check(
-      List<Call<O, R>> calls, Sequential<S, O, R> model) {
-    return new Linearizer<S, O, R>(calls, model).search();
+      List<Call<O, R>> calls, Sequential<S, O, R> model, Runnable beforeCall) {
+    var linearizer = new Linearizer<S, O, R>(calls, model, beforeCall);
+    var failure = linearizer.search();
+    linearizer.requireSameAnswers();
+    return failure;
+  }
+
+  /// Repeats the answers in both orders, which exposes a model that keeps its state in a field.
+  private void requireSameAnswers() {
+    for (var it : Stream.concat(answers.reversed().stream(), answers.stream()).toList()) {
+      if (!isResultOf(it.call, apply(it.state, it.call))) {
+        throw impure(
+            "gives different results in the same state", it.call, "keep nothing in fields");
+      }
+    }
+  }
+
+  private Next<S, R> apply(S state, int call) {
+    beforeCall.run();
+    long before = Fingerprint.of(state);
+    var next = model.apply(state, calls.get(call).operation());
+    if (Fingerprint.differs(before, state)) {
+      throw impure("changes its state in place", call, "return a changed copy");
+    }
+    if (answers.size() < REPEATED && isResultOf(call, next)) {
+      answers.add(new Answer<>(state, call));
+    }
+    return next;
+  }
+
+  private boolean isResultOf(int call, Next<S, R> next) {
+    return Objects.deepEquals(next.result(), calls.get(call).result());
+  }
+
+  private InvalidProtocolException impure(String mistake, int call, String remedy) {
+    var operation = Plain.of(Names.text(calls.get(call).operation()));
+    return new InvalidProtocolException(
+        "the sequential model %s, for %s".formatted(mistake, operation), remedy);
   }
 
   private boolean isInvokedBefore(int call, int completed) {
@@ -97,8 +149,8 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
         continue;
       }
       tryOthersBefore(due, at, attempt.used());
-      var next = model.apply(at.state(), calls.get(due).operation());
-      if (Objects.equals(next.result(), calls.get(due).result())) {
+      var next = apply(at.state(), due);
+      if (isResultOf(due, next)) {
         push(new Position<>(at.passed() + 1, at.early(), next.state()), attempt.used());
       } else if (at.passed() == furthest) {
         results.add(next.result());
@@ -117,14 +169,14 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
       }
       var operation = calls.get(call).operation();
       if (!used.contains(call) && tried.add(operation)) {
-        var state = model.apply(at.state(), operation).state();
+        var state = apply(at.state(), call).state();
         push(new Position<>(at.passed(), at.early(), state), toggled(used, call));
       }
     }
     for (int call : open.get(at.passed())) {
       if (!at.early().contains(call)) {
-        var next = model.apply(at.state(), calls.get(call).operation());
-        if (Objects.equals(next.result(), calls.get(call).result())) {
+        var next = apply(at.state(), call);
+        if (isResultOf(call, next)) {
           push(new Position<>(at.passed(), toggled(at.early(), call), next.state()), used);
         }
       }

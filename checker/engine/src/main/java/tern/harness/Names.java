@@ -2,6 +2,7 @@ package tern.harness;
 
 import static java.util.stream.Collectors.joining;
 
+import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -11,6 +12,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,15 +34,20 @@ final class Names {
     return (end < 0 ? text : text.substring(0, end)).strip();
   }
 
-  /// Returns a value as text for a diagram. Collections of the JDK and of other libraries are
-  /// written as in TLA+, with sets and maps sorted. Any other type keeps its own `toString`.
+  /// Returns a value as text for a diagram. Arrays, and collections of any library, are written as
+  /// in TLA+, with sets and maps sorted. Any other type keeps its own `toString`.
   static String text(@Nullable Object value) {
+    if (value != null && value.getClass().isArray()) {
+      return text(
+          IntStream.range(0, Array.getLength(value)).mapToObj(i -> Array.get(value, i)).toList());
+    }
     return format(Containers.toJdk(value), Names::text);
   }
 
   /// Formats a value for use in a step's name; see also [StableText#name]. The result is that of
-  /// [#text], except that collections from outside the JDK keep their own `toString`. Step names
-  /// are stored in fuzzing corpora and in calls of [Fuzz#replay], so this format must never change.
+  /// [#text], except that arrays and collections from outside the JDK keep their own `toString`.
+  /// Step names are stored in fuzzing corpora and in calls of [Fuzz#replay], so this format must
+  /// never change.
   static String stored(@Nullable Object value) {
     return format(value, Names::stored);
   }

@@ -15,6 +15,7 @@ public interface Sequential<S extends @Nullable Object, O, R extends @Nullable O
   /// Returns the state before the first operation.
   S initial();
 
-  /// Applies an operation to a state. This method must be pure.
+  /// Applies an operation to a state. This method must be pure: it changes neither its arguments
+  /// nor the model. Results are compared by `equals`, and arrays by their content.
   Next<S, R> apply(S state, O operation);
 }

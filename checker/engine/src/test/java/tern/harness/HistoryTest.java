@@ -5,12 +5,25 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
+import tern.checker.engine.InvalidProtocolException;
 import tern.harness.Register.Operation;
 import tern.harness.Register.Read;
 import tern.harness.Register.Write;
+import tern.harness.Sequential.Next;
 
 class HistoryTest {
+  private static final Duration AMPLE = Duration.ofMinutes(1);
+
   private final History<Operation<Integer>, Integer> history = new History<>();
   private final Register<Integer> register = new Register<>(0);
 
@@ -75,6 +88,130 @@ class HistoryTest {
     assertThrows(IllegalStateException.class, () -> history.complete("a", 0));
     history.invoke("a", new Read<>());
     assertThrows(IllegalStateException.class, () -> history.invoke("a", new Read<>()));
+  }
+
+  private record Model<S>(S initial, BiFunction<S, String, Next<S, Object>> function)
+      implements Sequential<S, String, Object> {
+    @Override
+    public Next<S, Object> apply(S state, String operation) {
+      return function.apply(state, operation);
+    }
+  }
+
+  /// Returns two concurrent operations `a` and `b`, which return 0, followed by a `get`.
+  private static History<String, Object> race(Object result) {
+    var history = new History<String, Object>();
+    List.of("a", "b").forEach(it -> history.invoke(it, it));
+    List.of("a", "b").forEach(it -> history.complete(it, 0));
+    history.invoke("a", "get");
+    history.complete("a", result);
+    return history;
+  }
+
+  private static int count(AtomicInteger counter, String operation) {
+    if (operation.equals("get")) {
+      return counter.get();
+    }
+    counter.incrementAndGet();
+    return 0;
+  }
+
+  private static void assertRefused(String message, Executable check) {
+    var e = assertThrows(InvalidProtocolException.class, check);
+    assertTrue(e.toString().contains(message), e::toString);
+  }
+
+  @Test
+  void aModelThatChangesItsStateInPlaceIsRefused() {
+    for (int read : List.of(2, 3)) {
+      var model =
+          new Model<List<String>>(
+              new ArrayList<>(),
+              (log, operation) -> {
+                int result = operation.equals("get") ? log.size() : 0;
+                log.add(operation);
+                return new Next<>(log, result);
+              });
+      assertRefused("changes its state in place", () -> race(read).isLinearizable(model));
+    }
+  }
+
+  @Test
+  void aModelThatKeepsItsStateInAFieldIsRefused() {
+    var counter = new AtomicInteger();
+    var model = new Model<>("", (state, operation) -> new Next<>(state, count(counter, operation)));
+    assertRefused("different results in the same state", () -> race(3).isLinearizable(model));
+  }
+
+  @Test
+  void aValueThatIsChangedAfterItWasRecordedIsRefused() {
+    var buffer = new ArrayList<>(List.of(1));
+    var written = new History<Operation<List<Integer>>, List<Integer>>();
+    written.invoke("a", new Write<>(buffer));
+    var read = new History<Operation<List<Integer>>, List<Integer>>();
+    read.invoke("a", new Read<>());
+    read.complete("a", buffer);
+    buffer.clear();
+    var model = new Register<List<Integer>>(List.of());
+    assertRefused("changed to Write(<<>>)", () -> written.isLinearizable(model));
+    assertRefused("changed to <<>>", () -> read.isLinearizable(model));
+  }
+
+  @Test
+  void arraysAreComparedAndShownByContent() {
+    var bytes = new History<Operation<byte[]>, byte[]>();
+    bytes.invoke("a", new Read<>());
+    bytes.complete("a", new byte[] {7});
+    assertTrue(bytes.isLinearizable(new Register<>(new byte[] {7})));
+    var text = bytes.describe(new Register<>(new byte[] {8}));
+    assertTrue(text.endsWith("returns <<7>>, but the results before it allow only <<8>>.\n"), text);
+  }
+
+  @Test
+  void resultsThatPrintAlikeAreShownWithTheirTypes() {
+    var text = race(0L).describe(new Model<>("", (state, operation) -> new Next<>(state, 0)));
+    assertTrue(text.contains("0 (java.lang.Long), but"), text);
+    assertTrue(text.contains("only 0 (java.lang.Integer)."), text);
+  }
+
+  @Test
+  void aHistoryWithoutACompletedOperationHasAWarning() {
+    history.invoke("a", new Read<>());
+    var result = history.check(register, AMPLE);
+    assertTrue(result.holds() && result.toString().contains("\nWarning: no operation completes"));
+    assertTrue(history.describe(register).contains("\nWarning: no operation completes"));
+    history.complete("a", 0);
+    assertEquals(List.of(), history.check(register, AMPLE).requireHolds().warnings());
+    read("a", 1);
+    result = history.check(register, AMPLE);
+    assertTrue(result.isDecided() && !result.holds());
+    assertEquals(history.describe(register), result.toString());
+  }
+
+  @Test
+  @Timeout(60)
+  void aSearchThatOutlastsItsLimitIsUndecided() {
+    IntStream.range(0, 50).forEach(client -> history.invoke(client, new Write<>(client)));
+    IntStream.range(0, 50).forEach(client -> history.complete(client, client));
+    read("reader", -1);
+    var result = history.check(register, Duration.ofMillis(20));
+    assertFalse(result.isDecided() || result.holds());
+    var error = assertThrows(AssertionError.class, result::requireHolds);
+    assertEquals("\nUndecided: the time limit has passed.\n", error.getMessage());
+  }
+
+  @Test
+  @Timeout(60)
+  void theLimitHoldsIfTheModelBlocks() {
+    var never = new CompletableFuture<Next<String, Object>>();
+    System.setProperty("tern.patience", "100");
+    try {
+      var model = new Model<>("", (state, operation) -> never.join());
+      assertFalse(race(0).check(model, Duration.ofMillis(100)).isDecided());
+    } finally {
+      System.clearProperty("tern.patience");
+      never.cancel(false);
+    }
   }
 
   /// A failure at the very end makes the search try every order of every round.
