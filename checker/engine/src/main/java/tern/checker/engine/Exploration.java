@@ -64,6 +64,7 @@ final class Exploration<S, N, M, E> {
 
   void run() {
     violations.scan(graph.totals().tally, graph.failures(), List.of()); // from a checkpoint
+    reportViolations();
     var early = reasonToStop();
     if (early != null) {
       graph.stop(early);
@@ -193,6 +194,10 @@ final class Exploration<S, N, M, E> {
 
   private void addCounts(Chunk chunk) {
     graph.addCounts(chunk);
+    reportViolations();
+  }
+
+  private void reportViolations() {
     violations.report(graph.expanded(), name -> progress.found(name, graph));
   }
 
