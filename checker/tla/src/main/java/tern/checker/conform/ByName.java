@@ -12,6 +12,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ import tern.tla.trace.Fields;
 /// | Java | TLA+ |
 /// |---|---|
 /// | record | record with the same fields |
-/// | record that a sealed interface permits | record with an extra field `type`, its [#tag] |
+/// | record that a sealed interface permits | record with an extra field `type`, its [#tag], unless it has such a component |
 /// | enum constant, string | string |
 /// | int, boolean | integer, boolean |
 /// | long, short, byte, `BigInteger` | integer, if the value fits in TLC's 32 bits |
@@ -174,10 +175,10 @@ public final class ByName<S, E> implements Translation<S, E> {
       case World<?> world -> function(world.variables(), samples);
       case Record record -> record(record, samples);
       case Map<?, ?> map -> function(map, samples);
-      case Set<?> set -> Value.set(values(set, samples));
+      case Set<?> set -> set(set, samples);
       case Collection<?> list -> Value.tuple(values(list, samples));
       case io.vavr.collection.Map<?, ?> map -> function(map.toJavaMap(), samples);
-      case io.vavr.collection.Set<?> set -> Value.set(values(set, samples));
+      case io.vavr.collection.Set<?> set -> set(set, samples);
       case Traversable<?> list -> Value.tuple(values(list, samples));
       case null, default -> foreign(object);
     };
@@ -219,18 +220,37 @@ public final class ByName<S, E> implements Translation<S, E> {
         .toList();
   }
 
+  private Value set(Iterable<?> set, Samples samples) {
+    var members = values(set, samples);
+    var seen = new HashSet<Value>();
+    members.forEach(member -> requireNew(seen.add(member), "members of a set", member));
+    return Value.set(members);
+  }
+
+  private void requireNew(boolean isNew, String parts, Value value) {
+    if (!isNew && !total) {
+      throw new IllegalArgumentException(
+          "two %s are both translated to %s: each needs a value of its own"
+              .formatted(parts, value));
+    }
+  }
+
   private Value function(Map<?, ?> map, Samples functions) {
     var mappings = new HashMap<Value, Value>();
     map.forEach((key, value) -> {
       var argument = value(key, functions.keys());
-      mappings.put(argument, value(value, functions.at(argument)));
+      var old = mappings.put(argument, value(value, functions.at(argument)));
+      requireNew(old == null, "keys of a map", argument);
     });
     return Value.function(mappings);
   }
 
   private Value record(Record record, Samples samples) {
     var type = record.getClass();
-    var known = infers ? layouts.get(type) : layouts.computeIfAbsent(type, Layout::standard);
+    var known =
+        infers
+            ? layouts.get(type)
+            : layouts.computeIfAbsent(type, total ? Layout::ofTraces : Layout::standard);
     var layout = known == null ? Layout.infer(type, samples, layouts) : known;
     return layout.value(
         fields(

@@ -30,8 +30,19 @@ record Layout(boolean tuple, String field, @Nullable String tag) {
 
   /// Returns the layout that a class has unless the spec shows another.
   static Layout standard(Class<?> type) {
+    return ofTraces(type).keepingComponents(type);
+  }
+
+  /// Returns the layout that a class has in Tern's own traces, where its tag replaces a component
+  /// named `type`.
+  static Layout ofTraces(Class<?> type) {
     boolean tagged = type.isAnnotationPresent(SpecTag.class) || !family(type).isEmpty();
     return new Layout(false, TAG_FIELD, tagged ? ByName.tag(type) : null);
+  }
+
+  /// Returns this layout, or one without a tag if a component of the class needs the tag's field.
+  private Layout keepingComponents(Class<?> type) {
+    return !tuple && components(type).contains(field) ? new Layout(false, TAG_FIELD, null) : this;
   }
 
   /// Returns the only layout of a class that fits any of the `samples`, and adds it to `known`. If
@@ -69,7 +80,7 @@ record Layout(boolean tuple, String field, @Nullable String tag) {
     }
     return Stream.concat(fitting.stream(), family(type).stream().map(known::get))
         .filter(it -> it != null && it.tag != null)
-        .map(it -> new Layout(it.tuple, it.field, own))
+        .map(it -> new Layout(it.tuple, it.field, own).keepingComponents(type))
         .findFirst()
         .orElse(standard);
   }
@@ -91,7 +102,7 @@ record Layout(boolean tuple, String field, @Nullable String tag) {
     }
     if (extra == 1
         && rest.size() == 1
-        && standard(type).tag != null
+        && ofTraces(type).tag != null
         && rest.firstEntry().getValue() instanceof Str tag) {
       var field = rest.firstKey() instanceof Str name ? name.text() : TAG_FIELD;
       return Optional.of(new Layout(tuple, field, tag.text()));

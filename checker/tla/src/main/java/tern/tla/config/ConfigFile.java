@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import tern.checker.value.Value;
 import tern.tla.UserError;
 import tern.tla.config.ConfigToken.Kind;
@@ -114,13 +115,10 @@ public final class ConfigFile {
   public ConfigFile without(Set<String> keywords) {
     var rest = new StringBuilder();
     text.chars().forEach(c -> rest.append(c == '\n' || c == '\r' ? (char) c : ' '));
-    boolean kept = true;
-    for (var token : tokens) {
-      kept = token.isKeyword() ? !keywords.contains(token.text()) : kept;
-      if (kept) {
-        rest.replace(token.start(), token.start() + token.text().length(), token.text());
-      }
-    }
+    entries.stream()
+        .filter(entry -> !keywords.contains(entry.keyword().text()))
+        .flatMap(entry -> Stream.concat(Stream.of(entry.keyword()), entry.tokens().stream()))
+        .forEach(it -> rest.replace(it.start(), it.start() + it.text().length(), it.text()));
     return new ConfigFile(place, rest.toString());
   }
 
@@ -203,8 +201,8 @@ public final class ConfigFile {
     int start = position;
     for (int depth = 0; depth > 0 || (position == start && peek().is(open)); ) {
       var token = take();
-      if (token.isKeyword() || token.kind() == Kind.END) {
-        throw error(token, "expected " + close + ", not " + token.shown());
+      if (token.kind() == Kind.END) {
+        throw error(tokens.get(start), "expected " + close + ", not " + token.shown());
       }
       depth += token.is(open) ? 1 : token.is(close) ? -1 : 0;
     }

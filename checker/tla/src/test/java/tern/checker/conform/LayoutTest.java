@@ -1,6 +1,7 @@
 package tern.checker.conform;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.List;
 import java.util.Map;
@@ -112,6 +113,32 @@ final class LayoutTest {
     assertTranslation("[m |-> \"?\", bal |-> 1]", new Message.Ask(1), "[m |-> Ask, bal |-> 1]");
     assertTranslation(
         "[m |-> Prepare, bal |-> 1]", new Message.Prepare(1), "[m |-> \"?\", bal |-> 1]");
+  }
+
+  sealed interface Lock {
+    record Take(String type) implements Lock {}
+
+    record Drop(String type) implements Lock {}
+  }
+
+  @Test
+  void aTagNeverReplacesAComponent() {
+    var take = new Lock.Take("read");
+    assertMatches(take, "[type |-> read]");
+    assertMatches(take, "[kind |-> Take, type |-> read]");
+    assertTranslation("[type |-> read]", take, "[type |-> Take]");
+    assertEquals(ValueReader.parse("[type |-> read]"), new ByName<>().value(take));
+    assertEquals(ValueReader.parse("[type |-> Take]"), ByName.total().value(take));
+  }
+
+  @Test
+  void keysAndMembersMustStayDistinct() {
+    Map.of(Set.of(1, 1L), "members of a set", Map.of(1, "a", 1L, "b"), "keys of a map")
+        .forEach((java, parts) ->
+            assertEquals(
+                "two " + parts + " are both translated to 1: each needs a value of its own",
+                assertThrows(IllegalArgumentException.class, () -> new ByName<>().value(java))
+                    .getMessage()));
   }
 
   @Test

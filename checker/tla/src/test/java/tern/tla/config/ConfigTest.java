@@ -140,7 +140,7 @@ final class ConfigTest {
   void aFileMayUseAllOfTlcsLanguage() {
     var text =
         """
-        CONSTANTS f(1, a) = {a, {"VIEW"}} I!c = c Nat <- [Naturals]Few ++<-Plus \\o <- Join
+        CONSTANTS f(1, a) = {INIT, {VIEW}} I!c = c Nat <- [Naturals]Few ++<-Plus \\o <- Join
         VIEW (* INVARIANT Old *) Seen INVARIANT Safe
         """;
     var file = new ConfigFile(line -> "", text);

@@ -11,12 +11,15 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tern.checker.tlc.wire.KnownBug;
 import tern.checker.tlc.wire.Reply;
 import tern.checker.tlc.wire.SpecHead;
 import tern.checker.tlc.wire.Suspect;
 import tern.checker.value.ByteWriter;
+import tern.tla.UserError;
+import tern.tla.config.ConfigFile;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.LevelNode;
 import tla2sany.semantic.OpApplNode;
@@ -61,11 +64,10 @@ final class Suspects {
   /// Returns the suspects in the assumptions, and in the definitions that the configuration or
   /// `predicates` use, sorted by position.
   static List<Suspect> of(ITool tool, SpecHead head, List<String> predicates) {
-    Set<String> named = new HashSet<>(predicates);
-    named.addAll(List.of(config(head).split("\\W+", -1)));
+    Predicate<String> named = mentions(head).or(predicates::contains);
     List<SemanticNode> roots = new ArrayList<>(List.of(tool.getAssumptions()));
     for (OpDefNode operator : LoadedSpec.processor(tool).getRootModule().getOpDefs()) {
-      if (named.contains(operator.getName().toString())) {
+      if (named.test(operator.getName().toString())) {
         roots.add(operator.getBody());
       }
     }
@@ -80,10 +82,13 @@ final class Suspects {
     return out;
   }
 
-  private static String config(SpecHead head) {
+  /// Returns a test of whether the configuration mentions a name.
+  private static Predicate<String> mentions(SpecHead head) {
     try {
-      return Files.readString(Path.of(head.config() + ".cfg"))
-          .replaceAll("(?s)\\(\\*.*?\\*\\)|\\\\\\*[^\n]*", " ");
+      return new ConfigFile(line -> "", Files.readString(Path.of(head.config() + ".cfg")))
+          ::mentions;
+    } catch (UserError ignored) {
+      return name -> true; // TLC has accepted the file, so any definition may be in use
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
