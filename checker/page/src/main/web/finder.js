@@ -40,7 +40,16 @@ export const finder = () => html`<form class="find" @submit=${submit}>
 
 /** Renders the verdict on each liveness property of a graph, with a button that shows its counterexample. */
 const liveness = () => currentGraph()?.properties.filter(it => it.verdict).map(({ name, counterexample: it }) => html`<p class="quiet">${name} ${it ? 'can be put off forever.' : `holds in every fair run${currentGraph()?.facts.some(facts => facts.cut) ? ' within the protocol’s bound' : ''}.`}
-  ${it ? html`<button type="button" class="link" data-key="lasso ${name}" @click=${() => { restart(); walk(it.steps, it.loop); }}>Show me</button>` : nothing}</p>`);
+  ${it ? html`<button type="button" class="link" data-key="lasso ${name}" @click=${() => show(it)}>Show me</button>` : nothing}</p>`);
+
+/** Whether the current protocol is known to satisfy all its liveness properties. */
+const isLive = () => currentGraph()?.properties.every(it => it.verdict === 'holds' || (it.kind !== 'eventually' && it.kind !== 'leadsTo'));
+
+/** Replaces the run with the counterexample to a liveness property. @param {{steps: string[], loop: number}} lasso */
+function show({ steps, loop }) {
+  restart();
+  walk(steps, loop);
+}
 
 const situation = () => html`<div class="combo"><input id="situation" data-key="situation" role="combobox" aria-autocomplete="list" aria-controls="words" aria-expanded=${query.words.length > 0}
       aria-activedescendant=${query.chosen >= 0 ? `word${query.chosen}` : nothing} autocomplete="off" autocapitalize="off" spellcheck="false"
@@ -102,9 +111,13 @@ async function find(here) {
   const answer = await job.answer;
   if (query.job !== job) return;
   query.job = null;
+  const endless = text || here ? undefined : currentGraph()?.properties.find(it => it.counterexample);
   if (!answer) query.note = 'Stopped.';
   else if (answer.problem) query.note = `${answer.problem} Your run is still here.`;
-  else if (!answer.found) query.note = answer.complete ? `This never happens ${here ? 'from here' : 'in this model'}: ${covered(answer)}.${currentGraph() ? '' : ' Try another model, or switch off a rule.'}` : `Not found among ${currentGraph() ? 'this page’s' : 'the first'} ${plural(answer.states, 'state')}.`;
+  else if (!answer.found && endless?.counterexample) {
+    query.note = `${endless.name} can be put off forever, as this run shows.`;
+    show(endless.counterexample);
+  } else if (!answer.found) query.note = answer.complete ? `This never happens ${here ? 'from here' : 'in this model'}: ${covered(answer)}.${text || isLive() ? '' : ' Liveness was not checked.'}${currentGraph() ? '' : ' Try another model, or switch off a rule.'}` : `Not found among ${currentGraph() ? 'this page’s' : 'the first'} ${plural(answer.states, 'state')}.`;
   else if (write(state.place) !== address) query.note = 'The run has changed during the search. Search again.';
   else {
     query.note = answer.way.length ? `${plural(answer.way.length, 'step')}${currentGraph() && !answer.complete ? '. A shorter path may lead through states that this page does not hold.' : ', and there is no shorter path.'}` : 'This is already true.';

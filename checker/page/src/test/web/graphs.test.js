@@ -64,3 +64,25 @@ test('a trace of 50,000 steps opens at its end, and shows any step', () => {
     assert.ok(await page.locator('.row-step').count() <= 150);
   });
 });
+
+/** Returns the address of a graph in which a node can retry forever, and no state is bad. */
+const retrying = claim => pageOf('Retry', {
+  nodes: [{ name: 'client' }],
+  actions: [action({}), action({ title: 'Ask', label: 'Ask' }), action({ title: 'Retry', label: 'Retry' })],
+  properties: [{ name: 'Answered', kind: 'eventually', ...claim }],
+  facts: [facts()],
+  states: [[0, 1, 1], [0, 2, 0]],
+}, { whole: true });
+
+test('the search for any violation finds a liveness violation', () => visit(browser, retrying({ verdict: 'violated', counterexample: { steps: ['Ask', 'Retry'], loop: 1 } }), async page => {
+  await click(page, key('find'));
+  await says(page, '.find .verdict', 'Answered can be put off forever, as this run shows.');
+  await says(page, 'main', '∞');
+  await click(page, key('here'));
+  await says(page, '.find .verdict', 'Liveness was not checked.');
+}));
+
+test('the search for any violation says when liveness is undecided', () => visit(browser, retrying({}), async page => {
+  await click(page, key('find'));
+  await says(page, '.find .verdict', 'Liveness was not checked.');
+}));
