@@ -7,6 +7,7 @@ import java.net.URI;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.spark.SparkConf;
+import org.apache.spark.serializer.JavaSerializer;
 import tern.tla.Cleanup;
 import tern.tla.UserError;
 
@@ -54,6 +55,10 @@ final class Master {
           "--spark %s: expected spark://HOST:PORT, local[THREADS] or local-cluster[WORKERS,CORES,MIB]; for YARN and Kubernetes, use spark-submit"
               .formatted(master));
     }
+    if (master.equals("yarn") && conf.get("spark.submit.deployMode", "").equals("cluster")) {
+      throw new UserError(
+          "YARN's cluster mode treats Tern's exit as a failure, and runs it again; use --deploy-mode client");
+    }
     if (master.matches("local.*|spark://(localhost|127\\.0\\.0\\.1):\\d+")) {
       conf.set("spark.driver.host", LOOPBACK).set("spark.driver.bindAddress", LOOPBACK);
     }
@@ -64,10 +69,18 @@ final class Master {
       conf.setIfMissing("spark.executor.extraJavaOptions", TUNING);
     }
     return conf.setMaster(master)
+        .set("spark.serializer", JavaSerializer.class.getName()) // Kryo cannot send Tern's values
         .setIfMissing("spark.app.name", "tern")
         .setIfMissing("spark.locality.wait", "1h") // a moved task must read its visited set again
         .setIfMissing("spark.ui.enabled", "false")
         .setIfMissing(PATIENCE, master.startsWith("spark://") ? "30s" : "5min");
+  }
+
+  /// Whether Spark's default parallelism is final from the start. On a cluster, it counts only the
+  /// executors that have registered so far.
+  static boolean knowsCores(SparkConf conf) {
+    return conf.get("spark.master").startsWith("local")
+        || conf.contains("spark.default.parallelism");
   }
 
   /// Whether a server listens at `HOST:PORT`. Spark itself would retry for a minute.

@@ -45,6 +45,11 @@ final class Search<S, E> {
     stored.readUpTo(Integer.MAX_VALUE);
     if (stored.levels().isEmpty()) {
       var parts = Collections.nCopies(session.cores(), Level.Part.EMPTY);
+      if (!Master.knowsCores(session.context().getConf())) {
+        notes.accept(
+            "Warning: this search keeps %s partitions, however many executors join later; to choose their number, set spark.default.parallelism and name a new --work-dir"
+                .formatted(parts.size()));
+      }
       stored.finish(parts, initial, SharedCounts.NONE);
     }
     this.shipped = session.ship(binding);

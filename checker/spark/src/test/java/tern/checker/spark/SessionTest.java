@@ -1,6 +1,7 @@
 package tern.checker.spark;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,7 +9,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
+import java.util.Map;
+import org.apache.spark.SparkConf;
 import org.apache.spark.api.java.function.VoidFunction;
+import org.apache.spark.serializer.JavaSerializer;
+import org.apache.spark.serializer.KryoSerializer;
 import org.junit.jupiter.api.Test;
 import tern.tla.UserError;
 
@@ -69,6 +74,45 @@ final class SessionTest {
     var context = Session.of("local[2]").context();
     assertEquals("127.0.0.1", context.getConf().get("spark.driver.bindAddress"));
     assertTrue(context.sc().uiWebUrl().isEmpty());
+  }
+
+  /// Returns the settings for a master, as if `spark-submit` had set these properties.
+  private static SparkConf settings(String master, Map<String, String> properties) {
+    properties.forEach(System::setProperty);
+    try {
+      return Master.settings(master);
+    } finally {
+      properties.keySet().forEach(System::clearProperty);
+    }
+  }
+
+  @Test
+  void theSerializerOfAClusterIsOverridden() {
+    var kryo = Map.of("spark.serializer", KryoSerializer.class.getName());
+    assertEquals(
+        JavaSerializer.class.getName(), settings("local[2]", kryo).get("spark.serializer"));
+  }
+
+  @Test
+  void theClusterModeOfYarnIsRefused() {
+    var mode = "spark.submit.deployMode";
+    assertEquals(
+        "yarn",
+        settings("yarn", Map.of("spark.master", "yarn", mode, "client")).get("spark.master"));
+    var cluster = Map.of("spark.master", "yarn", mode, "cluster");
+    assertEquals(
+        "YARN's cluster mode treats Tern's exit as a failure, and runs it again; use --deploy-mode client",
+        assertThrows(UserError.class, () -> settings("yarn", cluster)).getMessage());
+  }
+
+  @Test
+  void onlyALocalMasterOrASettingFixesTheParallelism() {
+    var conf = new SparkConf(false);
+    assertTrue(Master.knowsCores(conf.setMaster("local[2]")));
+    assertTrue(Master.knowsCores(conf.setMaster("local-cluster[2,1,1024]")));
+    assertFalse(Master.knowsCores(conf.setMaster("spark://127.0.0.1:7077")));
+    assertFalse(Master.knowsCores(conf.setMaster("yarn")));
+    assertTrue(Master.knowsCores(conf.set("spark.default.parallelism", "64")));
   }
 
   @Test
