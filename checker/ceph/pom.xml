@@ -16,6 +16,7 @@
   <properties>
     <tests.compiler>${tests.long-compiler}</tests.compiler>
     <tests.classes>concurrent</tests.classes>
+    <groups>${tests.rest}</groups>
   </properties>
 
   <dependencies>

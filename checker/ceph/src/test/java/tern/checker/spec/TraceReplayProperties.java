@@ -40,6 +40,7 @@ import tern.words.codec.ModelCodec;
 /// failure shrinks to a short trace and prints as a sequence diagram.
 ///
 /// Run them alone with `mvn -Preplay -Dquick test`.
+@Tag("larger-when-exhaustive")
 @PropertyDefaults(shrinking = ShrinkingMode.FULL)
 class TraceReplayProperties {
   private static final boolean EXHAUSTIVE = System.getProperty("excludedGroups", "").isEmpty();
