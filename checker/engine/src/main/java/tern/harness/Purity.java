@@ -3,6 +3,8 @@ package tern.harness;
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.Channels;
 import tern.checker.engine.Guard;
@@ -19,15 +21,35 @@ final class Purity {
 
   private Purity() {}
 
-  static <S, N, M, E> void require(NodeSystem<S, N, M, E> protocol) {
-    if (protocol instanceof ActorSystem<?> actors) {
-      ActorNodes.forget(actors);
-    }
+  /// Runs the test, and returns a source of warnings about the protocol's later behaviour.
+  static <S, N, M, E> Supplier<List<String>> require(NodeSystem<S, N, M, E> protocol) {
+    var own = renew(protocol);
+    var watch = new FieldWatch(own);
     var guarded = Guard.of(protocol);
     require(
         protocol, "different initial states", Channels.starts(guarded), Channels.starts(guarded));
     Walk.all(guarded).forEach(walk -> require(protocol, walk));
     requireStartWithinBound(guarded);
+    return () -> Stream.concat(watch.warnings(), unusedStart(own)).toList();
+  }
+
+  /// Returns the protocol inside any [Unreliable], and makes an actor system define itself again.
+  static NodeSystem<?, ?, ?, ?> renew(NodeSystem<?, ?, ?, ?> protocol) {
+    if (protocol instanceof ActorSystem<?> actors) {
+      ActorNodes.forget(actors);
+    }
+    return protocol instanceof Unreliable<?, ?, ?, ?> it ? renew(it.wrapped()) : protocol;
+  }
+
+  private static Stream<String> unusedStart(NodeSystem<?, ?, ?, ?> protocol) {
+    try {
+      if (protocol instanceof StateMachine<?, ?> it && !it.initialStates().contains(it.initial())) {
+        return Stream.of("initial() is ignored, because its state is not among initialStates()");
+      }
+    } catch (RuntimeException ignored) {
+      // A machine with several initial states may leave initial() unimplemented.
+    }
+    return Stream.of();
   }
 
   /// Throws if the system's bounds exclude every initial state, so that nothing would be explored.

@@ -24,21 +24,35 @@ public final class Fingerprint {
 
   /// The number of objects of ordinary classes whose fields are read. It bounds the time and the
   /// stack for a value that refers to a large shared structure.
-  private static final int MOST_OBJECTS = 256;
+  static final int MOST_OBJECTS = 256;
 
   private long flags;
 
   /// The objects of ordinary classes that have been visited, as these may refer to each other.
   private @Nullable Set<Object> visited;
 
-  private Fingerprint() {}
+  private final boolean withCaptured;
+
+  private Fingerprint(boolean withCaptured) {
+    this.withCaptured = withCaptured;
+  }
+
+  /// Returns a hash of an object's fields and of the variables that it has captured, or 0 if they
+  /// cannot be read.
+  public static long ofCode(Object owner) {
+    try {
+      return new Fingerprint(true).hash(owner);
+    } catch (RuntimeException | StackOverflowError ignored) {
+      return 0;
+    }
+  }
 
   /// Returns the fingerprint of a value.
   public static long of(@Nullable Object value) {
     if (ValueType.isConstant(value)) {
       return CONSTANT;
     }
-    var fingerprint = new Fingerprint();
+    var fingerprint = new Fingerprint(false);
     try {
       long hash = fingerprint.hash(value);
       return hash << FLAGS | fingerprint.flags | MODIFIABLE;
@@ -88,6 +102,13 @@ public final class Fingerprint {
     long hash = type.hashCode();
     for (Field field : type.fields()) {
       hash = Subject.mix(hash, hash(ValueType.read(field, value)));
+    }
+    if (withCaptured) {
+      for (var field : value.getClass().getDeclaredFields()) {
+        if (field.getName().startsWith("val$") && field.trySetAccessible()) {
+          hash = Subject.mix(hash, hash(ValueType.read(field, value)));
+        }
+      }
     }
     return hash;
   }

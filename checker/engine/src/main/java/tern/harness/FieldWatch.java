@@ -1,0 +1,39 @@
+package tern.harness;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import tern.checker.engine.Fingerprint;
+import tern.checker.engine.Guard;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Trusted;
+
+/// Notices if a protocol or an actor changes one of its fields, or a variable that it has captured.
+/// That may be harmless, as with a cache or a count of calls, so it gives only a warning.
+final class FieldWatch {
+  private final List<Watched> watched = new ArrayList<>();
+
+  private record Watched(String name, Object owner, long before) {}
+
+  FieldWatch(NodeSystem<?, ?, ?, ?> protocol) {
+    if (protocol instanceof ActorSystem<?> system) {
+      var actors = ActorNodes.of(system).actors;
+      actors.addresses.forEach(it -> add("the actor " + it.group(), actors.behaviours.get(it.node())));
+    }
+    if (!(protocol instanceof Trusted)) {
+      add(Guard.name(protocol), protocol);
+    }
+  }
+
+  private void add(String name, Object owner) {
+    watched.add(new Watched(name, owner, Fingerprint.ofCode(owner)));
+  }
+
+  /// Returns a warning about the first change since this watch was created, if there is any.
+  Stream<String> warnings() {
+    return watched.stream()
+        .filter(it -> Fingerprint.ofCode(it.owner) != it.before)
+        .limit(1)
+        .map(it -> it.name + " has changed a field or a captured variable, which no state records: keep that value in the state, or in a transient field if no step depends on it");
+  }
+}
