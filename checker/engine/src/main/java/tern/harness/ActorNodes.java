@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Details;
 import tern.checker.engine.Effect;
 import tern.checker.engine.Fingerprint;
 import tern.checker.engine.InvalidProtocolException;
@@ -222,14 +223,18 @@ final class ActorNodes<M> {
           event instanceof ActorEvent.Receive
               ? actors.network != Link.Kind.SET
               : !(event instanceof ActorEvent.Own);
-      new Turn<>(actors, self(), before)
-          .outcomes(handler).stream()
-              .filter(it -> consumes || !it.ignored())
-              .map(it ->
-                  new Move<>(
-                      event, it.next(), it.effects(), it.cost(), fair && it.cost() == Move.FREE))
-              .distinct()
-              .forEach(all::add);
+      var moves =
+          new Turn<>(actors, self(), before)
+              .outcomes(handler).stream()
+                  .filter(it -> consumes || !it.ignored())
+                  .map(it ->
+                      new Move<>(
+                          event,
+                          it.next(),
+                          it.effects(),
+                          it.cost(),
+                          fair && it.cost() == Move.FREE));
+      all.addAll(Details.distinct(moves));
       requireSameFields(self());
     }
 

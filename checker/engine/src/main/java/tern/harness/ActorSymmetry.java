@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import tern.checker.engine.Channels;
+import tern.checker.engine.Details;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
 
@@ -192,7 +193,7 @@ final class ActorSymmetry<M> implements UnaryOperator<World<M>> {
       for (int i = 0; i < inbox.size(); i++) {
         inbox.set(i, renamed(inbox.get(i), targets, moved));
       }
-      boolean same = inbox.equals(world.links.get(link));
+      boolean same = Details.areSame(inbox, world.links.get(link));
       inboxes.set(
           targets[link], same ? world.links.get(link) : Channels.of(links.get(link), inbox));
     }

@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Details;
 import tern.checker.engine.InvalidProtocolException;
 
 /// Finds the addresses inside a value that is made of records and of the JDK's lists, sets, maps
@@ -125,12 +126,12 @@ final class Addresses {
             var parts = PARTS.get(record.getClass());
             var before = parts.read(record);
             var after = rename(before, renaming);
-            yield after.equals(before) ? record : parts.build(after);
+            yield Details.areSame(after, before) ? record : parts.build(after);
           }
           case Optional<?> optional -> optional.map(it -> rename(it, renaming));
           case List<?> list -> {
             var renamed = list.stream().map(it -> rename(it, renaming)).toList();
-            yield renamed.equals(list) ? list : renamed;
+            yield Details.areSame(renamed, list) ? list : renamed;
           }
           case Set<?> set -> renameSet((Set<Object>) set, renaming);
           case Map<?, ?> map -> renameMap((Map<Object, Object>) map, renaming);
@@ -144,7 +145,8 @@ final class Addresses {
             ? new TreeSet<>(it.comparator())
             : new LinkedHashSet<>();
     set.forEach(element -> renamed.add(rename(element, renaming)));
-    return renamed.equals(set) ? set : renamed;
+    var kept = Details.isShuffled(set) ? Set.copyOf(renamed) : renamed;
+    return Details.areSame(kept, set) ? set : kept;
   }
 
   private static Map<Object, Object> renameMap(
@@ -154,7 +156,8 @@ final class Addresses {
             ? new TreeMap<>(it.comparator())
             : new LinkedHashMap<>();
     map.forEach((key, value) -> renamed.put(rename(key, renaming), rename(value, renaming)));
-    return renamed.equals(map) ? map : renamed;
+    var kept = Details.isShuffled(map) ? Map.copyOf(renamed) : renamed;
+    return Details.areSame(kept, map) ? map : kept;
   }
 
   /// Returns a value that cannot be rebuilt, unless it is seen to hold an address.

@@ -18,7 +18,8 @@ final class FieldWatch {
   FieldWatch(NodeSystem<?, ?, ?, ?> protocol) {
     if (protocol instanceof ActorSystem<?> system) {
       var actors = ActorNodes.of(system).actors;
-      actors.addresses.forEach(it -> add("the actor " + it.group(), actors.behaviours.get(it.node())));
+      actors.addresses.forEach(
+          it -> add("the actor " + it.group(), actors.behaviours.get(it.node())));
     }
     if (!(protocol instanceof Trusted)) {
       add(Guard.name(protocol), protocol);
@@ -34,6 +35,8 @@ final class FieldWatch {
     return watched.stream()
         .filter(it -> Fingerprint.ofCode(it.owner) != it.before)
         .limit(1)
-        .map(it -> it.name + " has changed a field or a captured variable, which no state records: keep that value in the state, or in a transient field if no step depends on it");
+        .map(it ->
+            it.name
+                + " has changed a field or a captured variable, which no state records: keep that value in the state, or in a transient field if no step depends on it");
   }
 }

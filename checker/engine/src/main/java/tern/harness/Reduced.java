@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
+import tern.checker.engine.Details;
 import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
@@ -102,7 +103,7 @@ final class Reduced<S, E> implements StateMachine<S, E>, Bounded<S> {
 
   @Override
   public List<S> initialStates() {
-    return realStarts.stream().map(this::reduce).distinct().toList();
+    return Details.distinct(realStarts.stream().map(this::reduce));
   }
 
   @Override
@@ -133,7 +134,7 @@ final class Reduced<S, E> implements StateMachine<S, E>, Bounded<S> {
   /// Returns a state's representative, and requires that no property tells the two apart.
   private S reduce(S state) {
     S chosen = choose(state);
-    if (!chosen.equals(state)) {
+    if (!Details.areSame(chosen, state)) {
       for (var it : tests) {
         if (!outcome(it.test()::test, state).equals(outcome(it.test()::test, chosen))) {
           throw broken(it.name() + " has different values", state, chosen);
@@ -212,7 +213,7 @@ final class Reduced<S, E> implements StateMachine<S, E>, Bounded<S> {
   private void requireSameSuccessors(S state, Set<S> tested) {
     if (tested.add(state)) {
       S chosen = reduce(state);
-      if (!chosen.equals(state)) {
+      if (!Details.areSame(chosen, state)) {
         var own = successors(state);
         var others = successors(chosen);
         requireMatched(own, state, others, chosen);
@@ -251,7 +252,10 @@ final class Reduced<S, E> implements StateMachine<S, E>, Bounded<S> {
       var match =
           possibleSteps(real).stream()
               .filter(it -> reduce(it.next()).equals(step.next()))
-              .min(Comparator.comparing(it -> !action(it.event()).equals(action)))
+              .min(
+                  Comparator.<Step<S, E>, Boolean>comparing(
+                          it -> !Details.areSame(reduce(it.next()), step.next()))
+                      .thenComparing(it -> !action(it.event()).equals(action)))
               .orElse(null);
       if (match == null) {
         throw unmatched(step, chosen, real);

@@ -3,6 +3,7 @@ package tern.harness;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.Channels;
+import tern.checker.engine.Details;
 import tern.checker.engine.Effect;
 import tern.checker.engine.Guard;
 import tern.checker.engine.Internal;
@@ -110,7 +112,7 @@ public final class Walk<S, N, M, E> {
   public static <S, N, M, E> Walk<S, N, M, E> along(
       NodeSystem<S, N, M, E> system, Path<S, E> path) {
     // A state may leave out the channels, so several walks can fit the first steps of a path.
-    var walks = all(system).stream().filter(it -> it.state().equals(path.initial())).toList();
+    var walks = in(path.initial(), all(system).stream()).toList();
     if (walks.isEmpty()) {
       throw new IllegalArgumentException(
           "the path does not begin in an initial state: " + path.initial());
@@ -160,7 +162,8 @@ public final class Walk<S, N, M, E> {
   /// Returns a value that is equal for two walks if their nodes, channels and budgets are.
   @Internal
   public Object configuration() {
-    return List.of(nodes, contents(), budget);
+    var parts = List.of(nodes, contents(), budget);
+    return Guard.runsUserCode(system) ? Details.key(parts) : parts;
   }
 
   /// Whether the current state is within the protocol's [bounds][Bounded].
@@ -283,10 +286,18 @@ public final class Walk<S, N, M, E> {
 
   /// Returns a copy of this walk for each way of taking `step`.
   private Stream<Walk<S, N, M, E>> after(Step<S, E> step) {
-    return options(true).stream()
-        .filter(option -> option.move().event().equals(step.event()))
-        .flatMap(option -> results(true, () -> List.of(after(option))).stream())
-        .filter(walk -> walk.state().equals(step.next()));
+    return in(
+        step.next(),
+        options(true).stream()
+            .filter(option -> option.move().event().equals(step.event()))
+            .flatMap(option -> results(true, () -> List.of(after(option))).stream()));
+  }
+
+  /// Returns those of `walks` that are in a state, followed by those that are in a twin of it.
+  private static <S, N, M, E> Stream<Walk<S, N, M, E>> in(S state, Stream<Walk<S, N, M, E>> walks) {
+    return walks
+        .filter(it -> it.state().equals(state))
+        .sorted(Comparator.comparing(it -> !Details.areSame(it.state(), state)));
   }
 
   private Walk<S, N, M, E> after(Option<N, M, E> option) {
@@ -335,7 +346,8 @@ public final class Walk<S, N, M, E> {
       boolean lenient, Object key, Supplier<List<Move<N, M, E>>> call) {
     var cache = known;
     return results(
-        lenient, cache == null ? call : () -> cache.computeIfAbsent(key, unused -> call.get()));
+        lenient,
+        cache == null ? call : () -> cache.computeIfAbsent(Details.key(key), unused -> call.get()));
   }
 
   private boolean canBePaid(Move<N, M, E> move) {

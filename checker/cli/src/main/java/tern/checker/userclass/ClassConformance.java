@@ -105,6 +105,10 @@ final class ClassConformance {
       result.difference().forEach(json.putArray("story")::add);
     }
     ScopeJson.add(json, result.scope(), equal);
+    var warnings = result.warnings();
+    if (!warnings.isEmpty()) {
+      warnings.forEach(json.putArray("warnings")::add);
+    }
     var violation = result.violation();
     if (violation != null) {
       violation(json.putObject("specViolation"), violation);

@@ -1,7 +1,6 @@
 package tern.checker.engine;
 
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -22,7 +21,7 @@ public record Channels<T>(Function<T, ?> message) {
   public static <N, M> List<Start<N, M>> starts(NodeSystem<?, N, M, ?> system) {
     var links = system.links();
     var channels = new Channels<M>(it -> it);
-    var starts = new LinkedHashSet<Start<N, M>>();
+    var starts = new ArrayList<Start<N, M>>();
     int index = 0;
     for (var nodes : system.starts()) {
       var contents = new ArrayList<>(links.stream().map(link -> List.<M>of()).toList());
@@ -32,7 +31,7 @@ public record Channels<T>(Function<T, ?> message) {
       }
       starts.add(new Start<>(nodes, List.copyOf(contents)));
     }
-    return List.copyOf(starts);
+    return Details.distinct(starts.stream());
   }
 
   /// Returns the contents of a channel on which the given messages have been sent.
@@ -93,7 +92,7 @@ public record Channels<T>(Function<T, ?> message) {
   private boolean isFirst(Link link, T entry, T previous) {
     return link.kind() == Link.Kind.FIFO
         ? sender(link, entry) != sender(link, previous)
-        : !isSame(entry, previous);
+        : !Details.areSame(message.apply(entry), message.apply(previous));
   }
 
   /// Returns the `place` that [NodeSystem#receive] is given for the entry at `index`.

@@ -62,23 +62,25 @@ final class Components<N> {
   final List<Interner<Object>> values = new ArrayList<>();
 
   private final RecentCollections recent = new RecentCollections();
+  private final MergedTwins twins;
   private final Part root;
   private int parts;
   private volatile boolean lostOrder;
 
-  Components(N initial) {
-    root = layOut(initial, 0, false);
+  Components(N initial, MergedTwins twins) {
+    this.twins = twins;
+    root = layOut(initial, "the state", 0, false);
   }
 
-  private Part layOut(@Nullable Object value, int depth, boolean constantOnly) {
+  private Part layOut(@Nullable Object value, String name, int depth, boolean constantOnly) {
     if (value == null || !ValueType.of(value).isPlainRecord()) {
-      return leaf(constantOnly);
+      return leaf(name, constantOnly);
     }
     var type = value.getClass();
     var fields = ValueType.of(value).fields();
     boolean fits = depth < NESTED_DEPTH && values.size() + fields.size() <= NESTED_PLACES;
     if (fields.isEmpty() || (depth > 0 && !fits)) {
-      return leaf(constantOnly);
+      return leaf(name, constantOnly);
     }
     // A constructor without code of its own has one use: the call of Record's constructor.
     boolean runsCode = constantOnly || ComparedFields.uses(type, "<init>").orElse(2L) > 1;
@@ -92,7 +94,8 @@ final class Components<N> {
         // The class of any other component is likely to differ from state to state.
         boolean fixed =
             field.getType().isRecord() || field.getGenericType() instanceof TypeVariable;
-        inner.add(layOut(fixed ? ValueType.read(field, value) : null, depth + 1, runsCode));
+        var part = fixed ? ValueType.read(field, value) : null;
+        inner.add(layOut(part, FieldReader.of(field).name(name), depth + 1, runsCode));
       }
       var types = Stream.of(type.getRecordComponents()).map(RecordComponent::getType);
       var constructor = type.getDeclaredConstructor(types.toArray(Class<?>[]::new));
@@ -108,8 +111,8 @@ final class Components<N> {
     }
   }
 
-  private Leaf leaf(boolean constantOnly) {
-    values.add(Interner.ofStates());
+  private Leaf leaf(String name, boolean constantOnly) {
+    values.add(Interner.ofStates().withTwins(name, twins));
     return new Leaf(
         parts++, values.size() - 1, constantOnly, new PagedArray<>(), new PagedArray<>());
   }
@@ -222,7 +225,7 @@ final class Components<N> {
       return leaf.constantOnly ? value(leaf, cells[leaf.place]) : value;
     }
     var stored = intern(leaf, value, cells);
-    if (stored != Mark.NONE && ValueType.isConstant(value)) {
+    if (stored != Mark.NONE && ValueType.isConstant(value) && Details.of(value).isEmpty()) {
       recent.put(leaf.place, value.getClass(), elements, cells[leaf.place]);
     }
     return stored;
@@ -238,7 +241,7 @@ final class Components<N> {
             () ->
                 Content.isInterchangeable(stored)
                     && (!leaf.constantOnly || ValueType.isConstant(stored)));
-    if (splits && !ValueType.isConstant(value) && !Content.isInterchangeable(value)) {
+    if (splits && values.get(leaf.place).hasTwins() && !Content.isInterchangeable(value)) {
       lostOrder = true;
     }
     if (splits

@@ -1,9 +1,12 @@
 package tern.checker.engine;
 
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Details.Detail;
 
 /// Assigns consecutive ids, from 0, to distinct values. Equal values get the same id. Thread-safe.
 final class Interner<T> {
@@ -25,6 +28,15 @@ final class Interner<T> {
   private final PagedArray<Long> fingerprints = new PagedArray<>();
 
   private final boolean hashesContent;
+
+  /// The values' name in warnings, or null if their [Details] do not count.
+  private @Nullable String name;
+
+  /// The record of the twins that share an id, or null if twins get different ids.
+  private @Nullable MergedTwins merged;
+
+  private final PagedArray<Set<Detail>> details = new PagedArray<>();
+  private volatile boolean hasTwins;
 
   private record Key(Object value, int hash) {
     @Override
@@ -60,14 +72,35 @@ final class Interner<T> {
     return new Interner<>("a state", true);
   }
 
+  /// Makes this new interner record [twins][Details] in `merged`, or keep them apart if it is null.
+  Interner<T> withTwins(String name, @Nullable MergedTwins merged) {
+    this.name = name;
+    this.merged = merged;
+    return this;
+  }
+
   int number(T value) {
     var key = key(value);
     var known = numbers.get(key);
-    return known != null ? known : numbers.computeIfAbsent(key, unused -> add(value));
+    int number = known != null ? known : numbers.computeIfAbsent(key, unused -> add(value));
+    if (name != null && merged != null) {
+      var stored = Objects.requireNonNullElse(details.get(number), Set.<Detail>of());
+      if (merged.add(name, stored, Details.of(value))) {
+        hasTwins = true;
+      }
+    }
+    return number;
+  }
+
+  /// Whether twins have got one id.
+  boolean hasTwins() {
+    return hasTwins;
   }
 
   private Object key(Object value) {
-    return hashesContent ? new Key(value, Long.hashCode(Content.hash(value))) : value;
+    var key = hashesContent ? new Key(value, Long.hashCode(Content.hash(value))) : value;
+    var apart = name == null || merged != null ? Set.of() : Details.of(value);
+    return apart.isEmpty() ? key : List.of(key, apart);
   }
 
   /// Returns the id of a value, or [#ABSENT] if it has none.
@@ -117,7 +150,12 @@ final class Interner<T> {
   }
 
   private int add(T value) {
-    return add(value, watched == null ? Fingerprint.CONSTANT : Fingerprint.of(value));
+    int number = add(value, watched == null ? Fingerprint.CONSTANT : Fingerprint.of(value));
+    var own = merged == null ? Set.<Detail>of() : Details.of(value);
+    if (!own.isEmpty()) {
+      details.set(number, own);
+    }
+    return number;
   }
 
   private synchronized int add(T value, long fingerprint) {

@@ -41,6 +41,7 @@ final class MachineChoices<N, E> {
   static final class Option<N, E> {
     final Move<N, ?, E> move;
     Choice choice;
+    MachineWalker.@Nullable Saved<N> next;
     private final Label label;
     private @Nullable Boolean stutters;
 
@@ -58,7 +59,7 @@ final class MachineChoices<N, E> {
     boolean leadsBackTo(N from) {
       if (stutters == null) {
         try {
-          stutters = move.next().equals(from);
+          stutters = Details.areSame(move.next(), from);
         } catch (RuntimeException e) { // as from an equals that casts its argument untested
           stutters = false;
         }

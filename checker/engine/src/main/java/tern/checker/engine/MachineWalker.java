@@ -45,13 +45,18 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   /// An initial state, with its position in the system's own list.
   private record Start<N>(N value, long fingerprint, String contents, int listed) {}
 
-  /// A snapshot of a walker. Snapshots are equal if their values are.
-  private record Saved<N>(N value, long fingerprint, long hash) {
+  /// A snapshot of a walker. Snapshots are equal if their values are the same.
+  record Saved<N>(N value, long fingerprint, long hash, Object details) {
+    static <N> Saved<N> of(N value) {
+      return new Saved<>(value, Fingerprint.of(value), Content.hash(value), Details.of(value));
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
       return other instanceof Saved<?> saved
           && hash == saved.hash
-          && Objects.equals(value, saved.value);
+          && Objects.equals(value, saved.value)
+          && details.equals(saved.details);
     }
 
     @Override
@@ -74,6 +79,15 @@ public final class MachineWalker<S, N, M, E> implements Subject {
     Position(Saved<N> saved) {
       this.saved = saved;
     }
+
+    /// Returns the state after a step. Only a modifiable one is read again each time.
+    Saved<N> after(int step) {
+      var option = enabled.get(step);
+      if (option.next == null || option.next.fingerprint != Fingerprint.CONSTANT) {
+        option.next = Saved.of(option.move.next());
+      }
+      return option.next;
+    }
   }
 
   /// Returns a walker in the initial state. [Machines#applyTo] must accept the arguments.
@@ -86,7 +100,7 @@ public final class MachineWalker<S, N, M, E> implements Subject {
       StepTexts<E> texts) {
     Guard.requireDistinct(questions.stream().map(Question::name).toList());
     var guarded = Guard.of(system);
-    var values = guarded.starts().stream().map(List::getFirst).distinct().toList();
+    var values = Details.distinct(guarded.starts().stream().map(List::getFirst));
     var starts = new ArrayList<Start<N>>();
     for (var value : values) {
       var contents = values.size() > 1 ? texts.contents(value) : "";
@@ -168,10 +182,10 @@ public final class MachineWalker<S, N, M, E> implements Subject {
       value = at.enabled.get(step).move.next();
     }
     try {
-      visit(new Saved<>(value, Fingerprint.of(value), Content.hash(value)));
+      visit(at == null ? Saved.of(value) : at.after(step));
     } catch (Throwable e) { // from the state's hashCode or equals
       Violated.requireViolation(e);
-      at = new Position<>(new Saved<>(value, Fingerprint.CONSTANT, 0));
+      at = new Position<>(new Saved<>(value, Fingerprint.CONSTANT, 0, ""));
       at.names = List.of(at.violated.add("", e));
       at.failed = true;
     }

@@ -1,11 +1,13 @@
 package tern.checker.engine;
 
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /// A state graph that grows only by the states that its caller chooses to expand. Not thread-safe.
 @Internal
 public final class OnDemand<S, N, E> {
   private final TransitionCache<S, N, ?, E> cache;
+  private final List<Question<S, N>> questions;
   private final Worker<S, N, ?, E> worker;
   private final StateGraph<S, E> graph;
   private final LimitMonitor limitMonitor;
@@ -13,7 +15,12 @@ public final class OnDemand<S, N, E> {
   /// Creates a graph of the initial states.
   public OnDemand(NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, Limits limits) {
     // Storage by component may lose the order of a collection, and this search cannot start again.
-    this.cache = new TransitionCache<>(Guard.of(system), false);
+    this(new TransitionCache<>(Guard.of(system), false), questions, limits);
+  }
+
+  OnDemand(TransitionCache<S, N, ?, E> cache, List<Question<S, N>> questions, Limits limits) {
+    this.cache = cache;
+    this.questions = questions;
     var evaluator = new PropertyEvaluator<>(questions, cache);
     this.worker = new Worker<>(cache, evaluator);
     this.graph = new StateGraph<>(cache, evaluator, questions);
@@ -43,6 +50,11 @@ public final class OnDemand<S, N, E> {
       throw new ExplorationException(number, e).after(graph.eventsTo(number));
     }
     return true;
+  }
+
+  /// Tests whether the system can tell apart the twins of the states that have been `expanded`.
+  public TwinSearch<S, E> searchTwins(IntPredicate expanded, Limits limits) {
+    return new TwinSearch<>(cache, questions, graph, expanded, limits);
   }
 
   /// Throws an [InvalidProtocolException] if the system has changed a stored value in place.

@@ -72,11 +72,11 @@ final class PropertyEvaluator<S, N> {
     switch (question.scope()) {
       case Question.OfNode<S, N> unused -> ofSome.set(place, question.kind() == Kind.REACH);
       case Question.OfNodes<S, N>(var view) ->
-          ofNodes.add(asked(place, new ViewAnswers<>(view, null)));
+          ofNodes.add(asked(place, new ViewAnswers<>(view, null, cache.runsUserCode)));
       case Question.WhenQuiet<S, N>(var view) ->
-          whenQuiet.add(asked(place, new ViewAnswers<>(view, null)));
+          whenQuiet.add(asked(place, new ViewAnswers<>(view, null, cache.runsUserCode)));
       case Question.OfSteps<S, N>(var start, var allows) ->
-          ofSteps.add(asked(place, new ViewAnswers<>(start, allows)));
+          ofSteps.add(asked(place, new ViewAnswers<>(start, allows, cache.runsUserCode)));
       case Question.AtRest<S, N> unused -> atRest.set(place);
       case Question.OfNodeAtRest<S, N> unused -> ofEachAtRest.set(place);
       case Question.OfState<S, N> unused -> ofState.set(place);

@@ -1,8 +1,8 @@
 package tern.checker.engine;
 
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A direct-mapped cache of the ids of small unmodifiable collections. A lookup reads a collection
@@ -45,12 +45,23 @@ final class RecentCollections {
     return entry != null
             && entry.place == place
             && entry.type == type
-            && Arrays.equals(entry.elements, elements)
+            && areSame(entry.elements, elements)
         ? entry.number
         : Interner.ABSENT;
   }
 
-  /// Remembers the id of a collection, which must have no modifiable element.
+  @SuppressWarnings("ReferenceEquality") // states share most of their elements
+  private static boolean areSame(Object[] stored, Object[] given) {
+    boolean same = stored.length == given.length;
+    for (int i = 0; same && i < given.length; i++) {
+      same =
+          stored[i] == given[i]
+              || (Objects.equals(stored[i], given[i]) && Details.of(given[i]).isEmpty());
+    }
+    return same;
+  }
+
+  /// Remembers the id of a collection, which must have no modifiable element and no [Details].
   void put(int place, Class<?> type, Object[] elements, int number) {
     entries[slot(place, elements)] = new Entry(place, type, elements, number);
   }

@@ -50,6 +50,9 @@ final class TransitionCache<S, N, M, E> {
   /// The encoding of a state machine's states, or null if each node has one place.
   final @Nullable Components<N> components;
 
+  /// The [twins][Details] that this cache has given one id.
+  final MergedTwins twins = new MergedTwins();
+
   /// A memo table whose keys are pairs of ids.
   private static final class Table<T> {
     private final PairTable pairs = new PairTable();
@@ -74,34 +77,65 @@ final class TransitionCache<S, N, M, E> {
     this(protocol, catching, false);
   }
 
+  /// Returns an empty cache that gives different ids to [twins][Details].
+  static <S, N, M, E> TransitionCache<S, N, M, E> apart(
+      NodeSystem<S, N, M, E> protocol, boolean catching) {
+    return new TransitionCache<>(protocol, catching, false, true);
+  }
+
   /// Creates an empty cache that stores states by component if `isMachine` is set; see [Machines].
   TransitionCache(NodeSystem<S, N, M, E> protocol, boolean catching, boolean isMachine) {
+    this(protocol, catching, isMachine, false);
+  }
+
+  private TransitionCache(
+      NodeSystem<S, N, M, E> protocol, boolean catching, boolean isMachine, boolean apart) {
     this.system = Guard.withForeignSends(protocol);
     this.runsUserCode = Guard.runsUserCode(system);
     this.catching = catching && runsUserCode;
     this.bounds = Bounded.of(system);
+    var merged = apart ? null : twins;
     this.messages = interner("a message");
     this.notes = interner("a note");
     this.events = interner("an event");
-    this.starts = Channels.starts(system);
+    var all = Channels.starts(system);
+    this.starts = apart ? all : merge(all);
     this.nodeCount = starts.getFirst().nodes().size();
     this.links = List.copyOf(system.links());
     this.contents = new LinkContents(links, messages::value);
     for (int node = 0; node < nodeCount; node++) {
-      values.add(runsUserCode ? Interner.ofStates() : new Interner<>());
+      values.add(
+          runsUserCode
+              ? Interner.<N>ofStates().withTwins("the state of " + system.name(node), merged)
+              : new Interner<>());
       moves.add(new PagedArray<>());
       told.add(new Table<>());
+    }
+    if (runsUserCode) {
+      messages.withTwins("a message", merged);
+      notes.withTwins("a note", merged);
     }
     links.forEach(unused -> receipts.add(new Table<>()));
     classes = new TransitionClasses(nodeCount, links);
     packer = new MovePacker<>(system, links, values, messages, notes, events, contents, classes);
-    components = isMachine ? new Components<>(starts.getFirst().nodes().getFirst()) : null;
+    components = isMachine ? new Components<>(starts.getFirst().nodes().getFirst(), twins) : null;
     tree =
         components == null
             ? VectorTree.of(nodeCount, links)
             : new VectorTree(components.places() / 2, components.places());
     lazy = runsUserCode && nodeCount > 1 && LazyState.suits(this);
     cachedBounds = bounds.stream().map(bound -> new CachedPredicate<>(this, bound)).toList();
+  }
+
+  /// Returns the initial states without their twins.
+  private List<Channels.Start<N, M>> merge(List<Channels.Start<N, M>> all) {
+    var unequal = new Interner<Object>().withTwins("an initial state", twins);
+    return all.stream().filter(it -> unequal.size() == unequal.number(it)).toList();
+  }
+
+  /// Whether a channel that is a set may have dropped a message because it held its twin.
+  boolean dropsTwins() {
+    return messages.hasTwins() && links.stream().anyMatch(it -> it.kind() == Link.Kind.SET);
   }
 
   private <T> Interner<T> interner(String what) {

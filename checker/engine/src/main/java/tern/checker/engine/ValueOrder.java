@@ -3,10 +3,8 @@ package tern.checker.engine;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,16 +39,10 @@ final class ValueOrder {
   private static String typeName(Object value) {
     var type = value instanceof Enum<?> it ? it.getDeclaringClass() : value.getClass();
     return switch (ValueType.of(value).kind()) {
-      case ELEMENTS -> isUnordered(value) ? "{" : "<";
+      case ELEMENTS -> ValueType.of(value).ignoresOrder() ? "{" : "<";
       case MAP -> "[";
       default -> type.isHidden() ? "" : type.getName();
     };
-  }
-
-  private static boolean isUnordered(Object collection) {
-    return collection instanceof Set
-        || (!(collection instanceof List)
-            && collection.getClass().getName().matches("io\\.vavr\\..*(Set|[mM]ap)"));
   }
 
   @SuppressWarnings("unchecked") // both values are of one class
@@ -77,7 +69,7 @@ final class ValueOrder {
           IntStream.range(0, Array.getLength(value)).forEach(i -> parts.add(Array.get(value, i)));
       case OPAQUE -> {}
     }
-    if (value instanceof Map || (value instanceof Iterable && isUnordered(value))) {
+    if (type.ignoresOrder()) {
       parts.sort(ValueOrder::compare);
     }
     return parts.toArray();

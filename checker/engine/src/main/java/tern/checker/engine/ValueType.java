@@ -55,14 +55,19 @@ final class ValueType {
   private final boolean byIdentity;
   private final boolean unmodifiable;
   private final boolean plainRecord;
+  private final boolean ignoresOrder;
+  private final boolean shuffled;
   private final List<Field> fields;
 
+  /// The fields that can be read, whether or not `equals` compares them, except a cached hash.
+  final FieldReader[] all;
+
   /// The fields whose declared type allows a modifiable value at any depth.
-  private final FieldReader[] open;
+  final FieldReader[] open;
 
   /// The fields that are declared as containers of constants, such as `Set<Integer>`. Only the
   /// container itself can be modifiable, so its elements need not be read.
-  private final FieldReader[] containers;
+  final FieldReader[] containers;
 
   private ValueType(Class<?> type) {
     var name = type.getName();
@@ -75,6 +80,19 @@ final class ValueType {
             || name.startsWith("io.vavr.collection.");
     this.plainRecord =
         kind == Kind.RECORD && type.isRecord() && !ComparedFields.isHandWritten(type);
+    this.ignoresOrder =
+        kind == Kind.MAP
+            || Set.class.isAssignableFrom(type)
+            || name.matches("io\\.vavr\\..*(Set|[mM]ap)");
+    this.shuffled = name.startsWith("java.util.ImmutableCollections$");
+    boolean isLibrary = name.startsWith("java.") || name.startsWith("io.vavr.collection.");
+    this.all =
+        isLibrary
+            ? new FieldReader[0]
+            : readable(type)
+                .filter(it -> type.isRecord() || !it.getName().matches("hash(Code)?"))
+                .map(FieldReader::of)
+                .toArray(FieldReader[]::new);
     this.fields = kind == Kind.RECORD || kind == Kind.OBJECT ? content(type) : List.of();
     this.containers =
         fields.stream()
@@ -110,6 +128,21 @@ final class ValueType {
     return plainRecord;
   }
 
+  /// Whether the class is a set or a map, of the JDK or of vavr.
+  boolean ignoresOrder() {
+    return ignoresOrder;
+  }
+
+  /// Whether the class is one of those behind `Set.of` and `Map.of`.
+  boolean isShuffled() {
+    return shuffled;
+  }
+
+  /// Whether the class has fields that can be read, but no `equals` to compare them.
+  boolean hasOnlyFields() {
+    return byIdentity && kind == Kind.OBJECT && all.length > 0;
+  }
+
   List<Field> fields() {
     return fields;
   }
@@ -139,6 +172,7 @@ final class ValueType {
     }
     return type.isRecord()
         && kind(type) == Kind.RECORD
+        && !ComparedFields.isHandWritten(type)
         && Stream.of(type.getRecordComponents())
             .allMatch(it -> isConstantType(it.getType(), entered));
   }
@@ -240,15 +274,19 @@ final class ValueType {
   /// the fields that it compares, but one that is neither final nor a container may be a cached
   /// hash, so it is left to `hashCode`.
   private List<Field> content(Class<?> type) {
-    var all =
-        Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-            .flatMap(it -> Stream.of(it.getDeclaredFields()))
-            .filter(it -> (it.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
+    var candidates =
+        readable(type)
             .filter(it ->
                 byIdentity || Modifier.isFinal(it.getModifiers()) || isContainer(it.getType()))
-            .filter(it -> !it.isSynthetic() && it.trySetAccessible())
             .toList();
-    return ComparedFields.of(type, all);
+    return ComparedFields.of(type, candidates);
+  }
+
+  private static Stream<Field> readable(Class<?> type) {
+    return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+        .flatMap(it -> Stream.of(it.getDeclaredFields()))
+        .filter(it -> (it.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
+        .filter(it -> !it.isSynthetic() && it.trySetAccessible());
   }
 
   private static boolean isContainer(Class<?> type) {

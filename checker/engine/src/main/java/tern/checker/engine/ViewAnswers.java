@@ -20,7 +20,10 @@ final class ViewAnswers<N> {
   private final PairTable steps = new PairTable();
   private final Ints allowed = new Ints();
 
-  ViewAnswers(Question.View<N, Boolean> view, Question.@Nullable Allows allows) {
+  ViewAnswers(Question.View<N, Boolean> view, Question.@Nullable Allows allows, boolean ofUser) {
+    if (ofUser) {
+      views.withTwins("a view", null);
+    }
     this.view = view;
     this.allows = allows;
   }

@@ -39,7 +39,7 @@ final class WalkCache<S, N, M, E> {
       List<Question<S, N>> questions,
       Outline<N, M, E> outline,
       @Nullable StepTexts<E> texts) {
-    this.cache = new TransitionCache<>(system, texts != null);
+    this.cache = TransitionCache.apart(system, texts != null);
     this.evaluator = new PropertyEvaluator<>(questions, cache);
     this.outline = outline;
     for (int place = 0; place <= cache.nodeCount(); place++) {

@@ -17,6 +17,7 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.OnDemand;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
+import tern.checker.engine.TwinSearch;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Expansion;
 import tern.checker.tlc.GraphListener;
@@ -51,6 +52,7 @@ final class ClassSide<S, E> implements GraphListener, Leeway {
   private SpecOutline outline = new SpecOutline(Map.of(), Set.of(), false);
   private @Nullable OnDemand<S, ?, E> search;
   private @Nullable Conformance<S, E> conformance;
+  private @Nullable TwinSearch<S, E> twins;
 
   /// Creates a listener.
   ///
@@ -178,6 +180,10 @@ final class ClassSide<S, E> implements GraphListener, Leeway {
     }
     if (search != null) {
       search.requireUnchanged();
+      if (conformance().outcome(verdict, TreeMap::new) instanceof Outcome.Equal) {
+        twins = search.searchTwins(conformance()::isCompared, limits.get());
+        twins.witness().ifPresent(conformance()::compare);
+      }
     }
     return conformance == null && verdict instanceof Verdict.Cancelled
         ? new Outcome.Unfinished(0)
@@ -200,6 +206,9 @@ final class ClassSide<S, E> implements GraphListener, Leeway {
     }
     if (!bounds.isEmpty()) {
       notes.add("the class's steps beyond its own bound were not compared");
+    }
+    if (twins != null && approach() == null) {
+      twins.warning(false).ifPresent(it -> notes.add(ComparisonScope.WARNING + it));
     }
     translation.inferred().forEach(it -> notes.add("in the spec, the record " + it));
     return notes;

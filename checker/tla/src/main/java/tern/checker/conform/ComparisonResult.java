@@ -56,6 +56,14 @@ public record ComparisonResult(
         : List.of();
   }
 
+  /// Returns the warnings about the class.
+  public List<String> warnings() {
+    return scope.notes().stream()
+        .filter(it -> it.startsWith(ComparisonScope.WARNING))
+        .map(it -> it.substring(ComparisonScope.WARNING.length()))
+        .toList();
+  }
+
   /// Returns the lines that describe the spec's violation; empty if none was found.
   public List<String> counterexample() {
     return violation == null ? List.of() : story(violation);

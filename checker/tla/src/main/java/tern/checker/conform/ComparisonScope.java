@@ -29,6 +29,9 @@ public record ComparisonScope(
     List<String> notes,
     List<TlcWarning> warnings) {
 
+  /// The beginning of a note about something that may make the result wrong.
+  static final String WARNING = "Warning: ";
+
   public ComparisonScope {
     compared = List.copyOf(compared);
     javaOnly = List.copyOf(javaOnly);
@@ -67,7 +70,7 @@ public record ComparisonScope(
   /// Returns the lines that accompany any result: the notes, TLC's version, and the warnings.
   public List<String> caveats() {
     var lines = new ArrayList<String>();
-    notes.forEach(note -> lines.add("note: " + Plain.of(note)));
+    notes.forEach(note -> lines.add((note.startsWith(WARNING) ? "" : "note: ") + Plain.of(note)));
     if (!tlcVersion.isEmpty()) {
       lines.add("TLC " + tlcVersion);
     }

@@ -1,6 +1,7 @@
 package tern.checker.conform;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Path;
 import tern.checker.engine.StateGraph;
+import tern.checker.engine.TwinSearch;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.Expansion;
@@ -36,6 +38,7 @@ import tern.checker.value.Value;
 public final class Conformance<S, E> implements GraphListener {
   private final KernelSide<S, E> kernel;
   private final StateGraph<S, E> graph;
+  private final Translation<S, E> translation;
   private final ConformProgress progress;
   private final IntPredicate expand;
   private final Leeway leeway;
@@ -76,6 +79,7 @@ public final class Conformance<S, E> implements GraphListener {
     this.leeway = leeway;
     this.matcher = new StepMatcher<>(leeway);
     this.graph = graph;
+    this.translation = translation;
     this.kernel = new KernelSide<>(graph, translation);
     this.progress = progress;
   }
@@ -216,6 +220,44 @@ public final class Conformance<S, E> implements GraphListener {
           "TLC reported only %s of %s states".formatted(done, found.cardinality()));
     }
     return new Outcome.Unfinished(done);
+  }
+
+  /// Whether the state with this number is part of the compared graph.
+  boolean isCompared(int number) {
+    return found.get(number);
+  }
+
+  /// Compares a twin with the state that the spec has matched, and records any mismatch.
+  void compare(TwinSearch.Witness<S, E> witness) {
+    var apart = new KernelSide<>(witness.apart(), translation);
+    var state = apart.value(witness.twin());
+    var path = apart.path(witness.twin());
+    var spec = steps(graph, witness.merged());
+    var ours = steps(witness.apart(), witness.twin());
+    var truths = apart.truths(witness.twin());
+    var differing = kernel.truths(witness.merged());
+    differing.xor(truths);
+    int first = differing.nextSetBit(0);
+    if (first >= 0) {
+      mismatch =
+          new Mismatch.Truth(
+              path, state, predicates().get(first), !truths.get(first), truths.get(first));
+    } else if (!matcher.keys(state, spec).equals(matcher.keys(state, ours))) {
+      mismatch = new Mismatch.Steps(path, state, Comparison.extraSteps(spec, ours));
+    }
+    if (mismatch != null) {
+      start = apart.start(witness.twin());
+      approach = witness.apart().path(witness.twin());
+    }
+  }
+
+  private List<TraceStep> steps(StateGraph<S, E> of, int number) {
+    var steps = new ArrayList<TraceStep>();
+    of.forEachStep(
+        number,
+        (event, next) ->
+            steps.add(new TraceStep(translation.action(event), translation.state(of.state(next)))));
+    return steps;
   }
 
   private Certificate certificate(SortedMap<String, Long> actions) {

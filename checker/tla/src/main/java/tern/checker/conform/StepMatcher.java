@@ -93,6 +93,11 @@ final class StepMatcher<E> {
         : spec.stream().filter(step -> counts(state, step)).map(TraceStep::innermost).toList();
   }
 
+  /// Returns the steps that count, in the form in which they are compared.
+  Set<TraceStep> keys(Value state, List<TraceStep> steps) {
+    return Set.copyOf(steps.stream().filter(it -> counts(state, it)).map(this::key).toList());
+  }
+
   private boolean counts(Value state, TraceStep step) {
     return leeway.comparesNames() || !step.state().equals(state);
   }

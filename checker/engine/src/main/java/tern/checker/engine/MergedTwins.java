@@ -1,0 +1,41 @@
+package tern.checker.engine;
+
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import tern.checker.engine.Details.Detail;
+
+/// The fields in which the [twins][Details] differ that a search has taken for one value.
+/// Thread-safe.
+final class MergedTwins {
+  private final SortedSet<String> fields = new TreeSet<>();
+  private boolean onlyOrder = true;
+
+  /// Records the differences between the details of two equal values, and returns whether there are
+  /// any.
+  ///
+  /// @param name the name of the values, for a detail that is in none of their fields
+  boolean add(String name, Set<Detail> a, Set<Detail> b) {
+    boolean differ = !a.equals(b);
+    if (differ) {
+      Stream.concat(a.stream(), b.stream())
+          .filter(it -> a.contains(it) != b.contains(it))
+          .forEach(it -> add(it.field().isEmpty() ? name : it.field(), it.isOrder()));
+    }
+    return differ;
+  }
+
+  private synchronized void add(String field, boolean isOrder) {
+    fields.add(field);
+    onlyOrder &= isOrder;
+  }
+
+  synchronized SortedSet<String> fields() {
+    return new TreeSet<>(fields);
+  }
+
+  synchronized boolean differOnlyInOrder() {
+    return onlyOrder;
+  }
+}
