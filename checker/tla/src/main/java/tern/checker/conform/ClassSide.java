@@ -5,9 +5,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,7 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.OnDemand;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
+import tern.checker.engine.StateGraph;
 import tern.checker.engine.TwinSearch;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Expansion;
@@ -48,6 +51,9 @@ final class ClassSide<S, E> implements GraphListener, Leeway {
 
   /// The indexes in `properties` of those that the spec defines.
   private final List<Integer> shared = new ArrayList<>();
+
+  /// The fatal failures in the compared states.
+  private final Set<String> failures = new TreeSet<>();
 
   private SpecOutline outline = new SpecOutline(Map.of(), Set.of(), false);
   private @Nullable OnDemand<S, ?, E> search;
@@ -181,6 +187,7 @@ final class ClassSide<S, E> implements GraphListener, Leeway {
     if (search != null) {
       search.requireUnchanged();
       if (conformance().outcome(verdict, TreeMap::new) instanceof Outcome.Equal) {
+        findFailures(search.graph());
         twins = search.searchTwins(conformance()::isCompared, limits.get());
         twins.witness().ifPresent(conformance()::compare);
       }
@@ -188,6 +195,17 @@ final class ClassSide<S, E> implements GraphListener, Leeway {
     return conformance == null && verdict instanceof Verdict.Cancelled
         ? new Outcome.Unfinished(0)
         : conformance().outcome(verdict, this::actionCounts);
+  }
+
+  private void findFailures(StateGraph<S, E> graph) {
+    var cursor = graph.cursor();
+    for (int number = 0; number < graph.size(); number++) {
+      if (conformance().isCompared(number)) {
+        cursor.go(number);
+        cursor.forEachStep((event, owed, next) -> {});
+        Optional.ofNullable(cursor.failure()).ifPresent(failures::add);
+      }
+    }
   }
 
   private SortedMap<String, Long> actionCounts() {
@@ -209,6 +227,12 @@ final class ClassSide<S, E> implements GraphListener, Leeway {
     }
     if (twins != null && approach() == null) {
       twins.warning(false).ifPresent(it -> notes.add(ComparisonScope.WARNING + it));
+    }
+    if (!failures.isEmpty()) {
+      notes.add(
+          ComparisonScope.WARNING
+              + "the class can fail fatally (%s), and the spec merely has no step there"
+                  .formatted(String.join(", ", failures)));
     }
     translation.inferred().forEach(it -> notes.add("in the spec, the record " + it));
     return notes;

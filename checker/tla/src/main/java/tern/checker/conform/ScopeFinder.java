@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import tern.checker.tlc.SpecOutline;
@@ -16,13 +17,19 @@ import tern.harness.Property;
 import tern.harness.Property.Kind;
 import tern.tla.config.ConfigFile;
 import tern.tla.config.ConfigToken;
+import tern.tla.syntax.Declaration;
 import tern.tla.syntax.ParsedSpec;
 
 /// Works out the [ComparisonScope] of a user's protocol from its spec and the spec's configuration.
-record ScopeFinder(Object protocol, Path module, ConfigFile config, SpecOutline outline) {
+record ScopeFinder(
+    Object protocol, Path module, ParsedSpec spec, ConfigFile config, SpecOutline outline) {
   // The levels of TLA+ formulas. Level 0 is a constant, and level 2 an action.
   private static final int STATE = 1;
   private static final int TEMPORAL = 3;
+
+  /// The operators of the standard modules whose results TLC draws at random.
+  private static final List<String> RANDOM =
+      List.of("RandomElement", "RandomSubset", "RandomSetOfSubsets", "RandomSubsetSet");
 
   /// Whether the spec defines a property's name as a formula that can be evaluated in one state,
   /// and the property's test stands for that formula.
@@ -61,6 +68,14 @@ record ScopeFinder(Object protocol, Path module, ConfigFile config, SpecOutline 
     names.forEach(specOnly::remove);
     var notes = new ArrayList<>(notes());
     notes.addAll(sideNotes);
+    for (var operator : RANDOM.stream().filter(spec.tokens()::contains).toList()) {
+      if (spec.declarations(operator).isEmpty()) {
+        notes.add(
+            ComparisonScope.WARNING
+                + "TLC tries only some results of %s, so the spec may have steps that were not compared: use \\E"
+                    .formatted(operator));
+      }
+    }
     var fairness =
         protocol instanceof Assumes<?> own ? own.fairness() : List.of(Fairness.byDefault());
     if (equal
@@ -98,10 +113,12 @@ record ScopeFinder(Object protocol, Path module, ConfigFile config, SpecOutline 
   /// Returns the state and temporal formulas that neither the spec nor its configuration uses. TLA+
   /// does not mark properties, but such a formula has no other purpose.
   private List<String> unusedFormulas() {
-    return new ParsedSpec(module, List.of())
-        .unused().stream()
-            .filter(name -> (has(name, STATE) || has(name, TEMPORAL)) && !config.mentions(name))
-            .toList();
+    return spec.unused().stream()
+        .filter(
+            it -> Objects.equals(it.file().getParent(), module.getParent())) // not the library's
+        .map(Declaration::name)
+        .filter(name -> (has(name, STATE) || has(name, TEMPORAL)) && !config.mentions(name))
+        .toList();
   }
 
   /// Returns the notes on the configuration, in the order of its lines.

@@ -27,6 +27,7 @@ import tern.harness.Promises;
 import tern.harness.Property;
 import tern.tla.UserError;
 import tern.tla.config.ConfigFile;
+import tern.tla.syntax.ParsedSpec;
 
 /// Runs the comparison of a user's protocol with its TLA+ spec, for [SameGraph] and for the command
 /// line.
@@ -131,7 +132,12 @@ public final class SpecComparison<S, E> {
       var graphs = side.outcome(verdict);
       var notes = Stream.concat(side.notes().stream(), modules.notes().stream()).toList();
       var scope =
-          new ScopeFinder(protocol, module, config, side.outline())
+          new ScopeFinder(
+                  protocol,
+                  module,
+                  new ParsedSpec(module, modules.places()),
+                  config,
+                  side.outline())
               .scope(properties, notes, graphs instanceof Outcome.Equal, tlc, first);
       return new ComparisonResult(
           graphs instanceof Outcome.Equal(var it) ? new Outcome.Equal(it.with(scope)) : graphs,

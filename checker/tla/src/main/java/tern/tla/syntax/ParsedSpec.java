@@ -72,8 +72,8 @@ public final class ParsedSpec {
         .collect(Collectors.toSet());
   }
 
-  /// Returns the operators whose names occur nowhere but in their definitions and in theorems.
-  public List<String> unused() {
+  /// Returns the visible declarations whose names occur nowhere else, except in theorems.
+  public List<Declaration> unused() {
     var counts =
         modules.stream()
             .map(ParsedModule::tree)
@@ -82,7 +82,7 @@ public final class ParsedSpec {
             .filter(it -> !it.getImage().equals("N_Theorem"))
             .flatMap(Trees::tokens)
             .collect(Collectors.toMap(TreeNode::getImage, token -> 1, Integer::sum));
-    return visible.keySet().stream().filter(name -> counts.getOrDefault(name, 0) == 1).toList();
+    return visible.values().stream().filter(it -> counts.getOrDefault(it.name(), 0) == 1).toList();
   }
 
   private static Stream<TreeNode> statements(TreeNode module) {

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -352,6 +353,33 @@ final class SpecComparisonTest {
         "Count.cfg:2: unexpected ;", refusal(count(3), spec(definitions, "INVARIANT Any; Small")));
     var message = failure(count(3), spec(definitions, "INVARIANT Any\u00a0Small"));
     assertTrue(message.contains("Small is violated in the spec"), message);
+  }
+
+  @Test
+  void theCertificateWarnsOfFatalFailuresAndRandomChoices() throws IOException {
+    var failing =
+        new StateMachine<State, Record>() {
+          @Override
+          public State initial() {
+            return new State(0);
+          }
+
+          @Override
+          public List<Step<State, Record>> steps(State now) {
+            return count(9).steps(now);
+          }
+
+          @Override
+          public Optional<String> failure(State now) {
+            return now.x() == 3 ? Optional.of("Overflow") : Optional.empty();
+          }
+        };
+    var module = spec("INSTANCE TLC\n" + UP_TO_THREE.replace("+ 1", "+ RandomElement({1})"), "");
+    assertEquals(
+        List.of(
+            "Warning: the class can fail fatally (Overflow), and the spec merely has no step there",
+            "Warning: TLC tries only some results of RandomElement, so the spec may have steps that were not compared: use \\E"),
+        SameGraph.require(failing, module).scope().notes());
   }
 
   @Test
