@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Details;
 import tern.checker.engine.Fingerprint;
 import tern.checker.engine.InvalidProtocolException;
 import tern.harness.History.Call;
@@ -37,8 +38,18 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
   private final List<List<Integer>> open = new ArrayList<>();
 
   private final List<Integer> incomplete;
-  private final Map<Position<S>, List<Set<Integer>>> seen = new HashMap<>();
+
+  /// The [key][Details#key] of each incomplete operation.
+  private final Map<Integer, Object> operations = new HashMap<>();
+
+  private final Map<Object, List<Attempt<S>>> seen = new HashMap<>();
   private final ArrayDeque<Attempt<S>> stack = new ArrayDeque<>();
+
+  /// Whether to keep [twins][Details] apart. A linearization that is found without this is valid,
+  /// so only a search that has merged twins and failed is repeated with it.
+  private boolean exact;
+
+  private boolean mergedTwins;
 
   /// The first states in which the model has given an operation's recorded result.
   private final List<Answer<S>> answers = new ArrayList<>();
@@ -63,6 +74,8 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
     this.model = model;
     var all = IntStream.range(0, calls.size()).boxed().toList();
     this.incomplete = all.stream().filter(it -> !calls.get(it).isComplete()).toList();
+    incomplete.forEach(
+        it -> operations.put(it, Details.key(Optional.ofNullable(calls.get(it).operation()))));
     this.completions =
         all.stream()
             .filter(it -> calls.get(it).isComplete())
@@ -88,6 +101,11 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
       List<Call<O, R>> calls, Sequential<S, O, R> model, Runnable beforeCall) {
     var linearizer = new Linearizer<S, O, R>(calls, model, beforeCall);
     var failure = linearizer.search();
+    if (failure.isPresent() && linearizer.mergedTwins) {
+      linearizer.exact = true;
+      linearizer.seen.clear();
+      failure = linearizer.search();
+    }
     linearizer.requireSameAnswers();
     return failure;
   }
@@ -162,13 +180,12 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
   /// Lets each operation that is concurrent with `due` take effect first. Incomplete operations
   /// that are equal are interchangeable, so only the first of them is tried.
   private void tryOthersBefore(int due, Position<S> at, Set<Integer> used) {
-    var tried = new HashSet<O>();
+    var tried = new HashSet<>();
     for (int call : incomplete) {
       if (!isInvokedBefore(call, due)) {
         break;
       }
-      var operation = calls.get(call).operation();
-      if (!used.contains(call) && tried.add(operation)) {
+      if (!used.contains(call) && tried.add(operations.get(call))) {
         var state = apply(at.state(), call).state();
         push(new Position<>(at.passed(), at.early(), state), toggled(used, call));
       }
@@ -186,11 +203,15 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
   /// Schedules a position, unless it was reached before with only some of the operations `used`.
   /// That earlier visit has every choice that this one has.
   private void push(Position<S> at, Set<Integer> used) {
-    var earlier = seen.computeIfAbsent(at, key -> new ArrayList<>(1));
-    if (earlier.stream().noneMatch(used::containsAll)) {
-      earlier.add(used);
-      stack.push(new Attempt<>(at, used));
+    var earlier = seen.computeIfAbsent(exact ? Details.key(at) : at, key -> new ArrayList<>(1));
+    for (var it : earlier) {
+      if (used.containsAll(it.used)) {
+        mergedTwins = mergedTwins || !Details.areSame(at, it.at);
+        return;
+      }
     }
+    earlier.add(new Attempt<>(at, used));
+    stack.push(earlier.getLast());
   }
 
   private static Set<Integer> toggled(Set<Integer> set, int element) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -134,6 +135,21 @@ class HistoryTest {
               });
       assertRefused("changes its state in place", () -> race(read).isLinearizable(model));
     }
+  }
+
+  @Test
+  void statesThatDifferOnlyInTheirOrderOfInsertionAreKeptApart() {
+    var queue =
+        new Model<>(
+            new LinkedHashSet<String>(),
+            (waiting, operation) -> {
+              var longer = new LinkedHashSet<>(waiting);
+              longer.add(operation);
+              return new Next<>(longer, operation.equals("get") ? waiting.getFirst() : 0);
+            });
+    assertTrue(race("a").isLinearizable(queue));
+    assertTrue(race("b").isLinearizable(queue));
+    assertTrue(race("c").describe(queue).endsWith("allow only a or b.\n"));
   }
 
   @Test
