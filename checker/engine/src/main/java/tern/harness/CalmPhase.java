@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import tern.checker.engine.Text;
 import tern.checker.engine.Violated;
+import tern.checker.engine.Watchdog;
 
 /// The settings and the scheduler of the calm phase; see [Fuzz#afterCalm]. The phase always takes
 /// the fair step that has been due for longest, so it needs no choices, and none is starved.
@@ -75,7 +76,7 @@ final class CalmPhase<S> {
         }
       }
       waiting.removeIf(it -> isSettled(it, state, violated));
-      if (waiting.isEmpty()) {
+      if (waiting.isEmpty() || Watchdog.isOverdue()) {
         return;
       }
       var next =
@@ -92,6 +93,7 @@ final class CalmPhase<S> {
         }
       } else {
         counter.run();
+        Watchdog.in(null);
         simulator.reach(due(next.get()));
         simulator.take(next.get());
       }

@@ -29,6 +29,10 @@ import tern.checker.engine.fuzz.Plan;
 import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.engine.fuzz.Triage;
 import tern.harness.Property.Kind;
+import tern.checker.engine.Watchdog;
+import tern.checker.engine.HangException;
+import java.util.Collection;
+import tern.checker.engine.Violated;
 
 /// Fuzzes a protocol: takes its steps in random orders, checks invariants after each step, and
 /// shrinks each violation to a short schedule. Use it for protocols that are too large for [Check].
@@ -222,8 +226,11 @@ public final class Fuzz<S, E> {
   }
 
   /// Runs the fuzzer, and returns one shrunk schedule for each violated invariant, each failure and
-  /// each place that throws. If memory runs out after a violation was found, the run ends early,
-  /// and the result says so.
+  /// each place that throws. If memory runs out or a call hangs after a violation was found, the run
+  /// ends early, and the result says so.
+  ///
+  /// @throws RuntimeException if nothing was found, and a call of the protocol or of a property
+  ///   loops or blocks beyond the time limit
   public FuzzResult<S, E> run() {
     var plan =
         new Plan(
@@ -233,22 +240,21 @@ public final class Fuzz<S, E> {
             threads,
             steps,
             strategy);
-    var subject = subject();
-    var goals = ofKind(Kind.SOMETIMES).map(Property::name).toList();
-    var unreached = new ArrayList<>(goals);
+    var subject = new Watchdog(plan.time()).call(this::subject);
+    var unreached = new ArrayList<>(ofKind(Kind.SOMETIMES).map(Property::name).toList());
     var directory = corpus == null ? null : new CorpusDirectory(corpus);
     var campaign = new Campaign(subject, plan, directory);
     var triage = new Triage(subject, Causes.NONE, Shrinker.STATES);
     BooleanSupplier done = () -> untilFirst && !triage.found().isEmpty();
     var notes = new ArrayList<String>();
     var violations = new TreeMap<String, Schedule<S, E>>();
+    var why = "No memory was left to replay these steps.";
     try {
       campaign.run(hits -> {
         for (var hit : hits) {
-          unreached.remove(hit.name());
-          if (!goals.contains(hit.name()) && !done.getAsBoolean()) {
+          if (!reachesGoal(hit.name(), unreached) && !done.getAsBoolean()) {
             var found = campaign.examine(hit, triage);
-            if (found.isPresent() && !campaign.isOutOfMemory()) {
+            if (found.isPresent() && !campaign.isBroken()) {
               violations.put(
                   found.get().name(), replayer().confirm(found.get().schedule(), List.of(hit)));
             }
@@ -265,6 +271,12 @@ public final class Fuzz<S, E> {
         throw e;
       }
       notes.add("The run ended early: " + e);
+    } catch (HangException e) {
+      if (triage.found().isEmpty()) {
+        throw e;
+      }
+      notes.add(FuzzResult.WARNING + e.getMessage() + ".");
+      why = "These steps were not replayed, as a call of the protocol has not returned.";
     }
     notes.addAll(0, campaign.notes());
     if (bounded) {
@@ -274,7 +286,6 @@ public final class Fuzz<S, E> {
       warnings(campaign).forEach(it -> notes.add(FuzzResult.WARNING + it + "."));
     }
     for (var found : triage.found()) {
-      var why = "No memory was left to replay these steps.";
       violations.putIfAbsent(
           found.name(), Replayer.asSeen(found.schedule(), List.of(found.hit()), why));
     }
@@ -307,18 +318,25 @@ public final class Fuzz<S, E> {
   }
 
   /// Returns the adapter through which a campaign runs the protocol. The fuzzer only detects
-  /// violations, so the adapter checks the negation of each `sometimes` property: a violation under
-  /// that property's name shows that it was reached.
+  /// violations, so the adapter checks the negation of each `sometimes` property: see [#reachesGoal].
   @Internal
   public Subject subject() {
     return replayer(Predicate::negate).subject;
+  }
+
+  /// Whether a violation of the [#subject] shows that a `sometimes` property is true. If so, removes
+  /// the property's name from `unreached`.
+  @Internal
+  public boolean reachesGoal(String violation, Collection<String> unreached) {
+    unreached.removeIf(it -> violation.equals(it + Violated.GOAL));
+    return ofKind(Kind.SOMETIMES).anyMatch(it -> violation.equals(it.name() + Violated.GOAL));
   }
 
   private Stream<Property<S>> ofKind(Kind kind) {
     return properties.stream().filter(it -> it.kind() == kind);
   }
 
-  /// Replays the named steps from the initial state, checking the invariants.
+  /// Replays the named steps from the initial state, checking the invariants in every state.
   ///
   /// @throws IllegalArgumentException if a step is not enabled
   public Schedule<S, E> replay(String... steps) {
@@ -326,10 +344,16 @@ public final class Fuzz<S, E> {
   }
 
   /// Replays the named steps, such as the [Schedule#steps] of an earlier result, checking the
-  /// invariants.
+  /// invariants in every state.
   ///
   /// @throws IllegalArgumentException if a step is not enabled
   public Schedule<S, E> replay(List<String> steps) {
+    return replayer().check(steps);
+  }
+
+  /// Like [#replay(List)], but reports only the violations of the last state.
+  @Internal
+  public Schedule<S, E> follow(List<String> steps) {
     return replayer().replay(steps);
   }
 
@@ -347,7 +371,7 @@ public final class Fuzz<S, E> {
   /// property the invariant that `ofGoal` derives from its test.
   private Replayer<S, E> replayer(UnaryOperator<Predicate<S>> ofGoal) {
     var goals =
-        ofKind(Kind.SOMETIMES).map(it -> Property.always(it.name(), ofGoal.apply(it.test())));
+        ofKind(Kind.SOMETIMES).map(it -> Property.always(it.name() + Violated.GOAL, ofGoal.apply(it.test())));
     var safety = Stream.concat(ofKind(Kind.ALWAYS), ofKind(Kind.NO_DEADLOCK));
     return protocol.apply(Stream.concat(safety, goals).toList(), properties);
   }

@@ -36,7 +36,7 @@ final class Replayer<S, E> {
 
   /// The result of a replay.
   ///
-  /// @param length the number of steps, apart from the choice of an initial state
+  /// @param length the number of steps up to the violations, apart from the choice of an initial state
   /// @param save saves the trace with a conclusion, and returns the command that opens it
   record Run<S, E>(
       int length,
@@ -95,7 +95,24 @@ final class Replayer<S, E> {
         });
   }
 
-  /// Replays steps.
+  /// Like [#replay], but if the last state has no violation, reports those of the first that has.
+  Schedule<S, E> check(List<String> steps) {
+    var whole = replay(steps);
+    if (!whole.holds() || steps.isEmpty()) {
+      return whole;
+    }
+    int taken = 0;
+    try {
+      for (subject.reset(); taken < steps.size() && subject.violated().isEmpty(); taken++) {
+        subject.take(subject.require(steps, taken));
+      }
+    } finally {
+      subject.end();
+    }
+    return taken == steps.size() ? whole : whole.withViolationsOf(replay(steps.subList(0, taken)));
+  }
+
+  /// Replays steps, and reports the violations of the last state.
   ///
   /// @throws IllegalArgumentException if a step is not enabled
   Schedule<S, E> replay(List<String> steps) {

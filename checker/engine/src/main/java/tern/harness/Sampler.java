@@ -37,8 +37,9 @@ public final class Sampler<S, E> {
     subject.reset();
     var taken = new ArrayList<String>();
     takeUnlisted(subject.seeding(random), taken);
+    int limit = subject.calm() < 0 ? steps : scheduler.calmAfter(taken.size(), steps);
     var idle = new BitSet();
-    while (taken.size() < steps && !isViolated()) {
+    while (taken.size() < limit && !isViolated()) {
       int step = subject.waiting(random);
       if (step < 0 && idle.cardinality() >= subject.steps()) {
         break;

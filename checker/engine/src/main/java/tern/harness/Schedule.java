@@ -30,6 +30,12 @@ public final class Schedule<S, E> {
     this.remarks = remarks;
   }
 
+  /// Returns these steps with the violations of a schedule that they begin with.
+  Schedule<S, E> withViolationsOf(Schedule<S, E> prefix) {
+    var until = new Replayer.Run<>(prefix.run.length(), events(), states(), run.diagram(), run.save());
+    return new Schedule<>(steps, until, prefix.violations, prefix.remarks);
+  }
+
   /// Returns the step names, in the form that [Fuzz#replay] takes.
   public List<String> steps() {
     return steps;
@@ -48,17 +54,18 @@ public final class Schedule<S, E> {
   }
 
   /// Returns the names of the invariants that the last state violates, and of its fatal failure if
-  /// it has one.
+  /// it has one. If there are none, the result of [Fuzz#replay] has those of the first state that
+  /// has any.
   public List<String> violated() {
     return violations.stream().map(Origin::without).toList();
   }
 
-  /// Whether the last state has no violation and no failure.
+  /// Whether nothing is [violated][#violated].
   public boolean holds() {
     return violations.isEmpty();
   }
 
-  /// Checks that the last state has no violation. Intended for tests.
+  /// Checks that nothing is [violated][#violated]. Intended for tests.
   ///
   /// @throws AssertionError with the schedule's diagram, and the command that opens it in a browser
   public void requireHolds() {

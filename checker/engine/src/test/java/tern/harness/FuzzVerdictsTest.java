@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.Step;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
 
 /// A fuzzing run passes only what it has checked, and says when it could not fail.
 class FuzzVerdictsTest {
@@ -32,6 +35,58 @@ class FuzzVerdictsTest {
     assertEquals(List.of(warning), result.warnings());
     assertTrue(result.toString().startsWith("Warning: " + warning + ".\n"), result::toString);
     assertEquals(List.of(), counter(20).always("Small", n -> n <= 20).run().warnings());
+  }
+
+  @Test
+  void aReplayFailsForAViolationBeforeItsLastStep() {
+    var schedule = counter(5).always("NotOne", n -> n != 1).replay("Next", "Next", "Next");
+    assertEquals(List.of("NotOne"), schedule.violated());
+    assertEquals(List.of(0, 1, 2, 3), schedule.states());
+    assertTrue(schedule.toString().contains("✗ NotOne, after 1 step\n"), schedule::toString);
+    var thrown = counter(5).always("Divides", n -> 6 / n > 0).replay("Next");
+    assertEquals(List.of("Divides throws ArithmeticException"), thrown.violated());
+  }
+
+  @Test
+  void aFailureIsFoundEvenIfAGoalHasItsName() {
+    var failing =
+        new StateMachine<Integer, String>() {
+          @Override
+          public Integer initial() {
+            return 0;
+          }
+
+          @Override
+          public List<Step<Integer, String>> steps(Integer n) {
+            return new Counter(5).steps(n);
+          }
+
+          @Override
+          public Optional<String> failure(Integer n) {
+            return n == 3 ? Optional.of("Full") : Optional.empty();
+          }
+        };
+    var result = Fuzz.of(failing).sometimes("Full", n -> n > 0).events(50).run();
+    assertEquals(Set.of("Full"), result.violations().keySet());
+    assertEquals(List.of(), result.unreached());
+    var never = Fuzz.of(failing).sometimes("Full", n -> false).events(50).run();
+    assertEquals(List.of("Full"), never.unreached());
+  }
+
+  @Test
+  void theCalmPhaseAlsoBeginsInEarlyStates() {
+    var fuzz =
+        Fuzz.simulate(
+                sim -> {
+                  int[] pokes = {0};
+                  sim.node("a").step("Poke", () -> pokes[0]++);
+                  return pokes;
+                })
+            .afterCalm("Settles", pokes -> pokes[0] != 1);
+    var found = fuzz.seed(1).events(5_000).run().violations();
+    assertEquals(Set.of("Settles"), found.keySet());
+    var sampler = fuzz.sampler();
+    assertTrue(LongStream.range(0, 100).anyMatch(seed -> !sampler.draw(seed, 50).holds()));
   }
 
   @Test

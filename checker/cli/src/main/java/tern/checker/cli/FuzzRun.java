@@ -34,6 +34,12 @@ import tern.harness.Plain;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
 import tern.words.correction.Corrections;
+import tern.checker.engine.Watchdog;
+import tern.checker.engine.HangException;
+import tern.tla.Cleanup;
+import java.util.TreeMap;
+import java.util.Collections;
+import tern.checker.engine.Subject;
 
 /// A run of `tern fuzz` on one model or class.
 final class FuzzRun {
@@ -42,7 +48,7 @@ final class FuzzRun {
   private final FuzzOptions options;
   private final FuzzCommand command;
   private final FuzzTarget target;
-  private final Map<Found, TraceView> traces = new LinkedHashMap<>();
+  private final Map<Found, TraceView> traces = Collections.synchronizedMap(new LinkedHashMap<>());
   private final Map<Found, Path> files = new HashMap<>();
   private final List<Fault> faults;
   private final int scale;
@@ -89,12 +95,16 @@ final class FuzzRun {
             ? spark.commands().fuzz(spark.master(), binding, situation, faults, scale)
             : null;
     var plan = workers == null ? given : options.spread(given, workers.count());
-    var campaign = new Campaign(target.subject(), plan, corpus.orElse(null), workers);
+    var subject = new Watchdog(plan.time()).call(target::subject);
+    var campaign = new Campaign(subject, plan, corpus.orElse(null), workers);
     var triage = target.triage();
     var report = new FuzzReport(binding, plan, command, campaign::events);
     options.output().ifPresent(it -> checkTests(it.directory(), report));
     var outOfTime = plan.clock();
-    campaign.run(hits -> {
+    var warnings = new ArrayList<String>();
+    Cleanup.onInterrupt(() -> unpublished(campaign));
+    try {
+      campaign.run(hits -> {
       showNewNotes(campaign, report);
       var wanted =
           hits.stream()
@@ -112,6 +122,15 @@ final class FuzzRun {
       report.show(() -> traces.size() + " found, " + target.progress(campaign));
       return isDone() || (workers == null && target.isExhausted());
     });
+      warnings.addAll(traces.isEmpty() ? target.warnings(campaign) : List.of());
+    } catch (HangException e) {
+      if (traces.isEmpty()) {
+        throw e;
+      }
+      warnings.add(String.valueOf(e.getMessage()));
+    } finally {
+      Cleanup.onInterrupt(() -> "");
+    }
     report.stopClock();
     showNewNotes(campaign, report);
     traces.keySet().stream().sorted(target.order()).forEach(found -> summarise(found, report));
@@ -119,7 +138,7 @@ final class FuzzRun {
     campaign.notes().forEach(report.json.putArray("corpusNotes")::add);
     report.json.put("corpus", campaign.corpus());
     var notes = new ArrayList<>(target.coverage(campaign, isDone(), report.json));
-    for (var warning : traces.isEmpty() ? target.warnings(campaign) : List.<String>of()) {
+    for (var warning : warnings) {
       notes.add("Warning: " + warning + ".");
       report.json.withArray("warnings").add(warning);
     }
@@ -138,6 +157,18 @@ final class FuzzRun {
       PageHint.again(command.spec, "--random-seed " + plan.seed());
     }
     return found;
+  }
+
+  /// Returns a line for each violation that has been found, but not yet shrunk and printed.
+  private String unpublished(Campaign campaign) {
+    var lines = new TreeMap<String, String>();
+    for (var hit : campaign.unfinished()) {
+      if (!target.reachesGoal(hit.name()) && isWanted(hit.name(), () -> true)) {
+        var line = "Found %s, not yet shrunk: %s".formatted(hit.name(), hit.schedule());
+        lines.putIfAbsent(hit.name(), "\n" + Plain.of(line));
+      }
+    }
+    return String.join("", lines.values());
   }
 
   /// Returns the trace of a violation that the run has found, if any.
@@ -172,7 +203,7 @@ final class FuzzRun {
   }
 
   private boolean isKnown(String name) {
-    return traces.keySet().stream().anyMatch(it -> it.hit().name().equals(name));
+    return List.copyOf(traces.keySet()).stream().anyMatch(it -> it.hit().name().equals(name));
   }
 
   private boolean isDone() {
@@ -276,12 +307,18 @@ final class FuzzRun {
   }
 
   /// Replays the steps that were read from `file`, and prints their diagram. Returns whether they
-  /// end in a violation.
+  /// reach a violation. If the last state has none, the diagram ends in the first state that has.
   boolean replay(Path file, StepsFile saved) {
     var schedule = saved.steps();
     var subject = target.subject();
     subject.reset();
+    int first = -1;
+    Optional<String> earlier = Optional.empty();
     for (int i = 0; i < schedule.size(); i++) {
+      if (earlier.isEmpty()) {
+        earlier = violation(subject);
+        first = i;
+      }
       try {
         subject.take(subject.require(schedule, i));
       } catch (IllegalArgumentException e) {
@@ -300,7 +337,11 @@ final class FuzzRun {
             "%s: %s; %s".formatted(file, e.getMessage(), advice.orElse(saved.advice())), e);
       }
     }
-    var violated = subject.violated().stream().filter(it -> !target.reachesGoal(it)).findFirst();
+    var violated = violation(subject);
+    if (violated.isEmpty() && earlier.isPresent()) {
+      draw(earlier.get(), schedule.subList(0, first));
+      return true;
+    }
     draw(violated.orElse("no violation"), schedule);
     if (violated.isEmpty()) {
       corrections(saved, schedule)
@@ -308,6 +349,10 @@ final class FuzzRun {
           .ifPresent(it -> command.note(Plain.of(file + ": " + it)));
     }
     return violated.isPresent();
+  }
+
+  private Optional<String> violation(Subject subject) {
+    return subject.violated().stream().filter(it -> !target.reachesGoal(it)).findFirst();
   }
 
   private void draw(String outcome, List<String> schedule) {

@@ -28,15 +28,15 @@ import tern.harness.Walk;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
 import tools.jackson.databind.node.ObjectNode;
+import org.jspecify.annotations.Nullable;
 
 /// A user's class, prepared for the fuzzer.
 final class ClassFuzzTarget implements FuzzTarget {
   private final ClassBinding plain;
   private final ClassBinding binding;
-  private final List<String> goals;
   private final Set<String> unreached;
   private final Fuzz<Object, ?> fuzz;
-  private final Subject subject;
+  private @Nullable Subject subject;
   private final String situation;
   private final ClassTestSource test;
 
@@ -56,25 +56,27 @@ final class ClassFuzzTarget implements FuzzTarget {
             plain.set(),
             (NodeSystem<Object, Object, Object, Object>) system,
             false);
-    this.goals = plain.properties(Kind.SOMETIMES).map(Property::name).toList();
-    this.unreached = new LinkedHashSet<>(goals);
+    this.unreached =
+        new LinkedHashSet<>(plain.properties(Kind.SOMETIMES).map(Property::name).toList());
     // The fuzzer checks only invariants. So the user's search predicate is negated and checked as
     // an invariant. A violation then means that it was reached.
     this.fuzz = Fuzz.of(system);
     if (!situation.isEmpty()) {
       fuzz.check(Property.always(situation, plain.situation(situation).negate()));
     }
-    this.subject = fuzz.subject();
   }
 
   @Override
   public Subject subject() {
+    if (subject == null) {
+      subject = fuzz.subject(); // runs the user's code, so it waits for the time limit to begin
+    }
     return subject;
   }
 
   @Override
   public Triage triage() {
-    return new Triage(subject, Causes.NONE, Shrinker.STATES);
+    return new Triage(subject(), Causes.NONE, Shrinker.STATES);
   }
 
   @Override
@@ -89,7 +91,7 @@ final class ClassFuzzTarget implements FuzzTarget {
 
   @Override
   public TraceView view(String name, String cause, List<String> steps) {
-    var schedule = Fuzz.of(binding.system()).replay(steps);
+    var schedule = Fuzz.of(binding.system()).follow(steps);
     var states = schedule.states();
     var taken =
         IntStream.range(1, states.size())
@@ -133,8 +135,7 @@ final class ClassFuzzTarget implements FuzzTarget {
 
   @Override
   public boolean reachesGoal(String name) {
-    unreached.remove(name);
-    return goals.contains(name);
+    return fuzz.reachesGoal(name, unreached);
   }
 
   @Override

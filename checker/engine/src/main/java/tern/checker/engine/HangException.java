@@ -3,6 +3,8 @@ package tern.checker.engine;
 import static java.util.stream.Collectors.joining;
 
 import java.util.stream.Stream;
+import java.util.List;
+import java.util.function.Supplier;
 
 /// Thrown when a time limit has passed while a user's code loops or blocks. Its stack trace is that
 /// of the call that has not returned.
@@ -17,6 +19,7 @@ public final class HangException extends RuntimeException {
   final transient Object way;
 
   HangException(String call, Object way, StackTraceElement[] stack) {
+    super(message(call, way, stack));
     this.call = call;
     this.way = way;
     setStackTrace(stack);
@@ -27,14 +30,14 @@ public final class HangException extends RuntimeException {
     return new HangException(call, steps, getStackTrace());
   }
 
-  @Override
-  public String getMessage() {
-    var steps = Subject.written(way.toString());
+  private static String message(String call, Object way, StackTraceElement[] stack) {
+    var text = String.valueOf(way instanceof Supplier<?> lazy ? lazy.get() : way);
+    var steps = Subject.written(way instanceof List ? text.substring(1, text.length() - 1) : text);
     return "the time limit has passed, but %s has not returned; steps so far: %s; stack: %s"
         .formatted(
             call,
             steps.isEmpty() ? "none" : steps,
-            Origin.own(Stream.of(getStackTrace()))
+            Origin.own(Stream.of(stack))
                 .limit(FRAMES)
                 .map(String::valueOf)
                 .collect(joining(", ")));

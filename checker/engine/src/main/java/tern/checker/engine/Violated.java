@@ -10,6 +10,10 @@ import org.jspecify.annotations.Nullable;
 /// The violations in a [Subject]'s current state, with the exceptions behind them.
 @Internal
 public final class Violated {
+  /// The end of the name of an invariant that stands for a `sometimes` property, so that its
+  /// violation is not taken for a failure of the same name.
+  public static final String GOAL = " (a goal)";
+
   private final List<String> names = new ArrayList<>();
   private final Map<String, Throwable> exceptions = new HashMap<>();
 
@@ -29,7 +33,7 @@ public final class Violated {
   /// @param source the property or method that threw, or an empty string for a step
   public String add(String source, Throwable e) {
     requireViolation(e);
-    return add(Thrown.of(source, e));
+    return add(Thrown.of(source.replace(GOAL, ""), e));
   }
 
   /// Adds an exception from a step, and returns true, since the walk goes on.

@@ -27,11 +27,11 @@ public final class Watchdog {
 
   private final Duration grace = Duration.ofMillis(patience / 5);
   private volatile boolean overdue;
-  private volatile boolean abandoned;
 
   /// The progress of one thread. The fields are not volatile, as the watchdog may read them late.
   private final class Task {
     private final Watchdog watchdog = Watchdog.this;
+    private volatile boolean abandoned;
     private long calls;
     private @Nullable Object way = "";
     private @Nullable Object step;
@@ -53,14 +53,27 @@ public final class Watchdog {
     this.limit = limit;
   }
 
+  /// Runs a job that may be left out, and abandons it if a call takes half the patience. Returns
+  /// whether the job has ended.
+  public static boolean attempt(Runnable job) {
+    var watchdog = new Watchdog(Duration.ZERO);
+    watchdog.patience /= 2;
+    try {
+      watchdog.run(job);
+      return true;
+    } catch (HangException e) {
+      return false;
+    }
+  }
+
   /// Reports progress, if the current thread is watched. Throws if its work has been abandoned.
   ///
-  /// @param way an object whose text lists the steps so far; null while only Tern's own code runs,
+  /// @param way the steps so far, as a list, as an object with their text, or as a supplier of that; null while only Tern's own code runs,
   ///   which may take any time
   public static void at(@Nullable Object way) {
     var task = CURRENT.get();
     if (task != null) {
-      if (task.watchdog.abandoned) {
+      if (task.abandoned) {
         throw new IllegalStateException("the work has been abandoned");
       }
       task.calls++;
@@ -84,33 +97,36 @@ public final class Watchdog {
     return task != null && task.watchdog.overdue;
   }
 
-  /// Like [#run], for one job with a result.
+  /// Like [#run], for a job with a result.
   public <T> T call(Supplier<T> job) {
     var result = new ArrayList<T>();
-    run(List.of(() -> result.add(job.get())));
+    run(() -> result.add(job.get()));
     return result.getFirst();
   }
 
-  /// Runs jobs in parallel, and rethrows the exception of the first that throws. Without a time
-  /// limit, the current thread runs the first job.
+  /// Runs a job. Without a time limit, the current thread runs it.
+  ///
+  /// @throws HangException if a call does not return
+  public void run(Runnable job) {
+    if (limit.compareTo(Limits.NONE.time()) >= 0) {
+      job.run();
+    } else {
+      runAll(List.of(job));
+    }
+  }
+
+  /// Runs jobs in parallel, and rethrows the exception of the first that throws.
   ///
   /// @throws HangException if a call does not return; further such calls are suppressed by it
-  public void run(List<Runnable> jobs) {
+  public void runAll(List<Runnable> jobs) {
     var tasks = new ArrayList<Task>();
     var threads = new ArrayList<Thread>();
-    boolean unlimited = limit.compareTo(Limits.NONE.time()) >= 0;
-    for (var job : jobs.subList(unlimited ? 1 : 0, jobs.size())) {
+    for (var job : jobs) {
       var task = new Task();
       tasks.add(task);
       threads.add(Thread.ofPlatform().daemon().name("tern-worker").start(() -> task.run(job)));
     }
-    try {
-      if (unlimited) {
-        jobs.getFirst().run();
-      }
-    } finally {
-      await(tasks, threads);
-    }
+    await(tasks, threads);
     for (var task : tasks) {
       switch (task.thrown) {
         case null -> {}
@@ -125,7 +141,7 @@ public final class Watchdog {
     long calls = 0;
     long quiet = 0;
     for (var thread : threads) {
-      while (!ends(thread)) {
+      while (!ends(thread, tasks)) {
         var late = Duration.ofNanos(System.nanoTime() - begin).minus(limit);
         overdue = late.compareTo(grace) > 0;
         long before = calls;
@@ -140,11 +156,11 @@ public final class Watchdog {
     }
   }
 
-  private boolean ends(Thread thread) {
+  private boolean ends(Thread thread, List<Task> tasks) {
     try {
       return thread.join(Duration.ofMillis(TICK));
     } catch (InterruptedException e) {
-      abandoned = true;
+      tasks.forEach(it -> it.abandoned = true);
       Thread.currentThread().interrupt();
       throw new IllegalStateException("the search was interrupted", e);
     }
@@ -161,8 +177,7 @@ public final class Watchdog {
       }
     }
     if (!hangs.isEmpty()) {
-      abandoned = true;
-      threads.forEach(Thread::interrupt);
+      tasks.forEach(it -> it.abandoned = true);
       hangs.stream().skip(1).forEach(hangs.getFirst()::addSuppressed);
       throw hangs.getFirst();
     }

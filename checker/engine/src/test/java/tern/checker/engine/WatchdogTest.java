@@ -30,7 +30,7 @@ class WatchdogTest {
         () -> {
           throw new ArithmeticException("odd");
         };
-    var e = assertThrows(ArithmeticException.class, () -> watchdog.run(List.of(() -> {}, job)));
+    var e = assertThrows(ArithmeticException.class, () -> watchdog.runAll(List.of(() -> {}, job)));
     assertEquals("odd", e.getMessage());
   }
 }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
+import tern.checker.engine.Watchdog;
 
 /// One worker's part in a round of a [Campaign] that is spread over several JVMs. It depends on no
 /// earlier batch, so any worker can run or repeat it.
@@ -51,12 +52,13 @@ public record Batch(Plan plan, List<Line> starts) implements Serializable {
   /// @param known the coverage hashes of the whole corpus
   public Result run(Subject subject, long[] known) {
     var late = plan.clock();
+    var watchdog = new Watchdog(plan.time());
     var fuzzer = new Fuzzer(subject, plan, plan.events(), new SplittableRandom(plan.seed()));
     entries(starts).forEach(fuzzer.corpus::add);
     fuzzer.corpus.exclude(known);
     while (fuzzer.events < plan.events() && !late.getAsBoolean()) {
       subject.tidy();
-      fuzzer.round(Campaign.ROUND, late);
+      watchdog.run(() -> fuzzer.round(Campaign.ROUND, late));
     }
     subject.requireUnchanged();
     return new Result(

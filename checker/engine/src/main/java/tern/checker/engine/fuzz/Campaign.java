@@ -15,6 +15,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
+import tern.checker.engine.Watchdog;
+import tern.checker.engine.HangException;
 
 /// A fuzzing run. It executes random walks in rounds of a fixed number of steps. Threads exchange
 /// the states that gave new coverage only between rounds and in a fixed order, so the result does
@@ -35,10 +37,15 @@ public final class Campaign {
   private final CorpusReplay replay;
   private final @Nullable RemoteRounds remote;
 
+  private final Watchdog watchdog;
+
+  /// Whether a call of the protocol has not returned.
+  private boolean hangs;
+
   private final List<String> notes = new ArrayList<>();
 
   /// The violations that the caller of [#run] has not finished with.
-  private final List<Hit> pending = new ArrayList<>();
+  private final List<Hit> pending = Collections.synchronizedList(new ArrayList<>());
 
   /// Memory that is set aside for reporting violations. Null once the heap has been full.
   private byte @Nullable [] reserve = new byte[RESERVE];
@@ -64,6 +71,7 @@ public final class Campaign {
     this.remote = workers == null ? null : new RemoteRounds(workers, subject, plan);
     this.subject = subject;
     this.plan = plan;
+    this.watchdog = new Watchdog(plan.time());
     this.directory = directory;
     // Each thread's generator is split off, rather than seeded with seed + i, so that runs with
     // neighbouring seeds share no walks.
@@ -76,7 +84,7 @@ public final class Campaign {
     this.replay = new CorpusReplay(subject, fuzzers.getFirst().corpus, this::share);
   }
 
-  /// Fuzzes until the plan's event or time limit is reached. If memory runs out, `enough` receives
+  /// Fuzzes until the plan's event or time limit is reached. If memory runs out or a call hangs, `enough` receives
   /// the violations of the unfinished round before the error is rethrown.
   ///
   /// @param enough receives the violations of each round, and returns true to stop early. Its first
@@ -92,8 +100,14 @@ public final class Campaign {
       subject.tidy();
       var unused = handOver(enough);
       throw e;
+    } catch (HangException e) {
+      hangs = true;
+      var unused = handOver(enough);
+      throw e;
     } finally {
-      subject.end();
+      if (!hangs) {
+        subject.end();
+      }
       if (directory != null) {
         directory.flush();
       }
@@ -101,22 +115,27 @@ public final class Campaign {
   }
 
   private void fuzz(Predicate<List<Hit>> enough) {
-    subject.reset();
+    watchdog.run(subject::reset);
     boolean stuck = subject.steps() == 0 && subject.calm() < 0 && !subject.canWait();
-    addHits(List.of());
+    watchdog.run(() -> addHits(List.of()));
     var late = plan.clock();
     long begin = System.nanoTime();
     if (directory != null) {
       load(directory);
       replayMore(FIRST_REPLAY, late);
     }
-    try (var pool = Executors.newFixedThreadPool(plan.threads())) {
       boolean done = handOver(enough) || stuck;
       for (int size = FIRST_ROUND; !done; size = Math.min(2 * size, ROUND)) {
         subject.tidy();
         int replayed = ROUND;
         if (remote == null) {
-          round(pool, size, late);
+          int steps = size;
+        var rounds = fuzzers.stream().<Runnable>map(it -> () -> it.round(steps, late)).toList();
+        if (rounds.size() == 1) {
+          watchdog.run(rounds.getFirst());
+        } else {
+          watchdog.runAll(rounds);
+        }
         } else {
           replayed = remote.run(fuzzers.getFirst(), begin);
         }
@@ -127,7 +146,6 @@ public final class Campaign {
         }
         done = handOver(enough) || last || late.getAsBoolean();
       }
-    }
     if (!replay.isDone()) {
       notes.addAll(replay.notes());
     }
@@ -139,7 +157,12 @@ public final class Campaign {
     for (var file : from.files()) {
       var contents = CorpusFile.read(file);
       contents.problem().ifPresent(notes::add);
-      contents.violations().forEach(schedule -> addHits(subject.replay(schedule)));
+      for (var schedule : contents.violations()) {
+        watchdog.run(() -> {
+          Watchdog.at(schedule);
+          addHits(subject.replay(schedule));
+        });
+      }
       // An entry beyond the length of a walk would keep its coverage from states within reach.
       replay.add(
           contents.entries().stream().filter(it -> it.trail.length <= plan.steps()).toList());
@@ -150,7 +173,7 @@ public final class Campaign {
     if (replay.isDone()) {
       return;
     }
-    replay.advance(steps, late);
+    watchdog.run(() -> replay.advance(steps, late));
     var hits = fuzzers.getFirst().hits;
     var known = hits.stream().map(Hit::name).toList();
     replay.newHits().stream().filter(it -> !known.contains(it.name())).forEach(hits::add);
@@ -192,23 +215,6 @@ public final class Campaign {
     return found.stream().findFirst();
   }
 
-  private void round(ExecutorService pool, int size, BooleanSupplier late) {
-    var others =
-        fuzzers.stream()
-            .skip(1)
-            .map(it -> CompletableFuture.runAsync(() -> it.round(size, late), pool))
-            .toList();
-    fuzzers.getFirst().round(size, late);
-    try {
-      others.forEach(CompletableFuture::join);
-    } catch (CompletionException e) {
-      if (e.getCause() instanceof Error error) {
-        throw error;
-      }
-      throw e.getCause() instanceof RuntimeException cause ? cause : e;
-    }
-  }
-
   private void shareNovelStates() {
     for (var fuzzer : fuzzers) {
       eventsAtLastNovelty = fuzzer.novel.isEmpty() ? eventsAtLastNovelty : events();
@@ -236,9 +242,12 @@ public final class Campaign {
   }
 
   /// Passes a violation to `triage`, and if it is new, saves it in the corpus directory and returns
-  /// it. The schedule is shrunk unless memory has run out.
+  /// it. The schedule is shrunk unless the campaign [is broken][#isBroken].
   public Optional<Found> examine(Hit hit, Triage triage) {
-    var found = isOutOfMemory() ? triage.addAsItIs(hit) : triage.add(hit);
+    var found = 
+        isBroken() || !triage.mayBeNew(hit)
+            ? triage.addAsItIs(hit)
+            : watchdog.call(() -> triage.add(hit));
     if (directory != null && found.isPresent()) {
       directory.keep(found.get().schedule());
     }
@@ -250,9 +259,16 @@ public final class Campaign {
     return remote != null;
   }
 
-  /// Whether the heap has been full, so that the protocol should not be run again.
-  public boolean isOutOfMemory() {
-    return reserve == null;
+  /// Whether the heap has been full or a call hangs, so that the protocol should not be run again.
+  public boolean isBroken() {
+    return reserve == null || hangs;
+  }
+
+  /// Returns the violations that the caller of [#run] has not finished with. Thread-safe.
+  public List<Hit> unfinished() {
+    var all = new ArrayList<>(pending);
+    fuzzers.forEach(it -> all.addAll(it.hits));
+    return all;
   }
 
   /// Returns the number of steps taken by all threads.

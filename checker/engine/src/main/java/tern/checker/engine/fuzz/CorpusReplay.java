@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
+import tern.checker.engine.Watchdog;
 
 /// Replays stored corpus entries, because the protocol may have changed since they were saved. The
 /// stored coverage is never trusted: if no entry really had it, the states with that coverage would
@@ -141,6 +142,7 @@ final class CorpusReplay {
 
   private Position take(int step, Trail before) {
     var trail = new Trail(before, subject.choice(step).name());
+    Watchdog.at(trail);
     subject.take(step);
     steps++;
     current = trail;

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
+import tern.checker.engine.Watchdog;
+import java.util.Collections;
 
 /// Executes the random walks of one thread of a [Campaign].
 final class Fuzzer {
@@ -49,7 +51,7 @@ final class Fuzzer {
 
   // The results of the current round, which the campaign collects and clears.
   final List<Corpus.Entry> novel = new ArrayList<>();
-  final List<Hit> hits = new ArrayList<>();
+  final List<Hit> hits = Collections.synchronizedList(new ArrayList<>());
 
   final Set<String> actions = new HashSet<>();
   Trail longest = Trail.START;
@@ -97,7 +99,7 @@ final class Fuzzer {
       try {
         walk();
       } catch (InvalidProtocolException e) {
-        throw e.after(Subject.written(String.join(", ", trail.schedule())));
+        throw e.after(Subject.written(trail.toString()));
       } finally {
         var before = subject.violated();
         subject.end();
@@ -132,6 +134,9 @@ final class Fuzzer {
     } else {
       mutate(corpus.draw().trail.schedule());
     }
+    if (subject.calm() >= 0 && isCalmDue()) {
+      limit = scheduler.calmAfter(trail.length, limit);
+    }
     while (waits() || (goesOn() && step())) {
       longest = trail.length > longest.length ? trail : longest;
     }
@@ -165,20 +170,25 @@ final class Fuzzer {
   /// Runs the calm phase, if there is one, unless such phases have had their share of the events.
   private void endInCalm() {
     int calm = subject.calm();
-    if (calm >= 0 && (calmEvents * CALM_SHARE <= events || subject.steps() == 0)) {
+    if (calm >= 0 && (isCalmDue() || subject.steps() == 0)) {
       take(calm);
       calmEvents += subject.work();
     }
   }
 
+  private boolean isCalmDue() {
+    return calmEvents * CALM_SHARE <= events;
+  }
+
   /// Whether a step is enabled, and the limits allow it.
   boolean goesOn() {
-    return events < share && trail.length < limit && subject.steps() > 0;
+    return events < share && trail.length < limit && subject.steps() > 0 && !Watchdog.isOverdue();
   }
 
   private void reset() {
-    subject.reset();
     trail = Trail.START;
+    Watchdog.at(trail);
+    subject.reset();
     report(List.of(), 0);
     if (subject.steps() == 0) {
       events++; // a simulation that no longer starts must not keep the campaign from ending
@@ -190,6 +200,7 @@ final class Fuzzer {
   /// towards the step limit, so that a run does not depend on which snapshots fit in the heap.
   void resume(Corpus.Entry entry) {
     trail = entry.trail;
+    Watchdog.at(trail);
     if (entry.state != null && subject.restore(entry.state)) {
       return;
     }
@@ -200,6 +211,7 @@ final class Fuzzer {
         reset();
         return;
       }
+      Watchdog.at(trail);
       subject.take(step);
     }
     entry.state = subject.save();
@@ -258,6 +270,7 @@ final class Fuzzer {
     var choice = subject.choice(step);
     var before = subject.violated();
     trail = new Trail(trail, choice.name());
+    Watchdog.at(trail);
     subject.take(step);
     events += subject.work();
     actions.add(choice.action());

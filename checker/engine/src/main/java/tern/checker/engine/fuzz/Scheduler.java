@@ -63,6 +63,14 @@ public final class Scheduler {
     this.phased = always ? WALKS : subject.hasTimers() ? WALKS - 1 : 0;
   }
 
+  /// Draws the length at which a walk of `taken` steps so far enters its calm phase. It is `limit`
+  /// for half of the walks, and mostly small for the others, as later steps may undo a defect.
+  public int calmAfter(int taken, int limit) {
+    return taken >= limit || random.nextBoolean()
+        ? limit
+        : taken + (int) Math.pow(limit - taken + 1.0, random.nextDouble()) - 1;
+  }
+
   /// Starts a new walk, and draws its scheduling parameters.
   public void begin() {
     inPhases = phased > 0 && random.nextInt(WALKS) < phased;

@@ -15,10 +15,11 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Subject.Choice;
+import tern.checker.engine.Watchdog;
 
 /// Shortens a schedule that ends in a violation. It drops steps, reorders steps so that more can be
-/// dropped, and then searches breadth first. Its limits count steps, never time, so its result is
-/// reproducible.
+/// dropped, and then searches breadth first. Its limits count steps, so its result is
+/// reproducible, unless a [Watchdog]'s time limit ends it early.
 public final class Shrinker {
   /// The default limit on the number of states that one search may visit.
   public static final int STATES = 12_000;
@@ -55,13 +56,15 @@ public final class Shrinker {
   /// Replays a schedule from the start until `done` is true, skipping steps that are not enabled.
   /// Returns the steps that were taken.
   public static List<String> follow(Subject subject, List<String> schedule, BooleanSupplier done) {
-    subject.reset();
     var taken = new ArrayList<String>();
+    Watchdog.at(taken);
+    subject.reset();
     for (int i = 0; i < schedule.size() && !done.getAsBoolean(); i++) {
       int step = subject.find(schedule.get(i));
       if (step >= 0) {
-        subject.take(step);
         taken.add(schedule.get(i));
+        Watchdog.at(taken);
+        subject.take(step);
       }
     }
     return taken;
@@ -87,7 +90,7 @@ public final class Shrinker {
 
   private boolean dropRuns(int size) {
     boolean dropped = false;
-    for (int end = best.size(); end > 0; end = Math.min(end - size, best.size())) {
+    for (int end = best.size(); end > 0 && !Watchdog.isOverdue(); end = Math.min(end - size, best.size())) {
       dropped |=
           violating(without(best, end, size), best.size() - 1).filter(this::adopt).isPresent();
     }
@@ -106,6 +109,7 @@ public final class Shrinker {
     for (int step = 0; step < subject.steps() && taken.size() < most && !isViolated(); step++) {
       if (subject.choice(step).owed()) {
         taken.add(subject.choice(step).name());
+        Watchdog.at(taken);
         subject.take(step);
         step = -1;
       }
@@ -143,7 +147,7 @@ public final class Shrinker {
   private void reorder() {
     var random = new SplittableRandom(0);
     var current = best;
-    for (int failures = 0; failures < MOVES && best.size() > 1; failures++) {
+    for (int failures = 0; failures < MOVES && best.size() > 1 && !Watchdog.isOverdue(); failures++) {
       current = violating(changed(current, random), best.size()).orElse(current);
       failures += subject.work() / best.size(); // a long calm phase costs as much as many replays
       if (current.size() < best.size()) {
@@ -191,6 +195,7 @@ public final class Shrinker {
     for (int i = 0; i < best.size(); i++) {
       int step = subject.require(best, i);
       costs.add(subject.choice(step).cost());
+      Watchdog.at(best);
       subject.take(step);
     }
     return costs.stream().filter(cost -> cost != Move.FREE).toList();
@@ -210,7 +215,7 @@ public final class Shrinker {
             List.of(new Node(state(), Trail.START, costs == null ? List.of() : costs)));
     int refused = 0;
     while (!queue.isEmpty() && queue.element().trail.length + 1 < best.size()) {
-      if (seen.size() > states || refused > MAX_REFUSALS) {
+      if (seen.size() > states || refused > MAX_REFUSALS || Watchdog.isOverdue()) {
         return false;
       }
       var node = queue.remove();
@@ -220,8 +225,9 @@ public final class Shrinker {
         if (!allowed.test(choice) || (costs != null && choice.cost() != Move.FREE && paid < 0)) {
           continue;
         }
-        subject.take(step);
         var trail = new Trail(node.trail, choice.name());
+        Watchdog.at(trail);
+        subject.take(step);
         if (isViolated()) {
           if (adopt(trail.schedule())) {
             return refused == 0;

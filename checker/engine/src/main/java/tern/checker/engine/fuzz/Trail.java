@@ -38,4 +38,9 @@ final class Trail {
     }
     return List.of(steps);
   }
+
+  @Override
+  public String toString() {
+    return String.join(", ", schedule());
+  }
 }

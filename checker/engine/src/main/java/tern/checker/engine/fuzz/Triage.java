@@ -54,16 +54,23 @@ public final class Triage {
 
   /// Like [#add], but neither shrinks the schedule nor looks for its cause.
   Optional<Found> addAsItIs(Hit hit) {
-    return found.stream().anyMatch(it -> it.hit().name().equals(hit.name()))
-        ? Optional.empty()
-        : keep(hit, Causes.UNKNOWN, hit.schedule(), false);
+    return isKnown(hit) ? Optional.empty() : keep(hit, Causes.UNKNOWN, hit.schedule(), false);
+  }
+
+  private boolean isKnown(Hit hit) {
+    return found.stream().anyMatch(it -> it.hit().name().equals(hit.name()));
+  }
+
+  /// Whether [#add] would examine a violation.
+  boolean mayBeNew(Hit hit) {
+    return !isKnown(hit) || (!causes.equals(Causes.NONE) && hasCredit(hit));
   }
 
   private Optional<Found> examine(Hit hit) {
     var name = hit.name();
     var known =
         found.stream().filter(it -> it.hit().name().equals(name)).map(Found::cause).toList();
-    if (!known.isEmpty() && (causes.equals(Causes.NONE) || !hasCredit(hit))) {
+    if (!mayBeNew(hit)) {
       return Optional.empty();
     }
     Predicate<List<String>> other =
