@@ -22,6 +22,7 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
+import tern.checker.engine.Watchdog;
 
 /// Model-checks a protocol: explores every reachable state and checks safety and liveness
 /// properties.
@@ -56,7 +57,7 @@ public final class Check<S, E> {
       NodeSystem<S, N, M, E> system, List<Question<S, N>> questions) {
     StateGraph<S, E> explore(Check<S, E> check, EarlyStop stop) {
       var bounded = Guard.within(system, check.bounds);
-      Purity.requireStartWithinBound(bounded);
+      new Watchdog(check.limits.time()).run(() -> Purity.requireStartWithinBound(bounded));
       return check.symmetric
           ? check.explore(Guard.of(check.reduced()), List.of(), stop)
           : check.explore(bounded, questions, stop);
@@ -254,7 +255,8 @@ public final class Check<S, E> {
     return within(new Limits(states, limits.time(), limits.heap()));
   }
 
-  /// Sets the time after which the search gives up (default: ten minutes).
+  /// Sets the time after which the search gives up (default: ten minutes). If a step or a property
+  /// still loops or blocks then, the run throws, or warns if it has found a violation.
   public Check<S, E> maxTime(Duration time) {
     return within(new Limits(limits.states(), time, limits.heap()));
   }
@@ -308,7 +310,8 @@ public final class Check<S, E> {
   }
 
   private Result<S, E> run(EarlyStop stop) {
-    return requireEnded(evaluate(protocol.explore(this, stop)));
+    var watchdog = new Watchdog(limits.time());
+    return requireEnded(evaluate(protocol.explore(this, stop), watchdog));
   }
 
   private <N> StateGraph<S, E> explore(
@@ -358,9 +361,13 @@ public final class Check<S, E> {
   /// questions must begin with the [#questions] of this check's properties.
   @Internal
   public Result<S, E> evaluate(StateGraph<S, E> graph) {
+    return evaluate(graph, new Watchdog(limits.time()));
+  }
+
+  private Result<S, E> evaluate(StateGraph<S, E> graph, Watchdog watchdog) {
     var system = protocol.system();
     var fair = new FairSteps<>(system, fairness == null ? FairSteps.declaredBy(system) : fairness);
-    return Verdicts.of(system, symmetric ? reduction() : null, properties, fair, graph, paper);
+    return Verdicts.of(system, symmetric ? reduction() : null, properties, fair, graph, paper, watchdog);
   }
 
   static String steps(int count) {

@@ -20,6 +20,10 @@ import tern.checker.engine.liveness.Lasso;
 import tern.checker.engine.liveness.Liveness;
 import tern.checker.engine.liveness.Task;
 import tern.harness.Property.Kind;
+import tern.checker.engine.Watchdog;
+import tern.checker.engine.HangException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// The results of a protocol's liveness properties on its state graph. There are none if the graph
 /// is incomplete.
@@ -29,17 +33,23 @@ final class Eventually<S, E> {
   private final List<Property<S>> wanted;
   private final Set<Property<S>> throwing = new LinkedHashSet<>();
   private final List<String> warnings = new ArrayList<>();
-  private final List<Ends<S, E>> ends;
+  private List<Ends<S, E>> ends = List.of();
+  private @Nullable HangException hang;
 
   /// Checks those of `properties` that are about liveness.
-  Eventually(List<Property<S>> properties, FairSteps<E> fair, StateGraph<S, E> graph) {
+  Eventually(List<Property<S>> properties, FairSteps<E> fair, StateGraph<S, E> graph, Watchdog watchdog) {
     this.fair = fair;
     this.graph = graph;
     this.wanted = properties.stream().filter(it -> it.kind().isLiveness()).toList();
-    this.ends = wanted.isEmpty() || !graph.complete() ? List.of() : check();
+    try {
+      ends = wanted.isEmpty() || !graph.complete() ? ends : watchdog.call(this::check);
+    } catch (HangException e) {
+      hang = e;
+    }
   }
 
   private List<Ends<S, E>> check() {
+    Watchdog.at(null);
     var results = search(wanted);
     warnings.addAll(fair.warnings());
     var passed = new ArrayList<Property<S>>();
@@ -106,6 +116,7 @@ final class Eventually<S, E> {
 
   /// Evaluates a part of a property. If that throws, records the property and returns `otherwise`.
   private boolean test(Property<S> property, Predicate<S> part, S state, boolean otherwise) {
+    Watchdog.at((Supplier<String>) () -> eventsTo(state));
     try {
       return Guard.test(property.name(), part, state);
     } catch (Throwable e) {
@@ -114,7 +125,19 @@ final class Eventually<S, E> {
       }
       throwing.add(property);
       return otherwise;
+    } finally {
+      Watchdog.at(null);
     }
+  }
+
+  private String eventsTo(S state) {
+    var numbers = IntStream.range(0, graph.size()).filter(it -> graph.state(it).equals(state));
+    return graph.eventsTo(numbers.findFirst().orElse(0));
+  }
+
+  /// Returns the error for the property that has ended the check by not returning, if any.
+  Optional<HangException> hang() {
+    return Optional.ofNullable(hang);
   }
 
   /// Returns the fairness that was assumed, or an empty string if nothing was checked.

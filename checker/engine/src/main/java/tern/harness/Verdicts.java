@@ -18,6 +18,7 @@ import tern.checker.engine.StateGraph.Caught;
 import tern.checker.engine.Step;
 import tern.checker.engine.Text;
 import tern.checker.engine.liveness.Lasso;
+import tern.checker.engine.Watchdog;
 
 /// Builds the [Result] of a [Check] from an explored graph: it finds out which properties are
 /// violated or undecided, and draws the counterexamples.
@@ -59,13 +60,14 @@ final class Verdicts<S, E> {
       List<Property<S>> properties,
       FairSteps<E> fair,
       StateGraph<S, E> graph,
-      Paper paper) {
-    return new Verdicts<>(system, reduced, graph, paper).result(properties, fair);
+      Paper paper,
+      Watchdog watchdog) {
+    return new Verdicts<>(system, reduced, graph, paper).result(properties, fair, watchdog);
   }
 
-  private Result<S, E> result(List<Property<S>> properties, FairSteps<E> fair) {
+  private Result<S, E> result(List<Property<S>> properties, FairSteps<E> fair, Watchdog watchdog) {
     int symmetrySample = reduced == null ? 0 : reduced.test(graph);
-    var eventually = new Eventually<>(properties, fair, graph);
+    var eventually = new Eventually<>(properties, fair, graph, watchdog);
     warnings.addAll(eventually.warnings());
     graph.failures().forEach((name, state) -> violated(name, name, graph.path(state)));
     graph.caught().forEach(this::addException);
@@ -88,6 +90,11 @@ final class Verdicts<S, E> {
               "the symmetry was tested on a sample of %,d states, not proved; also check a small instance without it",
               symmetrySample));
     }
+    var hang = graph.hang().or(eventually::hang);
+    if (hang.isPresent() && violations.isEmpty()) {
+      throw hang.get();
+    }
+    hang.map(Throwable::getMessage).ifPresent(warnings::add);
     warnings.addAll(Pitfalls.ofDeclarations(system));
     warnings.addAll(Pitfalls.hiddenDeadlock(system, properties, graph));
     Supplier<String> save =
@@ -163,7 +170,7 @@ final class Verdicts<S, E> {
     var lasso = eventually.lasso(name);
     if (lasso.isPresent()) {
       violated(property, lasso.get());
-    } else if (!isExhaustive(name) || eventually.isFalseAtFailure(name)) {
+    } else if (!isExhaustive(name) || eventually.isFalseAtFailure(name) || eventually.hang().isPresent()) {
       undecided.add(name);
     }
   }

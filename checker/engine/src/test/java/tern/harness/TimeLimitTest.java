@@ -96,6 +96,56 @@ class TimeLimitTest {
   }
 
   @Test
+  void aCheckNamesTheWayToAStepThatBlocks() {
+    assertHangs("steps so far: To1, To2", Check.of(blockingAt(2)).maxTime(LIMIT)::run);
+  }
+
+  @Test
+  void aCheckGivesUpOnABoundThatBlocksAtOnce() {
+    var check = Check.of(blockingAt(-1)).bound(n -> blocksIf(true)).maxTime(LIMIT);
+    assertHangs("steps so far: none", check::run);
+  }
+
+  @Test
+  void aCheckKeepsTheViolationsInTheChunkOfAHang() {
+    var fan =
+        new StateMachine<Integer, String>() {
+          @Override
+          public Integer initial() {
+            return 0;
+          }
+
+          @Override
+          public List<Step<Integer, String>> steps(Integer n) {
+            return IntStream.range(1, n == 0 ? 40 : 1).mapToObj(i -> new Step<>("To" + i, i)).toList();
+          }
+        };
+    var result =
+        Check.of(fan)
+            .always("Small", n -> n < 2)
+            .always("Stuck", n -> blocksIf(n % 30 == 3))
+            .threads(2)
+            .maxTime(LIMIT)
+            .run();
+    assertEquals("Small", result.violations().getFirst().property());
+    assertEquals(List.of("Stuck"), result.undecided());
+    assertNames("steps so far: To3", result.warnings().getFirst());
+  }
+
+  @Test
+  void aCheckGivesUpOnALivenessPropertyThatBlocks() {
+    var check = Check.of(blockingAt(-1)).leadsTo("Stuck", n -> blocksIf(n == 1), n -> n == 50);
+    assertHangs("steps so far: To1", check.maxTime(LIMIT)::run);
+  }
+
+  @Test
+  void aSlowCallIsNoHang() {
+    System.clearProperty("tern.patience");
+    var slow = new Counter(n -> LockSupport.parkNanos(n == 30 ? 60_000_000 : 0));
+    assertThrows(UnboundedException.class, Check.of(slow).maxTime(Duration.ofMillis(20))::run);
+  }
+
+  @Test
   void theLimitEndsTheShrinking() {
     var fuzz =
         Fuzz.simulate(

@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.stream.Stream;
 
 /// One run of an [Explorer]. Worker threads expand chunks of states in parallel. The results are
 /// merged in chunk order, by whichever worker is free, so that state numbers, parents and counts do
@@ -20,6 +23,7 @@ final class Exploration<S, N, M, E> {
   private final int threads;
   private final boolean untilTrue;
   private final LimitMonitor limitMonitor;
+  private final Watchdog watchdog;
   private final EarlyStop earlyStop;
   private final ViolationWatch violations;
   private final @Nullable Checkpoints<N, M, E> checkpoints;
@@ -51,6 +55,7 @@ final class Exploration<S, N, M, E> {
     this.evaluator = evaluator;
     this.graph = graph;
     this.limitMonitor = new LimitMonitor(limits, cache.tree);
+    this.watchdog = new Watchdog(limits.time());
     this.earlyStop = earlyStop;
     this.violations = new ViolationWatch(graph.questions());
     this.progress = progress;
@@ -70,11 +75,15 @@ final class Exploration<S, N, M, E> {
       graph.stop(early);
       return;
     }
-    var workers = new ArrayList<Thread>();
-    for (int i = 1; i <= threads; i++) {
-      workers.add(Thread.ofPlatform().daemon().name("explorer-" + i).start(this::work));
+    try {
+      watchdog.runAll(Collections.nCopies(threads, this::work));
+    } catch (HangException e) {
+      end(e);
+      giveUp(e);
+      return;
+    } catch (IllegalStateException interrupted) {
+      end(interrupted);
     }
-    join(workers);
     if (thrown instanceof ExplorationException e) {
       throw e.after(graph.eventsTo(e.state()));
     }
@@ -90,22 +99,35 @@ final class Exploration<S, N, M, E> {
     cache.requireUnchanged();
   }
 
-  private void join(List<Thread> workers) {
-    try {
-      for (var worker : workers) {
-        worker.join();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      end(new IllegalStateException("the exploration was interrupted", e));
+  /// Ends a search in which a call hangs, and throws unless the graph has a violation to show.
+  private void giveUp(HangException first) {
+    var hang =
+        Stream.concat(Stream.of(first), Stream.of(first.getSuppressed()))
+            .map(HangException.class::cast)
+            .min(Comparator.comparingInt(it -> ((Chunk) it.way).sequence))
+            .orElseThrow();
+    var chunk = (Chunk) hang.way;
+    graph.hang = hang.after("unknown");
+    // The call may hold a lock that the rest of the user's code needs.
+    boolean ended =
+        Watchdog.attempt(() -> {
+          graph.hang = hang.after(graph.eventsTo(chunk.from + chunk.states()));
+          if (chunk.sequence == nextToAdd) {
+            var unused = add(expandPrefix(chunk, chunk.states()));
+          }
+        });
+    if (!ended || !violations.anyBelow(graph.expanded())) {
+      throw graph.hang().orElseThrow();
     }
+    graph.stop(Stop.TIME);
   }
 
   private void work() {
     try {
+      Watchdog.at(null);
       var worker = new Worker<>(cache, evaluator);
       for (var chunk = claim(); chunk != null; chunk = claim()) {
-        worker.expand(chunk, graph.sleepSets(), untilTrue);
+        worker.expand(chunk, graph.sleepSets(), untilTrue, Watchdog::isOverdue);
         deliver(chunk);
       }
     } catch (InterruptedException | RuntimeException | Error e) {
@@ -219,7 +241,7 @@ final class Exploration<S, N, M, E> {
   /// @param states the number of states to expand
   private Chunk expandPrefix(Chunk chunk, int states) {
     var shorter = new Chunk(chunk.sequence, chunk.from, states);
-    new Worker<>(cache, evaluator).expand(shorter, graph.sleepSets(), untilTrue);
+    new Worker<>(cache, evaluator).expand(shorter, graph.sleepSets(), untilTrue, () -> false);
     return shorter;
   }
 

@@ -77,10 +77,14 @@ public final class Explorer {
       boolean untilTrue,
       @Nullable Checkpoints<N, M, E> checkpoints) {
     // A checkpoint's encoding is one of whole node values.
-    boolean isMachine = checkpoints == null && Machines.applyTo(system, questions);
-    var cache = new TransitionCache<>(system, catching && checkpoints == null, isMachine);
+    var cache =
+        new Watchdog(limits.time())
+            .call(() -> {
+              boolean isMachine = checkpoints == null && Machines.applyTo(system, questions);
+              return new TransitionCache<>(system, catching && checkpoints == null, isMachine);
+            });
     var graph = explore(cache, questions, limits, progress, untilTrue, checkpoints);
-    return cache.components != null && cache.components.hasLostOrder()
+    return graph.hang == null && cache.components != null && cache.components.hasLostOrder()
         ? explore(
             new TransitionCache<>(system, catching), questions, limits, progress, untilTrue, null)
         : graph;
@@ -94,7 +98,7 @@ public final class Explorer {
       boolean untilTrue,
       @Nullable Checkpoints<N, M, E> checkpoints) {
     var evaluator = new PropertyEvaluator<>(questions, cache);
-    var graph = new StateGraph<>(cache, evaluator, questions);
+    var graph = new Watchdog(limits.time()).call(() -> new StateGraph<>(cache, evaluator, questions));
     boolean done = false;
     try {
       if (checkpoints != null) {

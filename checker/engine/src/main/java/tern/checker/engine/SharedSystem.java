@@ -108,7 +108,7 @@ public final class SharedSystem<S, N, M, E> {
         number = graph.add(writer.write(cells), number);
       }
       var chunk = new Chunk(0, number, 1);
-      worker.expand(chunk, graph.sleepSets(), false);
+      worker.expand(chunk, graph.sleepSets(), false, () -> false);
       graph.addCounts(chunk);
     }
     graph.setOverall(overall);

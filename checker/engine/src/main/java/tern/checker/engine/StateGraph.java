@@ -38,6 +38,7 @@ public final class StateGraph<S, E> {
   private int resumed;
   private int outside;
   private @Nullable Stop stop;
+  @Nullable HangException hang;
 
   /// The results of the whole search if this graph is an [excerpt][#isExcerpt], or else null.
   private @Nullable Overall overall;
@@ -229,6 +230,12 @@ public final class StateGraph<S, E> {
     return complete() ? Optional.empty() : Optional.ofNullable(stop);
   }
 
+  /// Returns the error for the call that has ended the exploration by not returning, if any.
+  @Internal
+  public Optional<HangException> hang() {
+    return Optional.ofNullable(hang);
+  }
+
   /// Returns the number of transitions found, counting each (state, event, successor) once.
   public long transitions() {
     return totals.transitions;
@@ -355,7 +362,13 @@ public final class StateGraph<S, E> {
 
   /// Returns the events of [#path], separated by commas. It builds no state, so it works even if a
   /// state is the cause of an exception.
-  synchronized String eventsTo(int number) {
+  @Internal
+  public synchronized String eventsTo(int number) {
+    return eventsWithoutLock(number);
+  }
+
+  /// Like [#eventsTo], for a caller who knows that the lock's holder, if any, hangs.
+  String eventsWithoutLock(int number) {
     var events = new ArrayList<String>();
     for (int at = number; at >= starts(); at = parents.get(at)) {
       events.add(String.valueOf(arrival(at)));

@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.StateGraph.Caught;
+import java.util.function.BooleanSupplier;
 
 /// The per-thread part of an exploration, which computes the successors of states and evaluates the
 /// properties (`Question`s) on them. Not thread-safe.
@@ -41,11 +42,18 @@ final class Worker<S, N, M, E> {
   /// Expands the states of a chunk and evaluates the questions on them.
   ///
   /// @param untilTrue whether to stop at the first state that satisfies the first question
-  void expand(Chunk chunk, SleepSets sleepSets, boolean untilTrue) {
+  /// @param late whether to leave the rest of the chunk, if the protocol is a user's
+  void expand(Chunk chunk, SleepSets sleepSets, boolean untilTrue, BooleanSupplier late) {
     var add = new Following(chunk);
     successors.clear();
     for (int state = 0; state < chunk.count() && chunk.found == Chunk.NONE; state++) {
       int number = chunk.from + state;
+      if (cache.runsUserCode) {
+        Watchdog.at(chunk);
+        if (state > 0 && late.getAsBoolean()) {
+          break;
+        }
+      }
       try {
         if (state % StateBatch.MAX == 0) {
           stateBatch.read(number + 1, Math.min(StateBatch.MAX, chunk.count() - state));
@@ -69,6 +77,7 @@ final class Worker<S, N, M, E> {
         throw e;
       }
     }
+    Watchdog.at(null);
     successors.lookUp();
     chunk.addSuccessors(successors, recent);
     chunk.dropKnown(roots, batch);
