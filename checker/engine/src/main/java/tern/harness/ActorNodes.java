@@ -16,6 +16,7 @@ import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.Text;
 import tern.harness.ActorState.Status;
+import tern.checker.engine.Watchdog;
 
 /// The initial states and the moves of an [ActorSystem]. Actor `i` is node `i`, and receives from
 /// link `i`. A further, last node holds the history, if one is recorded.
@@ -27,6 +28,10 @@ final class ActorNodes<M> {
 
   /// The last result of [#of], which a search finds without a lock.
   private static volatile @Nullable Recent recent;
+
+  /// The last step whose handler has thrown on this thread. An exception cannot carry it, as the
+  /// JVM shares some exceptions.
+  static final ThreadLocal<@Nullable ActorEvent> THROWING = new ThreadLocal<>();
 
   final Actors<M> actors = new Actors<>();
   final List<Link> links;
@@ -224,8 +229,7 @@ final class ActorNodes<M> {
               ? actors.network != Link.Kind.SET
               : !(event instanceof ActorEvent.Own);
       var moves =
-          new Turn<>(actors, self(), before)
-              .outcomes(handler).stream()
+          outcomes(event, before, handler).stream()
                   .filter(it -> consumes || !it.ignored())
                   .map(it ->
                       new Move<>(
@@ -236,6 +240,19 @@ final class ActorNodes<M> {
                           fair && it.cost() == Move.FREE));
       all.addAll(Details.distinct(moves));
       requireSameFields(self());
+    }
+
+    private List<Turn.Outcome<M>> outcomes(
+        ActorEvent event, ActorState before, Function<Actor.Context<M>, ?> handler) {
+      Watchdog.in(event);
+      try {
+        return new Turn<>(actors, self(), before).outcomes(handler);
+      } catch (RuntimeException | Error e) {
+        THROWING.set(event);
+        throw e;
+      } finally {
+        Watchdog.in(null);
+      }
     }
 
     void fault(ActorEvent event, Effect<Envelope<M>> effect, int cost) {

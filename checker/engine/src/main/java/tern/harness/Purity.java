@@ -12,6 +12,10 @@ import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
 import tern.checker.engine.Violated;
+import tern.checker.engine.Watchdog;
+import java.util.Collections;
+import java.util.Set;
+import java.util.IdentityHashMap;
 
 /// A quick test for two mistakes in a protocol that would invalidate every result: values that are
 /// compared by identity, and methods that return different results for the same arguments.
@@ -19,18 +23,29 @@ final class Purity {
   /// The length of the trial run. Impurity nearly always shows in the first step.
   private static final int STEPS = 20;
 
+  /// The protocols whose trial run was abandoned, and so is not repeated.
+  private static final Set<Object> HANGING =
+      Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
+
   private Purity() {}
 
   /// Runs the test, and returns a source of warnings about the protocol's later behaviour.
   static <S, N, M, E> Supplier<List<String>> require(NodeSystem<S, N, M, E> protocol) {
     var own = renew(protocol);
     var watch = new FieldWatch(own);
+    // The search meets a call that hangs again, and has a time limit with which to judge it.
+    if (!HANGING.contains(protocol) && !Watchdog.attempt(() -> tryOut(protocol))) {
+      HANGING.add(protocol);
+    }
+    return () -> Stream.concat(watch.warnings(), unusedStart(own)).toList();
+  }
+
+  private static <S, N, M, E> void tryOut(NodeSystem<S, N, M, E> protocol) {
     var guarded = Guard.of(protocol);
     require(
         protocol, "different initial states", Channels.starts(guarded), Channels.starts(guarded));
     Walk.all(guarded).forEach(walk -> require(protocol, walk));
     requireStartWithinBound(guarded);
-    return () -> Stream.concat(watch.warnings(), unusedStart(own)).toList();
   }
 
   /// Returns the protocol inside any [Unreliable], and makes an actor system define itself again.
@@ -84,6 +99,7 @@ final class Purity {
   /// Returns the steps that are enabled in the walk's current state. An exception from the protocol
   /// can be ignored here, because the full search meets it again and reports it with a trace.
   private static <S, E> List<Step<S, E>> steps(Walk<S, ?, ?, E> walk) {
+    Watchdog.at("");
     try {
       return walk.possibleSteps();
     } catch (InvalidProtocolException e) {

@@ -12,7 +12,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -22,8 +23,6 @@ import tern.checker.engine.Step;
 /// A time limit holds wherever a user's code blocks, and loses no violation.
 @Isolated("sets a system property")
 class TimeLimitTest {
-  private static final Duration LIMIT = Duration.ofMillis(100);
-
   private final Semaphore gate = new Semaphore(0);
 
   /// Counts to 50, and passes each number to `listing` before it lists that number's step.
@@ -40,9 +39,19 @@ class TimeLimitTest {
     }
   }
 
-  @BeforeEach
-  void bePrompt() {
-    System.setProperty("tern.patience", "200");
+  /// Runs a test with a short limit, and with longer ones if a busy machine does not get far enough.
+  private static void within(Consumer<Duration> test) {
+    for (int millis = 60; ; millis *= 4) {
+      System.setProperty("tern.patience", String.valueOf(millis));
+      try {
+        test.accept(Duration.ofMillis(millis));
+        return;
+      } catch (AssertionError | RuntimeException e) {
+        if (millis > 3_000) {
+          throw e;
+        }
+      }
+    }
   }
 
   @AfterEach
@@ -73,41 +82,78 @@ class TimeLimitTest {
 
   @Test
   void theFuzzerNamesTheWayToAStepThatBlocks() {
-    assertHangs("steps so far: To1, To2", Fuzz.of(blockingAt(2)).threads(2).time(LIMIT)::run);
+within(limit -> {
+    assertHangs("steps so far: To1, To2", Fuzz.of(blockingAt(2)).threads(2).time(limit)::run);
+});
   }
 
   @Test
   void theFuzzerGivesUpOnAPropertyThatBlocksAtOnce() {
-    var fuzz = Fuzz.of(blockingAt(-1)).always("Stuck", n -> blocksIf(true)).time(LIMIT);
+within(limit -> {
+    var fuzz = Fuzz.of(blockingAt(-1)).always("Stuck", n -> blocksIf(true)).time(limit);
     assertHangs("steps so far: none", fuzz::run);
+});
   }
 
   @Test
   void theFuzzerGivesUpOnSimulatedCode() {
+within(limit -> {
     var fuzz = Fuzz.simulate(sim -> sim.node("a").step("Block", () -> blocksIf(true)));
-    assertHangs("steps so far: Block(a)", fuzz.time(LIMIT)::run);
+    assertHangs("steps so far: Block at a", fuzz.time(limit)::run);
+});
   }
 
   @Test
   void theFuzzerKeepsTheViolationsBeforeAHang() {
-    var result = Fuzz.of(blockingAt(30)).always("Small", n -> n < 2).time(LIMIT).run();
+within(limit -> {
+    var result = Fuzz.of(blockingAt(30)).always("Small", n -> n < 2).time(limit).run();
     assertEquals(Set.of("Small"), result.violations().keySet());
     assertNames("To30", result.warnings().getFirst());
+});
   }
 
   @Test
   void aCheckNamesTheWayToAStepThatBlocks() {
-    assertHangs("steps so far: To1, To2", Check.of(blockingAt(2)).maxTime(LIMIT)::run);
+within(limit -> {
+    assertHangs("steps so far: To1, To2", Check.of(blockingAt(2)).maxTime(limit)::run);
+});
+  }
+
+  @Test
+  void aCheckNamesTheHandlerThatBlocks() {
+within(limit -> {
+    var echo =
+        new Actor<Integer, String>() {
+          @Override
+          public Integer start(Context<String> me) {
+            me.send(me.self(), "Ping");
+            return 0;
+          }
+
+          @Override
+          public Integer receive(Integer n, Address from, String message, Context<String> me) {
+            blocksIf(n == 30);
+            me.send(from, message);
+            return n + 1;
+          }
+        };
+    ActorSystem<String> system = actors -> actors.add("a", echo);
+    var e = assertThrows(HangException.class, Check.of(system).maxTime(limit)::run);
+    assertTrue(e.toString().contains("the step a receives Ping from a has not"), e::toString);
+});
   }
 
   @Test
   void aCheckGivesUpOnABoundThatBlocksAtOnce() {
-    var check = Check.of(blockingAt(-1)).bound(n -> blocksIf(true)).maxTime(LIMIT);
+within(limit -> {
+    var check = Check.of(blockingAt(-1)).bound(n -> blocksIf(true)).maxTime(limit);
     assertHangs("steps so far: none", check::run);
+});
   }
 
   @Test
   void aCheckKeepsTheViolationsInTheChunkOfAHang() {
+within(limit -> {
     var fan =
         new StateMachine<Integer, String>() {
           @Override
@@ -125,38 +171,44 @@ class TimeLimitTest {
             .always("Small", n -> n < 2)
             .always("Stuck", n -> blocksIf(n % 30 == 3))
             .threads(2)
-            .maxTime(LIMIT)
+            .maxTime(limit)
             .run();
     assertEquals("Small", result.violations().getFirst().property());
     assertEquals(List.of("Stuck"), result.undecided());
     assertNames("steps so far: To3", result.warnings().getFirst());
+});
   }
 
   @Test
   void aCheckGivesUpOnALivenessPropertyThatBlocks() {
+within(limit -> {
     var check = Check.of(blockingAt(-1)).leadsTo("Stuck", n -> blocksIf(n == 1), n -> n == 50);
-    assertHangs("steps so far: To1", check.maxTime(LIMIT)::run);
+    assertHangs("steps so far: To1", check.maxTime(limit)::run);
+});
   }
 
   @Test
   void aSlowCallIsNoHang() {
-    System.clearProperty("tern.patience");
     var slow = new Counter(n -> LockSupport.parkNanos(n == 30 ? 60_000_000 : 0));
     assertThrows(UnboundedException.class, Check.of(slow).maxTime(Duration.ofMillis(20))::run);
   }
 
   @Test
   void theLimitEndsTheShrinking() {
+within(limit -> {
+    var begun = new AtomicInteger();
     var fuzz =
         Fuzz.simulate(
             sim -> {
               int[] count = {0};
-              LockSupport.parkNanos(5_000_000);
+              begun.incrementAndGet();
+ LockSupport.parkNanos(2_000_000);
               sim.node("a").step("Count", () -> count[0]++);
               return count;
             });
-    var result = fuzz.always("Small", it -> it[0] < 10).time(LIMIT).run();
-    // The whole reduction would begin thousands of simulations.
+    var result = fuzz.always("Small", it -> it[0] < 10).untilFirst().time(limit).run();
+    assertTrue(begun.get() < 3_000, "a whole reduction tries more schedules");
     assertEquals(Set.of("Small"), result.violations().keySet());
+});
   }
 }

@@ -2,6 +2,7 @@ package tern.checker.engine;
 
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 
 /// A state graph that grows only by the states that its caller chooses to expand. Not thread-safe.
 @Internal
@@ -40,6 +41,7 @@ public final class OnDemand<S, N, E> {
     if (limitMonitor.isTooMany(graph.size()) || limitMonitor.check().isPresent()) {
       return false;
     }
+    Watchdog.at((Supplier<String>) () -> graph.eventsWithoutLock(number));
     try {
       worker.forEachStep(graph.root(number), (event, root) -> graph.add(root, number, event));
       var unused = graph.questions().isEmpty() || graph.isTrue(0, number); // evaluates them all

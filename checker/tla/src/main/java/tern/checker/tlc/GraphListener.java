@@ -3,6 +3,8 @@ package tern.checker.tlc;
 import java.util.List;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Value;
+import java.time.Duration;
+import tern.checker.engine.Limits;
 
 /// Receives the state graph while TLC searches it. All states are delivered on one thread.
 public interface GraphListener {
@@ -26,6 +28,11 @@ public interface GraphListener {
 
   /// Receives a summary of what the spec defines, before any state.
   default void outline(SpecOutline outline) {}
+
+  /// Returns the time after which the run gives up on a call of this listener that hangs.
+  default Duration timeLimit() {
+    return Limits.NONE.time();
+  }
 
   /// Receives all initial states, before any other state. Returns whether TLC should continue.
   boolean begin(List<Value> initial);

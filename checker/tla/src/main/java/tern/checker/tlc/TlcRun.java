@@ -14,6 +14,7 @@ import tern.checker.tlc.wire.Suspect;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
 import tern.checker.value.ValueDecoder;
+import tern.checker.engine.Watchdog;
 
 /// One model-checking run of TLC, in a child JVM.
 public final class TlcRun implements AutoCloseable {
@@ -121,7 +122,10 @@ public final class TlcRun implements AutoCloseable {
 
   private void runToEnd(TlcSpec spec, TlcOptions options) {
     try {
-      TlcResult found = exchangeFrames(spec, options);
+      TlcResult found =
+          graph == null
+              ? exchangeFrames(spec, options)
+              : new Watchdog(graph.timeLimit()).call(() -> exchangeFrames(spec, options));
       if (found.verdict() instanceof Verdict.Holds) {
         releaseChild();
       }
