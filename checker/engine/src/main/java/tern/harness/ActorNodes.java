@@ -15,8 +15,8 @@ import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.Text;
-import tern.harness.ActorState.Status;
 import tern.checker.engine.Watchdog;
+import tern.harness.ActorState.Status;
 
 /// The initial states and the moves of an [ActorSystem]. Actor `i` is node `i`, and receives from
 /// link `i`. A further, last node holds the history, if one is recorded.
@@ -230,14 +230,10 @@ final class ActorNodes<M> {
               : !(event instanceof ActorEvent.Own);
       var moves =
           outcomes(event, before, handler).stream()
-                  .filter(it -> consumes || !it.ignored())
-                  .map(it ->
-                      new Move<>(
-                          event,
-                          it.next(),
-                          it.effects(),
-                          it.cost(),
-                          fair && it.cost() == Move.FREE));
+              .filter(it -> consumes || !it.ignored())
+              .map(it ->
+                  new Move<>(
+                      event, it.next(), it.effects(), it.cost(), fair && it.cost() == Move.FREE));
       all.addAll(Details.distinct(moves));
       requireSameFields(self());
     }

@@ -367,7 +367,8 @@ public final class Check<S, E> {
   private Result<S, E> evaluate(StateGraph<S, E> graph, Watchdog watchdog) {
     var system = protocol.system();
     var fair = new FairSteps<>(system, fairness == null ? FairSteps.declaredBy(system) : fairness);
-    return Verdicts.of(system, symmetric ? reduction() : null, properties, fair, graph, paper, watchdog);
+    return Verdicts.of(
+        system, symmetric ? reduction() : null, properties, fair, graph, paper, watchdog);
   }
 
   static String steps(int count) {

@@ -6,12 +6,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Guard;
+import tern.checker.engine.HangException;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.StateGraph.Caught;
 import tern.checker.engine.Thrown;
+import tern.checker.engine.Watchdog;
 import tern.checker.engine.liveness.Answer;
 import tern.checker.engine.liveness.Demands;
 import tern.checker.engine.liveness.Demands.Response;
@@ -20,10 +24,6 @@ import tern.checker.engine.liveness.Lasso;
 import tern.checker.engine.liveness.Liveness;
 import tern.checker.engine.liveness.Task;
 import tern.harness.Property.Kind;
-import tern.checker.engine.Watchdog;
-import tern.checker.engine.HangException;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// The results of a protocol's liveness properties on its state graph. There are none if the graph
 /// is incomplete.
@@ -37,7 +37,8 @@ final class Eventually<S, E> {
   private @Nullable HangException hang;
 
   /// Checks those of `properties` that are about liveness.
-  Eventually(List<Property<S>> properties, FairSteps<E> fair, StateGraph<S, E> graph, Watchdog watchdog) {
+  Eventually(
+      List<Property<S>> properties, FairSteps<E> fair, StateGraph<S, E> graph, Watchdog watchdog) {
     this.fair = fair;
     this.graph = graph;
     this.wanted = properties.stream().filter(it -> it.kind().isLiveness()).toList();

@@ -3,6 +3,7 @@ package tern.harness;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -16,12 +17,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
+import tern.checker.engine.HangException;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
+import tern.checker.engine.Violated;
+import tern.checker.engine.Watchdog;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.Causes;
 import tern.checker.engine.fuzz.CorpusDirectory;
@@ -29,10 +33,6 @@ import tern.checker.engine.fuzz.Plan;
 import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.engine.fuzz.Triage;
 import tern.harness.Property.Kind;
-import tern.checker.engine.Watchdog;
-import tern.checker.engine.HangException;
-import java.util.Collection;
-import tern.checker.engine.Violated;
 
 /// Fuzzes a protocol: takes its steps in random orders, checks invariants after each step, and
 /// shrinks each violation to a short schedule. Use it for protocols that are too large for [Check].
@@ -226,8 +226,8 @@ public final class Fuzz<S, E> {
   }
 
   /// Runs the fuzzer, and returns one shrunk schedule for each violated invariant, each failure and
-  /// each place that throws. If memory runs out or a call hangs after a violation was found, the run
-  /// ends early, and the result says so.
+  /// each place that throws. If memory runs out or a call hangs after a violation was found, the
+  /// run ends early, and the result says so.
   ///
   /// @throws RuntimeException if nothing was found, and a call of the protocol or of a property
   ///   loops or blocks beyond the time limit
@@ -318,14 +318,15 @@ public final class Fuzz<S, E> {
   }
 
   /// Returns the adapter through which a campaign runs the protocol. The fuzzer only detects
-  /// violations, so the adapter checks the negation of each `sometimes` property: see [#reachesGoal].
+  /// violations, so the adapter checks the negation of each `sometimes` property: see
+  /// [#reachesGoal].
   @Internal
   public Subject subject() {
     return replayer(Predicate::negate).subject;
   }
 
-  /// Whether a violation of the [#subject] shows that a `sometimes` property is true. If so, removes
-  /// the property's name from `unreached`.
+  /// Whether a violation of the [#subject] shows that a `sometimes` property is true. If so,
+  /// removes the property's name from `unreached`.
   @Internal
   public boolean reachesGoal(String violation, Collection<String> unreached) {
     unreached.removeIf(it -> violation.equals(it + Violated.GOAL));
@@ -371,7 +372,8 @@ public final class Fuzz<S, E> {
   /// property the invariant that `ofGoal` derives from its test.
   private Replayer<S, E> replayer(UnaryOperator<Predicate<S>> ofGoal) {
     var goals =
-        ofKind(Kind.SOMETIMES).map(it -> Property.always(it.name() + Violated.GOAL, ofGoal.apply(it.test())));
+        ofKind(Kind.SOMETIMES)
+            .map(it -> Property.always(it.name() + Violated.GOAL, ofGoal.apply(it.test())));
     var safety = Stream.concat(ofKind(Kind.ALWAYS), ofKind(Kind.NO_DEADLOCK));
     return protocol.apply(Stream.concat(safety, goals).toList(), properties);
   }

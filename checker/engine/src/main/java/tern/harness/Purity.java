@@ -2,7 +2,10 @@ package tern.harness;
 
 import static java.util.stream.Collectors.joining;
 
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tern.checker.engine.Bounded;
@@ -13,9 +16,6 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
 import tern.checker.engine.Violated;
 import tern.checker.engine.Watchdog;
-import java.util.Collections;
-import java.util.Set;
-import java.util.IdentityHashMap;
 
 /// A quick test for two mistakes in a protocol that would invalidate every result: values that are
 /// compared by identity, and methods that return different results for the same arguments.

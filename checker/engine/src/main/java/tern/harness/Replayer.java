@@ -36,7 +36,8 @@ final class Replayer<S, E> {
 
   /// The result of a replay.
   ///
-  /// @param length the number of steps up to the violations, apart from the choice of an initial state
+  /// @param length the number of steps up to the violations, apart from the choice of an initial
+  ///   state
   /// @param save saves the trace with a conclusion, and returns the command that opens it
   record Run<S, E>(
       int length,

@@ -32,7 +32,8 @@ public final class Schedule<S, E> {
 
   /// Returns these steps with the violations of a schedule that they begin with.
   Schedule<S, E> withViolationsOf(Schedule<S, E> prefix) {
-    var until = new Replayer.Run<>(prefix.run.length(), events(), states(), run.diagram(), run.save());
+    var until =
+        new Replayer.Run<>(prefix.run.length(), events(), states(), run.diagram(), run.save());
     return new Schedule<>(steps, until, prefix.violations, prefix.remarks);
   }
 

@@ -17,8 +17,8 @@ import tern.checker.engine.StateGraph;
 import tern.checker.engine.StateGraph.Caught;
 import tern.checker.engine.Step;
 import tern.checker.engine.Text;
-import tern.checker.engine.liveness.Lasso;
 import tern.checker.engine.Watchdog;
+import tern.checker.engine.liveness.Lasso;
 
 /// Builds the [Result] of a [Check] from an explored graph: it finds out which properties are
 /// violated or undecided, and draws the counterexamples.
@@ -170,7 +170,9 @@ final class Verdicts<S, E> {
     var lasso = eventually.lasso(name);
     if (lasso.isPresent()) {
       violated(property, lasso.get());
-    } else if (!isExhaustive(name) || eventually.isFalseAtFailure(name) || eventually.hang().isPresent()) {
+    } else if (!isExhaustive(name)
+        || eventually.isFalseAtFailure(name)
+        || eventually.hang().isPresent()) {
       undecided.add(name);
     }
   }

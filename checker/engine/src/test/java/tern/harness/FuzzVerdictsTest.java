@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import org.junit.jupiter.api.Test;
-import tern.checker.engine.Step;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import tern.checker.engine.Step;
 
 /// A fuzzing run passes only what it has checked, and says when it could not fail.
 class FuzzVerdictsTest {

@@ -8,12 +8,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import java.util.function.Consumer;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -39,7 +39,8 @@ class TimeLimitTest {
     }
   }
 
-  /// Runs a test with a short limit, and with longer ones if a busy machine does not get far enough.
+  /// Runs a test with a short limit, and with longer ones if a busy machine does not get far
+  /// enough.
   private static void within(Consumer<Duration> test) {
     for (int millis = 60; ; millis *= 4) {
       System.setProperty("tern.patience", String.valueOf(millis));
@@ -82,109 +83,111 @@ class TimeLimitTest {
 
   @Test
   void theFuzzerNamesTheWayToAStepThatBlocks() {
-within(limit -> {
-    assertHangs("steps so far: To1, To2", Fuzz.of(blockingAt(2)).threads(2).time(limit)::run);
-});
+    within(limit -> {
+      assertHangs("steps so far: To1, To2", Fuzz.of(blockingAt(2)).threads(2).time(limit)::run);
+    });
   }
 
   @Test
   void theFuzzerGivesUpOnAPropertyThatBlocksAtOnce() {
-within(limit -> {
-    var fuzz = Fuzz.of(blockingAt(-1)).always("Stuck", n -> blocksIf(true)).time(limit);
-    assertHangs("steps so far: none", fuzz::run);
-});
+    within(limit -> {
+      var fuzz = Fuzz.of(blockingAt(-1)).always("Stuck", n -> blocksIf(true)).time(limit);
+      assertHangs("steps so far: none", fuzz::run);
+    });
   }
 
   @Test
   void theFuzzerGivesUpOnSimulatedCode() {
-within(limit -> {
-    var fuzz = Fuzz.simulate(sim -> sim.node("a").step("Block", () -> blocksIf(true)));
-    assertHangs("steps so far: Block at a", fuzz.time(limit)::run);
-});
+    within(limit -> {
+      var fuzz = Fuzz.simulate(sim -> sim.node("a").step("Block", () -> blocksIf(true)));
+      assertHangs("steps so far: Block at a", fuzz.time(limit)::run);
+    });
   }
 
   @Test
   void theFuzzerKeepsTheViolationsBeforeAHang() {
-within(limit -> {
-    var result = Fuzz.of(blockingAt(30)).always("Small", n -> n < 2).time(limit).run();
-    assertEquals(Set.of("Small"), result.violations().keySet());
-    assertNames("To30", result.warnings().getFirst());
-});
+    within(limit -> {
+      var result = Fuzz.of(blockingAt(30)).always("Small", n -> n < 2).time(limit).run();
+      assertEquals(Set.of("Small"), result.violations().keySet());
+      assertNames("To30", result.warnings().getFirst());
+    });
   }
 
   @Test
   void aCheckNamesTheWayToAStepThatBlocks() {
-within(limit -> {
-    assertHangs("steps so far: To1, To2", Check.of(blockingAt(2)).maxTime(limit)::run);
-});
+    within(limit -> {
+      assertHangs("steps so far: To1, To2", Check.of(blockingAt(2)).maxTime(limit)::run);
+    });
   }
 
   @Test
   void aCheckNamesTheHandlerThatBlocks() {
-within(limit -> {
-    var echo =
-        new Actor<Integer, String>() {
-          @Override
-          public Integer start(Context<String> me) {
-            me.send(me.self(), "Ping");
-            return 0;
-          }
+    within(limit -> {
+      var echo =
+          new Actor<Integer, String>() {
+            @Override
+            public Integer start(Context<String> me) {
+              me.send(me.self(), "Ping");
+              return 0;
+            }
 
-          @Override
-          public Integer receive(Integer n, Address from, String message, Context<String> me) {
-            blocksIf(n == 30);
-            me.send(from, message);
-            return n + 1;
-          }
-        };
-    ActorSystem<String> system = actors -> actors.add("a", echo);
-    var e = assertThrows(HangException.class, Check.of(system).maxTime(limit)::run);
-    assertTrue(e.toString().contains("the step a receives Ping from a has not"), e::toString);
-});
+            @Override
+            public Integer receive(Integer n, Address from, String message, Context<String> me) {
+              blocksIf(n == 30);
+              me.send(from, message);
+              return n + 1;
+            }
+          };
+      ActorSystem<String> system = actors -> actors.add("a", echo);
+      var e = assertThrows(HangException.class, Check.of(system).maxTime(limit)::run);
+      assertTrue(e.toString().contains("the step a receives Ping from a has not"), e::toString);
+    });
   }
 
   @Test
   void aCheckGivesUpOnABoundThatBlocksAtOnce() {
-within(limit -> {
-    var check = Check.of(blockingAt(-1)).bound(n -> blocksIf(true)).maxTime(limit);
-    assertHangs("steps so far: none", check::run);
-});
+    within(limit -> {
+      var check = Check.of(blockingAt(-1)).bound(n -> blocksIf(true)).maxTime(limit);
+      assertHangs("steps so far: none", check::run);
+    });
   }
 
   @Test
   void aCheckKeepsTheViolationsInTheChunkOfAHang() {
-within(limit -> {
-    var fan =
-        new StateMachine<Integer, String>() {
-          @Override
-          public Integer initial() {
-            return 0;
-          }
+    within(limit -> {
+      var fan =
+          new StateMachine<Integer, String>() {
+            @Override
+            public Integer initial() {
+              return 0;
+            }
 
-          @Override
-          public List<Step<Integer, String>> steps(Integer n) {
-            return IntStream.range(1, n == 0 ? 40 : 1).mapToObj(i -> new Step<>("To" + i, i)).toList();
-          }
-        };
-    var result =
-        Check.of(fan)
-            .always("Small", n -> n < 2)
-            .always("Stuck", n -> blocksIf(n % 30 == 3))
-            .threads(2)
-            .maxTime(limit)
-            .run();
-    assertEquals("Small", result.violations().getFirst().property());
-    assertEquals(List.of("Stuck"), result.undecided());
-    assertNames("steps so far: To3", result.warnings().getFirst());
-});
+            @Override
+            public List<Step<Integer, String>> steps(Integer n) {
+              return IntStream.range(1, n == 0 ? 40 : 1)
+                  .mapToObj(i -> new Step<>("To" + i, i))
+                  .toList();
+            }
+          };
+      var result =
+          Check.of(fan)
+              .always("Small", n -> n < 2)
+              .always("Stuck", n -> blocksIf(n % 30 == 3))
+              .threads(2)
+              .maxTime(limit)
+              .run();
+      assertEquals("Small", result.violations().getFirst().property());
+      assertEquals(List.of("Stuck"), result.undecided());
+      assertNames("steps so far: To3", result.warnings().getFirst());
+    });
   }
 
   @Test
   void aCheckGivesUpOnALivenessPropertyThatBlocks() {
-within(limit -> {
-    var check = Check.of(blockingAt(-1)).leadsTo("Stuck", n -> blocksIf(n == 1), n -> n == 50);
-    assertHangs("steps so far: To1", check.maxTime(limit)::run);
-});
+    within(limit -> {
+      var check = Check.of(blockingAt(-1)).eventually("Stuck", n -> blocksIf(n == 50));
+      assertHangs("To49, To50", check.maxTime(limit)::run);
+    });
   }
 
   @Test
@@ -195,20 +198,19 @@ within(limit -> {
 
   @Test
   void theLimitEndsTheShrinking() {
-within(limit -> {
-    var begun = new AtomicInteger();
-    var fuzz =
-        Fuzz.simulate(
-            sim -> {
-              int[] count = {0};
-              begun.incrementAndGet();
- LockSupport.parkNanos(2_000_000);
-              sim.node("a").step("Count", () -> count[0]++);
-              return count;
-            });
-    var result = fuzz.always("Small", it -> it[0] < 10).untilFirst().time(limit).run();
-    assertTrue(begun.get() < 3_000, "a whole reduction tries more schedules");
-    assertEquals(Set.of("Small"), result.violations().keySet());
-});
+    within(limit -> {
+      var begun = new AtomicInteger();
+      var fuzz =
+          Fuzz.simulate(sim -> {
+            int[] count = {0};
+            begun.incrementAndGet();
+            LockSupport.parkNanos(2_000_000);
+            sim.node("a").step("Count", () -> count[0]++);
+            return count;
+          });
+      var result = fuzz.always("Small", it -> it[0] < 10).untilFirst().time(limit).run();
+      assertTrue(begun.get() < 3_000, "a whole reduction tries more schedules");
+      assertEquals(Set.of("Small"), result.violations().keySet());
+    });
   }
 }

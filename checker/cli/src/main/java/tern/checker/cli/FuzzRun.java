@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.bind.Binding;
@@ -19,7 +21,10 @@ import tern.checker.bind.TraceView;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.CephTrace;
 import tern.checker.cli.FuzzReport.TraceText;
+import tern.checker.engine.HangException;
+import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
+import tern.checker.engine.Watchdog;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.Causes;
 import tern.checker.engine.fuzz.CorpusDirectory;
@@ -31,15 +36,10 @@ import tern.checker.page.PageFile;
 import tern.checker.page.PageHint;
 import tern.harness.Fault;
 import tern.harness.Plain;
+import tern.tla.Cleanup;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
 import tern.words.correction.Corrections;
-import tern.checker.engine.Watchdog;
-import tern.checker.engine.HangException;
-import tern.tla.Cleanup;
-import java.util.TreeMap;
-import java.util.Collections;
-import tern.checker.engine.Subject;
 
 /// A run of `tern fuzz` on one model or class.
 final class FuzzRun {
@@ -105,23 +105,24 @@ final class FuzzRun {
     Cleanup.onInterrupt(() -> unpublished(campaign));
     try {
       campaign.run(hits -> {
-      showNewNotes(campaign, report);
-      var wanted =
-          hits.stream()
-              .filter(hit -> !target.reachesGoal(hit.name()) && isWanted(hit.name(), outOfTime))
-              .toList();
-      wanted.stream()
-          .filter(hit -> !isKnown(hit.name()))
-          .limit(options.untilFirst() ? 1 : Long.MAX_VALUE)
-          .forEach(hit -> report.keep(hit.name(), words(hit.name(), ""), unshrunk(hit.schedule())));
-      for (var hit : wanted) {
-        if (!isDone() && isWanted(hit.name(), outOfTime)) {
-          campaign.examine(hit, triage).ifPresent(found -> publish(found, report));
+        showNewNotes(campaign, report);
+        var wanted =
+            hits.stream()
+                .filter(hit -> !target.reachesGoal(hit.name()) && isWanted(hit.name(), outOfTime))
+                .toList();
+        wanted.stream()
+            .filter(hit -> !isKnown(hit.name()))
+            .limit(options.untilFirst() ? 1 : Long.MAX_VALUE)
+            .forEach(
+                hit -> report.keep(hit.name(), words(hit.name(), ""), unshrunk(hit.schedule())));
+        for (var hit : wanted) {
+          if (!isDone() && isWanted(hit.name(), outOfTime)) {
+            campaign.examine(hit, triage).ifPresent(found -> publish(found, report));
+          }
         }
-      }
-      report.show(() -> traces.size() + " found, " + target.progress(campaign));
-      return isDone() || (workers == null && target.isExhausted());
-    });
+        report.show(() -> traces.size() + " found, " + target.progress(campaign));
+        return isDone() || (workers == null && target.isExhausted());
+      });
       warnings.addAll(traces.isEmpty() ? target.warnings(campaign) : List.of());
     } catch (HangException e) {
       if (traces.isEmpty()) {

@@ -220,7 +220,8 @@ public record ClassBinding(
           name + " has no liveness property: add eventually(...) or leadsTo(...) to properties()");
     }
     var graph = Search.requireComplete(name, Search.explore(name, system, List.of(), limits));
-    return new ClassResult(this, wanted, Check.of(system).onlyLiveness().within(limits), graph).forCommand();
+    return new ClassResult(this, wanted, Check.of(system).onlyLiveness().within(limits), graph)
+        .forCommand();
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tern.checker.bind.FuzzTarget;
 import tern.checker.bind.TraceView;
 import tern.checker.engine.Bounded;
@@ -28,7 +29,6 @@ import tern.harness.Walk;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
 import tools.jackson.databind.node.ObjectNode;
-import org.jspecify.annotations.Nullable;
 
 /// A user's class, prepared for the fuzzer.
 final class ClassFuzzTarget implements FuzzTarget {

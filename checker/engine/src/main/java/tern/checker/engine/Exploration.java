@@ -1,13 +1,12 @@
 package tern.checker.engine;
 
-import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// One run of an [Explorer]. Worker threads expand chunks of states in parallel. The results are
 /// merged in chunk order, by whichever worker is free, so that state numbers, parents and counts do

@@ -98,7 +98,8 @@ public final class Explorer {
       boolean untilTrue,
       @Nullable Checkpoints<N, M, E> checkpoints) {
     var evaluator = new PropertyEvaluator<>(questions, cache);
-    var graph = new Watchdog(limits.time()).call(() -> new StateGraph<>(cache, evaluator, questions));
+    var graph =
+        new Watchdog(limits.time()).call(() -> new StateGraph<>(cache, evaluator, questions));
     boolean done = false;
     try {
       if (checkpoints != null) {

@@ -2,9 +2,9 @@ package tern.checker.engine;
 
 import static java.util.stream.Collectors.joining;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Thrown when a time limit has passed while a user's code loops or blocks. Its stack trace is that
 /// of the call that has not returned.
@@ -37,9 +37,6 @@ public final class HangException extends RuntimeException {
         .formatted(
             call,
             steps.isEmpty() ? "none" : steps,
-            Origin.own(Stream.of(stack))
-                .limit(FRAMES)
-                .map(String::valueOf)
-                .collect(joining(", ")));
+            Origin.own(Stream.of(stack)).limit(FRAMES).map(String::valueOf).collect(joining(", ")));
   }
 }

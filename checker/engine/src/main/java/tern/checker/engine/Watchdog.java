@@ -68,8 +68,8 @@ public final class Watchdog {
 
   /// Reports progress, if the current thread is watched. Throws if its work has been abandoned.
   ///
-  /// @param way the steps so far, as a list, as an object with their text, or as a supplier of that; null while only Tern's own code runs,
-  ///   which may take any time
+  /// @param way the steps so far, as a list, as an object with their text, or as a supplier of
+  ///   that; null while only Tern's own code runs, which may take any time
   public static void at(@Nullable Object way) {
     var task = CURRENT.get();
     if (task != null) {

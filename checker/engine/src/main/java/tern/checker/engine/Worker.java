@@ -3,9 +3,9 @@ package tern.checker.engine;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.StateGraph.Caught;
-import java.util.function.BooleanSupplier;
 
 /// The per-thread part of an exploration, which computes the successors of states and evaluates the
 /// properties (`Question`s) on them. Not thread-safe.

@@ -1,10 +1,10 @@
 package tern.checker.tlc;
 
+import java.time.Duration;
 import java.util.List;
+import tern.checker.engine.Limits;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Value;
-import java.time.Duration;
-import tern.checker.engine.Limits;
 
 /// Receives the state graph while TLC searches it. All states are delivered on one thread.
 public interface GraphListener {

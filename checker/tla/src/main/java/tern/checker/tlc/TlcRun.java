@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Watchdog;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Outcome;
 import tern.checker.tlc.wire.Reply;
@@ -14,7 +15,6 @@ import tern.checker.tlc.wire.Suspect;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
 import tern.checker.value.ValueDecoder;
-import tern.checker.engine.Watchdog;
 
 /// One model-checking run of TLC, in a child JVM.
 public final class TlcRun implements AutoCloseable {

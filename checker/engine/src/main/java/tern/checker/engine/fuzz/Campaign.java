@@ -6,17 +6,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.HangException;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
 import tern.checker.engine.Watchdog;
-import tern.checker.engine.HangException;
 
 /// A fuzzing run. It executes random walks in rounds of a fixed number of steps. Threads exchange
 /// the states that gave new coverage only between rounds and in a fixed order, so the result does
@@ -84,8 +80,8 @@ public final class Campaign {
     this.replay = new CorpusReplay(subject, fuzzers.getFirst().corpus, this::share);
   }
 
-  /// Fuzzes until the plan's event or time limit is reached. If memory runs out or a call hangs, `enough` receives
-  /// the violations of the unfinished round before the error is rethrown.
+  /// Fuzzes until the plan's event or time limit is reached. If memory runs out or a call hangs,
+  /// `enough` receives the violations of the unfinished round before the error is rethrown.
   ///
   /// @param enough receives the violations of each round, and returns true to stop early. Its first
   ///   call comes before any walk, with the violations that the stored corpus reproduces.
@@ -124,28 +120,28 @@ public final class Campaign {
       load(directory);
       replayMore(FIRST_REPLAY, late);
     }
-      boolean done = handOver(enough) || stuck;
-      for (int size = FIRST_ROUND; !done; size = Math.min(2 * size, ROUND)) {
-        subject.tidy();
-        int replayed = ROUND;
-        if (remote == null) {
-          int steps = size;
+    boolean done = handOver(enough) || stuck;
+    for (int size = FIRST_ROUND; !done; size = Math.min(2 * size, ROUND)) {
+      subject.tidy();
+      int replayed = ROUND;
+      if (remote == null) {
+        int steps = size;
         var rounds = fuzzers.stream().<Runnable>map(it -> () -> it.round(steps, late)).toList();
         if (rounds.size() == 1) {
           watchdog.run(rounds.getFirst());
         } else {
           watchdog.runAll(rounds);
         }
-        } else {
-          replayed = remote.run(fuzzers.getFirst(), begin);
-        }
-        shareNovelStates();
-        boolean last = events() >= plan.events();
-        if (!last) {
-          replayMore(replayed, late);
-        }
-        done = handOver(enough) || last || late.getAsBoolean();
+      } else {
+        replayed = remote.run(fuzzers.getFirst(), begin);
       }
+      shareNovelStates();
+      boolean last = events() >= plan.events();
+      if (!last) {
+        replayMore(replayed, late);
+      }
+      done = handOver(enough) || last || late.getAsBoolean();
+    }
     if (!replay.isDone()) {
       notes.addAll(replay.notes());
     }
@@ -244,7 +240,7 @@ public final class Campaign {
   /// Passes a violation to `triage`, and if it is new, saves it in the corpus directory and returns
   /// it. The schedule is shrunk unless the campaign [is broken][#isBroken].
   public Optional<Found> examine(Hit hit, Triage triage) {
-    var found = 
+    var found =
         isBroken() || !triage.mayBeNew(hit)
             ? triage.addAsItIs(hit)
             : watchdog.call(() -> triage.add(hit));

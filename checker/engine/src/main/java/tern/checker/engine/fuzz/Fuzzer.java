@@ -2,6 +2,7 @@ package tern.checker.engine.fuzz;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,7 +15,6 @@ import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Watchdog;
-import java.util.Collections;
 
 /// Executes the random walks of one thread of a [Campaign].
 final class Fuzzer {

@@ -18,8 +18,8 @@ import tern.checker.engine.Subject.Choice;
 import tern.checker.engine.Watchdog;
 
 /// Shortens a schedule that ends in a violation. It drops steps, reorders steps so that more can be
-/// dropped, and then searches breadth first. Its limits count steps, so its result is
-/// reproducible, unless a [Watchdog]'s time limit ends it early.
+/// dropped, and then searches breadth first. Its limits count steps, so its result is reproducible,
+/// unless a [Watchdog]'s time limit ends it early.
 public final class Shrinker {
   /// The default limit on the number of states that one search may visit.
   public static final int STATES = 12_000;
@@ -90,7 +90,9 @@ public final class Shrinker {
 
   private boolean dropRuns(int size) {
     boolean dropped = false;
-    for (int end = best.size(); end > 0 && !Watchdog.isOverdue(); end = Math.min(end - size, best.size())) {
+    for (int end = best.size();
+        end > 0 && !Watchdog.isOverdue();
+        end = Math.min(end - size, best.size())) {
       dropped |=
           violating(without(best, end, size), best.size() - 1).filter(this::adopt).isPresent();
     }
@@ -147,7 +149,9 @@ public final class Shrinker {
   private void reorder() {
     var random = new SplittableRandom(0);
     var current = best;
-    for (int failures = 0; failures < MOVES && best.size() > 1 && !Watchdog.isOverdue(); failures++) {
+    for (int failures = 0;
+        failures < MOVES && best.size() > 1 && !Watchdog.isOverdue();
+        failures++) {
       current = violating(changed(current, random), best.size()).orElse(current);
       failures += subject.work() / best.size(); // a long calm phase costs as much as many replays
       if (current.size() < best.size()) {
