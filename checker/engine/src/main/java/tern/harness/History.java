@@ -39,6 +39,9 @@ public final class History<O, R extends @Nullable Object> {
   /// The number of operations that a failure shows before the one that it ends with.
   private static final int SHOWN = 15;
 
+  static final String NO_RESULT =
+      "no operation completes, so the history is linearizable for any model";
+
   private final List<Call<O, R>> calls = new ArrayList<>();
 
   /// The index in `calls` of each client's pending operation.
@@ -157,10 +160,8 @@ public final class History<O, R extends @Nullable Object> {
     return new HistoryResult(holds, true, warnings(), text);
   }
 
-  synchronized List<String> warnings() {
-    return calls.stream().anyMatch(Call::isComplete)
-        ? List.of()
-        : List.of("no operation completes, so the history is linearizable for any model");
+  private synchronized List<String> warnings() {
+    return calls.stream().anyMatch(Call::isComplete) ? List.of() : List.of(NO_RESULT);
   }
 
   /// Checks that this history is linearizable. Intended for tests. Prints a warning on standard

@@ -47,6 +47,17 @@ final class Pitfalls {
                 .formatted(question.name(), scope.getClass().getSimpleName()));
   }
 
+  /// Warns if actors record a history, but never complete an operation. The deepest states come
+  /// first, as they are the likeliest to have a result.
+  static List<String> ofHistory(NodeSystem<?, ?, ?, ?> system, StateGraph<?, ?> graph) {
+    var own = system instanceof Unreliable<?, ?, ?, ?> it ? it.wrapped() : system;
+    boolean none = own instanceof ActorSystem && graph.complete() && !graph.isExcerpt();
+    for (int state = graph.size() - 1; none && state >= 0; state--) {
+      none = graph.state(state) instanceof World<?> world && world.lacksResults();
+    }
+    return none ? List.of(History.NO_RESULT) : List.of();
+  }
+
   /// Warns of the nearest state that is no deadlock only because it allows a fault, or a step that
   /// changes nothing. In a [StateMachine], such a step is the usual way to mark a proper end.
   static <S, E> List<String> hiddenDeadlock(

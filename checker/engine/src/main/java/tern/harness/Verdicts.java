@@ -96,6 +96,7 @@ final class Verdicts<S, E> {
     }
     hang.map(Throwable::getMessage).ifPresent(warnings::add);
     warnings.addAll(Pitfalls.ofDeclarations(system));
+    warnings.addAll(Pitfalls.ofHistory(system, graph));
     warnings.addAll(Pitfalls.hiddenDeadlock(system, properties, graph));
     Supplier<String> save =
         () -> traces.stream().map(it -> it.apply(properties)).collect(joining());

@@ -170,6 +170,12 @@ public final class World<M> {
     return rounds().history();
   }
 
+  /// Whether the system records a history, and no operation in it has completed.
+  boolean lacksResults() {
+    return !actors.models.isEmpty()
+        && history().calls().stream().noneMatch(History.Call::isComplete);
+  }
+
   private Rounds rounds() {
     return actors.models.isEmpty()
         ? Rounds.EMPTY

@@ -130,6 +130,40 @@ class PitfallsTest {
     assertWarns("Up cannot fail", result);
   }
 
+  /// An actor that begins a read, and may complete it when a message arrives.
+  private record Client(boolean completes) implements Actor<Boolean, String> {
+    @Override
+    public Boolean start(Context<String> me) {
+      me.invoke(new Register.Read<>());
+      me.send(me.self(), "Reply");
+      return false;
+    }
+
+    @Override
+    public Boolean receive(Boolean state, Address from, String message, Context<String> me) {
+      if (completes) {
+        me.complete(0);
+      }
+      return true;
+    }
+  }
+
+  private static Result<?, ?> read(boolean completes) {
+    return actors(
+            s -> {
+              s.add("client", new Client(completes));
+              s.linearizable("Atomic", new Register<>(0));
+            })
+        .bound(world -> true)
+        .run();
+  }
+
+  @Test
+  void aHistoryInWhichNoOperationEverCompletesWarns() {
+    assertWarns("no operation completes", read(false));
+    assertEquals(List.of(), read(true).warnings());
+  }
+
   @Test
   void aRepeatedDeliveryThatHidesADeadlockWarns() {
     var result =
