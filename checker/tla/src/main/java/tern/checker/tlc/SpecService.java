@@ -20,8 +20,9 @@ import tern.checker.value.ValueEncoder;
 /// values of its constants.
 ///
 /// TLC's evaluator runs in a child JVM, on the requested number of threads. Constraints in the
-/// configuration are not applied. This class is thread-safe. If an evaluation fails, a
-/// [TlcException] gives the position in the spec and the state.
+/// configuration are not applied. A state has no level, so an action cannot use `TLCGet("level")`.
+/// This class is thread-safe. If an evaluation fails, a [TlcException] gives the position in the
+/// spec and the state.
 public final class SpecService implements AutoCloseable {
   private static final int BATCH = 64;
 
@@ -43,7 +44,7 @@ public final class SpecService implements AutoCloseable {
   /// Starts a child JVM and loads the spec in it.
   ///
   /// @param threads the number of threads that evaluate the spec
-  /// @throws TlcException if TLC cannot read the spec
+  /// @throws TlcException if TLC cannot read the spec, or an `ASSUME` is false
   public static SpecService open(TlcJar jar, TlcSpec spec, int threads) {
     ChildProcess child = ChildProcess.start(jar, spec, new JvmOptions(threads, 0, false));
     try {

@@ -72,6 +72,24 @@ final class LibraryTest {
     }
   }
 
+  @Test
+  void aFalseAssumptionIsRefused() throws IOException {
+    module("spec", "Base", "EXTENDS TLC\nAXIOM FALSE\nASSUME TLCSet(1, 0)\nASSUME 1 = 2");
+    var failure = assertThrows(TlcException.class, () -> open("EXTENDS Base\n" + STILL).close());
+    assertEquals("Base.tla:5:8: this assumption is false", failure.getMessage());
+  }
+
+  @Test
+  void anErrorInACommunityModuleSuggestsItsJar() throws IOException {
+    module("spec", "Folds", "First(f) == f[1]");
+    try (var spec = open("EXTENDS Folds\nVARIABLE x\nSpec == x = 0 /\\ [][x' = First(x)]_x")) {
+      var message =
+          assertThrows(TlcException.class, () -> spec.expand(spec.initialStates())).getMessage();
+      assertTrue(
+          String.valueOf(message).endsWith("CommunityModules.jar and a current TLC"), message);
+    }
+  }
+
   record State(int x) {}
 
   record Still(int x) implements StateMachine<State, String> {

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Fault.Kind;
 import tern.checker.tlc.wire.Fault.Spot;
@@ -18,6 +19,11 @@ import util.Assert.TLCRuntimeException;
 
 /// Converts TLC's exceptions to [Fault]s.
 final class Faults {
+  /// The community modules with operators that TLC is meant to evaluate in Java.
+  private static final Pattern COMMUNITY =
+      Pattern.compile(
+          "(Bags|FiniteSets|Sequences)Ext|Bitwise|Combinatorics|CSV|Folds|Functions|IOUtils|SVG");
+
   private Faults() {}
 
   /// Returns the fault for an exception that was thrown while reading a spec.
@@ -43,7 +49,12 @@ final class Faults {
           case OutOfMemoryError unused -> Kind.SYSTEM;
           default -> isAssertion(code(failure)) ? Kind.ASSERTION : Kind.EVALUATION;
         };
-    return new Fault(kind, message, spots.isEmpty() ? spots(message) : spots);
+    List<Spot> places = spots.isEmpty() ? spots(message) : spots;
+    if (!places.isEmpty() && COMMUNITY.matcher(places.getLast().module()).matches()) {
+      message +=
+          "\nSome operators of the community modules work only with CommunityModules.jar and a current TLC";
+    }
+    return new Fault(kind, message, places);
   }
 
   /// Returns the positions in the spec at which the evaluation `failing` throws, outermost first.

@@ -9,6 +9,7 @@ import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Fault.Kind;
 import tern.checker.tlc.wire.SpecHead;
 import tern.checker.value.ByteWriter;
+import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
@@ -54,6 +55,26 @@ final class LoadedSpec {
       return new LoadedSpec(new FastTool(head.module(), head.config(), resolver));
     } catch (RuntimeException | StackOverflowError failure) {
       throw new FaultException(Faults.reading(failure, head.module(), resolver));
+    }
+  }
+
+  /// Throws a [FaultException] if an `ASSUME` is false. Skips those that use `TLCGet` or `TLCSet`,
+  /// which need a running model checker.
+  void requireAssumptions() {
+    ExprNode[] assumptions = tool.getAssumptions();
+    for (int i = 0; i < assumptions.length; i++) {
+      ExprNode assumption = assumptions[i];
+      boolean skipped =
+          tool.getAssumptionIsAxiom()[i]
+              || new SpecTree(tool, List.of(assumption))
+                  .calls().stream()
+                      .anyMatch(
+                          it -> it.getOperator().getName().toString().matches("(.*!)?TLC[GS]et"));
+      if (!skipped && !Evaluation.guarded(tool, -1, it -> it.isValid(assumption))) {
+        var spot = Faults.spot(assumption.getLocation());
+        throw new FaultException(
+            new Fault(Kind.ASSUMPTION, "this assumption is false", List.of(spot)));
+      }
     }
   }
 

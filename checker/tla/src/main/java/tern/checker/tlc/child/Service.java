@@ -29,6 +29,7 @@ final class Service {
     this.threads = job.readCount();
     this.spec = LoadedSpec.read(head, threads);
     ModelValues.declare(spec.tool(), head);
+    spec.requireAssumptions();
   }
 
   void run() throws IOException {
