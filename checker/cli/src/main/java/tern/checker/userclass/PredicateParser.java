@@ -1,5 +1,6 @@
 package tern.checker.userclass;
 
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ import tern.tla.trace.ValueReader;
 /// `~`, `/\` and `\/` are synonyms for `not`, `and` and `or`.
 final class PredicateParser {
   private static final Pattern NAME = Pattern.compile("[\\p{L}_]\\w*");
-  private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)|-?\\d{10,}");
+  private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+(E-?\\d{1,9})?)|-?\\d{10,}");
   private static final List<String> RELATIONS =
       List.of("\\notin", "\\in", "/=", "<=", "=<", ">=", "=", "#", "<", ">");
   private static final Set<String> BOOLEANS = Set.of("TRUE", "FALSE");
@@ -35,6 +36,9 @@ final class PredicateParser {
   private final Set<String> variables;
   private final Map<String, Predicate<Object>> properties;
   private int position;
+
+  /// Whether the last term is a value with a string, whose text must then match exactly.
+  private boolean quoted;
 
   private PredicateParser(
       String text, Set<String> variables, Map<String, Predicate<Object>> properties) {
@@ -100,8 +104,10 @@ final class PredicateParser {
     var left = term();
     for (var relation : RELATIONS) {
       if (accept(relation)) {
+        boolean leftQuoted = quoted;
         var right = term();
-        return view -> Relations.test(relation, left.of(view), right.of(view));
+        var relations = new Relations(leftQuoted || quoted);
+        return view -> relations.test(relation, left.of(view), right.of(view));
       }
     }
     return view -> Relations.truth(left.of(view));
@@ -113,6 +119,7 @@ final class PredicateParser {
     if (name.isEmpty() || BOOLEANS.contains(name)) {
       position = start;
       var value = value();
+      quoted = text.substring(start, position).contains("\"");
       return _ -> value;
     }
     if (variables.isEmpty()) {
@@ -132,12 +139,14 @@ final class PredicateParser {
       if (accept("[")) {
         var key = term();
         expect("]");
-        term = view -> Relations.at(function.of(view), key.of(view));
+        var relations = new Relations(quoted);
+        term = view -> relations.at(function.of(view), key.of(view));
       } else if (accept(".")) {
         skipWhitespace();
         var field = Value.of(name());
-        term = view -> Relations.at(function.of(view), field);
+        term = view -> new Relations(true).at(function.of(view), field);
       } else {
+        quoted = false;
         return term;
       }
     }
@@ -154,7 +163,7 @@ final class PredicateParser {
           .value(
               number.group(1) == null
                   ? new BigInteger(number.group())
-                  : Double.valueOf(number.group()));
+                  : new BigDecimal(number.group()));
     }
     try {
       values.moveTo(position);

@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,6 +51,77 @@ class PredicateParserTest {
       })
   void isTrue(String text) {
     assertTrue(test(text));
+  }
+
+  private sealed interface Role {}
+
+  private record Idle() implements Role {}
+
+  private record Mixed(
+      BigDecimal price,
+      BigDecimal cost,
+      float rate,
+      long big,
+      Set<Double> weights,
+      Map<Double, Integer> counts,
+      String version,
+      Optional<Integer> owner,
+      @Nullable String leader,
+      Role role,
+      List<Integer> queue) {}
+
+  private static boolean testMixed(String text) {
+    var state =
+        new Mixed(
+            new BigDecimal("1.50"),
+            new BigDecimal("1.5"),
+            1e10f,
+            (1L << 53) + 1,
+            Set.of(1.0, 0.0001),
+            Map.of(0.0001, 3),
+            "1.1",
+            Optional.of(1),
+            null,
+            new Idle(),
+            List.of(1));
+    return PredicateParser.parse(text, Forms.ofVariables(state).keySet(), Map.of())
+        .test(new StateView(state));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "price = 1.5 and price = 1.500 and price = \"1.50\"",
+        "price = cost",
+        "price < 1.50000000000000000001",
+        "rate = 10000000000 and rate = 1.0E10",
+        "big = 9007199254740993.0 and big > 9007199254740992.5",
+        "1 \\in weights and 0.0001 \\in weights and 2 \\notin weights",
+        "weights = {1, \"1.0E-4\"}",
+        "counts[0.00010] = 3",
+        "version # \"1.10\" and version \\notin {\"1.10\"}",
+        "leader # \"a\" and leader \\notin {1} and role # \"BUSY\"",
+        "owner # {} and queue # <<>> and 2 \\notin {1, \"a\"}",
+      })
+  void numbersAreComparedByValueAndStringsByText(String text) {
+    assertTrue(testMixed(text));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "owner = 1",
+        "owner = {\"a\"}",
+        "queue = {}",
+        "queue # 1",
+        "queue = <<TRUE>>",
+        "\"a\" \\in owner",
+        "role = \"Idle\"",
+        "role \\in {\"Idle\"}",
+      })
+  void aTypeMismatchIsAnError(String text) {
+    var error = assertThrows(UserError.class, () -> testMixed(text));
+    assertTrue(String.valueOf(error.getMessage()).endsWith("cannot be compared"), text);
   }
 
   private static String refusal(String text) {
