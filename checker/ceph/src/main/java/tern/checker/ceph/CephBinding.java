@@ -312,15 +312,19 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
             && InForce.formerlySound().stream().map(Set::copyOf).anyMatch(repairs::equals);
   }
 
-  /// Throws unless `behaviour` ends in the violation that is named in the header of `trace`. The
-  /// check is skipped if command-line options changed the model, since the header describes only
-  /// the original model.
+  /// Whether a trace's header describes this model. It does not if command-line options have
+  /// changed the model.
+  public boolean isDescribedBy(TraceHead said) {
+    return (said.model() == null || fileName(said.model()).equals(fileName(head.model())))
+        && hasRepairsOf(said)
+        && said.set().equals(head.set());
+  }
+
+  /// Throws unless `behaviour` ends in the violation that is named in the header of `trace`, or
+  /// that header describes another model.
   private void requireViolation(Trace trace, Behaviour behaviour) {
     var said = trace.head();
-    boolean same =
-        (said.model() == null || fileName(said.model()).equals(fileName(head.model())))
-            && hasRepairsOf(said)
-            && said.set().equals(head.set());
+    boolean same = isDescribedBy(said);
     var violated = said.violates();
     if (same && violated != null && TraceEnding.properties().contains(violated)) {
       var found =

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 import tern.checker.engine.Text;
+import tern.checker.liveness.TraceEnding;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
@@ -13,6 +14,7 @@ import tern.kernel.cluster.Model;
 import tern.tla.trace.BadTrace;
 import tern.tla.trace.LogReader;
 import tern.tla.trace.Trace;
+import tern.tla.trace.TraceHead;
 import tern.words.causality.Breach;
 import tern.words.codec.PartialState;
 import tern.words.correction.Corrections;
@@ -89,7 +91,7 @@ public final class Validator {
         progress.accept(steps);
       }
     }
-    if (lastChecked == 0) {
+    if (checkedSteps() == 0) {
       throw new BadTrace(
           header.file(),
           header.line(),
@@ -101,6 +103,33 @@ public final class Validator {
       candidates = candidates.stream().map(it -> checkedWhole(it, lastChecked)).toList();
     }
     return Optional.empty();
+  }
+
+  /// Throws [BadTrace] if no behaviour that matches the log has the violation that its header
+  /// names. Returns a warning instead if the log is from an older revision, or the claim cannot be
+  /// checked.
+  public Optional<String> checkHeader() {
+    var name = header.head().violates();
+    if (name == null || candidates.stream().anyMatch(it -> violates(it, name))) {
+      return Optional.empty();
+    }
+    var claim = "the header names a violation of " + name;
+    if (TraceEnding.properties().contains(name)
+        || (mode == Mode.GENERATED
+            && Breach.named(name).orElse(null) instanceof Breach.Forbidden)) {
+      return Optional.of("Warning: " + claim + ", which validate does not check");
+    }
+    if (header.head().revision() >= TraceHead.REVISION) {
+      throw refusal(header.line(), claim + ", but the log has none");
+    }
+    return Optional.of(
+        "Warning: " + claim + ", but the log has none; it may predate a correction of the model");
+  }
+
+  private boolean violates(Candidate candidate, String name) {
+    var state = candidate.cluster();
+    return candidate.violations().exists(it -> it.property().equals(name))
+        || Breach.named(name).filter(it -> it.isIn(model, state, state)).isPresent();
   }
 
   private void requireSupported(LoggedStep line) {
@@ -142,7 +171,7 @@ public final class Validator {
     }
     keep(fitting, line.line(), step);
     steps = step;
-    lastChecked = init && !line.hasState() ? lastChecked : line.line();
+    lastChecked = line.line();
     return Optional.empty();
   }
 

@@ -3,7 +3,9 @@ package tern.checker.cli;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -102,11 +104,20 @@ final class ValidateCommand extends Subcommand {
         size.map(it -> models.generate(it, header.head()))
             .orElseGet(() -> models.choose(name, header));
     var result = onKernel(name, chosen, log, mode);
+    var warning =
+        result.mismatch().isEmpty() && chosen.isDescribedBy(header.head())
+            ? result.validator().checkHeader()
+            : Optional.<String>empty();
     if (result.mismatch().isEmpty() && mode == Mode.SPEC) {
       result = onSpec(result, chosen, jar);
     }
-    print(
-        json ? List.of(result.json().toString()) : result.lines().stream().map(Plain::of).toList());
+    if (json) {
+      var object = result.json();
+      warning.ifPresent(it -> object.putArray("warnings").add(it));
+      print(object.toString());
+    } else {
+      print(Stream.concat(result.lines().stream(), warning.stream()).map(Plain::of).toList());
+    }
     return result.mismatch().isEmpty();
   }
 

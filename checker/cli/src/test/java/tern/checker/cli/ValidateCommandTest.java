@@ -18,6 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.cli.MainTest.Outcome;
+import tern.checker.liveness.TraceEnding;
+import tern.tla.trace.TraceHead;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Tests `tern validate` on logs as other implementations write them. In the logs of this class, an
@@ -122,7 +124,7 @@ final class ValidateCommandTest {
   void theElementsOfASetMayHaveAnyOrder() throws IOException {
     for (var ranks : List.of("[1,2]", "[2,1]")) {
       var init = "{'action':'Init','state':{'monitor':{'map':{'targets':[%s]}}}}".formatted(ranks);
-      assertSays(0, "0 steps", validate(HEAD + init, "--model", "bystander"));
+      assertSays(0, "1 step", validate(HEAD + init + "\n" + EXPORT, "--model", "bystander"));
     }
   }
 
@@ -176,6 +178,35 @@ final class ValidateCommandTest {
   void aLogWithoutStepsIsBadInput() throws IOException {
     assertSays(2, "log:1: the trace has no steps", validate(HEAD));
     assertSays(2, "log:1: the trace has no steps", validate(HEAD + "{'action':'Init'}"));
+    var initial = HEAD + "{'action':'Init','state':{'mds':[{'rank':0}]}}\n";
+    assertSays(2, "log:1: the trace has no steps", validate(initial));
+    assertSays(2, "log:1: nothing to check", validate(initial + "{}"));
+  }
+
+  private static String claiming(String violation, int revision) {
+    return "{'tern':1,'model':'handover','protocol':'seed','violates':'%s','revision':%s}\n%s"
+        .formatted(violation, revision, EXPORT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"RestInv", "NoAssertionInv", "HandleExportCancelUnknown", "Nonsense"})
+  void aViolationThatTheHeaderNamesMustOccur(String name) throws IOException {
+    var text = "the header names a violation of " + name + ", but the log has none";
+    assertSays(2, "log:1: " + text, validate(claiming(name, TraceHead.REVISION)));
+    assertSays(0, "\nWarning: " + text, validate(claiming(name, 1)));
+    assertSays(0, "\"warnings\":[\"Warning: " + text, validate(claiming(name, 1), "--json"));
+  }
+
+  @Test
+  void aViolationThatCannotBeCheckedGivesAWarning() throws IOException {
+    var liveness = TraceEnding.properties().iterator().next();
+    assertSays(
+        0, "which validate does not check", validate(claiming(liveness, TraceHead.REVISION)));
+  }
+
+  @Test
+  void theHeaderSaysNothingAboutAnotherProtocol() throws IOException {
+    assertSays(0, "", validate(claiming("RestInv", TraceHead.REVISION), "--protocol", "sound"));
   }
 
   @Test
