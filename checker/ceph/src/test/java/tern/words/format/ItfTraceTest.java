@@ -91,7 +91,7 @@ final class ItfTraceTest {
     assertEquals("ARRAY", kinds.get(".net[][]"));
     assertEquals("OBJECT", kinds.get(".budget"));
     assertEquals("#bigint", kinds.get(".budget.exports"));
-    assertEquals(nameless(WALK), read(write(WALK)));
+    assertEquals(WALK, read(write(WALK)));
   }
 
   private static void kinds(JsonNode json, String path, Map<String, String> kinds) {
@@ -120,10 +120,11 @@ final class ItfTraceTest {
     JsonNode json = JSON.readTree(write(lasso));
     assertEquals(1, json.path("loop").intValue());
     assertEquals(5, json.path("states").size());
-    assertEquals(nameless(lasso), read(write(lasso)));
+    assertEquals(nameless(lasso), nameless(read(write(lasso))));
+    assertEquals(lasso.moves().subList(0, 4), read(write(lasso)).moves().subList(0, 4));
     Behaviour resting = first(3, OptionalInt.of(0));
     assertEquals(3, JSON.readTree(write(resting)).path("loop").intValue());
-    assertEquals(nameless(resting), read(write(resting)));
+    assertEquals(resting, read(write(resting)));
     assertTrue(!write(WALK).contains("\"loop\""));
   }
 

@@ -104,7 +104,7 @@ abstract class BindingCommand extends Subcommand {
     var name = model != null ? model : header.lookingAt() ? header.group(1) : "";
     if (isClass(name)) {
       var head =
-          TraceReader.parse(file.toString(), text, new TraceSpec(Map.of(), _ -> true)).head();
+          TraceReader.parse(file.toString(), text, new TraceSpec(Map.of(), _ -> false)).head();
       var binding = load(name, models.set.over(head.set()));
       return new OpenTrace(binding.parse(file.toString(), text), binding);
     }

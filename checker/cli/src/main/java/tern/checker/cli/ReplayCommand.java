@@ -97,10 +97,14 @@ final class ReplayCommand extends BindingCommand {
       formats.checkLength(trace);
     }
     var outcome = replay(binding, trace);
+    var warnings = warnings(trace, binding, outcome);
     if (json) {
-      print(json(trace, binding, outcome).toString());
+      var result = json(trace, binding, outcome);
+      warnings.forEach(it -> result.withArray("warnings").add(it));
+      print(result.toString());
     } else if (formats.printsDiagram()) {
       lines(trace, binding, outcome).forEach(line -> print(Plain.of(line)));
+      warnings.forEach(line -> print(Plain.of(line)));
       if (files.size() == 1 && Browser.isTerminal() && binding.view(trace, outcome).violates()) {
         PageHint.again(spec);
       }
@@ -113,6 +117,20 @@ final class ReplayCommand extends BindingCommand {
       written.add((CephBinding) binding, behaviour);
     }
     return outcome instanceof Replay.Agreement;
+  }
+
+  private static List<String> warnings(
+      Trace trace, Binding<?, ?, ?> binding, Replay.Outcome outcome) {
+    var warnings = new ArrayList<String>();
+    if (outcome instanceof Replay.Agreement(var behaviour) && behaviour.moves().isEmpty()) {
+      warnings.add("Warning: the trace has no step, so only its initial state was checked");
+    }
+    if (trace.head().violates() != null && !(binding instanceof CephBinding)) {
+      warnings.add(
+          "Warning: the header names a violation of %s, which is not checked for a class"
+              .formatted(trace.head().violates()));
+    }
+    return warnings;
   }
 
   /// Throws a `UserError` if `--as-test` cannot turn a trace into a JUnit test. Such a test can

@@ -3,10 +3,12 @@ package tern.checker.userclass;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.conform.ByName;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.checker.value.Value;
@@ -25,6 +27,7 @@ import tern.tla.trace.Trace;
 final class ClassMachine implements Machine {
   private final BiFunction<Object, Integer, Value> translation;
   private final Value initial;
+  private boolean ofSpec;
   private Value current;
   private int followed;
   private List<Candidate> candidates;
@@ -51,6 +54,7 @@ final class ClassMachine implements Machine {
   /// Creates a machine on which `trace` can be replayed.
   ClassMachine(ClassBinding protocol, Trace trace) {
     this(protocol, trace.steps().getFirst().state(), ClassSteps.translation(protocol, trace));
+    this.ofSpec = ClassSteps.isOfSpec(trace);
   }
 
   private ClassMachine(
@@ -90,6 +94,12 @@ final class ClassMachine implements Machine {
     return named.stream().map(Candidate::move).distinct().toList();
   }
 
+  /// Only a spec may have steps without effect that the class lacks.
+  @Override
+  public boolean mayStutter(Value state, Call call) {
+    return ofSpec || named(call).stream().anyMatch(it -> it.move.next().equals(state));
+  }
+
   /// Returns the successors whose action equals `call`, or else those that match its parameters.
   private List<Candidate> named(@Nullable Call call) {
     if (successors == null) {
@@ -99,11 +109,23 @@ final class ClassMachine implements Machine {
       return successors;
     }
     var equal = successors.stream().filter(it -> call.equals(it.move.call())).toList();
-    return equal.isEmpty()
-        ? successors.stream()
-            .filter(it -> it.move.call() != null && call.matches(it.move.call()))
-            .toList()
-        : equal;
+    return equal.isEmpty() ? successors.stream().filter(it -> matches(call, it)).toList() : equal;
+  }
+
+  /// Whether a step matches `call`, in which a spec may write records with its own tuples and tags.
+  private boolean matches(Call call, Candidate step) {
+    var own = Objects.requireNonNull(step.move.call());
+    if (call.matches(own)) {
+      return true;
+    }
+    if (!ofSpec
+        || !call.action().equals(own.action())
+        || !(step.step.event() instanceof Record event)) {
+      return false;
+    }
+    var given = Value.record(call.named(List.copyOf(own.parameters().keySet())).parameters());
+    return call.parameters().containsKey("_1")
+        && ByName.inferring().apply(event, given).equals(given);
   }
 
   private Stream<Candidate> successors(Candidate before) {

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import tern.checker.engine.Internal;
 import tern.checker.value.Int;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
@@ -36,11 +37,24 @@ public record Call(String action, Map<String, Value> parameters) {
     return new Call(action, named);
   }
 
-  /// Whether `other` has the same action and agrees on every parameter that this call has.
+  /// Whether `other` has the same action and agrees on every parameter that this call has. If the
+  /// parameters have no names, it is enough that both calls read the same, with ranks as `r2` or
+  /// `2`.
   public boolean matches(Call other) {
-    return action.equals(other.action)
+    if (action.equals(other.action)
         && parameters.entrySet().stream()
-            .allMatch(given -> given.getValue().equals(other.parameters.get(given.getKey())));
+            .allMatch(given -> given.getValue().equals(other.parameters.get(given.getKey())))) {
+      return true;
+    }
+    return parameters.containsKey("_1")
+        && (toString().equals(other.toString())
+            || toString().equals(other.named(List.of()).toString()));
+  }
+
+  /// Returns this call with other names for its parameters, as in [#of].
+  @Internal
+  public Call named(List<String> names) {
+    return of(action, names, List.copyOf(parameters.values()));
   }
 
   /// Formats this call for a reader, such as `ExportDir(r0, /a, r1)`. Rank 0 is written as `r0`,

@@ -9,6 +9,9 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
 import tern.checker.value.ValueJson;
@@ -19,18 +22,21 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Reads and writes Apalache's Informal Trace Format (ITF): one JSON object with `vars` and
-/// `states`, and no actions. In an infinite trace, `loop` is the index of the state to which the
-/// trace returns after its last state.
+/// `states`. In an infinite trace, `loop` is the index of the state to which the trace returns
+/// after its last state.
 ///
 /// Tern writes its trace header into the top-level `#meta`, and the action that led to a state into
-/// that state's `#meta`. In files from other tools, `#meta` may hold anything. The field `params`
-/// lists the names of constants, which are ignored when a state is read.
+/// that state's `#meta`. In files from other tools, `#meta` may hold anything, so only a known
+/// action counts there. The field `params` lists the names of constants, which are ignored when a
+/// state is read.
 public final class ItfTrace {
   private static final String META = "#meta";
   private static final String PARAMS = "params";
   private static final String LOOP = "loop";
   private static final List<String> KEYS = List.of(META, PARAMS, "vars", "states", LOOP);
   private static final String DESCRIPTION = "https://apalache-mc.org/docs/adr/015adr-trace.html";
+  private static final Pattern CALL = Pattern.compile("(?s)(.+?)\\((.*)\\)");
+  private static final Pattern NUMBER = Pattern.compile("r?(-?\\d{1,9})");
 
   private final String file;
   private final TraceSpec spec;
@@ -96,6 +102,12 @@ public final class ItfTrace {
       throw new BadTrace(
           file, 1, "this JSON is not a trace: expected an object with \"states\" (ITF)");
     }
+    if (head.equals(TraceHead.UNKNOWN)) {
+      steps.replaceAll(it ->
+          it.call() == null || spec.isAction(it.call().action())
+              ? it
+              : new Step(it.line(), null, it.state()));
+    }
     Trace trace = new Trace(file, line, head, steps);
     return loop == null || loop.value().isNull() || steps.isEmpty()
         ? trace
@@ -139,19 +151,46 @@ public final class ItfTrace {
     }
     while (json.nextToken() != JsonToken.END_ARRAY) {
       int place = json.line();
-      steps.add(new Step(place, null, state(json, spec, constants)));
+      List<JsonTree> meta = new ArrayList<>();
+      Value state = state(json, spec, constants, meta::add);
+      JsonTree action =
+          meta.isEmpty() || steps.isEmpty() ? null : meta.getLast().members().get("action");
+      steps.add(
+          new Step(place, action != null && action.isString() ? call(action.text()) : null, state));
     }
+  }
+
+  /// Parses the text of a [Call]. Its strings have no quotes, so the parameters are separated only
+  /// if the spec names them.
+  private @Nullable Call call(String text) {
+    Matcher call = CALL.matcher(text);
+    if (!call.matches()) {
+      return text.equals("null") ? null : new Call(text);
+    }
+    if (spec.parameters().apply(call.group(1)).isEmpty()) {
+      return spec.call(call.group(1), List.of(Value.of(call.group(2))));
+    }
+    List<Value> values = new ArrayList<>();
+    for (String part : call.group(2).split(", ?", -1)) {
+      Matcher number = NUMBER.matcher(part);
+      values.add(number.matches() ? Value.of(Integer.parseInt(number.group(1))) : Value.of(part));
+    }
+    return spec.call(call.group(1), values);
   }
 
   /// Reads the state at the current token. Skips the fields named in `others`, the metadata fields
   /// that begin with `#`, and the step counter ([TraceSpec#COUNTER]).
-  static Value state(JsonTokens json, TraceSpec spec, Set<String> others) {
+  ///
+  /// @param meta receives the state's `#meta`
+  static Value state(JsonTokens json, TraceSpec spec, Set<String> others, Consumer<JsonTree> meta) {
     JsonMember.requireObject(json);
     Map<String, Value> variables = new TreeMap<>();
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = json.text();
       json.nextToken();
-      if (name.startsWith("#") || others.contains(name) || name.equals(TraceSpec.COUNTER)) {
+      if (name.equals(META)) {
+        meta.accept(JsonTree.read(json));
+      } else if (name.startsWith("#") || others.contains(name) || name.equals(TraceSpec.COUNTER)) {
         json.skipChildren();
       } else {
         variables.put(name, LooseValue.fit(spec.form(name), ValueJson.fromTokens(json)));

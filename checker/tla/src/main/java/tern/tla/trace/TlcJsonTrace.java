@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tern.checker.value.Value;
 import tern.tla.json.JsonTokens;
 import tools.jackson.core.JsonToken;
 
@@ -82,7 +83,7 @@ final class TlcJsonTrace {
     int line = json.line();
     int number = number();
     json.nextToken();
-    states.put(number, new Step(line, null, ItfTrace.state(json, spec, Set.of())));
+    states.put(number, new Step(line, null, ItfTrace.state(json, spec, Set.of(), unused -> {})));
     json.nextToken();
   }
 
@@ -126,11 +127,35 @@ final class TlcJsonTrace {
         .number(MAX_STATES);
   }
 
+  /// Reads an action. Its parameters are left out unless they are all atoms, since a list may stand
+  /// for a set or a sequence.
   private @Nullable Call call() {
-    JsonMember name = JsonMember.read(file, json, "name"::equals).get("name");
+    var members = JsonMember.read(file, json, Set.of("name", "parameters", "context")::contains);
     json.nextToken();
+    JsonMember name = members.get("name");
     String action = name == null ? null : name.text();
-    return action != null && spec.isAction(action) ? new Call(action) : null;
+    if (action == null || !spec.isAction(action)) {
+      return null;
+    }
+    JsonMember names = members.get("parameters");
+    JsonMember context = members.get("context");
+    if (names == null || context == null) {
+      return new Call(action);
+    }
+    List<Value> values = new ArrayList<>();
+    for (String parameter : names.texts("a parameter", "parameters")) {
+      JsonTree value = context.value().members().get(parameter);
+      if (value == null || value.isArray() || value.isObject()) {
+        return new Call(action);
+      }
+      values.add(
+          value.isInt()
+              ? Value.of(value.intValue())
+              : value.isString()
+                  ? Value.of(value.text())
+                  : Value.of(value.toString().equals("true")));
+    }
+    return spec.call(action, values);
   }
 
   private Trace trace() {

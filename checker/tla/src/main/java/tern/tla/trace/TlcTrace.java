@@ -3,6 +3,7 @@ package tern.tla.trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
@@ -22,9 +23,12 @@ import tern.checker.value.Value;
 /// TLC may name a helper operator instead of the action; such a name is ignored. A variable that a
 /// state omits keeps its previous value, as with `-difftrace`.
 final class TlcTrace {
-  private static final Pattern ACTION = Pattern.compile("<(\\w+)(?:\\([^)]*\\))?\\s+line\\s+\\d+");
+  private static final Pattern ACTION =
+      Pattern.compile("(?s)<(\\w+)(?:\\((.*)\\))?\\s+line\\s+\\d+");
   private static final Pattern VARIABLE =
       Pattern.compile("\\s*+(/\\\\{1,2}\\s*+)?(\\w++)\\s*+=(?!=)");
+  private static final Pattern VARIABLE_LINE =
+      Pattern.compile("(?m)^[ \\t/\\\\]*+(\\w++) *+=(?!=)");
 
   /// The maximum length of the title in a state's heading, such as `<ExportDir line 15, ...>`. The
   /// limit applies only when a title that was wrapped onto a second line is joined again.
@@ -56,12 +60,12 @@ final class TlcTrace {
     TlcTrace trace = new TlcTrace(file, lines, spec);
     List<TlcLines.Place> places = lines.places();
     for (int i = 0; i < places.size(); i++) {
-      trace.add(places.get(i), i + 1 == places.size());
+      trace.add(places.get(i), i + 1 == places.size() ? null : places.get(i + 1));
     }
     return Optional.of(new Trace(file, 1, TraceHead.UNKNOWN, trace.steps, trace.repeated));
   }
 
-  private void add(TlcLines.Place place, boolean last) {
+  private void add(TlcLines.Place place, TlcLines.@Nullable Place next) {
     TlcHead head = place.head();
     if (repeated.isPresent() || (head.isFirst() && !steps.isEmpty())) {
       throw bad(place, JsonTrace.SECOND_TRACE);
@@ -73,8 +77,9 @@ final class TlcTrace {
               place, "expected state " + (steps.size() + 1) + ", found state " + head.number());
         }
         String title = title(place);
-        Call call = head.number() == 1 ? null : call(title);
-        read(place, place.end() - head.title().length() + title.length(), last);
+        Call call = head.number() == 1 ? null : call(place, title);
+        int end = read(place, place.end() - head.title().length() + title.length(), next == null);
+        refuseStrayVariables(end, next == null ? text.length() : next.end());
         steps.add(new Step(place.line(), call, Value.record(state)));
       }
       case STUTTERING -> repeated = OptionalInt.of(0);
@@ -92,7 +97,7 @@ final class TlcTrace {
     }
     repeated = OptionalInt.of(steps.size() - number + 1);
     Value state = steps.get(number - 1).state();
-    steps.add(new Step(place.line(), call(title(place)), state));
+    steps.add(new Step(place.line(), call(place, title(place)), state));
   }
 
   /// Returns the title of a heading, including any part that was wrapped onto the next line.
@@ -109,17 +114,39 @@ final class TlcTrace {
         : text.substring(start, close + 1);
   }
 
-  private @Nullable Call call(String title) {
+  private @Nullable Call call(TlcLines.Place place, String title) {
     Matcher action = ACTION.matcher(title);
-    return action.find() && spec.isAction(action.group(1)) ? new Call(action.group(1)) : null;
+    if (!action.find() || !spec.isAction(action.group(1))) {
+      return null;
+    }
+    String parameters = Objects.requireNonNullElse(action.group(2), "");
+    try {
+      return spec.call(action.group(1), new ValueReader(parameters + ")", 0).list(")"));
+    } catch (ValueReader.BadText e) {
+      throw bad(place, "in the parameters of " + action.group(1) + ": " + e.getMessage());
+    }
+  }
+
+  /// Throws if a variable is given between the end of a state and the next heading.
+  private void refuseStrayVariables(int from, int to) {
+    Matcher stray = VARIABLE_LINE.matcher(text).region(Math.min(from, to), to);
+    while (stray.find()) {
+      if (state.containsKey(stray.group(1))) {
+        throw new BadTrace(
+            file,
+            lines.lineAt(stray.start()),
+            "this value of %s belongs to no state: a line above it is damaged"
+                .formatted(stray.group(1)));
+      }
+    }
   }
 
   /// Reads one state's variables, `/\ name = value`, from the index `start` of the text, and stores
-  /// them in the field `state`.
+  /// them in the field `state`. Returns the index at which they end.
   ///
   /// @param place the state's heading
   /// @param last whether this is the last state in the text, which may have been cut off
-  private void read(TlcLines.Place place, int start, boolean last) {
+  private int read(TlcLines.Place place, int start, boolean last) {
     Map<String, Value> variables = new TreeMap<>();
     Matcher variable = VARIABLE.matcher(text);
     int position = start;
@@ -152,12 +179,14 @@ final class TlcTrace {
     }
     missing.forEach(name -> variables.put(name, state.get(name)));
     state = variables;
+    return position;
   }
 
   /// Whether the matched text, of the form `name = value`, is a variable of the state that is being
   /// parsed. Unrelated output after a state may have the same form.
   private boolean belongsToState(Matcher variable, Map<String, Value> before) {
-    return variable.group(1) != null || before.isEmpty() || spec.isVariable(variable.group(2));
+    return !before.containsKey(variable.group(2))
+        && (variable.group(1) != null || before.isEmpty() || spec.isVariable(variable.group(2)));
   }
 
   /// Whether an empty line precedes `position`. TLC prints one after each complete state.

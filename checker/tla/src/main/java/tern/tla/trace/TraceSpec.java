@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import tern.checker.value.Value;
 
 /// The information about a spec that is needed to read its traces.
 ///
@@ -36,6 +37,11 @@ public record TraceSpec(
 
   boolean isAction(String name) {
     return actions.test(name);
+  }
+
+  /// Returns the call of an action with these parameters, in order.
+  Call call(String action, List<Value> values) {
+    return Call.of(action, parameters.apply(action), values);
   }
 
   Form form(String variable) {

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import tern.checker.value.SetOf;
 import tern.checker.value.Value;
 
 /// Parses values as TLC prints them, on any number of lines: `<<1, "a">>`, `{TRUE}`, `1..3`, `[a
@@ -12,18 +14,21 @@ import tern.checker.value.Value;
 /// ```text
 /// value  = factor { "@@" factor }           every factor a function if there are several
 /// factor = term [ ":>" term | ".." term ]
-/// term   = integer | string | TRUE | FALSE | name
+/// term   = integer | string | TRUE | FALSE | name | "SUBSET" value
 ///        | "<<" [ list ] ">>" | "{" [ list ] "}" | "(" value ")"
 ///        | "[" name "|->" value { "," name "|->" value } "]"
 /// ```
 ///
 /// A name is a model value, and is read as a string with the same text. A string may contain one
 /// line break from a terminal, which is dropped. The limits are 200 levels of nesting, 10,000
-/// characters in a string or name, and a million numbers in all intervals together.
+/// characters in a string or name, and a million elements in all intervals and power sets together.
+/// Any other set that TLC prints as an expression, such as `S \X T`, is an error.
 public final class ValueReader {
   private static final int MAX_DEPTH = 200;
   private static final int MAX_TOKEN = 10_000;
   private static final int MAX_NUMBERS = 1_000_000;
+  private static final List<String> SET_OPERATORS = List.of("\\X", "\\cup", "\\cap", "\\ ");
+  private static final String UNEXPANDED = "expected the elements of a set, found an expression";
 
   /// Thrown for a syntax error, with the index of the offending character.
   public static final class BadText extends RuntimeException {
@@ -92,6 +97,9 @@ public final class ValueReader {
       }
       value = Value.function(union);
     }
+    if (looksAt("\\") && SET_OPERATORS.stream().anyMatch(this::looksAt)) {
+      throw new BadText(position, UNEXPANDED);
+    }
     depth--;
     return value;
   }
@@ -140,6 +148,24 @@ public final class ValueReader {
     return Value.set(elements);
   }
 
+  private Value powerSet(Value base, int position) {
+    if (!(base instanceof SetOf set)) {
+      throw new BadText(position, "expected a set, found " + brief(base));
+    }
+    int size = set.elements().size();
+    numbers += size * (1L << Math.min(size, 31)) / 2;
+    if (numbers > MAX_NUMBERS) {
+      throw new BadText(position, "the power sets contain more than a million elements");
+    }
+    List<Value> subsets = new ArrayList<>();
+    for (int bits = 0; bits < 1 << size; bits++) {
+      int chosen = bits;
+      var places = IntStream.range(0, size).filter(i -> (chosen >> i & 1) == 1);
+      subsets.add(Value.set(places.mapToObj(set.elements()::get).toList()));
+    }
+    return Value.set(subsets);
+  }
+
   private Value term() {
     if (accept("<<")) {
       return Value.tuple(list(">>"));
@@ -170,7 +196,13 @@ public final class ValueReader {
       case "" -> throw unexpected("a value");
       case "TRUE" -> Value.of(true);
       case "FALSE" -> Value.of(false);
-      default -> Value.of(name);
+      case "SUBSET" -> powerSet(read(), position);
+      default -> {
+        if (name.equals("UNION") || (name.equals("Seq") && looksAt("("))) {
+          throw new BadText(position, UNEXPANDED);
+        }
+        yield Value.of(name);
+      }
     };
   }
 
@@ -184,7 +216,8 @@ public final class ValueReader {
     return end < text.length() && Character.isLetter(text.charAt(end));
   }
 
-  private List<Value> list(String end) {
+  /// Reads values that are separated by commas, and then the token `end`.
+  List<Value> list(String end) {
     List<Value> values = new ArrayList<>();
     if (!accept(end)) {
       do {
