@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,7 @@ public final class Check<S, E> {
       new Limits(10_000_000, Duration.ofMinutes(10), Runtime.getRuntime().maxMemory());
   private EarlyStop earlyStop = EarlyStop.NEVER;
   private Paper paper = Paper.PLAIN;
+  private Supplier<List<String>> doubts = List::of;
 
   /// A protocol with the questions to evaluate on it. This record hides the types of nodes and
   /// messages, so that `Check` needs no type parameters for them.
@@ -95,8 +97,8 @@ public final class Check<S, E> {
   @SuppressWarnings("varargs") // the array is only read
   public static <S, N, M, E> Check<S, E> of(
       NodeSystem<S, N, M, E> protocol, List<Question<S, N>> questions, Property<S>... properties) {
-    Purity.require(protocol);
     return new Check<S, E>(new Explored<>(protocol, List.copyOf(questions)))
+        .doubting(Purity.require(protocol))
         .check(all(protocol, List.of(properties)));
   }
 
@@ -350,6 +352,19 @@ public final class Check<S, E> {
     return new Check<>(protocol.withoutQuestions()).check(wanted);
   }
 
+  /// Returns the source of warnings about changes to the protocol since this check was created.
+  @Internal
+  public Supplier<List<String>> doubts() {
+    return doubts;
+  }
+
+  /// Replaces the [#doubts], as with those of a check that was created before the search.
+  @Internal
+  public Check<S, E> doubting(Supplier<List<String>> doubts) {
+    this.doubts = doubts;
+    return this;
+  }
+
   /// Removes the liveness properties.
   @Internal
   public Check<S, E> withoutLiveness() {
@@ -367,8 +382,20 @@ public final class Check<S, E> {
   private Result<S, E> evaluate(StateGraph<S, E> graph, Watchdog watchdog) {
     var system = protocol.system();
     var fair = new FairSteps<>(system, fairness == null ? FairSteps.declaredBy(system) : fairness);
-    return Verdicts.of(
-        system, symmetric ? reduction() : null, properties, fair, graph, paper, watchdog);
+    var it =
+        Verdicts.of(
+            system, symmetric ? reduction() : null, properties, fair, graph, paper, watchdog);
+    var warnings = new ArrayList<>(it.warnings());
+    graph.twinWarning(!it.fairness().isEmpty()).ifPresent(warnings::add);
+    warnings.addAll(doubts.get());
+    return new Result<>(
+        graph,
+        it.properties(),
+        it.violations(),
+        it.undecided(),
+        it.fairness(),
+        warnings,
+        it.symmetrySample());
   }
 
   static String steps(int count) {

@@ -62,6 +62,7 @@ public final class Fuzz<S, E> {
   private Strategy strategy = Strategy.GUIDED;
   private boolean untilFirst;
   private boolean bounded;
+  private Supplier<List<String>> doubts = List::of;
   private LongConsumer progress = unused -> {};
 
   private Fuzz(
@@ -77,11 +78,12 @@ public final class Fuzz<S, E> {
   /// @throws IllegalArgumentException if the protocol has no initial state, or if a short trial run
   ///   shows that it is not pure or compares its values by identity
   public static <S, N, M, E> Fuzz<S, E> of(NodeSystem<S, N, M, E> protocol) {
-    Purity.require(protocol);
+    var doubts = Purity.require(protocol);
     var fuzz =
         new Fuzz<S, E>(
             (invariants, all) -> Replayer.of(protocol, invariants, all),
             Check.all(protocol, List.of()));
+    fuzz.doubts = doubts;
     fuzz.bounded = !Bounded.of(protocol).isEmpty();
     return fuzz;
   }
@@ -301,7 +303,7 @@ public final class Fuzz<S, E> {
   /// Returns a sentence for each reason to doubt a campaign that has found nothing.
   @Internal
   public List<String> warnings(Campaign campaign) {
-    var warnings = new ArrayList<String>();
+    var warnings = new ArrayList<>(doubts.get());
     if (properties.stream().allMatch(it -> it.kind().isLiveness())
         && (calm == null || calm.goals().isEmpty())) {
       warnings.add("the fuzzer has no property to check, so it finds only exceptions and failures");

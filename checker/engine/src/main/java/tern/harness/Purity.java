@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tern.checker.engine.Bounded;
@@ -32,12 +33,19 @@ final class Purity {
   /// Runs the test, and returns a source of warnings about the protocol's later behaviour.
   static <S, N, M, E> Supplier<List<String>> require(NodeSystem<S, N, M, E> protocol) {
     var own = renew(protocol);
-    var watch = new FieldWatch(own);
+    var doubts = new AtomicReference<Supplier<List<String>>>(List::of);
+    Runnable trial =
+        () -> {
+          var watch = new FieldWatch(own);
+          tryOut(protocol);
+          var start = unusedStart(own).toList();
+          doubts.set(() -> Stream.concat(watch.warnings(), start.stream()).toList());
+        };
     // The search meets a call that hangs again, and has a time limit with which to judge it.
-    if (!HANGING.contains(protocol) && !Watchdog.attempt(() -> tryOut(protocol))) {
+    if (!HANGING.contains(protocol) && !Watchdog.attempt(trial)) {
       HANGING.add(protocol);
     }
-    return () -> Stream.concat(watch.warnings(), unusedStart(own)).toList();
+    return doubts.get();
   }
 
   private static <S, N, M, E> void tryOut(NodeSystem<S, N, M, E> protocol) {

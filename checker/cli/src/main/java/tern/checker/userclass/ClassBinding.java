@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.bind.Binding;
@@ -52,12 +53,14 @@ import tern.words.why.Ending;
 /// @param system the instance of the class; its type arguments are unknown, so they appear as
 ///   `Object`
 /// @param symmetry whether the search for violations is reduced by symmetry
+/// @param doubts the [warnings][Check#doubts] about changes to the instance since it was loaded
 public record ClassBinding(
     String name,
     ClassPath classPath,
     SortedMap<String, String> set,
     NodeSystem<Object, Object, Object, Object> system,
-    boolean symmetry)
+    boolean symmetry,
+    Supplier<List<String>> doubts)
     implements Binding<Object, Object, Object> {
 
   public ClassBinding {
@@ -72,13 +75,13 @@ public record ClassBinding(
           name + " is not a protocol: it must implement StateMachine or NodeSystem");
     }
     var protocol = (NodeSystem<Object, Object, Object, Object>) Components.create(name, type, set);
-    var _ = Check.of(protocol); // throws if the protocol is not pure
-    return new ClassBinding(name, classPath, set, protocol, false);
+    var doubts = Check.of(protocol).doubts(); // throws if the protocol is not pure
+    return new ClassBinding(name, classPath, set, protocol, false, doubts);
   }
 
   /// Returns this binding with symmetry reduction.
   public ClassBinding withSymmetry() {
-    return new ClassBinding(name, classPath, set, system, true);
+    return new ClassBinding(name, classPath, set, system, true, doubts);
   }
 
   @Override
@@ -87,7 +90,8 @@ public record ClassBinding(
   }
 
   private Check<Object, Object> check() {
-    return symmetry ? Check.of(system).symmetry() : Check.of(system);
+    var check = Check.of(system).doubting(doubts);
+    return symmetry ? check.symmetry() : check;
   }
 
   /// Returns the TLA+ module that the user's class names as its specification, or an empty string

@@ -55,7 +55,8 @@ final class ClassFuzzTarget implements FuzzTarget {
             plain.classPath(),
             plain.set(),
             (NodeSystem<Object, Object, Object, Object>) system,
-            false);
+            false,
+            plain.doubts());
     this.unreached =
         new LinkedHashSet<>(plain.properties(Kind.SOMETIMES).map(Property::name).toList());
     // The fuzzer checks only invariants. So the user's search predicate is negated and checked as

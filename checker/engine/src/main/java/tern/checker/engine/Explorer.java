@@ -76,6 +76,7 @@ public final class Explorer {
       ExploreProgress progress,
       boolean untilTrue,
       @Nullable Checkpoints<N, M, E> checkpoints) {
+    long begin = System.nanoTime();
     // A checkpoint's encoding is one of whole node values.
     var cache =
         new Watchdog(limits.time())
@@ -84,10 +85,19 @@ public final class Explorer {
               return new TransitionCache<>(system, catching && checkpoints == null, isMachine);
             });
     var graph = explore(cache, questions, limits, progress, untilTrue, checkpoints);
-    return graph.hang == null && cache.components != null && cache.components.hasLostOrder()
-        ? explore(
-            new TransitionCache<>(system, catching), questions, limits, progress, untilTrue, null)
-        : graph;
+    if (graph.hang == null && cache.components != null && cache.components.hasLostOrder()) {
+      cache = new TransitionCache<>(system, catching);
+      graph = explore(cache, questions, limits, progress, untilTrue, null);
+    }
+    int expanded = graph.hang == null ? graph.expanded() : 0;
+    var left =
+        new Limits(
+            limits.states(), limits.time().minusNanos(System.nanoTime() - begin), limits.heap());
+    graph.twins = new TwinSearch<>(cache, questions, graph, state -> state < expanded, left);
+    return graph.twins.witness().isEmpty()
+        ? graph
+        : explore(
+            TransitionCache.apart(system, catching), questions, left, progress, untilTrue, null);
   }
 
   <S, N, M, E> StateGraph<S, E> explore(

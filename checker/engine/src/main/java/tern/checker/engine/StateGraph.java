@@ -38,6 +38,10 @@ public final class StateGraph<S, E> {
   private int resumed;
   private int outside;
   private @Nullable Stop stop;
+
+  /// The test of the [twins][Details] that this graph has merged, or null if it was not run.
+  @Nullable TwinSearch<S, E> twins;
+
   @Nullable HangException hang;
 
   /// The results of the whole search if this graph is an [excerpt][#isExcerpt], or else null.
@@ -225,6 +229,14 @@ public final class StateGraph<S, E> {
     return totals.expanded == size;
   }
 
+  /// Returns a warning if one state stands for equal ones that may behave differently.
+  ///
+  /// @param more whether the caller evaluates predicates that are not among the [#questions]
+  @Internal
+  public Optional<String> twinWarning(boolean more) {
+    return twins == null ? Optional.empty() : twins.warning(more);
+  }
+
   /// Returns the limit that stopped the exploration, if the graph is incomplete because of one.
   public Optional<Stop> stopped() {
     return complete() ? Optional.empty() : Optional.ofNullable(stop);
@@ -330,7 +342,7 @@ public final class StateGraph<S, E> {
   @Internal
   public int endOf(Path<S, E> path) {
     int at = 0;
-    while (at + 1 < starts() && !state(at).equals(path.initial())) {
+    while (at + 1 < starts() && !Details.areSame(state(at), path.initial())) {
       at++;
     }
     for (var step : path.steps()) {
@@ -346,7 +358,7 @@ public final class StateGraph<S, E> {
     forEachStep(
         from,
         (event, next) -> {
-          if (event.equals(step.event()) && state(next).equals(step.next())) {
+          if (event.equals(step.event()) && Details.areSame(state(next), step.next())) {
             matches.add(next);
           }
         });

@@ -39,10 +39,12 @@ public final class TwinSearch<S, E> {
     if (!exact && cache.twins.differOnlyInOrder()) {
       var small = new Limits(Math.min(MOST_STATES, limits.states()), limits.time(), limits.heap());
       exact =
-          search(
-              new OnDemand<>(TransitionCache.apart(cache.system, false), questions, small),
-              graph,
-              expanded);
+          new Watchdog(limits.time())
+              .call(() ->
+                  search(
+                      new OnDemand<>(TransitionCache.apart(cache.system, false), questions, small),
+                      graph,
+                      expanded));
       exact &= !cache.dropsTwins();
     }
   }

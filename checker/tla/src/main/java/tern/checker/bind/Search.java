@@ -28,7 +28,7 @@ public record Search<S, E>(Optional<Path<S, E>> path, long states) {
       var question = Question.<S, N>ofState("goal", Question.Kind.REACH, goal);
       var graph =
           explorer().search(Guard.of(system), question, limits, progressLine(name, progress));
-      var path = graph.witness(0);
+      var path = warn(graph).witness(0);
       if (path.isEmpty() && !graph.complete()) {
         throw new UserError(
             Text.format(
@@ -59,7 +59,12 @@ public record Search<S, E>(Optional<Path<S, E>> path, long states) {
   /// Explores every state; throws if a limit is reached first, or if the protocol throws.
   public static <S, N, E> StateGraph<S, E> all(
       String name, NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, Limits limits) {
-    return requireComplete(name, explore(explorer(), name, system, questions, limits));
+    return warn(requireComplete(name, explore(explorer(), name, system, questions, limits)));
+  }
+
+  private static <S, E> StateGraph<S, E> warn(StateGraph<S, E> graph) {
+    graph.twinWarning(false).ifPresent(it -> System.err.println("Warning: " + it + "."));
+    return graph;
   }
 
   /// Returns `graph`, or throws a [UserError] if a limit has cut it short.
