@@ -87,11 +87,12 @@ final class Replayer<S, E> {
           var path = pathOf.apply(steps);
           var states =
               Stream.concat(Stream.of(path.initial()), path.steps().stream().map(Step::next));
+          var violated = String.join("\n", walker.violated());
           return new Run<>(
               Math.max(0, steps.size() - choices),
               path.steps().stream().map(Step::event).toList(),
               states.toList(),
-              () -> Walk.along(system, path).diagram(-1, Paper.PLAIN),
+              () -> Walk.along(system, path).upToException(violated).diagram(-1, Paper.PLAIN),
               conclusion -> PageTrace.save(system, shown, path, -1, conclusion));
         });
   }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Origin;
+import tern.checker.engine.Internal;
 
 /// A sequence of protocol steps from the initial state, as the fuzzer produces it. It prints as a
 /// diagram. Two schedules are equal if their step names are.
@@ -97,8 +98,13 @@ public final class Schedule<S, E> {
   /// Returns the diagram, the violations, and a Java call that replays the schedule.
   @Override
   public String toString() {
-    return run.diagram().get()
-        + conclusion()
+    return run.diagram().get() + ending();
+  }
+
+  /// Returns the text that follows the diagram.
+  @Internal
+  public String ending() {
+    return conclusion()
         + steps.stream().map(Plain::literal).collect(joining(", ", "Again: .replay(", ")\n"));
   }
 

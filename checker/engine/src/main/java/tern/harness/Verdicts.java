@@ -209,7 +209,7 @@ final class Verdicts<S, E> {
     var steps = new ArrayList<>(path.steps());
     steps.addAll(cycle);
     var whole = new Path<>(path.initial(), steps);
-    var diagram = Walk.along(system, whole).diagram(repeated, paper);
+    var diagram = Walk.along(system, whole).upToException(what).diagram(repeated, paper);
     traces.add(shown -> PageTrace.save(system, shown, whole, repeated, List.of(line(what))));
     violations.add(new Violation<>(name, line(what), path, cycle, diagram + line(what) + "\n"));
   }

@@ -150,6 +150,51 @@ public final class Walk<S, N, M, E> {
     return text.write(beginning, repeated) + history;
   }
 
+  /// Returns a walk whose diagram ends with the step that throws in the current state, if
+  /// `conclusion` names its exception. A [StateMachine] throws before it names a step.
+  @Internal
+  public Walk<S, N, M, E> upToException(String conclusion) {
+    if (!conclusion.contains("throws")
+        || (nodes.size() == 1 && links.isEmpty())
+        || !results(true, () -> List.of(mayGoOn())).contains(true)) {
+      return this;
+    }
+    var step = new ThrowingStep(conclusion);
+    for (int node = 0; node < nodes.size(); node++) {
+      int it = node;
+      var event = system.name(it) + " lists its steps";
+      step.attempt(event, it, null, () -> system.moves(it, nodes.get(it)));
+    }
+    for (int link = 0; link < links.size(); link++) {
+      var channel = system.links().get(link);
+      for (int index : channels.offered(channel, links.get(link))) {
+        int it = link;
+        int to = channel.to();
+        var message = links.get(link).get(index).message();
+        int place = Channels.place(channel, index);
+        var event = system.name(to) + " receives " + text(message);
+        step.attempt(
+            event, to, received(it, index), () -> receipts(false, it, nodes.get(to), message, place));
+      }
+    }
+    for (var it : options(true)) {
+      var event = StableText.name(it.move.event());
+      step.attempt(event, it.node, received(it.link, it.index), () -> after(it));
+    }
+    var copy = new Walk<>(this);
+    step.found().ifPresent(it -> copy.history = new History(history, it, happenings().size() + 1));
+    return copy;
+  }
+
+  private Happening.@Nullable Received received(int link, int index) {
+    if (link < 0) {
+      return null;
+    }
+    var sent = links.get(link).get(index);
+    int sender = system.links().get(link).sender(sent.message());
+    return new Happening.Received(sender, text(sent.message()), sent.step());
+  }
+
   /// Returns the current state.
   public S state() {
     return system.state(nodes, contents(), budget);
@@ -357,14 +402,10 @@ public final class Walk<S, N, M, E> {
   private Happening take(Option<N, M, E> option, int number) {
     var move = option.move();
     var before = nodes.get(option.node());
-    Happening.@Nullable Received received = null;
+    var received = received(option.link(), option.index());
     Sent<M> taken = null;
     if (option.link() >= 0) {
-      var channel = system.links().get(option.link());
       taken = links.get(option.link()).get(option.index());
-      received =
-          new Happening.Received(
-              channel.sender(taken.message()), text(taken.message()), taken.step());
       change(option.link(), (link, all) -> channels.deliver(link, all, option.index()));
     }
     nodes = with(nodes, option.node(), move.next());

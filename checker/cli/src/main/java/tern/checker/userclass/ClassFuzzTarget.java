@@ -98,11 +98,7 @@ final class ClassFuzzTarget implements FuzzTarget {
         IntStream.range(1, states.size())
             .mapToObj(i -> new Step<>(schedule.events().get(i - 1), states.get(i)));
     var path = new Path<>(states.getFirst(), taken.toList());
-    // `Schedule.toString` prints a diagram, then the violations and a call that replays them. Keep
-    // only the part after the diagram.
-    long drawn = Walk.along(binding.system(), path).diagram(-1, Paper.PLAIN).lines().count();
-    var conclusion = schedule.toString().lines().skip(drawn).toList();
-    return new ClassTrace(binding, path, -1, !schedule.holds(), conclusion);
+    return new ClassTrace(binding, path, -1, !schedule.holds(), schedule.ending().lines().toList());
   }
 
   @Override

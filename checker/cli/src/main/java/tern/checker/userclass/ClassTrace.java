@@ -35,7 +35,7 @@ record ClassTrace(
   private static final Pattern SPECIAL = Pattern.compile("[;#%<&]");
 
   private Walk<Object, Object, Object, Object> walk() {
-    return Walk.along(binding.system(), path);
+    return Walk.along(binding.system(), path).upToException(String.join("\n", conclusion));
   }
 
   /// Returns the names of the nodes that a diagram shows, by their indices.

@@ -154,6 +154,18 @@ final class FuzzOutputTest {
     assertContains(tern(0, "validate " + traces().getFirst()).out(), "aborts on assertion");
   }
 
+  @Test
+  @Tag("exhaustive")
+  void anInterruptedCampaignPrintsTheViolationsThatItHasNotShrunk() throws Exception {
+    var words = List.of("fuzz", "org.example.Stalling", "--time", "1h");
+    var process = TernProcess.start(List.of("-XX:TieredStopAtLevel=1"), words);
+    assertTrue(process.inputReader().lines().anyMatch("blocked"::equals));
+    assertTrue(process.toHandle().destroy());
+    assertEquals(
+        List.of("tern: interrupted", "Found Small, not yet shrunk: [Up, Up]"),
+        process.errorReader().lines().toList());
+  }
+
   private List<File> traces() {
     return List.of(
         Objects.requireNonNull(

@@ -31,6 +31,7 @@ import tern.checker.tlc.Verdict;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Value;
 import tern.harness.Property;
+import java.time.Duration;
 
 /// Explores a user's protocol during one run of TLC, and passes TLC's states to a [Conformance].
 ///
@@ -92,6 +93,11 @@ final class ClassSide<S, E> implements GraphListener, Leeway {
   @Override
   public boolean skipsUndefined() {
     return true;
+  }
+
+  @Override
+  public Duration timeLimit() {
+    return limits.get().time();
   }
 
   @Override

@@ -1,0 +1,44 @@
+package tern.harness;
+
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Origin;
+import tern.checker.engine.Thrown;
+import tern.checker.engine.Violated;
+
+/// Finds the step that throws the exception with which a trace ends.
+final class ThrowingStep {
+  private final String conclusion;
+  private @Nullable Happening found;
+
+  /// Prepares to find the exception whose class, and if possible whose line, `conclusion` names.
+  ThrowingStep(String conclusion) {
+    this.conclusion = conclusion;
+  }
+
+  /// Makes a call of the protocol, and keeps its step if it throws that exception.
+  ///
+  /// @param event the step's name, unless an actor's handler throws, whose step has its own
+  void attempt(String event, int node, Happening.@Nullable Received received, Runnable call) {
+    ActorNodes.THROWING.remove();
+    try {
+      call.run();
+    } catch (Throwable e) {
+      Violated.requireViolation(e);
+      var thrown = Thrown.of("", e);
+      boolean sameLine =
+          Origin.frames(e).stream()
+              .anyMatch(it -> conclusion.contains(it.getFileName() + ":" + it.getLineNumber()));
+      if (conclusion.contains(e.getClass().getSimpleName()) && (found == null || sameLine)) {
+        var handler = ActorNodes.THROWING.get();
+        var name = handler == null ? event : handler.toString();
+        found = new Happening(name, node, received, List.of(thrown.name()), List.of());
+      }
+    }
+  }
+
+  Optional<Happening> found() {
+    return Optional.ofNullable(found);
+  }
+}
