@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.joining;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Origin;
 import tern.checker.engine.Internal;
+import tern.checker.engine.Origin;
 
 /// A sequence of protocol steps from the initial state, as the fuzzer produces it. It prints as a
 /// diagram. Two schedules are equal if their step names are.

@@ -174,7 +174,10 @@ public final class Walk<S, N, M, E> {
         int place = Channels.place(channel, index);
         var event = system.name(to) + " receives " + text(message);
         step.attempt(
-            event, to, received(it, index), () -> receipts(false, it, nodes.get(to), message, place));
+            event,
+            to,
+            received(it, index),
+            () -> receipts(false, it, nodes.get(to), message, place));
       }
     }
     for (var it : options(true)) {

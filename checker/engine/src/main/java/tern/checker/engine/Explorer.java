@@ -93,7 +93,11 @@ public final class Explorer {
     var left =
         new Limits(
             limits.states(), limits.time().minusNanos(System.nanoTime() - begin), limits.heap());
-    graph.twins = new TwinSearch<>(cache, questions, graph, state -> state < expanded, left);
+    var tables = cache;
+    var merged = graph;
+    graph.twins =
+        new Watchdog(left.time())
+            .call(() -> new TwinSearch<>(tables, questions, merged, it -> it < expanded, left));
     return graph.twins.witness().isEmpty()
         ? graph
         : explore(

@@ -1,5 +1,6 @@
 package tern.checker.conform;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +32,6 @@ import tern.checker.tlc.Verdict;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Value;
 import tern.harness.Property;
-import java.time.Duration;
 
 /// Explores a user's protocol during one run of TLC, and passes TLC's states to a [Conformance].
 ///
