@@ -66,6 +66,14 @@ public final class ComparedFields {
         : fields.stream().filter(it -> search.read.contains(it.getName())).toList();
   }
 
+  /// Whether the hand-written `equals` of `type` itself reads a field, and not only a helper.
+  static boolean readsDirectly(Class<?> type, Field field) {
+    var owner = ValueType.method(type, "equals", Object.class).getDeclaringClass();
+    var search = new ComparedFields();
+    return isHandWritten(type) && field.getDeclaringClass() == owner && search.load(owner)
+        && search.uses.contains(new MemberUses.Use("equals", true, owner.getName().replace('.', '/'), field.getName()));
+  }
+
   /// Adds the methods of a class, and returns whether its class file could be read.
   private boolean load(Class<?> type) {
     var name = type.getName().replace('.', '/');

@@ -35,9 +35,15 @@ public final class Details {
 
   /// Returns the details of a value. Most values have none.
   static Set<Detail> of(@Nullable Object value) {
+    var all = listed(value);
+    return all.isEmpty() ? Set.of() : Set.copyOf(all);
+  }
+
+  /// Like [#of], but faster. The order may differ between values with the same details.
+  static List<Detail> listed(@Nullable Object value) {
     var details = new Details();
     details.read(value, "", true);
-    return details.found.isEmpty() ? Set.of() : Set.copyOf(details.found);
+    return details.found;
   }
 
   /// Returns a key for a value, by which twins are not equal.
@@ -103,11 +109,12 @@ public final class Details {
   private void readFields(Object value, ValueType type, String outer, boolean compared) {
     for (var it : type.all) {
       var part = it.read(value);
-      boolean seen = type.fields().contains(it.field());
+      boolean isAtom = part != null && ValueType.isAtom(part);
       // An object without equals is described by its own fields.
-      if (!it.name().isEmpty() && (part == null || !ValueType.of(part).hasOnlyFields())) {
+      if (!it.name().isEmpty() && (part == null || isAtom || !ValueType.of(part).hasOnlyFields())) {
         found.add(new Detail(it.name(), false, flat(part)));
       }
+      boolean seen = !isAtom && type.fields().contains(it.field());
       if (seen || compared) { // a chain of ignored fields may hold the whole history
         readAt(it, part, it.name(outer), seen && compared);
       }

@@ -35,7 +35,7 @@ final class Interner<T> {
   /// The record of the twins that share an id, or null if twins get different ids.
   private @Nullable MergedTwins merged;
 
-  private final PagedArray<Set<Detail>> details = new PagedArray<>();
+  private final PagedArray<List<Detail>> details = new PagedArray<>();
   private volatile boolean hasTwins;
 
   private record Key(Object value, int hash) {
@@ -79,13 +79,14 @@ final class Interner<T> {
     return this;
   }
 
+  @SuppressWarnings("ReferenceEquality") // a value is not its own twin
   int number(T value) {
     var key = key(value);
     var known = numbers.get(key);
     int number = known != null ? known : numbers.computeIfAbsent(key, unused -> add(value));
-    if (name != null && merged != null) {
-      var stored = Objects.requireNonNullElse(details.get(number), Set.<Detail>of());
-      if (merged.add(name, stored, Details.of(value))) {
+    if (name != null && merged != null && value != values.get(number)) {
+      var stored = Objects.requireNonNullElse(details.get(number), List.<Detail>of());
+      if (merged.add(name, stored, Details.listed(value))) {
         hasTwins = true;
       }
     }
@@ -151,9 +152,9 @@ final class Interner<T> {
 
   private int add(T value) {
     int number = add(value, watched == null ? Fingerprint.CONSTANT : Fingerprint.of(value));
-    var own = merged == null ? Set.<Detail>of() : Details.of(value);
+    var own = merged == null ? List.<Detail>of() : Details.listed(value);
     if (!own.isEmpty()) {
-      details.set(number, own);
+      details.set(number, List.copyOf(own));
     }
     return number;
   }

@@ -1,5 +1,6 @@
 package tern.checker.engine;
 
+import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -16,7 +17,12 @@ final class MergedTwins {
   /// any.
   ///
   /// @param name the name of the values, for a detail that is in none of their fields
-  boolean add(String name, Set<Detail> a, Set<Detail> b) {
+  boolean add(String name, List<Detail> one, List<Detail> other) {
+    if (one.equals(other)) {
+      return false;
+    }
+    var a = Set.copyOf(one);
+    var b = Set.copyOf(other);
     boolean differ = !a.equals(b);
     if (differ) {
       Stream.concat(a.stream(), b.stream())

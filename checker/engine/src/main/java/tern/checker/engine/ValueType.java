@@ -59,7 +59,7 @@ final class ValueType {
   private final boolean shuffled;
   private final List<Field> fields;
 
-  /// The fields that can be read, whether or not `equals` compares them, except a cached hash.
+  /// The fields that may hold [Details]: all but a cached hash, and constants that `equals` reads.
   final FieldReader[] all;
 
   /// The fields whose declared type allows a modifiable value at any depth.
@@ -90,7 +90,7 @@ final class ValueType {
         isLibrary
             ? new FieldReader[0]
             : readable(type)
-                .filter(it -> type.isRecord() || !it.getName().matches("hash(Code)?"))
+                .filter(it -> type.isRecord() || !it.getName().matches("hash(Code)?")).filter(it -> !(isConstantType(it.getType(), new HashSet<>()) && ComparedFields.readsDirectly(type, it)))
                 .map(FieldReader::of)
                 .toArray(FieldReader[]::new);
     this.fields = kind == Kind.RECORD || kind == Kind.OBJECT ? content(type) : List.of();
