@@ -60,7 +60,7 @@ record TranslatedGraph(
       int kept = numbers.getOrDefault(states.get(number), number);
       if (kept != number && !Set.copyOf(stepsAt(number)).equals(Set.copyOf(stepsAt(kept)))) {
         throw new IllegalArgumentException(
-            "two states with different steps are both shown as %s: make the state a record that includes every node, channel and budget"
+            "two states with different steps are both shown as %s: make the state a record that includes every node, channel and budget, with a List wherever the order matters"
                 .formatted(states.get(number)));
       }
     }

@@ -70,8 +70,11 @@ public final class ComparedFields {
   static boolean readsDirectly(Class<?> type, Field field) {
     var owner = ValueType.method(type, "equals", Object.class).getDeclaringClass();
     var search = new ComparedFields();
-    return isHandWritten(type) && field.getDeclaringClass() == owner && search.load(owner)
-        && search.uses.contains(new MemberUses.Use("equals", true, owner.getName().replace('.', '/'), field.getName()));
+    return isHandWritten(type)
+        && field.getDeclaringClass() == owner
+        && search.load(owner)
+        && search.uses.contains(
+            new MemberUses.Use("equals", true, owner.getName().replace('.', '/'), field.getName()));
   }
 
   /// Adds the methods of a class, and returns whether its class file could be read.

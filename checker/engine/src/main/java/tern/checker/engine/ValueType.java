@@ -90,7 +90,10 @@ final class ValueType {
         isLibrary
             ? new FieldReader[0]
             : readable(type)
-                .filter(it -> type.isRecord() || !it.getName().matches("hash(Code)?")).filter(it -> !(isConstantType(it.getType(), new HashSet<>()) && ComparedFields.readsDirectly(type, it)))
+                .filter(it -> type.isRecord() || !it.getName().matches("hash(Code)?"))
+                .filter(it ->
+                    !(isConstantType(it.getType(), new HashSet<>())
+                        && ComparedFields.readsDirectly(type, it)))
                 .map(FieldReader::of)
                 .toArray(FieldReader[]::new);
     this.fields = kind == Kind.RECORD || kind == Kind.OBJECT ? content(type) : List.of();
