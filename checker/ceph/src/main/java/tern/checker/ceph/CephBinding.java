@@ -209,7 +209,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
 
   @Override
   public Optional<String> dot() {
-    return Dot.of(name() + " " + protocol(), model);
+    return Dot.of(name() + " " + protocol(), model, Binding.MOST_DRAWN);
   }
 
   @Override
@@ -388,7 +388,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
   /// missing.
   private static Manifest manifest() {
     return Files.isRegularFile(Installation.models().resolve("manifest.json"))
-        ? Installation.manifest()
+        ? Manifest.installed()
         : new Manifest(List.of());
   }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.checker.bind.FuzzTarget;
+import tern.checker.bind.JavaSources;
 import tern.checker.bind.TraceView;
 import tern.checker.check.Units;
 import tern.checker.engine.Question;
@@ -23,6 +24,7 @@ import tern.checker.fuzz.FaultyTarget;
 import tern.checker.fuzz.Reach;
 import tern.checker.fuzz.Target;
 import tern.checker.model.Installation;
+import tern.checker.model.Manifest;
 import tern.checker.model.ModelPath;
 import tern.checker.value.Str;
 import tern.harness.Fault;
@@ -55,7 +57,7 @@ final class CephFuzzTarget implements FuzzTarget {
     this.reach =
         ceph.expected()
             .filter(_ -> faults.isEmpty())
-            .map(it -> Reach.of(Installation.manifest().entry(ceph.name()).orElseThrow(), it))
+            .map(it -> Reach.of(Manifest.installed().entry(ceph.name()).orElseThrow(), it))
             .orElse(null);
     this.target =
         faults.isEmpty()
@@ -156,7 +158,7 @@ final class CephFuzzTarget implements FuzzTarget {
 
   @Override
   public void requireTests(Path directory) {
-    var _ = TestFile.requirePackage(directory);
+    var _ = JavaSources.requirePackage(directory);
     if (!(ceph.config().constant("Shape") instanceof Str)) {
       throw new UserError(
           "a generated test needs a named topology from Shapes.tla, but %s defines its own"

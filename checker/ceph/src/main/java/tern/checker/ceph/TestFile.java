@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import javax.lang.model.SourceVersion;
+import tern.checker.bind.JavaSources;
 import tern.checker.scenario.TestSource;
 import tern.checker.value.Str;
 import tern.tla.OutputFile;
@@ -16,7 +17,6 @@ import tern.words.story.KernelMachine;
 public final class TestFile {
   private static final Pattern CLASS_FILE =
       Pattern.compile("([A-Z][\\p{L}\\p{Nd}\\p{Mn}\\p{Mc}_]*)\\.java");
-  private static final Pattern SOURCES = Pattern.compile("(?s).*/src/(?:test|main)/java/(.+)");
 
   private final Path file;
   private final String home;
@@ -32,7 +32,7 @@ public final class TestFile {
     }
     this.file = file;
     this.name = matcher.group(1);
-    this.home = home(OutputFile.directory(file));
+    this.home = JavaSources.packageOf(OutputFile.directory(file));
     if (!TestSource.isFree(name)) {
       throw new UserError(
           "cannot write %s: the test already uses a class named %s; choose another name"
@@ -61,23 +61,5 @@ public final class TestFile {
 
   public void write() {
     OutputFile.write(file, TestSource.of(home, name, cases));
-  }
-
-  /// Returns the Java package that `directory` implies, and throws a [UserError] if it is invalid.
-  public static String requirePackage(Path directory) {
-    var home = home(directory);
-    if (!home.isEmpty() && !SourceVersion.isName(home)) {
-      throw new UserError(
-          "%s implies the package %s, which is not a valid Java name".formatted(directory, home));
-    }
-    return home;
-  }
-
-  /// Returns the Java package of a directory: its path below `src/test/java` or `src/main/java`, or
-  /// an empty string if it is elsewhere.
-  private static String home(Path directory) {
-    var matcher =
-        SOURCES.matcher(directory.toAbsolutePath().normalize().toString().replace('\\', '/'));
-    return matcher.matches() ? matcher.group(1).replace('/', '.') : "";
   }
 }

@@ -10,9 +10,7 @@ import tern.checker.check.PropertyCase.Outcome;
 import tern.checker.engine.Text;
 import tern.harness.Plain;
 
-/// Writes reports as JUnit XML for build servers. Each combination of model and protocol variant is
-/// a suite, with one test case for each property. A final test case covers the other expected
-/// results in `manifest.json`, such as the number of states.
+/// Writes results as JUnit XML for build servers.
 ///
 /// The properties are checked together and cannot be timed separately, so the suite's whole
 /// duration is attributed to the final test case.
@@ -28,21 +26,8 @@ public final class JUnitXml {
   /// @param className the name under which a build server groups the cases
   public record Suite(String name, String className, double seconds, List<PropertyCase> cases) {}
 
-  /// Returns the XML with a suite for each report.
-  public static String of(List<Report> reports) {
-    return ofSuites(reports.stream().map(JUnitXml::suite).toList());
-  }
-
-  private static Suite suite(Report report) {
-    var work = report.work();
-    return new Suite(
-        work.model() + " under " + work.protocol(),
-        work.model() + "." + work.protocol(),
-        report.seconds(),
-        PropertyCase.of(report));
-  }
-
-  public static String ofSuites(List<Suite> suites) {
+  /// Returns the XML document with the given suites.
+  public static String of(List<Suite> suites) {
     var text = new StringWriter();
     try {
       var xml = XMLOutputFactory.newFactory().createXMLStreamWriter(text);

@@ -24,9 +24,4 @@ public final class Installation {
   public static Path models() {
     return spec().resolve("models");
   }
-
-  /// Reads `manifest.json`, which lists the models and their expected results.
-  public static Manifest manifest() {
-    return Manifest.read(models().resolve("manifest.json"));
-  }
 }

@@ -137,6 +137,11 @@ public record Manifest(List<Entry> models) {
     return models.stream().filter(entry -> entry.name().equals(name)).findFirst();
   }
 
+  /// Reads the `manifest.json` that comes with Tern.
+  public static Manifest installed() {
+    return read(Installation.models().resolve("manifest.json"));
+  }
+
   /// Reads a manifest; throws a [UserError] with `file:line:column:` if it is malformed.
   public static Manifest read(Path file) {
     List<LocatedJson> models = LocatedJson.read(file).object("models").get("models").array();

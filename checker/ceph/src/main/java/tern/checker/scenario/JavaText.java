@@ -1,6 +1,6 @@
 package tern.checker.scenario;
 
-import tern.harness.Plain;
+import tern.checker.bind.JavaSources;
 
 /// Escapes text for generated Java source. A backslash followed by `u` starts a Unicode escape
 /// anywhere in the source, even in a comment.
@@ -9,6 +9,6 @@ public final class JavaText {
 
   /// Escapes text for use within one line of a comment.
   public static String comment(String text) {
-    return Plain.of(text).replace("\\", "\\\\");
+    return JavaSources.comment(text);
   }
 }

@@ -63,7 +63,7 @@ final class JUnitXmlTest {
           </testsuite>
         </testsuites>
         """,
-        JUnitXml.of(List.of(ReportTest.violating())));
+        CaseSuites.xml(List.of(ReportTest.violating())));
   }
 
   @Test
@@ -75,11 +75,11 @@ final class JUnitXmlTest {
                 "as the manifest says",
                 PropertyCase.Outcome.FAILURE,
                 "spec and kernel differ, after 7 equal states")),
-        PropertyCase.of(ReportTest.differing()));
+        CaseSuites.cases(ReportTest.differing()));
   }
 
   private static PropertyCase only(String name, Report report) {
-    return PropertyCase.of(report).stream()
+    return CaseSuites.cases(report).stream()
         .filter(it -> it.name().equals(name))
         .findFirst()
         .orElseThrow();
@@ -119,7 +119,7 @@ final class JUnitXmlTest {
 
   @Test
   void aReportHasTheStandardElements() {
-    var xml = JUnitXml.of(List.of(ReportTest.violating(), ReportTest.differing()));
+    var xml = CaseSuites.xml(List.of(ReportTest.violating(), ReportTest.differing()));
     assertDoesNotThrow(() -> validate(xml));
     assertThrows(SAXException.class, () -> validate(xml.replace("testcase", "test")));
     assertThrows(SAXException.class, () -> validate(xml.replace("failures=", "failed=")));
@@ -142,8 +142,8 @@ final class JUnitXmlTest {
                 PropertyCase.Outcome.SKIPPED,
                 "out of time; not violated so far, but the manifest expects a violation in 22 steps"),
             new PropertyCase("as the manifest says", PropertyCase.Outcome.ERROR, "out of time")),
-        PropertyCase.of(report));
-    var xml = JUnitXml.of(List.of(report));
+        CaseSuites.cases(report));
+    var xml = CaseSuites.xml(List.of(report));
     validate(xml);
     assertTrue(
         xml.contains("tests=\"6\" failures=\"0\" errors=\"1\" time=\"1.500\" skipped=\"4\""), xml);
@@ -152,7 +152,7 @@ final class JUnitXmlTest {
   @Test
   void aReportIsWellFormedWhateverAModelIsCalled() throws Exception {
     var name = "a\"b'<c>&amp;]]>\033[31m\n\0\uD800\uFFFF\u202E-->";
-    var xml = JUnitXml.of(List.of(ReportTest.differing(name)));
+    var xml = CaseSuites.xml(List.of(ReportTest.differing(name)));
     validate(xml);
     var document =
         DocumentBuilderFactory.newInstance()
@@ -169,7 +169,7 @@ final class JUnitXmlTest {
     var before = Locale.getDefault();
     try {
       Locale.setDefault(Locale.GERMANY);
-      validate(JUnitXml.of(List.of(ReportTest.violating())));
+      validate(CaseSuites.xml(List.of(ReportTest.violating())));
     } finally {
       Locale.setDefault(before);
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import tern.checker.bind.Binding;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
@@ -24,7 +25,7 @@ final class DotTest {
 
   @Test
   void aSmallGraphHasABoxForEachStateAndAnArrowForEachStep() {
-    String dot = Dot.of("small", SMALL).orElseThrow();
+    String dot = Dot.of("small", SMALL, Binding.MOST_DRAWN).orElseThrow();
     long states = count("^  \\d+ \\[label", dot);
     long steps = count("^  \\d+ -> \\d+ \\[label=\"\\w+\\(.*\\)\"", dot);
     var graph =
@@ -41,6 +42,6 @@ final class DotTest {
   @Test
   void aGraphOfManyStatesIsNotDrawn() {
     Model large = SmallModel.of("one").with("Exports", 1).with("Locks", 1).with("Stops", 1).model();
-    assertEquals(Optional.empty(), Dot.of("large", large));
+    assertEquals(Optional.empty(), Dot.of("large", large, Binding.MOST_DRAWN));
   }
 }

@@ -12,9 +12,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.check.Case;
 import tern.checker.check.CaseList;
+import tern.checker.check.CaseSuites;
 import tern.checker.check.Checker;
 import tern.checker.check.Deadline;
-import tern.checker.check.JUnitXml;
 import tern.checker.check.Report;
 import tern.checker.check.ReportJson;
 import tern.checker.check.ReportTable;
@@ -190,7 +190,7 @@ final class CheckCommand extends BindingCommand {
     }
     var reports = json ? json(cases, deadline) : table(cases, deadline);
     if (junitXml != null) {
-      OutputFile.write(junitXml, JUnitXml.of(reports));
+      OutputFile.write(junitXml, CaseSuites.xml(reports));
     }
     return allHold(reports);
   }

@@ -21,7 +21,6 @@ import tern.checker.userclass.ClassBinding;
 import tern.tla.OutputFile;
 import tern.tla.Progress;
 import tern.tla.UserError;
-import tern.words.format.Dot;
 
 /// The command `tern explore`, which checks the safety properties of a model in Java, without TLC.
 @Command(
@@ -63,7 +62,7 @@ final class ExploreCommand extends BindingCommand {
       paramLabel = "FILE",
       description =
           "Also write the state graph to FILE for Graphviz; the model may have at most "
-              + Dot.MOST
+              + Binding.MOST_DRAWN
               + " states (default: no graph).")
   private @Nullable Path dot;
 
@@ -125,7 +124,7 @@ final class ExploreCommand extends BindingCommand {
               .orElseThrow(() ->
                   new UserError(
                       "%s has more than %s states, too many for --dot; lower a bound with --set"
-                          .formatted(binding.name(), Dot.MOST))));
+                          .formatted(binding.name(), Binding.MOST_DRAWN))));
     }
     checkpointOptions.begin(binding, err());
     var size = binding.expectedSize();

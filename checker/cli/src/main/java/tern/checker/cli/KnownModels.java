@@ -1,13 +1,12 @@
 package tern.checker.cli;
 
 import java.util.Iterator;
-import tern.checker.model.Installation;
 import tern.checker.model.Manifest;
 
 /// The names of the built-in models listed in `manifest.json`, for shell completion.
 public final class KnownModels implements Iterable<String> {
   @Override
   public Iterator<String> iterator() {
-    return Installation.manifest().models().stream().map(Manifest.Entry::name).iterator();
+    return Manifest.installed().models().stream().map(Manifest.Entry::name).iterator();
   }
 }

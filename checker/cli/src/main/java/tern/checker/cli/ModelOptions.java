@@ -80,7 +80,7 @@ public final class ModelOptions {
 
   /// Returns the names of the small built-in models, which commands use if no model is named.
   static List<String> smallModels() {
-    return Installation.manifest().models().stream()
+    return Manifest.installed().models().stream()
         .filter(entry -> entry.size() == Manifest.Size.DEFAULT)
         .map(Manifest.Entry::name)
         .toList();

@@ -3,7 +3,7 @@ package tern.checker.cli;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import tern.checker.model.Installation;
+import tern.checker.model.Manifest;
 import tern.kernel.journal.Entry;
 
 /// The command `tern models`, which lists the built-in models.
@@ -19,7 +19,7 @@ import tern.kernel.journal.Entry;
 final class ModelsCommand extends ListCommand {
   @Override
   Stream<Entry> entries() {
-    return Installation.manifest().models().stream()
+    return Manifest.installed().models().stream()
         .map(it ->
             new Entry(
                 it.name(), it.purpose(), Map.of("theme", it.theme(), "set", it.size().toString())));

@@ -16,6 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.bind.TraceView;
 import tern.checker.ceph.CephBinding;
 import tern.checker.check.Units;
 import tern.checker.lesson.Course;
@@ -154,7 +155,7 @@ abstract class PageOptions extends BindingCommand {
         address += word("goal", List.of(goal.strip()));
       }
       var json = graph.json(binding.name(), binding.settings());
-      return PageFile.data(binding.heading(), json).put("open", address);
+      return TraceView.pageData(binding.heading(), json).put("open", address);
     } catch (PageGraph.NotEnabled e) {
       throw new UserError("--steps: " + e.getMessage(), e);
     } catch (PageGraph.TooLarge e) {

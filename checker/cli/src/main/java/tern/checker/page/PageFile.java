@@ -5,9 +5,7 @@ import java.util.regex.Matcher;
 import tern.checker.bind.TraceView;
 import tern.tla.TextFiles;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.util.RawValue;
 
 /// Produces the browser page as one HTML file, optionally with embedded data such as a trace.
 public final class PageFile {
@@ -24,7 +22,8 @@ public final class PageFile {
     return of(trace.page()); // may refuse the trace, so it precedes the build of the page
   }
 
-  /// Returns the page for the [data][#data] of a user's protocol, or for a trace of Ceph's.
+  /// Returns the page for the [data][TraceView#pageData] of a user's protocol, or for a trace of
+  /// Ceph's.
   public static String of(ObjectNode data) {
     return of(data, BuiltPage.directory());
   }
@@ -34,13 +33,6 @@ public final class PageFile {
     boolean own = data.has("graphs");
     var page = TextFiles.read(directory.resolve(own ? BuiltPage.VIEWER : BuiltPage.FILE));
     return with(page, own ? "data" : "trace", data.toString());
-  }
-
-  /// Returns the data of a page that has one graph, which is given as JSON.
-  public static ObjectNode data(String title, String graph) {
-    var data = JsonNodeFactory.instance.objectNode().put("title", title);
-    data.putArray("graphs").addRawValue(new RawValue(graph));
-    return data;
   }
 
   /// Returns the data that a page carries.

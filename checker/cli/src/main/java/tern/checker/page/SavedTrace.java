@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.zip.GZIPInputStream;
+import tern.checker.bind.TraceView;
 import tern.harness.PageTrace;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
@@ -36,7 +37,7 @@ public final class SavedTrace {
       try (var zip = new GZIPInputStream(new ByteArrayInputStream(packed))) {
         zip.transferTo(OutputStream.nullOutputStream()); // verifies the checksum
       }
-      return PageFile.data(graph.required("model").stringValue(), graph.toString());
+      return TraceView.pageData(graph.required("model").stringValue(), graph.toString());
     } catch (IOException | JacksonException | IllegalArgumentException e) {
       throw new UserError(file + " is damaged or incomplete; run its test again", e);
     }

@@ -43,7 +43,6 @@ import tern.tla.trace.Behaviour;
 import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHead;
-import tern.words.format.Dot;
 import tern.words.why.Ending;
 
 /// The [Binding] for a protocol that a user has written as a Java class.
@@ -257,7 +256,8 @@ public record ClassBinding(
   /// invariant in red.
   @Override
   public Optional<String> dot() {
-    var graph = Search.explore(name, system, List.of(), new Limits(Dot.MOST, limits().time()));
+    var graph =
+        Search.explore(name, system, List.of(), new Limits(Binding.MOST_DRAWN, limits().time()));
     if (!graph.complete()) {
       return Optional.empty();
     }

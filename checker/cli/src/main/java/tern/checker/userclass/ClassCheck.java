@@ -131,7 +131,7 @@ public final class ClassCheck {
     var outcome =
         compared == null ? Outcome.SKIPPED : comparisonFails() ? Outcome.FAILURE : Outcome.PASSED;
     cases.put("", new PropertyCase("equal to the spec", outcome, OneLine.of(comparison())));
-    return JUnitXml.ofSuites(
+    return JUnitXml.of(
         List.of(
             new JUnitXml.Suite(
                 binding.name(), binding.name(), seconds, List.copyOf(cases.values()))));

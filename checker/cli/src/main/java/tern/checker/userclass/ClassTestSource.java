@@ -10,8 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
-import tern.checker.ceph.TestFile;
-import tern.checker.scenario.JavaText;
+import tern.checker.bind.JavaSources;
 import tern.harness.Fault;
 import tern.harness.Plain;
 import tern.tla.OutputFile;
@@ -24,7 +23,7 @@ import tern.tla.UserError;
 record ClassTestSource(ClassBinding binding, List<Fault> faults, int times) {
   /// Throws a [UserError] if no test in `directory` can create the protocol.
   void require(Path directory) {
-    var _ = TestFile.requirePackage(directory);
+    var _ = JavaSources.requirePackage(directory);
     if (type().getCanonicalName() == null || anyModifiers(Modifier::isPrivate)) {
       throw new UserError(binding.name() + " or its constructor is private");
     }
@@ -46,7 +45,7 @@ record ClassTestSource(ClassBinding binding, List<Fault> faults, int times) {
   /// Returns the source of the test in `file`. The test is in the package that its directory
   /// implies if it can reach the class from there, and otherwise in the package of the class.
   String of(Path file, String property, List<String> steps) {
-    var implied = TestFile.requirePackage(OutputFile.directory(file));
+    var implied = JavaSources.requirePackage(OutputFile.directory(file));
     boolean reachable =
         !type().getPackageName().isEmpty() && !anyModifiers(it -> !Modifier.isPublic(it));
     var home = reachable && !implied.isEmpty() ? implied : type().getPackageName();
@@ -72,7 +71,7 @@ record ClassTestSource(ClassBinding binding, List<Fault> faults, int times) {
             (faults.isEmpty() ? Stream.of("Fuzz") : Stream.of("Fault", "Fuzz", "Unreliable"))
                 .map(it -> "import tern.harness." + it + ";\n")
                 .collect(joining()),
-            JavaText.comment(property),
+            JavaSources.comment(property),
             OutputFile.name(file).replace(".java", ""),
             faults.isEmpty()
                 ? protocol

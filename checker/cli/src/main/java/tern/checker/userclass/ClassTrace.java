@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tern.checker.bind.TraceView;
 import tern.checker.engine.Path;
-import tern.checker.page.PageFile;
 import tern.harness.Happening;
 import tern.harness.Lanes;
 import tern.harness.PageTrace;
@@ -115,7 +114,7 @@ record ClassTrace(
 
   @Override
   public ObjectNode page() {
-    return PageFile.data(
+    return TraceView.pageData(
         binding.heading(),
         PageTrace.json(
             binding.system(),

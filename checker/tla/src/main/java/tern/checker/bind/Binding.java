@@ -30,6 +30,9 @@ import tools.jackson.databind.node.ObjectNode;
 /// @param <N> the type of one node's state
 /// @param <E> the type of an event
 public interface Binding<S, N, E> {
+  /// The largest number of states that [#dot] draws; a larger graph would be unreadable.
+  int MOST_DRAWN = 400;
+
   /// Returns the name of the model or class.
   String name();
 

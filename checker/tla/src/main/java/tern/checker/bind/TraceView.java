@@ -4,7 +4,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tern.harness.Paper;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.util.RawValue;
 
 /// A trace with its explanation, in each format that every protocol supports.
 public interface TraceView {
@@ -36,4 +38,11 @@ public interface TraceView {
 
   /// Returns the JSON data that the browser page needs to show the trace.
   ObjectNode page();
+
+  /// Returns the data of a page that has one graph, which is given as JSON.
+  static ObjectNode pageData(String title, String graph) {
+    var data = JsonNodeFactory.instance.objectNode().put("title", title);
+    data.putArray("graphs").addRawValue(new RawValue(graph));
+    return data;
+  }
 }

@@ -21,9 +21,6 @@ import tern.words.story.Side;
 /// States are numbered in breadth-first order. The initial state has a bold frame, and a state that
 /// violates an invariant is red. An arrow is dashed if its action is not weakly fair.
 public final class Dot {
-  /// The largest number of states to draw; a larger graph would be unreadable.
-  public static final int MOST = 400;
-
   private final Model model;
 
   private final Map<Cluster, Integer> numbers = new LinkedHashMap<>();
@@ -34,10 +31,10 @@ public final class Dot {
     this.model = model;
   }
 
-  /// Returns the graph of `model`, or empty if it has more than [#MOST] states.
-  public static Optional<String> of(String name, Model model) {
+  /// Returns the graph of `model`, or empty if it has more than `most` states.
+  public static Optional<String> of(String name, Model model, int most) {
     var dot = new Dot(model);
-    return dot.draw()
+    return dot.draw(most)
         ? Optional.of(
             "digraph \"%s\" {\n  node [shape=box];\n%s%s}\n"
                 .formatted(quoted(name), dot.nodes, dot.edges))
@@ -46,7 +43,7 @@ public final class Dot {
 
   /// Explores the model's states and draws each state and transition. Returns false if there are
   /// too many states to draw.
-  private boolean draw() {
+  private boolean draw(int most) {
     List<Cluster> found = new ArrayList<>(List.of(Cluster.initial(model)));
     numbers.put(found.getFirst(), 0);
     for (int from = 0; from < found.size(); from++) {
@@ -58,7 +55,7 @@ public final class Dot {
         }
         edge(from, to, step.event(), found.get(from).isOwed(step.event()));
       }
-      if (found.size() > MOST) {
+      if (found.size() > most) {
         return false;
       }
     }

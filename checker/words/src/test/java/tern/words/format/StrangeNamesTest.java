@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tern.checker.bind.Binding;
 import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.tla.trace.Behaviour;
@@ -76,7 +77,7 @@ final class StrangeNamesTest {
 
   @Test
   void aGraphsNameIsEscaped() {
-    var graph = Dot.of("a\"\n&amp;\\", SmallModel.of("one").model()).orElse("");
+    var graph = Dot.of("a\"\n&amp;\\", SmallModel.of("one").model(), Binding.MOST_DRAWN).orElse("");
     assertEquals("digraph \"a\\\"\\\\u000a&amp;amp;\\\\\" {", graph.lines().findFirst().orElse(""));
   }
 }
