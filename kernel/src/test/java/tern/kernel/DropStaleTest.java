@@ -1,11 +1,11 @@
 package tern.kernel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
@@ -15,8 +15,8 @@ final class DropStaleTest {
 
   private static final Event.Delivery DROP = new Event.DropStale(R0, R1);
 
-  private static Scene mailed() {
-    return Scene.of("one").mail(R1, R0, new Message.MExportDirCancel(1, 1, 1, A, 1));
+  private static Fixture mailed() {
+    return Fixture.of("one").mail(R1, R0, new Message.MExportDirCancel(1, 1, 1, A, 1));
   }
 
   private static Mds without(Mds m, Rank r) {
@@ -49,7 +49,7 @@ final class DropStaleTest {
 
   @Test
   void anEmptyChannelHasNothingToLose() {
-    assertEquals(disabled("net[p][r] # <<>>"), Scene.of("one").step(DROP));
+    assertEquals(disabled("net[p][r] # <<>>"), Fixture.of("one").step(DROP));
   }
 
   @Test
@@ -62,7 +62,7 @@ final class DropStaleTest {
 
   @Test
   void aMessageForTheNextInstanceWaitsForIt() {
-    var scene = Scene.of("one").mail(R1, R0, new Message.MExportDirCancel(1, 1, 2, A, 1));
+    var scene = Fixture.of("one").mail(R1, R0, new Message.MExportDirCancel(1, 1, 2, A, 1));
     for (var state : Vector.of(State.ACTIVE, State.STOPPED)) {
       var waits = scene.with(R0, m -> m.withMap(m.map().withState(R0, state)));
       assertEquals(disabled("Stale(r, p)"), waits.step(DROP));
@@ -71,7 +71,7 @@ final class DropStaleTest {
 
   @Test
   void aMessageFromAnInstanceThatTheMapDoesNotKnowWaitsForTheMap() {
-    var scene = Scene.of("one").mail(R1, R0, new Message.MExportDirCancel(0, 2, 1, A, 1));
+    var scene = Fixture.of("one").mail(R1, R0, new Message.MExportDirCancel(0, 2, 1, A, 1));
     for (var state : Vector.of(State.ACTIVE, State.FAILED)) {
       var waits = scene.with(R0, m -> m.withMap(m.map().withState(R1, state)));
       assertEquals(disabled("Stale(r, p)"), waits.step(DROP));

@@ -3,11 +3,11 @@ package tern.kernel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.C1;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.ROOT;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.C1;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.ROOT;
 
 import io.vavr.Tuple;
 import io.vavr.collection.List;
@@ -25,7 +25,7 @@ import tern.kernel.session.Sessions;
 
 /// Tests the stable methods and constructors that only programs of earlier releases call.
 final class OlderSignaturesTest {
-  private final Scene scene = Scene.of("client");
+  private final Fixture scene = Fixture.of("client");
   private final Rules rules = scene.model().rules();
   private final Mds m = scene.at(R0);
 
@@ -79,8 +79,8 @@ final class OlderSignaturesTest {
   void theSessionOfAClientThatIsGoneGoesStaleAndIsKilled() {
     var turn = Turn.of(rules, m);
     var stale = scene.then(new Event.ClientGone(C1), new Event.FindIdleSessions(R0, C1));
-    assertEquals(Scene.disabled("Lapses(r, c)"), Sessions.findIdleSessions(turn, C1, false));
-    assertEquals(Scene.taken(stale.at(R0)), Sessions.findIdleSessions(turn, C1, true));
+    assertEquals(Fixture.disabled("Lapses(r, c)"), Sessions.findIdleSessions(turn, C1, false));
+    assertEquals(Fixture.taken(stale.at(R0)), Sessions.findIdleSessions(turn, C1, true));
     var killed = Sessions.killSession(Turn.of(rules, stale.at(R0)), C1);
     assertInstanceOf(Transition.Taken.class, killed);
     assertEquals(stale.step(new Event.KillSession(R0, C1)), killed);

@@ -3,13 +3,13 @@ package tern.kernel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.C;
-import static tern.kernel.Scene.C1;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.disabled;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.C;
+import static tern.kernel.Fixture.C1;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.disabled;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -28,17 +28,17 @@ final class ReefTest {
   private static final Event.AtRank EXPORT = new Event.ExportDir(R0, A, R1);
   private static final Event EXPORT_INNERMOST = new Event.ExportDir(R0, C, R1);
 
-  private static TreeSet<Dir> exported(Scene scene) {
+  private static TreeSet<Dir> exported(Fixture scene) {
     return TreeSet.ofAll(scene.at(R0).exports().keySet());
   }
 
-  private static Session.State session(Scene scene, Rank r) {
+  private static Session.State session(Fixture scene, Rank r) {
     return scene.at(r).sessionMap().sessions().get(C1).get().state();
   }
 
   @Test
   void aSubtreeFreezesBelowAnAncestorThatIsFreezing() {
-    var outer = Scene.of("sandwiched").then(EXPORT);
+    var outer = Fixture.of("sandwiched").then(EXPORT);
     assertEquals(TreeSet.of(A), exported(outer.then(EXPORT_INNERMOST)));
     var both = outer.onReef().then(EXPORT_INNERMOST);
     assertEquals(TreeSet.of(A, C), exported(both).filter(d -> Freezing.isFreezing(both.at(R0), d)));
@@ -48,7 +48,7 @@ final class ReefTest {
   @Test
   void theRecoverySetOmitsARankThatStoppedDuringTheReplay() {
     var replaying =
-        Scene.of("one")
+        Fixture.of("one")
             .then(new Event.PublishStopping(R1))
             .until(R1, Mds::askedToStop)
             .then(new Event.Halt(R0), new Event.PublishFailed(R0), new Event.PublishReplay(R0))
@@ -60,7 +60,7 @@ final class ReefTest {
 
   @Test
   void anExportWaitsForTheLockOfABoundWithoutItsPins() {
-    var locked = Scene.of("bound").then(new Event.TakeLock(R0, B));
+    var locked = Fixture.of("bound").then(new Event.TakeLock(R0, B));
     assertEquals(TreeSet.of(Dir.ROOT, A), locked.then(EXPORT).at(R0).exportOf(A).pins());
     var waiting = locked.onReef().then(EXPORT).at(R0);
     assertEquals(TreeSet.empty(), waiting.exportOf(A).pins());
@@ -69,19 +69,20 @@ final class ReefTest {
 
   @Test
   void anExportAsksNoOtherRankToPinAnAncestor() {
-    var locked = Scene.of("sandwiched").then(new Event.TakeLock(R0, A), new Event.TakeLock(R0, B));
+    var locked =
+        Fixture.of("sandwiched").then(new Event.TakeLock(R0, A), new Event.TakeLock(R0, B));
     var waiting = locked.onReef().then(EXPORT_INNERMOST);
     assertTrue(waiting.at(R0).waits(Waiter.On.Lock, B), "the nearest ancestor comes first");
-    var apart = Scene.of("apart").then(new Event.TakeLock(Scene.R2, A));
-    var inner = new Event.ExportDir(Scene.R2, B, R0);
-    assertEquals(1, apart.then(inner).channel(Scene.R2, R0).size());
-    assertEquals(Vector.empty(), apart.onReef().then(inner).channel(Scene.R2, R0));
+    var apart = Fixture.of("apart").then(new Event.TakeLock(Fixture.R2, A));
+    var inner = new Event.ExportDir(Fixture.R2, B, R0);
+    assertEquals(1, apart.then(inner).channel(Fixture.R2, R0).size());
+    assertEquals(Vector.empty(), apart.onReef().then(inner).channel(Fixture.R2, R0));
   }
 
   @Test
   void anExportInAFreezeIsCancelledBeforeItWaitsForItsCommit() {
     var woken =
-        Scene.of("enclosingBound")
+        Fixture.of("enclosingBound")
             .then(EXPORT, new Event.ExportDir(R0, B, R1), new Event.PublishTarget(R0, R1))
             .then(new Event.HandleMdsMap(R0, 1), new Event.DispatchExportDir(R0));
     var again = new Event.DispatchExportDir(R0);
@@ -92,7 +93,7 @@ final class ReefTest {
   @Test
   void anImporterAsksForItsInodeAlthoughAnotherLookUpWaitsForIt() {
     var handle = new Event.HandleExportDiscover(R1, R0);
-    var waiting = Scene.of("nested").then(new Event.ExportDir(R0, B, R1), EXPORT, handle);
+    var waiting = Fixture.of("nested").then(new Event.ExportDir(R0, B, R1), EXPORT, handle);
     assertEquals(1, waiting.then(handle).channel(R1, R0).size());
     assertEquals(2, waiting.onReef().then(handle).channel(R1, R0).size());
   }
@@ -100,17 +101,17 @@ final class ReefTest {
   @Test
   void anEmptyDirectoryIsExportedInSpiteOfItsExportPin() {
     var export = new Event.ExportDir(R0, B, R1);
-    var refused = Scene.of("pinned").step(export);
+    var refused = Fixture.of("pinned").step(export);
     assertTrue(refused instanceof Transition.Disabled);
-    assertEquals(refused, Scene.of("pinned").onReef().step(export));
-    var empty = Scene.of("pinned").then(new Event.EmptyDir(R0, B));
+    assertEquals(refused, Fixture.of("pinned").onReef().step(export));
+    var empty = Fixture.of("pinned").then(new Event.EmptyDir(R0, B));
     assertEquals(refused, empty.step(export));
     assertEquals(TreeSet.of(B), exported(empty.onReef().then(export)));
   }
 
   @Test
   void aMessageToAStartingRankIsHeldBackAndGoesToItsSuccessor() {
-    var scene = Scene.of("one").onReef();
+    var scene = Fixture.of("one").onReef();
     var rules = scene.model().rules();
     var starting = rules.firstMap().withInstance(R1, State.STARTING).nextEpoch();
     var cancel = new Message.MExportDirCancel(A, 1);
@@ -130,7 +131,7 @@ final class ReefTest {
 
   @Test
   void aDeniedClientKeepsItsSession() {
-    var late = Scene.of("client").says(C1, R0, new Call.ClientReconnect(TreeMap.empty()));
+    var late = Fixture.of("client").says(C1, R0, new Call.ClientReconnect(TreeMap.empty()));
     var deny = new Event.HandleClientReconnect(R0, C1);
     assertEquals(Session.State.KILLING, session(late.then(deny), R0));
     var denied = late.onReef().then(deny);
@@ -140,7 +141,7 @@ final class ReefTest {
 
   @Test
   void aRequestToOpenAnOpenSessionIsAnsweredWithTheCountOfCapMessages() {
-    var asked = Scene.of("client").then(EXPORT).rest().says(C1, R1, new Call.RequestOpen());
+    var asked = Fixture.of("client").then(EXPORT).rest().says(C1, R1, new Call.RequestOpen());
     var handle = new Event.HandleClientSession(R1, C1);
     assertEquals(Vector.empty(), asked.then(handle).line(C1, R1).down());
     assertEquals(
@@ -150,7 +151,7 @@ final class ReefTest {
   @Test
   void aNewSessionTakesOverTheCountOfCapMessages() {
     var opening =
-        Scene.allowing(Budget.Kind.UNMOUNTS, "clientRace").then(new Event.ClientConnect(C1, R1));
+        Fixture.allowing(Budget.Kind.UNMOUNTS, "clientRace").then(new Event.ClientConnect(C1, R1));
     var hear = new Event.ClientHandleSession(C1, R1);
     var open = opening.tells(R1, C1, new Call.SessionOpen(2)).then(hear);
     assertEquals(2, open.at(C1).pushes().get(R1).get());
@@ -160,7 +161,7 @@ final class ReefTest {
   @Test
   void handleOsdMapKillsASessionThatAnImportHadSpared() {
     var spared =
-        Scene.allowing(Budget.Kind.BLACKLISTS, "client")
+        Fixture.allowing(Budget.Kind.BLACKLISTS, "client")
             .then(EXPORT)
             .until(R1, m -> m.imports().get(A).exists(Import.Acking.class::isInstance))
             .then(new Event.BlacklistClient(C1), new Event.ApplyBlacklist(R1, C1));
@@ -173,7 +174,7 @@ final class ReefTest {
 
   @Test
   void unmountTimeoutEndsAnUnmountAndLeavesTheSession() {
-    var mounted = Scene.allowing(Budget.Kind.UNMOUNTS, "client");
+    var mounted = Fixture.allowing(Budget.Kind.UNMOUNTS, "client");
     var timeout = new Event.UnmountTimeout(C1);
     assertFalse(mounted.cluster().enabled(mounted.onReef().model()).contains(timeout));
     var unmounting = mounted.then(new Event.ClientUnmount(C1));

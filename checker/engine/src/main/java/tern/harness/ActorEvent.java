@@ -18,7 +18,7 @@ public sealed interface ActorEvent {
   record Own(Address actor, Object label) implements ActorEvent {
     @Override
     public String action() {
-      return Names.ofAction(label);
+      return ValueFormat.ofAction(label);
     }
 
     @Override
@@ -34,7 +34,7 @@ public sealed interface ActorEvent {
     public String action() {
       boolean named =
           message instanceof Record || message instanceof Enum || message instanceof String;
-      return "Receive" + (named ? Names.ofAction(message) : "");
+      return "Receive" + (named ? ValueFormat.ofAction(message) : "");
     }
 
     @Override

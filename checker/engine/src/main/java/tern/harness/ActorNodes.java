@@ -10,10 +10,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Details;
 import tern.checker.engine.Effect;
-import tern.checker.engine.Fingerprint;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
+import tern.checker.engine.MutationFingerprint;
 import tern.checker.engine.Text;
 import tern.checker.engine.Watchdog;
 import tern.harness.ActorState.Status;
@@ -37,7 +37,7 @@ final class ActorNodes<M> {
   final List<Link> links;
   private final List<Start<M>> starts;
 
-  /// The [Fingerprint] of each actor's behaviour at the end of `define`.
+  /// The [MutationFingerprint] of each actor's behaviour at the end of `define`.
   private final long[] fields;
 
   private record Recent(ActorSystem<?> system, ActorNodes<?> nodes) {}
@@ -52,7 +52,7 @@ final class ActorNodes<M> {
         "a persistent network has a budget of duplicates",
         "remove it, as every message can arrive any number of times");
     links = actors.addresses.stream().map(it -> Link.inbox(it.node(), actors.network)).toList();
-    fields = actors.behaviours.stream().mapToLong(Fingerprint::of).toArray();
+    fields = actors.behaviours.stream().mapToLong(MutationFingerprint::of).toArray();
     starts = start();
     Actors.require(
         starts.equals(start()),
@@ -92,7 +92,8 @@ final class ActorNodes<M> {
   private List<Start<M>> start() {
     var all = List.of(new Start<M>(List.of(), List.of()));
     for (var actor : actors.addresses) {
-      var outcomes = new Turn<>(actors, actor, ActorState.of("")).outcomes(behaviour(actor)::start);
+      var outcomes =
+          new HandlerContext<>(actors, actor, ActorState.of("")).outcomes(behaviour(actor)::start);
       requireSameFields(actor);
       Actors.require(
           !outcomes.isEmpty()
@@ -100,15 +101,15 @@ final class ActorNodes<M> {
           actor + " has no initial state, or spends a budget in start()",
           "return a state from start()");
       Actors.require(
-          (long) all.size() * outcomes.size() <= Turn.MOST_RUNS,
-          Text.format("the actors have over %,d initial states", Turn.MOST_RUNS),
+          (long) all.size() * outcomes.size() <= HandlerContext.MOST_RUNS,
+          Text.format("the actors have over %,d initial states", HandlerContext.MOST_RUNS),
           "make their choices in a first step");
       all = all.stream().flatMap(it -> outcomes.stream().map(next -> with(it, next))).toList();
     }
     return all;
   }
 
-  private static <M> Start<M> with(Start<M> start, Turn.Outcome<M> outcome) {
+  private static <M> Start<M> with(Start<M> start, HandlerContext.Outcome<M> outcome) {
     var effects = new ArrayList<>(start.effects);
     effects.addAll(outcome.effects());
     return new Start<>(Copy.with(start.nodes, outcome.next()), effects);
@@ -119,10 +120,10 @@ final class ActorNodes<M> {
   }
 
   private List<ActorState> withHistory(Start<M> start) {
-    var history = Rounds.EMPTY;
+    var history = HistoryValue.EMPTY;
     for (var effect : start.effects) {
       if (effect instanceof Effect.Tell<Envelope<M>> tell) {
-        history = history.with((Rounds.Entry) tell.note());
+        history = history.with((HistoryValue.Entry) tell.note());
       }
     }
     return Copy.with(start.nodes, ActorState.of(history));
@@ -141,7 +142,7 @@ final class ActorNodes<M> {
 
   /// Throws if a handler has changed a field of its actor, as no state would record that change.
   private void requireSameFields(Address actor) {
-    if (Fingerprint.differs(fields[actor.node()], behaviour(actor))) {
+    if (MutationFingerprint.differs(fields[actor.node()], behaviour(actor))) {
       throw new InvalidProtocolException(
           "the actor " + actor.group() + " changes one of its fields",
           "keep that value in the actor's state, or mark a field that is only a cache as transient");
@@ -216,7 +217,7 @@ final class ActorNodes<M> {
     private final ActorState value;
 
     Moves(Address self, ActorState value) {
-      this.directory = new Turn<>(actors, self, value);
+      this.directory = new HandlerContext<>(actors, self, value);
       this.value = value;
     }
 
@@ -238,11 +239,11 @@ final class ActorNodes<M> {
       requireSameFields(self());
     }
 
-    private List<Turn.Outcome<M>> outcomes(
+    private List<HandlerContext.Outcome<M>> outcomes(
         ActorEvent event, ActorState before, Function<Actor.Context<M>, ?> handler) {
       Watchdog.in(event);
       try {
-        return new Turn<>(actors, self(), before).outcomes(handler);
+        return new HandlerContext<>(actors, self(), before).outcomes(handler);
       } catch (RuntimeException | Error e) {
         THROWING.set(event);
         throw e;

@@ -25,7 +25,7 @@ import tern.checker.engine.Link;
 final class ActorSymmetry<M> implements UnaryOperator<World<M>> {
   private static final int CACHED = 100_000;
 
-  private final Map<Object, Term> cache = new ConcurrentHashMap<>();
+  private final Map<Object, SymmetryTerm> cache = new ConcurrentHashMap<>();
   private final ActorSystem<M> system;
   private final List<Address> addresses;
   private final List<Link> links;
@@ -61,10 +61,12 @@ final class ActorSymmetry<M> implements UnaryOperator<World<M>> {
   }
 
   /// Returns a term for the value of each node and for each message.
-  private List<Term> terms(World<M> world) {
-    var terms = new ArrayList<Term>();
+  private List<SymmetryTerm> terms(World<M> world) {
+    var terms = new ArrayList<SymmetryTerm>();
     for (int node = 0; node < world.nodes.size(); node++) {
-      terms.add(Term.sequence(-1, List.of(Term.variable(node), term(world.nodes.get(node)))));
+      terms.add(
+          SymmetryTerm.sequence(
+              -1, List.of(SymmetryTerm.variable(node), term(world.nodes.get(node)))));
     }
     for (int link = 0; link < links.size(); link++) {
       var inbox = world.links.get(link);
@@ -72,26 +74,26 @@ final class ActorSymmetry<M> implements UnaryOperator<World<M>> {
       for (int i = 0, position = 0; i < inbox.size(); i++) {
         boolean follows = ordered && i > 0 && inbox.get(i - 1).sender() == inbox.get(i).sender();
         position = follows ? position + 1 : 0;
-        terms.add(Term.sequence(position, List.of(term(inbox.get(i)))));
+        terms.add(SymmetryTerm.sequence(position, List.of(term(inbox.get(i)))));
       }
     }
     return terms;
   }
 
-  private Term term(Object value) {
+  private SymmetryTerm term(Object value) {
     var term = cache.get(value);
     if (term == null) {
       if (cache.size() > CACHED) {
         cache.clear();
       }
-      term = Addresses.term(value);
+      term = AddressRenaming.term(value);
       cache.put(value, term);
     }
     return term;
   }
 
   /// Returns the node that each node becomes in the representative.
-  private int[] order(List<Term> terms, long[] coarse) {
+  private int[] order(List<SymmetryTerm> terms, long[] coarse) {
     var colours = coarse.clone();
     for (var group : groups) {
       for (var member : group) {
@@ -109,7 +111,8 @@ final class ActorSymmetry<M> implements UnaryOperator<World<M>> {
   }
 
   /// Returns the change in a world's hash between two colourings that differ only in `nodes`.
-  private static long difference(List<Term> terms, long nodes, long[] before, long[] after) {
+  private static long difference(
+      List<SymmetryTerm> terms, long nodes, long[] before, long[] after) {
     long difference = 0;
     for (var term : terms) {
       if ((term.mentions() & nodes) != 0) {
@@ -119,7 +122,7 @@ final class ActorSymmetry<M> implements UnaryOperator<World<M>> {
     return difference;
   }
 
-  private long hash(List<Term> terms, int[] targets) {
+  private long hash(List<SymmetryTerm> terms, int[] targets) {
     var colours = IntStream.of(targets).mapToLong(node -> names[node]).toArray();
     return terms.stream().mapToLong(term -> term.hash(colours)).sum();
   }
@@ -132,7 +135,7 @@ final class ActorSymmetry<M> implements UnaryOperator<World<M>> {
 
   /// Returns members of one colour whose order matters, or an empty list if there are none. Of
   /// members that can be swapped, the list has only one.
-  private List<Address> ties(List<Term> terms, long[] colours) {
+  private List<Address> ties(List<SymmetryTerm> terms, long[] colours) {
     for (var group : groups) {
       var tied = new ArrayList<Address>();
       for (var member : byColour(group, colours)) {
@@ -153,7 +156,7 @@ final class ActorSymmetry<M> implements UnaryOperator<World<M>> {
     return List.of();
   }
 
-  private boolean canSwap(List<Term> terms, int a, int b) {
+  private boolean canSwap(List<SymmetryTerm> terms, int a, int b) {
     var swapped = names.clone();
     swapped[a] = names[b];
     swapped[b] = names[a];
@@ -203,6 +206,6 @@ final class ActorSymmetry<M> implements UnaryOperator<World<M>> {
   private <T> T renamed(T value, int[] targets, long moved) {
     return (term(value).mentions() & moved) == 0
         ? value
-        : Addresses.rename(value, it -> addresses.get(targets[it.node()]));
+        : AddressRenaming.rename(value, it -> addresses.get(targets[it.node()]));
   }
 }

@@ -83,10 +83,10 @@ public interface ActorSystem<M>
 
   @Override
   default ActorState told(int node, ActorState value, Object note) {
-    if (note instanceof Turn.Failure failure) {
+    if (note instanceof HandlerContext.Failure failure) {
       throw failure.rethrow();
     }
-    return ActorState.of(((Rounds) value.state()).with((Rounds.Entry) note));
+    return ActorState.of(((HistoryValue) value.state()).with((HistoryValue.Entry) note));
   }
 
   @Override

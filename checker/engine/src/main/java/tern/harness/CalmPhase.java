@@ -7,8 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Text;
-import tern.checker.engine.Violated;
 import tern.checker.engine.Watchdog;
 
 /// The settings and the scheduler of the calm phase; see [Fuzz#afterCalm]. The phase always takes
@@ -57,7 +57,7 @@ final class CalmPhase<S> {
       Simulator simulator,
       S state,
       List<Property<S>> invariants,
-      Violated violated,
+      CurrentViolations violated,
       Runnable counter) {
     simulator.beginCalm();
     var waiting = new ArrayList<>(goals);
@@ -111,14 +111,15 @@ final class CalmPhase<S> {
     return Objects.requireNonNull(step.due());
   }
 
-  private static <S> boolean passes(String name, Predicate<S> test, S state, Violated violated) {
+  private static <S> boolean passes(
+      String name, Predicate<S> test, S state, CurrentViolations violated) {
     int before = violated.names().size();
     violated.test(name, test, state);
     return violated.names().size() == before;
   }
 
   /// Whether a goal is true, or has thrown, which is a violation.
-  private static <S> boolean isSettled(Property<S> goal, S state, Violated violated) {
+  private static <S> boolean isSettled(Property<S> goal, S state, CurrentViolations violated) {
     try {
       return goal.test().test(state);
     } catch (Throwable e) {

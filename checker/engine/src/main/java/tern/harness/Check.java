@@ -59,7 +59,7 @@ public final class Check<S, E> {
       NodeSystem<S, N, M, E> system, List<Question<S, N>> questions) {
     StateGraph<S, E> explore(Check<S, E> check, EarlyStop stop) {
       var bounded = Guard.within(system, check.bounds);
-      new Watchdog(check.limits.time()).run(() -> Purity.requireStartWithinBound(bounded));
+      new Watchdog(check.limits.time()).run(() -> PurityCheck.requireStartWithinBound(bounded));
       return check.symmetric
           ? check.explore(Guard.of(check.reduced()), List.of(), stop)
           : check.explore(bounded, questions, stop);
@@ -98,7 +98,7 @@ public final class Check<S, E> {
   public static <S, N, M, E> Check<S, E> of(
       NodeSystem<S, N, M, E> protocol, List<Question<S, N>> questions, Property<S>... properties) {
     return new Check<S, E>(new Explored<>(protocol, List.copyOf(questions)))
-        .doubting(Purity.require(protocol))
+        .doubting(PurityCheck.require(protocol))
         .check(all(protocol, List.of(properties)));
   }
 
@@ -243,13 +243,13 @@ public final class Check<S, E> {
     return reduction();
   }
 
-  private Reduced<S, E> reduction() {
+  private SymmetryReduction<S, E> reduction() {
     if (!protocol.questions().isEmpty()) {
       throw new InvalidProtocolException(
           "symmetry reduction cannot check a Question", "use a Property");
     }
     var all = Stream.concat(Bounded.of(protocol.system()).stream(), bounds.stream()).toList();
-    return new Reduced<>(protocol.system(), representative, properties, all);
+    return new SymmetryReduction<>(protocol.system(), representative, properties, all);
   }
 
   /// Sets the number of states at which the search gives up (default: ten million).
@@ -383,7 +383,7 @@ public final class Check<S, E> {
     var system = protocol.system();
     var fair = new FairSteps<>(system, fairness == null ? FairSteps.declaredBy(system) : fairness);
     var it =
-        Verdicts.of(
+        ResultBuilder.of(
             system, symmetric ? reduction() : null, properties, fair, graph, paper, watchdog);
     var warnings = new ArrayList<>(it.warnings());
     graph.twinWarning(!it.fairness().isEmpty()).ifPresent(warnings::add);

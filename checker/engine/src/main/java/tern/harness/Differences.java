@@ -31,8 +31,8 @@ final class Differences {
     if (Objects.equals(before, after)) {
       return;
     }
-    var from = Containers.toJdk(before);
-    var to = Containers.toJdk(after);
+    var from = ForeignCollections.toJdk(before);
+    var to = ForeignCollections.toJdk(after);
     if (Objects.equals(from, to)) { // such as two trees with the same elements
       change(path, String.valueOf(before), String.valueOf(after));
     } else {
@@ -41,27 +41,29 @@ final class Differences {
   }
 
   private void addParts(String path, @Nullable Object before, @Nullable Object after) {
-    if (before instanceof Containers.Single from && after instanceof Containers.Single to) {
+    if (before instanceof ForeignCollections.Single from
+        && after instanceof ForeignCollections.Single to) {
       add(path, from.value(), to.value());
     } else if (before instanceof ActorState from && after instanceof ActorState to) {
       add(path, from.state(), to.state());
       add("", "timer set: ", to.timers(), from.timers());
       add("", "timer cleared: ", from.timers(), to.timers());
     } else if (before instanceof Address) {
-      change(path, Names.text(before), Names.text(after));
+      change(path, ValueFormat.text(before), ValueFormat.text(after));
     } else if (before instanceof Record && after != null && before.getClass() == after.getClass()) {
       for (var component : before.getClass().getRecordComponents()) {
         add(
             under(path, component.getName()),
-            Names.get(component, before),
-            Names.get(component, after));
+            ValueFormat.get(component, before),
+            ValueFormat.get(component, after));
       }
     } else if (before instanceof Map<?, ?> from && after instanceof Map<?, ?> to) {
       var keys = new LinkedHashSet<Object>(from.keySet());
       keys.addAll(to.keySet());
       keys.stream()
-          .sorted(Comparator.comparing(Names::text))
-          .forEach(key -> add(path + "[" + Names.text(key) + "]", from.get(key), to.get(key)));
+          .sorted(Comparator.comparing(ValueFormat::text))
+          .forEach(
+              key -> add(path + "[" + ValueFormat.text(key) + "]", from.get(key), to.get(key)));
     } else if (before instanceof List<?> from
         && after instanceof List<?> to
         && from.size() == to.size()) {
@@ -72,7 +74,7 @@ final class Differences {
       add(path, " gains ", to, from);
       add(path, " loses ", from, to);
     } else {
-      change(path, Names.text(before), Names.text(after));
+      change(path, ValueFormat.text(before), ValueFormat.text(after));
     }
   }
 
@@ -84,7 +86,8 @@ final class Differences {
     var rest = new LinkedHashSet<Object>(some);
     rest.removeAll(others);
     if (!rest.isEmpty()) {
-      lines.add(brief(path + how + rest.stream().map(Names::text).sorted().collect(joining(", "))));
+      lines.add(
+          brief(path + how + rest.stream().map(ValueFormat::text).sorted().collect(joining(", "))));
     }
   }
 

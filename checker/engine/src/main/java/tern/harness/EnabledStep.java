@@ -36,7 +36,7 @@ record EnabledStep(
   /// Returns the step's kind, without its nodes and parameters.
   String action() {
     return event instanceof SimulatedStep.Local it
-        ? Names.ofAction(it.event() instanceof Record ? it.event() : label)
+        ? ValueFormat.ofAction(it.event() instanceof Record ? it.event() : label)
         : kind == Kind.FAULT ? verb() : verb() + " " + label;
   }
 

@@ -16,13 +16,13 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.checker.engine.Thrown;
-import tern.checker.engine.liveness.Demands;
-import tern.checker.engine.liveness.Demands.Condition;
 import tern.checker.engine.liveness.Lasso;
+import tern.checker.engine.liveness.LivenessProblem;
+import tern.checker.engine.liveness.LivenessProblem.Condition;
 
 /// Applies [Fairness] declarations to the steps of one liveness check, and notices the declarations
 /// that match none.
-final class FairSteps<E> implements Demands.Conditions<E> {
+final class FairSteps<E> implements LivenessProblem.Conditions<E> {
   private final boolean isStateMachine;
   private final NodeSystem<?, ?, ?, E> system;
   private final Fairness<?> byDefault;
@@ -79,7 +79,7 @@ final class FairSteps<E> implements Demands.Conditions<E> {
       } catch (RuntimeException | AssertionError e) {
         throw new InvalidProtocolException(
             "the %s throws for the event %s: %s"
-                .formatted(fairness, Names.text(own), Thrown.of("", e).description()),
+                .formatted(fairness, ValueFormat.text(own), Thrown.of("", e).description()),
             "");
       }
     }
@@ -122,7 +122,7 @@ final class FairSteps<E> implements Demands.Conditions<E> {
             "in the counterexample to %s, \"%s\" is enabled but not fair; if it must happen, declare Fairness.%s(\"%s\").each()%s"
                 .formatted(
                     property,
-                    Names.text(it),
+                    ValueFormat.text(it),
                     repeated.isEmpty() ? "weak" : "strong",
                     system.action(it),
                     declared.equals(List.of(byDefault)) ? " and Fairness.byDefault()" : ""));

@@ -3,8 +3,8 @@ package tern.harness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import tern.checker.engine.Fingerprint;
 import tern.checker.engine.Guard;
+import tern.checker.engine.MutationFingerprint;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Trusted;
 
@@ -27,13 +27,13 @@ final class FieldWatch {
   }
 
   private void add(String name, Object owner) {
-    watched.add(new Watched(name, owner, Fingerprint.ofCode(owner)));
+    watched.add(new Watched(name, owner, MutationFingerprint.ofCode(owner)));
   }
 
   /// Returns a warning about the first change since this watch was created, if there is any.
   Stream<String> warnings() {
     return watched.stream()
-        .filter(it -> Fingerprint.ofCode(it.owner) != it.before)
+        .filter(it -> MutationFingerprint.ofCode(it.owner) != it.before)
         .limit(1)
         .map(it ->
             it.name

@@ -17,6 +17,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
+import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.HangException;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Limits;
@@ -24,12 +25,11 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
-import tern.checker.engine.Violated;
 import tern.checker.engine.Watchdog;
 import tern.checker.engine.fuzz.Campaign;
+import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.engine.fuzz.Causes;
 import tern.checker.engine.fuzz.CorpusDirectory;
-import tern.checker.engine.fuzz.Plan;
 import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.engine.fuzz.Triage;
 import tern.harness.Property.Kind;
@@ -56,9 +56,9 @@ public final class Fuzz<S, E> {
   private @Nullable Duration time;
   private @Nullable Long events;
   private @Nullable Path corpus;
-  private long seed = Plan.drawSeed();
+  private long seed = CampaignSettings.drawSeed();
   private int threads = 1;
-  private int steps = Plan.STEPS;
+  private int steps = CampaignSettings.STEPS;
   private Strategy strategy = Strategy.GUIDED;
   private boolean untilFirst;
   private boolean bounded;
@@ -78,7 +78,7 @@ public final class Fuzz<S, E> {
   /// @throws IllegalArgumentException if the protocol has no initial state, or if a short trial run
   ///   shows that it is not pure or compares its values by identity
   public static <S, N, M, E> Fuzz<S, E> of(NodeSystem<S, N, M, E> protocol) {
-    var doubts = Purity.require(protocol);
+    var doubts = PurityCheck.require(protocol);
     var fuzz =
         new Fuzz<S, E>(
             (invariants, all) -> Replayer.of(protocol, invariants, all),
@@ -235,7 +235,7 @@ public final class Fuzz<S, E> {
   ///   loops or blocks beyond the time limit
   public FuzzResult<S, E> run() {
     var plan =
-        new Plan(
+        new CampaignSettings(
             seed,
             Objects.requireNonNullElse(events, time == null ? EVENTS : Long.MAX_VALUE),
             Objects.requireNonNullElse(time, Limits.NONE.time()),
@@ -331,8 +331,9 @@ public final class Fuzz<S, E> {
   /// removes the property's name from `unreached`.
   @Internal
   public boolean reachesGoal(String violation, Collection<String> unreached) {
-    unreached.removeIf(it -> violation.equals(it + Violated.GOAL));
-    return ofKind(Kind.SOMETIMES).anyMatch(it -> violation.equals(it.name() + Violated.GOAL));
+    unreached.removeIf(it -> violation.equals(it + CurrentViolations.GOAL));
+    return ofKind(Kind.SOMETIMES)
+        .anyMatch(it -> violation.equals(it.name() + CurrentViolations.GOAL));
   }
 
   private Stream<Property<S>> ofKind(Kind kind) {
@@ -375,7 +376,8 @@ public final class Fuzz<S, E> {
   private Replayer<S, E> replayer(UnaryOperator<Predicate<S>> ofGoal) {
     var goals =
         ofKind(Kind.SOMETIMES)
-            .map(it -> Property.always(it.name() + Violated.GOAL, ofGoal.apply(it.test())));
+            .map(
+                it -> Property.always(it.name() + CurrentViolations.GOAL, ofGoal.apply(it.test())));
     var safety = Stream.concat(ofKind(Kind.ALWAYS), ofKind(Kind.NO_DEADLOCK));
     return protocol.apply(Stream.concat(safety, goals).toList(), properties);
   }

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Fingerprint;
 import tern.checker.engine.HangException;
 import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.MutationFingerprint;
 import tern.checker.engine.Text;
 import tern.checker.engine.Watchdog;
 
@@ -82,10 +82,10 @@ public final class History<O, R extends @Nullable Object> {
     if (pending.putIfAbsent(client, calls.size()) != null) {
       throw new IllegalStateException(
           "%s invokes %s while its last operation is pending: complete or abandon that first"
-              .formatted(Names.text(client), Names.text(operation)));
+              .formatted(ValueFormat.text(client), ValueFormat.text(operation)));
     }
     calls.add(new Call<>(client, operation, time++, Integer.MAX_VALUE, null));
-    recorded.add(new Recorded(operation, Fingerprint.of(operation)));
+    recorded.add(new Recorded(operation, MutationFingerprint.of(operation)));
   }
 
   /// Records that a client's pending operation has returned.
@@ -95,11 +95,11 @@ public final class History<O, R extends @Nullable Object> {
     var index = pending.remove(client);
     if (index == null) {
       throw new IllegalStateException(
-          Names.text(client) + " completes an operation, but has none pending");
+          ValueFormat.text(client) + " completes an operation, but has none pending");
     }
     var call = calls.get(index);
     calls.set(index, new Call<>(client, call.operation(), call.invoked(), time++, result));
-    recorded.add(new Recorded(result, Fingerprint.of(result)));
+    recorded.add(new Recorded(result, MutationFingerprint.of(result)));
     checked = null;
   }
 
@@ -182,10 +182,10 @@ public final class History<O, R extends @Nullable Object> {
   /// Stores the outcome of a search, unless that has read other values than were recorded.
   private void remember(Sequential<?, O, R> model, Optional<Linearizer.Failure> found) {
     for (var it : recorded) {
-      if (Fingerprint.differs(it.fingerprint, it.value)) {
+      if (MutationFingerprint.differs(it.fingerprint, it.value)) {
         throw new InvalidProtocolException(
             "an operation or result was changed to %s after the history had recorded it"
-                .formatted(Plain.of(Names.text(it.value))),
+                .formatted(Plain.of(ValueFormat.text(it.value))),
             "record a copy, or mark a field that the model ignores as transient");
       }
     }
@@ -211,10 +211,12 @@ public final class History<O, R extends @Nullable Object> {
             .toList();
     int omitted = calls.size() - shown.size();
     var allowed = found.get().results();
-    boolean alike = allowed.stream().map(Names::text).anyMatch(Names.text(wrong.result())::equals);
+    boolean alike =
+        allowed.stream().map(ValueFormat::text).anyMatch(ValueFormat.text(wrong.result())::equals);
     Function<@Nullable Object, String> text =
         it ->
-            Names.text(it) + (alike && it != null ? " (" + it.getClass().getTypeName() + ")" : "");
+            ValueFormat.text(it)
+                + (alike && it != null ? " (" + it.getClass().getTypeName() + ")" : "");
     var results = allowed.stream().map(text).distinct().sorted().collect(joining(" or "));
     return "The history is not linearizable%s:\n"
             .formatted(omitted == 0 ? "" : Text.format(" (%,d operations are not shown)", omitted))
@@ -222,8 +224,8 @@ public final class History<O, R extends @Nullable Object> {
         + Plain.of(
             "%s of %s returns %s, but the results before it allow only %s."
                 .formatted(
-                    Names.text(wrong.operation()),
-                    Names.text(wrong.client()),
+                    ValueFormat.text(wrong.operation()),
+                    ValueFormat.text(wrong.client()),
                     text.apply(wrong.result()),
                     results))
         + (alike ? " Results that print alike differ by equals().\n" : "\n");
@@ -252,16 +254,18 @@ public final class History<O, R extends @Nullable Object> {
     for (var call : shown) {
       int from = columns.getOrDefault(call.invoked(), 0);
       int to = columns.getOrDefault(call.completed(), 0);
-      var result = call.isComplete() ? " returns " + Names.text(call.result()) : " is pending";
+      var result =
+          call.isComplete() ? " returns " + ValueFormat.text(call.result()) : " is pending";
       text.append("  " + client(call) + " ".repeat(margin - client(call).length() + from))
           .append("├" + "─".repeat(to - from - 1) + (call.isComplete() ? "┤" : "─"))
-          .append(" ".repeat(width - to + 2) + Plain.of(Names.text(call.operation()) + result))
+          .append(
+              " ".repeat(width - to + 2) + Plain.of(ValueFormat.text(call.operation()) + result))
           .append(call.completed() == marked ? "  ✗\n" : "\n");
     }
     return text.toString();
   }
 
   private static String client(Call<?, ?> call) {
-    return Plain.of(Names.text(call.client()));
+    return Plain.of(ValueFormat.text(call.client()));
   }
 }

@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Details;
-import tern.checker.engine.Fingerprint;
 import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.MutationFingerprint;
 import tern.harness.History.Call;
 import tern.harness.Sequential.Next;
 
@@ -122,9 +122,9 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
 
   private Next<S, R> apply(S state, int call) {
     beforeCall.run();
-    long before = Fingerprint.of(state);
+    long before = MutationFingerprint.of(state);
     var next = model.apply(state, calls.get(call).operation());
-    if (Fingerprint.differs(before, state)) {
+    if (MutationFingerprint.differs(before, state)) {
       throw impure("changes its state in place", call, "return a changed copy");
     }
     if (answers.size() < REPEATED && isResultOf(call, next)) {
@@ -138,7 +138,7 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
   }
 
   private InvalidProtocolException impure(String mistake, int call, String remedy) {
-    var operation = Plain.of(Names.text(calls.get(call).operation()));
+    var operation = Plain.of(ValueFormat.text(calls.get(call).operation()));
     return new InvalidProtocolException(
         "the sequential model %s, for %s".formatted(mistake, operation), remedy);
   }

@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Subject;
-import tern.checker.engine.Violated;
 import tern.harness.Property.Kind;
 
 /// A [Subject] whose states cannot be copied, so that each walk has an instance of its own. It has
 /// no steps until it is reset.
 abstract class MutableSubject<S> implements Subject {
   final List<Property<S>> invariants;
-  final Violated violated = new Violated();
+  final CurrentViolations violated = new CurrentViolations();
 
   /// The instance of the current walk, or null if the walk has ended or could not begin.
   private @Nullable S instance;

@@ -28,8 +28,8 @@ import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
 import tern.harness.PageJson.Claim;
 import tern.harness.PageJson.Facts;
-import tern.harness.Scene.Action;
-import tern.harness.Scene.Caption;
+import tern.harness.PageState.Action;
+import tern.harness.PageState.Caption;
 import tern.harness.Walk.Parts;
 
 /// The states of a protocol that can be reached from some starting points, for the browser page. A
@@ -46,7 +46,7 @@ public final class PageGraph<S, N, M, E> {
   private static final Duration MOST_TIME = Duration.ofSeconds(30);
 
   private final NodeSystem<S, N, M, E> protocol;
-  private final Scenes<S, N, M, E> scenes;
+  private final PageStates<S, N, M, E> scenes;
   private final Map<Object, Integer> values = new HashMap<>();
   private final Map<IntBuffer, Vertex> vertices = new HashMap<>();
   private final Map<Action, Action> actions = new HashMap<>();
@@ -107,13 +107,13 @@ public final class PageGraph<S, N, M, E> {
 
   private final class Vertex {
     final @Nullable Parts<N, M> parts;
-    final Scene scene;
+    final PageState scene;
     private final List<Edge> edges = new ArrayList<>();
     @Nullable Facts facts;
 
     Vertex(@Nullable Parts<N, M> parts) {
       this.parts = parts;
-      this.scene = parts == null ? Scene.EMPTY : scenes.scene(parts);
+      this.scene = parts == null ? PageState.EMPTY : scenes.scene(parts);
     }
 
     List<Edge> edges() {
@@ -138,7 +138,7 @@ public final class PageGraph<S, N, M, E> {
   /// Creates a graph without a starting point.
   public PageGraph(NodeSystem<S, N, M, E> protocol) {
     this.protocol = protocol;
-    this.scenes = new Scenes<>(protocol, Check.all(protocol, List.of()));
+    this.scenes = new PageStates<>(protocol, Check.all(protocol, List.of()));
     var starts = scenes.starts();
     this.root = starts.size() == 1 ? vertex(starts.getFirst()) : new Vertex(null);
     if (root.parts == null) {
@@ -225,7 +225,7 @@ public final class PageGraph<S, N, M, E> {
       var edges = (path.isEmpty() ? root : path.getLast().to).edges();
       path.add(
           edges.stream()
-              .filter(it -> Scenes.tight(it.title()).equals(Scenes.tight(title)))
+              .filter(it -> PageStates.tight(it.title()).equals(PageStates.tight(title)))
               .findFirst()
               .orElseThrow(() ->
                   new NotEnabled(

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
-import tern.harness.Scene.Action;
-import tern.harness.Scene.Letter;
+import tern.harness.PageState.Action;
+import tern.harness.PageState.Letter;
 
 /// Writes a graph in the form that the browser page reads: the types `Graph` and `Packed` of its
 /// `packed.d.ts`. A record becomes an object, without the components that are null or false.
@@ -56,7 +56,7 @@ final class PageJson {
             case LEADS_TO -> "leadsTo";
             case NO_DEADLOCK -> "noDeadlock";
           };
-      return new Claim(Scene.brief(property.name()), kind, lasso, verdict);
+      return new Claim(PageState.brief(property.name()), kind, lasso, verdict);
     }
   }
 
@@ -87,9 +87,9 @@ final class PageJson {
       Collection<Facts> facts,
       List<List<Integer>> states) {}
 
-  PageJson(List<Node> nodes, Scene initial) {
+  PageJson(List<Node> nodes, PageState initial) {
     this.nodes = nodes;
-    number(actions, Scene.EMPTY.to(initial, Scene.Caption.of("Start"), false));
+    number(actions, PageState.EMPTY.to(initial, PageState.Caption.of("Start"), false));
   }
 
   /// Adds the next state. States are numbered from 0.
@@ -157,7 +157,7 @@ final class PageJson {
     } else if (value instanceof Record record) {
       int begin = out.append('{').length();
       for (var component : record.getClass().getRecordComponents()) {
-        var part = Names.get(component, record);
+        var part = ValueFormat.get(component, record);
         if (part != null && !part.equals(false)) {
           write(
               part,

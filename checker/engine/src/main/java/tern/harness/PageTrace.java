@@ -48,7 +48,7 @@ public final class PageTrace {
 
   /// Returns the states of a path. A state may leave out the channels, so several sequences of
   /// steps can fit the beginning of a path.
-  static <S, N, M, E> List<Stop<N, M, E>> follow(Scenes<S, N, M, E> scenes, Path<S, E> path) {
+  static <S, N, M, E> List<Stop<N, M, E>> follow(PageStates<S, N, M, E> scenes, Path<S, E> path) {
     var stops =
         scenes.starts().stream()
             .filter(it -> scenes.state(it).equals(path.initial()))
@@ -93,7 +93,7 @@ public final class PageTrace {
       Path<S, E> path,
       int repeated,
       List<String> conclusion) {
-    var scenes = new Scenes<>(protocol, properties);
+    var scenes = new PageStates<>(protocol, properties);
     var stops = follow(scenes, path);
     var scene = scenes.scene(stops.getFirst().parts);
     var json = new PageJson(scenes.nodes, scene);
@@ -112,10 +112,13 @@ public final class PageTrace {
 
   /// Returns a trace that was recorded as scenes, and whose properties are unknown.
   static String json(
-      List<String> nodes, Scene initial, List<Scene.Action> steps, List<String> conclusion) {
+      List<String> nodes,
+      PageState initial,
+      List<PageState.Action> steps,
+      List<String> conclusion) {
     var json =
         new PageJson(
-            nodes.stream().map(it -> new PageJson.Node(Scene.brief(it), false, false)).toList(),
+            nodes.stream().map(it -> new PageJson.Node(PageState.brief(it), false, false)).toList(),
             initial);
     var violated =
         conclusion.stream()
@@ -144,7 +147,7 @@ public final class PageTrace {
       Path<S, E> path,
       int repeated,
       List<String> conclusion) {
-    var name = Scenes.name(protocol);
+    var name = PageStates.name(protocol);
     return TraceFiles.save(
         name, () -> json(protocol, properties, name, "", path, repeated, conclusion));
   }

@@ -86,7 +86,7 @@ final class Pitfalls {
                 .formatted(
                     property.name(),
                     Check.steps(graph.path(state).length()),
-                    Names.text(idle.getFirst())));
+                    ValueFormat.text(idle.getFirst())));
       }
     }
     return List.of();

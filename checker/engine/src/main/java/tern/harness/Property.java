@@ -86,7 +86,7 @@ public record Property<S>(String name, Kind kind, Predicate<S> test, Predicate<S
     return values.stream()
         .map(it ->
             Property.<S>leadsTo(
-                name + "(" + Names.text(it) + ")",
+                name + "(" + ValueFormat.text(it) + ")",
                 state -> premise.test(state, it),
                 state -> goal.test(state, it)))
         .toList();

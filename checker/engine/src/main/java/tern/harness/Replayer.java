@@ -11,16 +11,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Channels;
+import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.MachineWalker;
-import tern.checker.engine.Machines;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.Origin;
 import tern.checker.engine.Path;
+import tern.checker.engine.StateMachines;
 import tern.checker.engine.Step;
 import tern.checker.engine.Subject;
-import tern.checker.engine.Violated;
+import tern.checker.engine.ThrowSite;
 import tern.checker.engine.Walker;
-import tern.checker.engine.fuzz.Hit;
+import tern.checker.engine.fuzz.RawViolation;
 import tern.checker.engine.fuzz.Shrinker;
 
 /// Turns step names into [Schedule]s by replaying them, and notices if a replay does not repeat
@@ -58,7 +58,7 @@ final class Replayer<S, E> {
 
   static <S extends Simulation> Replayer<S, String> of(
       Supplier<S> start, List<Property<S>> invariants) {
-    var simulated = new Simulated<>(start, invariants);
+    var simulated = new SimulationSubject<>(start, invariants);
     return new Replayer<>(simulated, simulated::run);
   }
 
@@ -67,7 +67,7 @@ final class Replayer<S, E> {
       NodeSystem<S, N, M, E> system, List<Property<S>> invariants, List<Property<S>> shown) {
     var questions = invariants.stream().map(Check::<S, N>question).toList();
     var texts = new StableText<>(system);
-    if (Machines.applyTo(system, questions)) {
+    if (StateMachines.applyTo(system, questions)) {
       var walker = MachineWalker.of(system, questions, StableText.outline(), texts);
       return of(system, shown, walker, walker::path);
     }
@@ -121,7 +121,7 @@ final class Replayer<S, E> {
     return replay(steps, List.of());
   }
 
-  private Schedule<S, E> replay(List<String> steps, List<Hit> seen) {
+  private Schedule<S, E> replay(List<String> steps, List<RawViolation> seen) {
     Run<S, E> run;
     try {
       run = runner.apply(steps);
@@ -133,7 +133,7 @@ final class Replayer<S, E> {
       var e = subject.exception(name);
       if (e != null) {
         // Compiled code may throw without message and stack trace, which the first exception had.
-        var first = seen.stream().filter(it -> it.name().equals(name)).map(Hit::exception);
+        var first = seen.stream().filter(it -> it.name().equals(name)).map(RawViolation::exception);
         lines.append(line(e.getStackTrace().length > 0 ? e : first.findFirst().orElse(e)));
       }
     }
@@ -145,14 +145,14 @@ final class Replayer<S, E> {
     if (e == null) {
       return "";
     }
-    var frames = Origin.frames(e).stream().map(it -> " at " + it).collect(joining(","));
+    var frames = ThrowSite.frames(e).stream().map(it -> " at " + it).collect(joining(","));
     return e.toString().replace("\r\n", "\n") + frames + "\n";
   }
 
   /// Returns the schedule of steps that have been seen to end in the given violations. If replays
   /// do not confirm that, the schedule has the violations as they were seen, and says so.
-  Schedule<S, E> confirm(List<String> steps, List<Hit> seen) {
-    var names = seen.stream().map(Hit::name).toList();
+  Schedule<S, E> confirm(List<String> steps, List<RawViolation> seen) {
+    var names = seen.stream().map(RawViolation::name).toList();
     boolean repeats = true;
     for (int i = 0; i < (seen.isEmpty() ? 0 : REPEATS) && repeats; i++) {
       repeats = takes(steps) && subject.violated().containsAll(names);
@@ -165,7 +165,7 @@ final class Replayer<S, E> {
         }
       }
     } catch (IllegalArgumentException e) {
-      Violated.requireViolation(e); // otherwise a step was not enabled this time
+      CurrentViolations.requireViolation(e); // otherwise a step was not enabled this time
     }
     var verb = seen.isEmpty() ? "apply" : "fail";
     return asSeen(
@@ -175,11 +175,11 @@ final class Replayer<S, E> {
   /// Returns a schedule with the violations that were seen, without running the protocol.
   ///
   /// @param why a sentence that says why the schedule has no states
-  static <S, E> Schedule<S, E> asSeen(List<String> steps, List<Hit> seen, String why) {
+  static <S, E> Schedule<S, E> asSeen(List<String> steps, List<RawViolation> seen, String why) {
     return new Schedule<>(
         steps,
         new Run<>(steps.size(), List.of(), List.of(), () -> Schedule.numbered(steps), unused -> ""),
-        seen.stream().map(Hit::name).toList(),
+        seen.stream().map(RawViolation::name).toList(),
         seen.stream().map(it -> line(it.exception())).collect(joining()) + why + "\n");
   }
 
@@ -228,7 +228,8 @@ final class Replayer<S, E> {
       var steps = walk.get();
       subject.end();
       var seen =
-          subject.violated().stream().map(it -> new Hit(it, steps, 0, subject.exception(it)));
+          subject.violated().stream()
+              .map(it -> new RawViolation(it, steps, 0, subject.exception(it)));
       return confirm(steps, seen.toList());
     } finally {
       subject.end();

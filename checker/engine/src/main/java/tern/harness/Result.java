@@ -47,7 +47,7 @@ public record Result<S, E>(
 
   public Result {
     undecided = List.copyOf(undecided);
-    violations = violations instanceof Verdicts.Traced ? violations : List.copyOf(violations);
+    violations = violations instanceof ResultBuilder.Traced ? violations : List.copyOf(violations);
     warnings = List.copyOf(warnings);
   }
 
@@ -75,7 +75,7 @@ public record Result<S, E>(
   /// @throws AssertionError with a diagram of each violation, or if there was no property to check
   public Result<S, E> requireHolds() {
     if (!holds() || properties == 0) {
-      var commands = violations instanceof Verdicts.Traced<?> it ? it.save.get() : "";
+      var commands = violations instanceof ResultBuilder.Traced<?> it ? it.save.get() : "";
       var error = new AssertionError(("\n" + this + "\n" + commands).stripTrailing());
       graph.caught().forEach(it -> error.addSuppressed(it.thrown().exception()));
       throw error;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
-import tern.checker.engine.Origin;
+import tern.checker.engine.ThrowSite;
 
 /// A sequence of protocol steps from the initial state, as the fuzzer produces it. It prints as a
 /// diagram. Two schedules are equal if their step names are.
@@ -18,7 +18,7 @@ public final class Schedule<S, E> {
   private final Replayer.Run<S, E> run;
   private final String remarks;
 
-  /// The violations under the fuzzer's own names, in which each exception has its [Origin].
+  /// The violations under the fuzzer's own names, in which each exception has its [ThrowSite].
   final List<String> violations;
 
   /// Creates a schedule.
@@ -59,7 +59,7 @@ public final class Schedule<S, E> {
   /// it has one. If there are none, the result of [Fuzz#replay] has those of the first state that
   /// has any.
   public List<String> violated() {
-    return violations.stream().map(Origin::without).toList();
+    return violations.stream().map(ThrowSite::without).toList();
   }
 
   /// Whether nothing is [violated][#violated].

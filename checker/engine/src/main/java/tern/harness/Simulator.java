@@ -48,7 +48,7 @@ public final class Simulator {
   final Timelines timelines = new Timelines();
 
   /// The record from which a diagram is drawn, or null while the fuzzer searches.
-  final @Nullable Journal journal;
+  final @Nullable SimulatorRecorder journal;
 
   private final SplittableRandom seeds;
   private final Set<String> budgets = new HashSet<>();
@@ -90,7 +90,7 @@ public final class Simulator {
     }
   }
 
-  Simulator(int seed, @Nullable Journal journal) {
+  Simulator(int seed, @Nullable SimulatorRecorder journal) {
     this.seeds = new SplittableRandom(seed);
     this.journal = journal;
   }

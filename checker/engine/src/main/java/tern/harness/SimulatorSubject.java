@@ -31,7 +31,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   private final Map<List<Integer>, Integer> channels = new HashMap<>();
   private Simulator simulator = new Simulator(0, null);
   private List<EnabledStep> enabled = List.of();
-  private @Nullable Journal journal;
+  private @Nullable SimulatorRecorder journal;
   private boolean begun;
   private boolean usesRandom;
   private int work;
@@ -86,7 +86,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
       });
     } else if (unlisted instanceof SimulatedStep.Seed(int seed)) {
       if (journal != null) {
-        journal = new Journal();
+        journal = new SimulatorRecorder();
         journal.begin(unlistedName, 0);
       }
       create(seed);
@@ -159,7 +159,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   public Choice choice(int step) {
     return step < steps()
         ? super.choice(step)
-        : new Choice(unlistedName, Names.ofAction(unlisted), 0, 0, 0, Move.FREE, false);
+        : new Choice(unlistedName, ValueFormat.ofAction(unlisted), 0, 0, 0, Move.FREE, false);
   }
 
   @Override
@@ -245,7 +245,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   /// Replays the named steps on a fresh simulation, and records them for a diagram.
   Replayer.Run<S, SimulatedStep> run(List<String> steps) {
     var events = new ArrayList<SimulatedStep>();
-    journal = new Journal();
+    journal = new SimulatorRecorder();
     try {
       reset();
       for (int i = 0; i < steps.size(); i++) {

@@ -43,17 +43,19 @@ final class StableText<E> implements StepTexts<E> {
   }
 
   static <N, M, E> Outline<N, M, E> outline() {
-    return new Outline<>(Words::of, unused -> "", Words::of, event -> oneLine(name(event)));
+    return new Outline<>(
+        CoverageSummary::of, unused -> "", CoverageSummary::of, event -> oneLine(name(event)));
   }
 
-  /// Returns an event's name. It equals [Names#stored] wherever that cannot depend on the JVM.
+  /// Returns an event's name. It equals [ValueFormat#stored] wherever that cannot depend on the
+  /// JVM.
   static String name(Object event) {
     var text = format(event, true, DEPTH);
     return text.contains("{") || text.contains("[") ? text : withoutHashCodes(event);
   }
 
   static String withoutHashCodes(Object value) {
-    var stored = Names.stored(value);
+    var stored = ValueFormat.stored(value);
     return stored.contains("@") ? format(value, true, DEPTH) : stored;
   }
 
@@ -70,12 +72,12 @@ final class StableText<E> implements StepTexts<E> {
     var name = name(event);
     return name.startsWith(action) || !event.toString().startsWith(action)
         ? action
-        : Names.ofAction(name);
+        : ValueFormat.ofAction(name);
   }
 
   @Override
   public String formerName(E event) {
-    return oneLine(Names.stored(event));
+    return oneLine(ValueFormat.stored(event));
   }
 
   private static String oneLine(String name) {
@@ -93,18 +95,18 @@ final class StableText<E> implements StepTexts<E> {
       return own ? constant.toString() : constant.name();
     }
     Function<@Nullable Object, String> part = it -> format(it, own, depth);
-    var value = Containers.toJdk(given);
+    var value = ForeignCollections.toJdk(given);
     return switch (value) {
       case Unreliable.OfProtocol<?> step when own -> part.apply(step.event());
       case Optional<?> optional -> optional.map(part).toString();
       case Record record when !own ->
           ComparedFields.isHandWritten(record.getClass())
               ? object(record, false, depth)
-              : Names.call(record, part);
-      case Record unused -> Names.format(value, part);
-      case Collection<?> unused -> Names.format(value, part);
-      case Map<?, ?> unused -> Names.format(value, part);
-      case null -> Names.format(null, part);
+              : ValueFormat.call(record, part);
+      case Record unused -> ValueFormat.format(value, part);
+      case Collection<?> unused -> ValueFormat.format(value, part);
+      case Map<?, ?> unused -> ValueFormat.format(value, part);
+      case null -> ValueFormat.format(null, part);
       default -> object(value, own, depth);
     };
   }

@@ -39,7 +39,7 @@ public interface StateMachine<S, E> extends NodeSystem<S, S, Void, E>, Promises<
   /// name, an enum constant, or else the event's text before the first parenthesis.
   @Override
   default String action(E event) {
-    return Names.ofAction(event);
+    return ValueFormat.ofAction(event);
   }
 
   @Override

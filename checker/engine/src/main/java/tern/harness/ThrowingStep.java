@@ -3,9 +3,9 @@ package tern.harness;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Origin;
+import tern.checker.engine.CurrentViolations;
+import tern.checker.engine.ThrowSite;
 import tern.checker.engine.Thrown;
-import tern.checker.engine.Violated;
 
 /// Finds the step that throws the exception with which a trace ends.
 final class ThrowingStep {
@@ -25,10 +25,10 @@ final class ThrowingStep {
     try {
       call.run();
     } catch (Throwable e) {
-      Violated.requireViolation(e);
+      CurrentViolations.requireViolation(e);
       var thrown = Thrown.of("", e);
       boolean sameLine =
-          Origin.frames(e).stream()
+          ThrowSite.frames(e).stream()
               .anyMatch(it -> conclusion.contains(it.getFileName() + ":" + it.getLineNumber()));
       if (conclusion.contains(e.getClass().getSimpleName()) && (found == null || sameLine)) {
         var handler = ActorNodes.THROWING.get();

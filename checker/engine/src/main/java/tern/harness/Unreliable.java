@@ -72,7 +72,7 @@ public final class Unreliable<S, N, M, E>
   public record OfProtocol<E>(E event, boolean overtakes) implements Act<E> {
     @Override
     public String toString() {
-      return Names.stored(event);
+      return ValueFormat.stored(event);
     }
   }
 
@@ -106,7 +106,7 @@ public final class Unreliable<S, N, M, E>
   /// @throws IllegalArgumentException if `times` is negative or the protocol has no channels
   public static <S, N, M, E> Unreliable<S, N, M, E> of(
       NodeSystem<S, N, M, E> protocol, int times, Fault... faults) {
-    if (times < 0 || Purity.renew(protocol).links().isEmpty()) {
+    if (times < 0 || PurityCheck.renew(protocol).links().isEmpty()) {
       throw new IllegalArgumentException(
           times < 0
               ? "times must be at least 0: " + times

@@ -143,7 +143,7 @@ public final class Walk<S, N, M, E> {
   /// @param repeated the number of steps at the end of the trace that repeat forever; 0 if the
   ///   trace stays in its last state forever, or negative if it simply ends
   public String diagram(int repeated, Paper paper) {
-    var beginning = severalStarts ? "Initial state: " + Names.components(initial) : "";
+    var beginning = severalStarts ? "Initial state: " + ValueFormat.components(initial) : "";
     var names = IntStream.range(0, nodes.size()).mapToObj(system::name).toList();
     var text = new TraceText(names, system::isHiddenInDiagrams, happenings(), paper);
     var history = initial instanceof World ? ((World<?>) state()).historyFailure() : "";
@@ -328,7 +328,7 @@ public final class Walk<S, N, M, E> {
     return new IllegalStateException(
         "%s is not enabled%s"
             .formatted(
-                Names.stored(step.event()),
+                ValueFormat.stored(step.event()),
                 history == null ? " in the initial state" : " after step " + history.number));
   }
 
@@ -452,7 +452,7 @@ public final class Walk<S, N, M, E> {
       case Effect.Tell<M>(int node, Object note) -> {
         nodes = with(nodes, node, system.told(node, nodes.get(node), note));
         var whom = system.isHiddenInDiagrams(node) ? "" : "tells " + system.name(node) + " ";
-        return Optional.of(whom + Names.text(note));
+        return Optional.of(whom + ValueFormat.text(note));
       }
       case Effect.Lose<M>() ->
           change(source, (link, all) -> channels.lose(link, all, requireNonNull(taken)));
@@ -480,7 +480,9 @@ public final class Walk<S, N, M, E> {
   }
 
   private String text(Object message) {
-    return known == null ? Names.text(message instanceof Mail mail ? mail.content() : message) : "";
+    return known == null
+        ? ValueFormat.text(message instanceof Mail mail ? mail.content() : message)
+        : "";
   }
 
   private static <T> List<T> with(List<T> list, int place, T value) {

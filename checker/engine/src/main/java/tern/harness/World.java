@@ -176,10 +176,10 @@ public final class World<M> {
         && history().calls().stream().noneMatch(History.Call::isComplete);
   }
 
-  private Rounds rounds() {
+  private HistoryValue rounds() {
     return actors.models.isEmpty()
-        ? Rounds.EMPTY
-        : (Rounds) nodes.get(actors.addresses.size()).state();
+        ? HistoryValue.EMPTY
+        : (HistoryValue) nodes.get(actors.addresses.size()).state();
   }
 
   /// Returns the history as a drawing if it is not linearizable, or else an empty string.
@@ -244,7 +244,7 @@ public final class World<M> {
   @Override
   public String toString() {
     return variables().entrySet().stream()
-        .map(it -> it.getKey() + ": " + Names.text(it.getValue()))
+        .map(it -> it.getKey() + ": " + ValueFormat.text(it.getValue()))
         .collect(joining(", "));
   }
 }

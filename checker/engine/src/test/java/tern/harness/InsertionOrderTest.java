@@ -318,7 +318,8 @@ class InsertionOrderTest {
     var a = new Address("client", 1, 0);
     var b = new Address("client", 2, 1);
     var swapped =
-        Addresses.rename(List.of(new LinkedHashSet<>(List.of(a, b))), it -> it.equals(a) ? b : a);
+        AddressRenaming.rename(
+            List.of(new LinkedHashSet<>(List.of(a, b))), it -> it.equals(a) ? b : a);
     assertEquals(List.of(b, a), List.copyOf(swapped.getFirst()));
     ActorSystem<Object> three =
         system -> {

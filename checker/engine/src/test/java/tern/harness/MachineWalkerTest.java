@@ -29,7 +29,7 @@ import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Walker;
 import tern.checker.engine.fuzz.Campaign;
-import tern.checker.engine.fuzz.Plan;
+import tern.checker.engine.fuzz.CampaignSettings;
 
 /// The fuzzer's direct path for a state machine behaves like its path for any other system.
 class MachineWalkerTest {
@@ -115,7 +115,8 @@ class MachineWalkerTest {
   private static List<String> campaign(Subject subject, Strategy strategy) {
     var seen = new ArrayList<String>();
     var campaign =
-        new Campaign(subject, new Plan(7, 3_000, Limits.NONE.time(), 2, 20, strategy), null);
+        new Campaign(
+            subject, new CampaignSettings(7, 3_000, Limits.NONE.time(), 2, 20, strategy), null);
     campaign.run(hits -> {
       hits.forEach(hit -> seen.add(hit.name() + " " + hit.schedule()));
       return false;
@@ -169,7 +170,8 @@ class MachineWalkerTest {
             new Mixed(1, true, 1e20, Arrays.asList(null, 'c', Optional.of(new Paint(1)))),
             Map.of("a b", Set.of(new Named(1), new Named(2)), Colour.RED, new Object()))) {
       var words = Pattern.compile("\\p{L}+").matcher(StableText.withoutHashCodes(value)).results();
-      assertEquals(words.map(MatchResult::group).sorted().toList().toString(), Words.of(value));
+      assertEquals(
+          words.map(MatchResult::group).sorted().toList().toString(), CoverageSummary.of(value));
     }
   }
 

@@ -48,7 +48,7 @@ record Pipe(int receivers) implements NodeSystem<String, String, Integer, String
 
   @Override
   public String action(String event) {
-    return Names.ofAction(event);
+    return ValueFormat.ofAction(event);
   }
 
   @Override

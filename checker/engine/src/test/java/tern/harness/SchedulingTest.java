@@ -47,7 +47,7 @@ class SchedulingTest {
 
     @Override
     public String action(String event) {
-      return Names.ofAction(event);
+      return ValueFormat.ofAction(event);
     }
 
     @Override

@@ -205,7 +205,8 @@ class SymmetryTest {
       final List<Address> addresses = List.of();
     }
     var error =
-        assertThrows(InvalidProtocolException.class, () -> Addresses.term(List.of(new Owner())));
+        assertThrows(
+            InvalidProtocolException.class, () -> AddressRenaming.term(List.of(new Owner())));
     assertTrue(String.valueOf(error.getMessage()).contains("keep addresses in records"));
   }
 

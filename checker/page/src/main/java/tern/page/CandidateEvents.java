@@ -9,17 +9,17 @@ import tern.kernel.Event;
 import tern.kernel.cluster.Model;
 import tern.words.codec.CodecException;
 import tern.words.codec.EventCodec;
-import tern.words.codec.Names;
+import tern.words.codec.ModelIdentifiers;
 
 /// Lists the events that could occur at a rank, whether they are enabled or not. It combines each
 /// action with all of the model's ranks, dirfrags and clients as parameters.
 final class CandidateEvents {
   private static final EventCodec EVENTS = new EventCodec();
 
-  private final Names names;
+  private final ModelIdentifiers names;
 
   CandidateEvents(Model model) {
-    names = Names.of(model.shape());
+    names = ModelIdentifiers.of(model.shape());
   }
 
   /// Returns all candidate events at a rank.

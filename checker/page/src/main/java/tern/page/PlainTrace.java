@@ -9,12 +9,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Diff;
 import tern.checker.value.Value;
-import tern.tla.trace.Behaviour;
 import tern.tla.trace.Trace;
-import tern.words.play.RuleBreach;
-import tern.words.story.Node;
-import tern.words.story.Story;
-import tern.words.why.Endings;
+import tern.tla.trace.ValuePath;
+import tern.words.play.BrokenAssumption;
+import tern.words.story.Participant;
+import tern.words.story.TraceDescription;
+import tern.words.why.TraceConclusions;
 
 /// Converts a trace to a plain list of steps for the page, each with the changes that it made. This
 /// form is used when the kernel cannot replay the trace.
@@ -24,18 +24,18 @@ final class PlainTrace {
   /// Returns the page's data for a trace of Ceph's protocol. Each step is explained from the states
   /// recorded in the trace.
   static Map<String, Object> ofKernel(Trace trace, @Nullable String problem) {
-    var behaviour = Behaviour.of(trace);
-    var story = Story.of(behaviour);
+    var behaviour = ValuePath.of(trace);
+    var story = TraceDescription.of(behaviour);
     var steps = new ArrayList<Map<String, Object>>();
     for (var scene : story.scenes()) {
-      steps.add(RunDescription.scene(scene, RuleBreach.NONE));
+      steps.add(RunDescription.scene(scene, BrokenAssumption.NONE));
       steps.getLast().put("state", behaviour.state(scene.number()));
     }
-    var nodes = story.nodes().stream().map(Node::toString).toList();
+    var nodes = story.nodes().stream().map(Participant::toString).toList();
     return object(
         "plain", object("nodes", nodes, "steps", steps, "initial", behaviour.initial()),
         "loop", behaviour.repeated().orElse(-1),
-        "headline", problem != null ? problem : Endings.of(behaviour, "").headline());
+        "headline", problem != null ? problem : TraceConclusions.of(behaviour, "").headline());
   }
 
   /// Presents a trace of an unknown protocol, using only its actions and the differences between

@@ -9,28 +9,28 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
 import tern.kernel.Event;
 import tern.words.codec.ClusterCodec;
-import tern.words.play.Move;
-import tern.words.play.RuleBreach;
-import tern.words.play.Run;
+import tern.words.play.BrokenAssumption;
+import tern.words.play.PlaySession;
+import tern.words.play.PlayStep;
 import tern.words.story.Actions;
-import tern.words.story.Commentary;
 import tern.words.story.InFlight;
-import tern.words.story.Node;
-import tern.words.story.Scene;
+import tern.words.story.Participant;
+import tern.words.story.StepDescriber;
+import tern.words.story.StepDescription;
 
-/// The description of a run for the page. For each step, it holds a readable account ([Scene]) and
-/// the messages in flight afterwards.
+/// The description of a run for the page. For each step, it holds a readable account
+/// ([StepDescription]) and the messages in flight afterwards.
 final class RunDescription {
   private static final ClusterCodec CLUSTERS = ClusterCodec.remembering();
 
-  private final Run run;
-  private Commentary commentary;
+  private final PlaySession run;
+  private StepDescriber commentary;
   private final List<Map<String, Object>> scenes = new ArrayList<>();
   private final List<List<InFlight>> inFlight = new ArrayList<>();
 
-  RunDescription(Run run) {
+  RunDescription(PlaySession run) {
     this.run = run;
-    this.commentary = new Commentary(run.state(0));
+    this.commentary = new StepDescriber(run.state(0));
     inFlight.add(commentary.inFlight());
   }
 
@@ -48,7 +48,7 @@ final class RunDescription {
     if (steps < scenes.size()) {
       scenes.clear();
       inFlight.clear();
-      commentary = new Commentary(run.state(0));
+      commentary = new StepDescriber(run.state(0));
       inFlight.add(commentary.inFlight());
       goOn();
     }
@@ -63,9 +63,9 @@ final class RunDescription {
     return inFlight.get(steps);
   }
 
-  private Map<String, Object> scene(Move move) {
-    var at = Node.at(move.event());
-    var from = Node.sender(move.event());
+  private Map<String, Object> scene(PlayStep move) {
+    var at = Participant.at(move.event());
+    var from = Participant.sender(move.event());
     if (from != null) {
       switch (move.ruleBreach().kind()) {
         case OVERTAKES -> commentary.overtake(from, at, move.ruleBreach().place());
@@ -80,7 +80,7 @@ final class RunDescription {
   }
 
   /// Converts the description of a step to the JSON object that the page's scripts read.
-  static Map<String, Object> scene(Scene scene, RuleBreach ruleBreach) {
+  static Map<String, Object> scene(StepDescription scene, BrokenAssumption ruleBreach) {
     return object(
         "n", scene.number(),
         "title", scene.title() + ruleBreach.suffix(),
@@ -94,7 +94,7 @@ final class RunDescription {
         "fate", scene.fate().name());
   }
 
-  private Map<String, Object> lost(Move move, Node at, Node from) {
+  private Map<String, Object> lost(PlayStep move, Participant at, Participant from) {
     var message = commentary.lose(from, at);
     return object(
         "n", scenes.size() + 1,
@@ -104,7 +104,7 @@ final class RunDescription {
         "at", at.toString(),
         "changes", List.of(message.name() + " is lost"),
         "sent", List.of(),
-        "fate", Scene.Fate.LIVES.name());
+        "fate", StepDescription.Fate.LIVES.name());
   }
 
   private static @Nullable Map<String, Object> arrival(@Nullable InFlight arrival) {
@@ -127,14 +127,14 @@ final class RunDescription {
     return offers;
   }
 
-  private static Map<String, Object> offer(Move move, List<InFlight> messages) {
+  private static Map<String, Object> offer(PlayStep move, List<InFlight> messages) {
     var call = move.call();
     return object(
         "title", move.title(),
         "action", call.action(),
         "label", move.ruleBreach().label(Actions.label(call)),
         "reason", move.ruleBreach().sentence(sentence(move)),
-        "at", Node.at(move.event()).toString(),
+        "at", Participant.at(move.event()).toString(),
         "letter", receivedIndex(move, messages),
         "kind", kind(move));
   }
@@ -142,26 +142,27 @@ final class RunDescription {
   /// Returns the sentence that explains a move to the user. Some actions have two sentences: one
   /// for when the action proceeds, and one for when it declines or cancels. The effects of the move
   /// then decide which sentence is used.
-  private static String sentence(Move move) {
+  private static String sentence(PlayStep move) {
     var usual = Actions.plainly(move.call(), false);
     if (usual.equals(Actions.plainly(move.call(), true))
-        || !move.ruleBreach().equals(RuleBreach.NONE)) {
+        || !move.ruleBreach().equals(BrokenAssumption.NONE)) {
       return usual;
     }
-    return new Commentary(move.from()).follow(move.from(), move.call(), move.next()).plainly();
+    return new StepDescriber(move.from()).follow(move.from(), move.call(), move.next()).plainly();
   }
 
-  private static String kind(Move move) {
-    if (move.ruleBreach().kind() != RuleBreach.Kind.NONE || move.event() instanceof Event.Failing) {
+  private static String kind(PlayStep move) {
+    if (move.ruleBreach().kind() != BrokenAssumption.Kind.NONE
+        || move.event() instanceof Event.Failing) {
       return "failure";
     }
     return move.event() instanceof Event.Environment ? "world" : "protocol";
   }
 
   /// Returns the index in `messages` of the message that a move receives, or null.
-  private static @Nullable Integer receivedIndex(Move move, List<InFlight> messages) {
-    var to = Node.at(move.event());
-    var from = Node.sender(move.event());
+  private static @Nullable Integer receivedIndex(PlayStep move, List<InFlight> messages) {
+    var to = Participant.at(move.event());
+    var from = Participant.sender(move.event());
     int place = move.event() instanceof Event.Seeing map ? map.k() : move.ruleBreach().place();
     for (int i = 0; i < messages.size(); i++) {
       var message = messages.get(i);

@@ -8,21 +8,21 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tern.kernel.cluster.Model;
-import tern.tla.trace.BadTrace;
 import tern.tla.trace.Fields;
-import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
+import tern.tla.trace.TraceFormatException;
 import tern.tla.trace.TraceReader;
+import tern.tla.trace.TraceReplay;
 import tern.tla.trace.TraceSpec;
 import tern.words.codec.ConstantLines;
 import tern.words.correction.StoredTrace;
-import tern.words.format.InForce;
+import tern.words.format.EnabledRepairs;
 import tern.words.format.TraceFile;
 import tern.words.format.TraceFormat;
-import tern.words.play.Setting;
+import tern.words.play.PlayRules;
 import tern.words.story.Actions;
-import tern.words.why.Ending;
-import tern.words.why.TraceClaims;
+import tern.words.why.HeaderValidation;
+import tern.words.why.TraceConclusion;
 
 /// Converts the text of a trace into data for the page: a run of the kernel if the trace's model is
 /// known, or else a plain list of steps.
@@ -33,9 +33,9 @@ final class TraceOpener {
   private final Map<String, String> models = new LinkedHashMap<>();
 
   /// The result of replaying a trace on one candidate model.
-  private record Attempt(String name, String config, Model model, Replay.Outcome outcome) {
+  private record Attempt(String name, String config, Model model, TraceReplay.Outcome outcome) {
     int reach() {
-      return outcome instanceof Replay.Divergence divergence
+      return outcome instanceof TraceReplay.Divergence divergence
           ? divergence.step()
           : Integer.MAX_VALUE;
     }
@@ -60,7 +60,7 @@ final class TraceOpener {
   Map<String, Object> open(String file, String text, String config) {
     var any = TraceReader.parse(file, text, new TraceSpec(Map.of(), _ -> true));
     if (any.steps().size() > MAX_STEPS + (any.hasStates() ? 1 : 0)) {
-      throw new BadTrace(
+      throw new TraceFormatException(
           file + " has more than " + MAX_STEPS + " steps: shorten it with tern explain --reduce");
     }
     if (!isOfKernel(any)) {
@@ -72,13 +72,13 @@ final class TraceOpener {
             ? best(trace)
             : attempt(trace, String.valueOf(trace.head().model()), config, "");
     if (best == null && !trace.hasStates()) {
-      throw new BadTrace(
+      throw new TraceFormatException(
           trace.place()
               + ": this page does not include the trace's model: create a page for it with tern explain --format html");
     }
     var problem =
-        best != null && best.outcome() instanceof Replay.Divergence divergence
-            ? Ending.of(trace, divergence)
+        best != null && best.outcome() instanceof TraceReplay.Divergence divergence
+            ? TraceConclusion.of(trace, divergence)
             : null;
     return best == null || (best.fit() == 0 && trace.hasStates())
         ? PlainTrace.ofKernel(trace, problem == null ? null : problem.headline())
@@ -109,7 +109,7 @@ final class TraceOpener {
       }
       for (var repairs : head.model() == null ? List.of(named, "all") : List.of(named)) {
         var attempt = attempt(trace, model.getKey(), model.getValue() + changes, repairs);
-        if (attempt.outcome() instanceof Replay.Agreement) {
+        if (attempt.outcome() instanceof TraceReplay.Agreement) {
           return attempt;
         }
         if (attempt.reach() == 0) {
@@ -126,9 +126,9 @@ final class TraceOpener {
   /// tries the full set of repairs of each earlier release. Returns the attempt that fits best.
   private static Attempt asWritten(Trace trace, Attempt failed) {
     var best = failed;
-    for (var fewer : InForce.formerlySound()) {
+    for (var fewer : EnabledRepairs.formerlySound()) {
       var attempt = attempt(trace, failed.name(), failed.config(), String.join(" ", fewer));
-      if (attempt.outcome() instanceof Replay.Agreement) {
+      if (attempt.outcome() instanceof TraceReplay.Agreement) {
         return attempt;
       }
       best = attempt.fit() > best.fit() ? attempt : best;
@@ -137,17 +137,17 @@ final class TraceOpener {
   }
 
   private static Attempt attempt(Trace trace, String name, String config, String repairs) {
-    var model = Setting.of(config, repairs, "").model();
+    var model = PlayRules.of(config, repairs, "").model();
     var stored = new StoredTrace(trace, model);
     var outcome = stored.replay();
-    if (outcome instanceof Replay.Agreement(var behaviour)
-        && TraceClaims.lacksViolation(trace, model, behaviour)) {
+    if (outcome instanceof TraceReplay.Agreement(var behaviour)
+        && HeaderValidation.lacksViolation(trace, model, behaviour)) {
       outcome = stored.withoutViolation(behaviour).orElse(outcome);
     }
     return new Attempt(name, config, model, outcome);
   }
 
-  private Map<String, Object> run(Attempt attempt, @Nullable Ending problem) {
+  private Map<String, Object> run(Attempt attempt, @Nullable TraceConclusion problem) {
     var constants = ConstantLines.read(attempt.config());
     constants.remove(REPAIRS);
     var behaviour = attempt.outcome().behaviour().withoutStuttering();
@@ -166,7 +166,7 @@ final class TraceOpener {
   /// Returns the model's enabled repairs in the page's notation. For example, `sound-X` (every
   /// repair except X) becomes `all -X`, and `seed+X` (only the repair X) becomes `X`.
   private static String repairs(Model model) {
-    return InForce.of(model.repairs())
+    return EnabledRepairs.of(model.repairs())
         .word()
         .replace("sound", "all")
         .replace("seed", "")

@@ -22,9 +22,9 @@ import tern.checker.findings.Release;
 import tern.checker.lesson.Lesson;
 import tern.checker.lesson.Task;
 import tern.checker.userclass.Examples;
-import tern.words.play.Run;
-import tern.words.play.Search;
-import tern.words.play.Setting;
+import tern.words.play.HintSearch;
+import tern.words.play.PlayRules;
+import tern.words.play.PlaySession;
 
 /// Checks the words of the built-in lessons against the screen, the hints and the findings.
 final class CourseTest {
@@ -128,12 +128,13 @@ final class CourseTest {
   }
 
   /// Returns the run of a student who follows every hint.
-  private static Run hinted(Task task) {
+  private static PlaySession hinted(Task task) {
     var setting =
-        Setting.of(Clone.config(task.model()) + "\n" + task.set(), task.repairs(), task.rules());
-    var run = new Run(setting);
+        PlayRules.of(Clone.config(task.model()) + "\n" + task.set(), task.repairs(), task.rules());
+    var run = new PlaySession(setting);
     task.begin().forEach(step -> assertTrue(run.take(step), step));
-    Search.find(setting, run.last(), setting.situation(task.goal()), Search.LIMIT, (_, _) -> {})
+    HintSearch.find(
+            setting, run.last(), setting.situation(task.goal()), HintSearch.LIMIT, (_, _) -> {})
         .path()
         .forEach(move -> assertTrue(run.take(move.title())));
     return run;

@@ -21,8 +21,8 @@ import tern.checker.userclass.Examples;
 import tern.kernel.Repair;
 import tern.page.build.Exercise;
 import tern.page.build.PageData;
-import tern.words.play.Search;
-import tern.words.play.Setting;
+import tern.words.play.HintSearch;
+import tern.words.play.PlayRules;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -47,18 +47,18 @@ final class LessonsTest {
     return !Examples.NAMES.contains(task.model());
   }
 
-  private static Session begun(Task task, String repairs, String rules) {
+  private static PageSession begun(Task task, String repairs, String rules) {
     var session =
-        new Session(
-            Setting.of(Clone.config(task.model()) + "\n" + task.set(), repairs, rules), Map.of());
+        new PageSession(
+            PlayRules.of(Clone.config(task.model()) + "\n" + task.set(), repairs, rules), Map.of());
     task.begin().forEach(step -> assertTrue(session.take(step), step));
     return session;
   }
 
-  private static Search.Result search(Session session, String goal) {
+  private static HintSearch.Result search(PageSession session, String goal) {
     var setting = session.run().setting();
-    return Search.find(
-        setting, session.run().last(), setting.situation(goal), Search.LIMIT, (_, _) -> {});
+    return HintSearch.find(
+        setting, session.run().last(), setting.situation(goal), HintSearch.LIMIT, (_, _) -> {});
   }
 
   @Test

@@ -13,13 +13,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.findings.Findings;
-import tern.checker.findings.Witness;
+import tern.checker.findings.ReplayedFinding;
 import tern.checker.model.Manifest;
 import tern.harness.Paper;
 import tern.words.format.Diagram;
 import tern.words.format.Legend;
-import tern.words.story.Story;
-import tern.words.why.Endings;
+import tern.words.story.TraceDescription;
+import tern.words.why.TraceConclusions;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -39,7 +39,8 @@ final class SameWordsTest {
         Arrays.stream(arguments)
             .map(it -> it instanceof Integer ? int.class : String.class)
             .toArray(Class<?>[]::new);
-    var answer = JSON.readTree((String) Main.class.getMethod(name, types).invoke(null, arguments));
+    var answer =
+        JSON.readTree((String) PageApi.class.getMethod(name, types).invoke(null, arguments));
     ASKED.add(List.of(name, List.of(arguments), answer));
     return answer;
   }
@@ -89,9 +90,9 @@ final class SameWordsTest {
   @Test
   @Tag("exhaustive")
   void everyFindingHasTheKernelsStatesAndTheTerminalsTexts() throws Exception {
-    for (var witness : Witness.all(SPEC, Findings.of(SPEC))) {
+    for (var witness : ReplayedFinding.all(SPEC, Findings.of(SPEC))) {
       var finding = witness.finding();
-      var trace = read(Witness.trace(SPEC.resolve("findings"), finding));
+      var trace = read(ReplayedFinding.trace(SPEC.resolve("findings"), finding));
       ask(
           "begin",
           Clone.config(finding.model()) + "\n" + trace.get("set").asString(),
@@ -115,12 +116,12 @@ final class SameWordsTest {
   }
 
   /// Draws a finding as the terminal does.
-  private static String diagram(Witness witness) {
+  private static String diagram(ReplayedFinding witness) {
     var behaviour = witness.behaviour();
-    var model = Witness.model(SPEC, witness.finding());
-    var ending = Endings.of(model, behaviour, Endings.Repairs.NONE, "");
+    var model = ReplayedFinding.model(SPEC, witness.finding());
+    var ending = TraceConclusions.of(model, behaviour, TraceConclusions.Repairs.NONE, "");
     return Diagram.of(
-        Story.of(behaviour),
+        TraceDescription.of(behaviour),
         Legend.of(witness.finding().head(), "", behaviour),
         ending,
         Paper.PLAIN);

@@ -90,10 +90,14 @@ final class JournalQueue {
     }
     room =
         switch (record) {
-          case JournalRecord.Update update -> room - Space.OVERHEAD - update.update().size();
-          case Logged logged -> room - Space.OVERHEAD - Space.size(logged.contents());
+          case JournalRecord.Update update ->
+              room - SizeAccounting.OVERHEAD - update.update().size();
+          case Logged logged ->
+              room - SizeAccounting.OVERHEAD - SizeAccounting.size(logged.contents());
           case Checkpoint all -> {
-            long size = Space.size(all.contents()) + (long) Space.OVERHEAD * all.parent().size();
+            long size =
+                SizeAccounting.size(all.contents())
+                    + (long) SizeAccounting.OVERHEAD * all.parent().size();
             long most = Math.min(shared.space.capacity(), Runtime.getRuntime().maxMemory() / 8);
             yield Math.max(GROWTH, Math.min(4 * size, most));
           }

@@ -249,7 +249,7 @@ public final class MonitorNode {
       return Option.none();
     }
     if (!(event instanceof Event.AtMonitor at)
-        || !Mentions.of(Rank.class, at).forAll(last.lives()::containsKey)) {
+        || !NestedValues.of(Rank.class, at).forAll(last.lives()::containsKey)) {
       return Option.some("the event is a monitor event and names only known ranks");
     }
     return switch (monitor().step(at, instances(), behind(), rules.repairs(Repair.HoldStarting))) {

@@ -10,7 +10,7 @@ import tern.kernel.Rules;
 /// collected for the next [Ready].
 final class NodeState {
   final Storage storage;
-  final Space space;
+  final SizeAccounting space;
   final List<Ready.Stepped> steps = new ArrayList<>();
   final List<JournalRecord> records = new ArrayList<>();
   final List<Parcel> parcels = new ArrayList<>();
@@ -30,7 +30,7 @@ final class NodeState {
     this.rules = rules;
     this.mds = mds;
     this.storage = storage;
-    space = new Space(this);
+    space = new SizeAccounting(this);
   }
 
   String name() {

@@ -135,13 +135,13 @@ final class RequestServer {
   }
 
   private boolean isWish(Event.AtRank event) {
-    var ranks = Mentions.of(Rank.class, event);
+    var ranks = NestedValues.of(Rank.class, event);
     return event instanceof Event.Environment
         && !(event instanceof Event.Delivery || event instanceof Event.Seeing)
         && event.r().equals(shared.mds.rank())
         && ranks.distinct().size() == ranks.size()
         && ranks.forAll(shared.mds.map().state()::containsKey)
-        && Mentions.of(Dir.class, event).forAll(this::exists);
+        && NestedValues.of(Dir.class, event).forAll(this::exists);
   }
 
   private Option<String> objection(Dir d, Bytes update) {

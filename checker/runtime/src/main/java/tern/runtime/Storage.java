@@ -62,19 +62,19 @@ public interface Storage {
   /// Writing and recovering a checkpoint both need several copies of the data, so an eighth of the
   /// heap is a safer value. A storage that lowers its capacity should also override [#growth].
   default long capacity() {
-    return Space.MOST;
+    return SizeAccounting.MOST;
   }
 
   /// Returns the approximate number of bytes that [#pack] would return for `dirs`. The default
   /// packs them.
   default long size(Predicate<Dir> dirs) {
-    return Space.size(pack(dirs));
+    return SizeAccounting.size(pack(dirs));
   }
 
   /// Returns an upper bound on the number of bytes that an update adds to [#size]. Return 0 for an
   /// update that only deletes, so that a full rank accepts it.
   default long growth(Dir dir, Bytes update) {
-    return (long) Space.OVERHEAD + update.size();
+    return (long) SizeAccounting.OVERHEAD + update.size();
   }
 
   /// Returns a number that identifies the store that all ranks share, or 0 if there is none. A rank

@@ -147,6 +147,6 @@ final class TreeChanges {
   }
 
   private static Option<String> naming(String what, Object value, Predicate<Dir> concerned) {
-    return Mentions.of(Dir.class, value).find(concerned).map(d -> what + " refers to " + d);
+    return NestedValues.of(Dir.class, value).find(concerned).map(d -> what + " refers to " + d);
   }
 }

@@ -22,7 +22,7 @@ import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.Rank;
 import tern.runtime.JournalRecord.Checkpoint;
-import tern.runtime.daemon.Fault;
+import tern.runtime.daemon.InjectedBug;
 import tern.runtime.wire.Bytes;
 import tern.runtime.wire.Wire;
 
@@ -42,11 +42,11 @@ final class MemoryCluster implements MonitorNode.World {
   boolean behind;
   int writeBacks;
 
-  private final Option<Fault> fault;
+  private final Option<InjectedBug> fault;
   private long now;
   private long lastId;
 
-  MemoryCluster(long seed, Option<Fault> fault) {
+  MemoryCluster(long seed, Option<InjectedBug> fault) {
     this.fault = fault;
     random = new Random(seed);
     monitor = new MonitorNode(Fixtures.MODEL.rules(), bulletins, this);

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.Rank;
-import tern.runtime.daemon.Fault;
+import tern.runtime.daemon.InjectedBug;
 import tern.runtime.wire.Bytes;
 
 /// Tests that no acknowledged write is lost if the host keeps its contracts, and that breaking any
@@ -26,7 +26,7 @@ class ObligationsTest {
 
   /// Runs random exports, writes and crashes. Returns "stuck", "lost" (an acknowledged write) or
   /// "none".
-  private static String harm(long seed, Option<Fault> fault) {
+  private static String harm(long seed, Option<InjectedBug> fault) {
     var cluster = new MemoryCluster(seed, fault);
     var random = cluster.random;
     var writes = new HashMap<Long, Operation.Write>();
@@ -75,10 +75,10 @@ class ObligationsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Fault.class)
+  @EnumSource(InjectedBug.class)
   @Tag("exhaustive")
-  void eachBrokenObligationIsNoticed(Fault fault) {
-    var expected = fault == Fault.LOSSY ? "stuck" : "lost";
+  void eachBrokenObligationIsNoticed(InjectedBug fault) {
+    var expected = fault == InjectedBug.LOSSY ? "stuck" : "lost";
     assertTrue(
         IntStream.range(0, 20)
             .anyMatch(seed -> {

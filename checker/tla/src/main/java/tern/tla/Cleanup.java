@@ -137,7 +137,7 @@ public final class Cleanup {
       interrupted = true;
       var more = interruptHandler.get();
       if (System.getenv(CHILD) == null) {
-        System.err.println(Progress.CLEAR + "tern: interrupted" + more);
+        System.err.println(StatusLine.CLEAR + "tern: interrupted" + more);
       }
     }
     ACTIONS.forEach(Runnable::run);

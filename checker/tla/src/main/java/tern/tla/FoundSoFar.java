@@ -26,7 +26,7 @@ public final class FoundSoFar {
   }
 
   private synchronized void print() {
-    texts.forEach(text -> System.err.print(Progress.CLEAR + text));
+    texts.forEach(text -> System.err.print(StatusLine.CLEAR + text));
     texts.clear();
   }
 }

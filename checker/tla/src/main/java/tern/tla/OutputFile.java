@@ -42,7 +42,7 @@ public final class OutputFile {
 
   /// Writes several files, or none if one of them cannot be written.
   public static void write(Map<Path, String> texts) {
-    var drafts = new ArrayList<Draft>();
+    var drafts = new ArrayList<AtomicFile>();
     try {
       for (var entry : texts.entrySet()) {
         var file = entry.getKey();
@@ -51,7 +51,7 @@ public final class OutputFile {
           if (isStream(file)) {
             append(file, entry.getValue());
           } else {
-            drafts.add(Draft.of(target(file), entry.getValue()));
+            drafts.add(AtomicFile.of(target(file), entry.getValue()));
           }
         } catch (IOException e) {
           throw failed(file, e);
@@ -59,7 +59,7 @@ public final class OutputFile {
       }
       publish(drafts);
     } finally {
-      drafts.forEach(Draft::close);
+      drafts.forEach(AtomicFile::close);
     }
   }
 
@@ -77,9 +77,9 @@ public final class OutputFile {
     }
   }
 
-  private static void publish(List<Draft> drafts) {
+  private static void publish(List<AtomicFile> drafts) {
     try {
-      Draft.publish(drafts);
+      AtomicFile.publish(drafts);
     } catch (IOException e) {
       throw failed(drafts.getFirst().file(), e);
     }
@@ -99,7 +99,7 @@ public final class OutputFile {
     try (var out = new FileOutputStream(file.toFile(), true)) {
       out.write(text.getBytes(UTF_8));
     } catch (IOException e) {
-      if (!Output.isReaderGone(e)) {
+      if (!CheckedOutput.isReaderGone(e)) {
         throw e;
       }
     }

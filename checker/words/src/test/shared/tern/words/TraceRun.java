@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import tern.checker.tlc.TlcJar;
 import tern.harness.Paper;
-import tern.words.format.Account;
+import tern.words.format.ExplainedTrace;
 import tern.words.format.TraceFormat;
 import tern.words.format.TraceModule;
 
@@ -22,7 +22,7 @@ public final class TraceRun {
   ///
   /// @param directory the directory for the two files
   /// @param spec the directory of the spec's modules
-  public static String tlc(Account account, String name, Path directory, Path spec)
+  public static String tlc(ExplainedTrace account, String name, Path directory, Path spec)
       throws IOException, InterruptedException {
     String module = TraceFormat.TLA.text(account, name, Paper.PLAIN);
     Files.writeString(directory.resolve(name + ".tla"), module);

@@ -53,12 +53,12 @@ public final class Authority {
   /// Returns the bounds of `d`: the nearest subtree roots below it. `d` need not be a subtree root
   /// itself. TLA+: `Bounds`. Ceph: `MDCache::get_subtree_bounds`.
   public static TreeSet<Dir> bounds(Tree tree, Mds m, Dir d) {
-    return Walk.bounds(tree, m, d);
+    return CacheWalk.bounds(tree, m, d);
   }
 
   /// Returns `d` and all cached dirfrags that inherit their authority through it. TLA+: `Region`.
   public static TreeSet<Dir> region(Tree tree, Mds m, Dir d) {
-    return Walk.inheriting(tree, m, d, _ -> true).names().add(d);
+    return CacheWalk.inheriting(tree, m, d, _ -> true).names().add(d);
   }
 
   /// Returns `d` and the dirfrags that inherit its authority, like [#region], but with their cache
@@ -137,7 +137,7 @@ public final class Authority {
 
   private static Step adjustBounded(Step t, Dir d, TreeSet<Dir> bounds, DirAuth auth) {
     var m = t.mds();
-    var extra = Walk.roots(t.tree(), m, d, bounds);
+    var extra = CacheWalk.roots(t.tree(), m, d, bounds);
     var stuck = extra.filter(x -> auth.isAmbiguous() || staysApart(m.dirfrag(x)));
     return adjustSubtreeAuth(t, d, auth)
         .check(stuck.isEmpty(), Assertion.AdjustBoundedSubtreeAuthExtra)

@@ -5,9 +5,9 @@ import io.vavr.collection.List;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
 
-/// A faster way to run a [Walk] that covers a large part of the cache. It scans the cache once in
-/// name order instead of looking up each dirfrag. The test `WalkProperties` checks that both ways
-/// give the same result.
+/// A faster way to run a [CacheWalk] that covers a large part of the cache. It scans the cache once
+/// in name order instead of looking up each dirfrag. The test `CacheWalkProperties` checks that
+/// both ways give the same result.
 final class CacheScan {
   /// The approximate cost of one look-up in a large cache, as a multiple of the cost of scanning
   /// one entry.
@@ -35,7 +35,7 @@ final class CacheScan {
   /// name must be its path, so that its descendants follow it as one block in name order. The local
   /// variable `closed` is a stack of the path prefixes to skip; its top is the prefix that the pass
   /// will reach first.
-  static Region below(Walk walk, Mds m, Dir d) {
+  static Region below(CacheWalk walk, Mds m, Dir d) {
     var inside = d.equals(Dir.ROOT) ? "/" : d.path() + "/";
     List<Tuple2<Dir, Dirfrag>> all = List.empty();
     List<String> closed = List.empty();

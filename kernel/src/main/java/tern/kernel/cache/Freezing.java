@@ -78,7 +78,7 @@ public final class Freezing {
   public static Step freezeTree(Step t, Dir d) {
     return authPinOn(t.check(x -> !x.mds().dirfrag(d).inFreeze(), Assertion.FreezeTreeTwice), d)
         .then(x -> {
-          var tree = Walk.region(x.tree(), x.mds(), d, f -> !f.inFreeze());
+          var tree = CacheWalk.region(x.tree(), x.mds(), d, f -> !f.inFreeze());
           return maybeFinishFreeze(x.with(m -> mark(m, tree, d, false)), d);
         });
   }
@@ -88,7 +88,7 @@ public final class Freezing {
   public static Step freezeReplicaTree(Step t, Dir d) {
     return t.then(x -> {
       var m = x.mds();
-      var tree = Walk.region(x.tree(), m, d, _ -> true);
+      var tree = CacheWalk.region(x.tree(), m, d, _ -> true);
       boolean idle = tree.forAll(f -> !f.inFreeze());
       return x.check(idle, Assertion.FreezeReplicaTreeBusy).with(y -> mark(y, tree, d, true));
     });
@@ -99,7 +99,7 @@ public final class Freezing {
     return t.check(x -> x.mds().dirfrag(d).freeze().equals(d), Assertion.UnfreezeTreeRoot)
         .then(x -> {
           var m = x.mds();
-          var tree = Walk.region(x.tree(), m, d, f -> f.freeze().equals(d));
+          var tree = CacheWalk.region(x.tree(), m, d, f -> f.freeze().equals(d));
           var thawed = x.with(y -> mark(y, tree, Dir.NONE, false));
           return FastPaths.wake(settle(thawed, d, m.dirfrag(d)), On.Unfreeze, tree);
         });
@@ -143,7 +143,7 @@ public final class Freezing {
   }
 
   private static int freezePins(Step t, Dir d) {
-    return Walk.members(t.tree(), t.mds(), d).authPins();
+    return CacheWalk.members(t.tree(), t.mds(), d).authPins();
   }
 
   /// Marks a subtree as frozen. Nested dirfrags that are not part of the freeze become subtrees of
@@ -152,12 +152,12 @@ public final class Freezing {
   private static Step freezeNow(Step t, Dir d) {
     var m = t.mds();
     var auth = Authority.authorityOf(t.tree(), m, d);
-    var outside = Walk.outside(t.tree(), m, d);
+    var outside = CacheWalk.outside(t.tree(), m, d);
     return Authority.adjustSubtreeAuth(
             t.check(!auth.isAmbiguous(), Assertion.FreezeTreeAmbiguous)
                 .foldDown(outside, (x, y) -> Authority.adjustSubtreeAuth(x, y, auth)),
             d,
             new DirAuth(auth.first(), auth.first()))
-        .then(x -> x.with(y -> mark(y, Walk.members(x.tree(), y, d), d, true)));
+        .then(x -> x.with(y -> mark(y, CacheWalk.members(x.tree(), y, d), d, true)));
   }
 }

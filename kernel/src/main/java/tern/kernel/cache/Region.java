@@ -23,7 +23,7 @@ public record Region(List<Tuple2<Dir, Dirfrag>> entries) {
   /// `Region`.
   public static Region of(Tree tree, Mds m, Dir d) {
     return new Region(
-        Walk.region(tree, m, d, _ -> true).entries.sorted((a, b) -> a._1.compareTo(b._1)));
+        CacheWalk.region(tree, m, d, _ -> true).entries.sorted((a, b) -> a._1.compareTo(b._1)));
   }
 
   /// Returns the names of the dirfrags.

@@ -55,7 +55,7 @@ public record Cluster(
 
   /// Returns the initial state of a model. TLA+: `Init`.
   public static Cluster initial(Model model) {
-    return Start.cluster(model);
+    return InitialState.cluster(model);
   }
 
   /// Whether no rank and no client has failed an assertion. TLA+: `Alive`.

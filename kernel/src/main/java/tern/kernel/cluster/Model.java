@@ -34,7 +34,7 @@ public record Model(Shape shape, Budget bounds, Rules rules) {
             shape.sizing().resizes().add(shape.sizing().maxSize()),
             shape.requests(),
             shape.settings(),
-            Start.firstMap(shape),
+            InitialState.firstMap(shape),
             kills,
             repairs);
     return new Model(shape, bounds, rules);

@@ -42,7 +42,7 @@ public final class Dispatch {
   /// and starts to freeze the subtree. Otherwise it waits or is cancelled. TLA+:
   /// `DispatchExportDir`. Ceph: `Migrator::dispatch_export_dir`.
   public static Step dispatchExportDir(Step t, Context.DispatchExportDir c) {
-    if (!Attempt.isCurrent(t.mds(), c.dir(), c.tid())) {
+    if (!ExportAttempt.isCurrent(t.mds(), c.dir(), c.tid())) {
       return RemotePinning.killAborted(t, c.tid());
     }
     return switch (t.mds().exportOf(c.dir())) {
@@ -74,7 +74,7 @@ public final class Dispatch {
     var d = message.dir();
     int tid = message.tid();
     var m = t.mds();
-    if (Attempt.isCurrent(m, d, tid) && m.exportOf(d) instanceof Export.Requested e) {
+    if (ExportAttempt.isCurrent(m, d, tid) && m.exportOf(d) instanceof Export.Requested e) {
       return answered(
           t, from, message, e.remote(), remote -> m.withExport(d, e.withRemote(remote)));
     }

@@ -26,7 +26,7 @@ public final class Freeze {
       return t.check(
           t.rules().repairs(Repair.IgnoreAckForMissingDir), Assertion.HandleExportDiscoverAckDir);
     }
-    if (!Attempt.isCurrent(t.mds(), d, from, message.tid())) {
+    if (!ExportAttempt.isCurrent(t.mds(), d, from, message.tid())) {
       return t;
     }
     return switch (t.mds().exportOf(d)) {

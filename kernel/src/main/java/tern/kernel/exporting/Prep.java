@@ -36,7 +36,7 @@ public final class Prep {
   /// down to the nested subtree roots, and starts to flush the client sessions. TLA+:
   /// `ExportFrozen`. Ceph: `Migrator::export_frozen`.
   public static Step exportFrozen(Step t, Context.ExportFrozen c) {
-    if (!Attempt.isCurrent(t.mds(), c.dir(), c.tid())) {
+    if (!ExportAttempt.isCurrent(t.mds(), c.dir(), c.tid())) {
       return t;
     }
     return switch (t.mds().exportOf(c.dir())) {
@@ -139,7 +139,7 @@ public final class Prep {
   /// Continues attempt `tid` to export `d` after its client sessions have been flushed. Does
   /// nothing if that attempt has ended or is being cancelled. TLA+: `SessionsFlushed`.
   private static Step sessionsFlushed(Step t, Dir d, int tid) {
-    if (!Attempt.isCurrent(t.mds(), d, tid)) {
+    if (!ExportAttempt.isCurrent(t.mds(), d, tid)) {
       return t;
     }
     return switch (t.mds().exportOf(d)) {

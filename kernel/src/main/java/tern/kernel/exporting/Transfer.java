@@ -25,7 +25,7 @@ public final class Transfer {
   /// Sends the subtree's data, once all bystanders are warned and the journal is flushed. TLA+:
   /// `ExportGoSynced`. Ceph: `Migrator::export_go_synced`.
   public static Step exportGoSynced(Step t, Entry.ExportGo entry) {
-    if (!Attempt.isCurrent(t.mds(), entry.dir(), entry.tid())) {
+    if (!ExportAttempt.isCurrent(t.mds(), entry.dir(), entry.tid())) {
       return t;
     }
     return switch (t.mds().exportOf(entry.dir())) {

@@ -26,7 +26,7 @@ public final class Warn {
       return t.check(
           t.rules().repairs(Repair.IgnoreAckForMissingDir), Assertion.HandleExportPrepAckDir);
     }
-    if (!Attempt.isCurrent(t.mds(), d, from, message.tid())) {
+    if (!ExportAttempt.isCurrent(t.mds(), d, from, message.tid())) {
       return t;
     }
     return switch (t.mds().exportOf(d)) {

@@ -30,7 +30,7 @@ public final class Abandon {
     boolean known = t.mds().imports().containsKey(d);
     if (t.rules().repairs(Repair.MatchCancel)
         && known
-        && !Attempt.isCurrent(t.mds(), d, from, message.tid())) {
+        && !ImportAttempt.isCurrent(t.mds(), d, from, message.tid())) {
       return t;
     }
     if (!known) {

@@ -43,7 +43,7 @@ public final class Discover {
   /// TLA+: `ResumeExportDiscover`. Ceph: `Migrator::handle_export_discover`.
   public static Step resumeExportDiscover(Step t, Context.ResumeExportDiscover c) {
     var d = c.message().dir();
-    boolean current = Attempt.isCurrent(t.mds(), d, c.from(), c.message().tid());
+    boolean current = ImportAttempt.isCurrent(t.mds(), d, c.from(), c.message().tid());
     boolean past = current && !(t.mds().importOf(d) instanceof Import.Discovering);
     if (t.rules().repairs(Repair.IgnoreResumedDiscover) && past) {
       return t;
@@ -75,7 +75,7 @@ public final class Discover {
   private static Step decline(Step t, Rank from, Message.MExportDirDiscover message) {
     boolean erases =
         t.rules().repairs(Repair.EraseDeclinedImport)
-            && Attempt.isCurrent(t.mds(), message.dir(), from, message.tid());
+            && ImportAttempt.isCurrent(t.mds(), message.dir(), from, message.tid());
     return (erases ? Abandon.importReverseDiscovering(t, message.dir()) : t)
         .send(from, discoverAck(message, false));
   }

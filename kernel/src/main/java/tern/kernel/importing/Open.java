@@ -92,7 +92,7 @@ public final class Open {
     if (t.rules().repairs(Repair.MatchResumedPrep) && replaced) {
       return t;
     }
-    if (!Attempt.isCurrent(t.mds(), d, c.from(), c.message().tid())) {
+    if (!ImportAttempt.isCurrent(t.mds(), d, c.from(), c.message().tid())) {
       return t;
     }
     return switch (t.mds().importOf(d)) {

@@ -18,7 +18,7 @@ record AuthorityView(TreeMap<Dir, DirAuth> authorities, TreeSet<Dir> auth) {
   static Option<AuthorityView> of(Model model, Mds m) {
     var tree = model.rules().tree();
     return Option.when(
-        Up.isUp(m),
+        ServingRanks.isUp(m),
         () ->
             new AuthorityView(
                 m.cache().map((d, _) -> Tuple.of(d, Authority.authorityOf(tree, m, d))),

@@ -29,8 +29,8 @@ record CapView(
     var caps = m.sessionMap().caps();
     var held = TreeSet.ofAll(caps.keySet().filter(m::holds));
     return new CapView(
-        Up.isUp(m),
-        !m.halted() && m.state() == MdsMap.State.ACTIVE && !Up.mayHaveRestarted(model, m),
+        ServingRanks.isUp(m),
+        !m.halted() && m.state() == MdsMap.State.ACTIVE && !ServingRanks.mayHaveRestarted(model, m),
         caps,
         held,
         held.filter(d -> m.dirfrag(d).auth()),

@@ -31,7 +31,7 @@ record FreezeView(
       new FreezeView(true, TreeSet.empty(), TreeSet.empty(), TreeSet.empty(), TreeSet.empty());
 
   static FreezeView of(Model model, Mds m) {
-    if (!Up.isUp(m)) {
+    if (!ServingRanks.isUp(m)) {
       return NOTHING;
     }
     var late = m.exports().filterValues(Phases::isLate);

@@ -456,7 +456,7 @@ public final class Invariants {
   }
 
   private static Check eachUp(BiPredicate<Model, Mds> test) {
-    return new Check.OfRank((model, m) -> !Up.isUp(m) || test.test(model, m));
+    return new Check.OfRank((model, m) -> !ServingRanks.isUp(m) || test.test(model, m));
   }
 
   private static Check someRank(BiPredicate<Model, Mds> test) {

@@ -14,7 +14,7 @@ import tern.kernel.cluster.Model;
 /// @param recorded the replica map of each cached dirfrag
 record Nonces(TreeMap<Dir, Integer> own, TreeMap<Dir, TreeMap<Rank, Integer>> recorded) {
   static Nonces of(Model model, Mds m) {
-    var cache = Up.isUp(m) ? m.cache() : TreeMap.<Dir, Dirfrag>empty();
+    var cache = ServingRanks.isUp(m) ? m.cache() : TreeMap.<Dir, Dirfrag>empty();
     return new Nonces(cache.mapValues(Dirfrag::nonce), cache.mapValues(Dirfrag::replicas));
   }
 

@@ -14,6 +14,6 @@ record OwnerView(TreeSet<Dir> owned, boolean freezes) {
   static OwnerView of(Model model, Mds m) {
     return new OwnerView(
         OwnershipInvariants.owned(model, m),
-        Up.isUp(m) && m.cache().valuesIterator().exists(dirfrag -> dirfrag.inFreeze()));
+        ServingRanks.isUp(m) && m.cache().valuesIterator().exists(dirfrag -> dirfrag.inFreeze()));
   }
 }

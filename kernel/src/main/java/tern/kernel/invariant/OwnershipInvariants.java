@@ -44,7 +44,9 @@ final class OwnershipInvariants {
   }
 
   private static TreeSet<Dir> claimed(Mds m, Predicate<Dir> claims) {
-    return Up.isUp(m) ? TreeSet.ofAll(m.cache().keysIterator().filter(claims)) : TreeSet.empty();
+    return ServingRanks.isUp(m)
+        ? TreeSet.ofAll(m.cache().keysIterator().filter(claims))
+        : TreeSet.empty();
   }
 
   /// Whether a rank considers itself the sole authority of the cached dirfrag `d`.

@@ -49,7 +49,7 @@ public final class QuietInvariants {
   /// involves another rank. A rank that is not active or stopping is quiescent unless it has failed
   /// an assertion.
   public static boolean isQuiet(Mds m) {
-    return !Up.isUp(m)
+    return !ServingRanks.isUp(m)
         ? m.assertion() == null
         : (m.exports().isEmpty()
             && m.imports().isEmpty()
@@ -101,7 +101,7 @@ public final class QuietInvariants {
   /// a rank that is not active or stopping.
   static boolean hasMerged(Model model, Mds m) {
     var tree = model.rules().tree();
-    return !Up.isUp(m)
+    return !ServingRanks.isUp(m)
         || m.cache()
             .forAll(held ->
                 held._1.equals(Dir.ROOT)
@@ -147,7 +147,7 @@ public final class QuietInvariants {
   static boolean hasRecovered(Model model, Mds m) {
     var recovery = m.recovery();
     var sessions = m.sessionMap();
-    return !Up.isUp(m)
+    return !ServingRanks.isUp(m)
         || (recovery.resolveGather().isEmpty()
             && recovery.rejoinGather().isEmpty()
             && !recovery.resolvesPending()
@@ -182,7 +182,7 @@ public final class QuietInvariants {
   /// Whether a rank is serving, and one of its replica maps lists a rank that has stopped.
   static boolean listsStopped(Model model, Mds m) {
     var stopped = m.map().state().filterValues(MdsMap.State.STOPPED::equals).keySet();
-    return Up.isUp(m)
+    return ServingRanks.isUp(m)
         && stopped.exists(q -> m.cache().exists(held -> held._2.replicas().containsKey(q)));
   }
 }

@@ -17,13 +17,13 @@ import tern.kernel.cluster.Model;
 record ReplicaView(TreeSet<Dir> holds, TreeMap<Dir, TreeSet<Rank>> replicas, boolean undeclared) {
   static Option<ReplicaView> of(Model model, Mds m) {
     return Option.when(
-        Up.isUp(m),
+        ServingRanks.isUp(m),
         () ->
             new ReplicaView(
                 TreeSet.ofAll(m.cache().keySet()),
                 m.cache()
                     .filterValues(dirfrag -> dirfrag.auth())
                     .map((d, dirfrag) -> Tuple.of(d, TreeSet.ofAll(dirfrag.replicas().keySet()))),
-                Up.mayHaveRestarted(model, m)));
+                ServingRanks.mayHaveRestarted(model, m)));
   }
 }

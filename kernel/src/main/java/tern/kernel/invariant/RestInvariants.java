@@ -41,7 +41,7 @@ public final class RestInvariants {
   ///
   /// Without it: a rank never stops.
   static boolean stopEndsInv(Model model, Mds m) {
-    return !Up.isUp(m)
+    return !ServingRanks.isUp(m)
         || m.state() != State.STOPPING
         || m.readonly()
         || Shutdown.mayGiveAway(model.rules(), m);
@@ -58,7 +58,7 @@ public final class RestInvariants {
   /// Whether a rank has no export, and each of its imports only waits to learn its outcome from a
   /// failed exporter's resolve message.
   private static boolean onlyWaits(Mds m) {
-    return !Up.isUp(m)
+    return !ServingRanks.isUp(m)
         || (m.exports().isEmpty()
             && m.imports().keySet().forAll(m.ambiguousImports()::containsKey));
   }
@@ -75,13 +75,14 @@ public final class RestInvariants {
             .valuesIterator()
             .filter(s -> !s.connected())
             .flatMap(Session::flushes);
-    return isInjected(m) || (Up.isUp(m) && flushes.exists(f -> m.exports().containsKey(f.dir())));
+    return isInjected(m)
+        || (ServingRanks.isUp(m) && flushes.exists(f -> m.exports().containsKey(f.dir())));
   }
 
   /// Whether an import at this rank is waiting for a client to connect, a delay that Ceph's debug
   /// option `mds_inject_migrator_session_race` causes. TLA+: `Injected`.
   public static boolean isInjected(Mds m) {
-    return Up.isUp(m)
+    return ServingRanks.isUp(m)
         && m.imports()
             .exists(e ->
                 e._2 instanceof Import.Prepped
@@ -132,6 +133,6 @@ public final class RestInvariants {
   ///
   /// Without it: a request or a look-up is never answered.
   static boolean waitersInv(Model model, Mds m) {
-    return !Up.isUp(m) || m.state() != State.ACTIVE || m.waiting().isEmpty();
+    return !ServingRanks.isUp(m) || m.state() != State.ACTIVE || m.waiting().isEmpty();
   }
 }

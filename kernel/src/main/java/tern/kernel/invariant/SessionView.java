@@ -17,7 +17,7 @@ record SessionView(TreeSet<Client> clients, TreeSet<Client> queued) {
   private static final SessionView NONE = new SessionView(TreeSet.empty(), TreeSet.empty());
 
   static SessionView of(Model model, Mds m) {
-    if (!Up.isUp(m)) {
+    if (!ServingRanks.isUp(m)) {
       return NONE;
     }
     var open =

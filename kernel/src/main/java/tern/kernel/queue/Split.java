@@ -25,7 +25,7 @@ public sealed interface Split {
   /// @param nullOkay whether the result may have no parts; true if `d` is itself a part of an
   ///   earlier split
   static Split maybeSplitExport(Nesting tree, Dir d, int maxSize, boolean nullOkay) {
-    var end = new Search(tree, maxSize).look(d, Search.Seen.NOTHING);
+    var end = new SplitSearch(tree, maxSize).look(d, SplitSearch.Seen.NOTHING);
     var dirs = end.stopped() ? end.results().appendAll(end.parts()) : end.results();
     return dirs.isEmpty() && (end.skipped() == 0 || !nullOkay)
         ? new Whole(end.found() + end.skipped())

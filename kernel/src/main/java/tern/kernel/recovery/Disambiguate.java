@@ -110,7 +110,7 @@ final class Disambiguate {
     var own =
         TreeSet.ofAll(
             m.cache().keysIterator().filter(d -> authorityOf(tree, m, d).first().equals(m.rank())));
-    var held = Keep.held(tree, own);
+    var held = RequiredDirfrags.held(tree, own);
     return m.withCache(
             m.cache()
                 .filterKeys(held::contains)

@@ -52,7 +52,7 @@ record ReplayedCache(Tree tree, Rank rank, Durable durable) {
   }
 
   private TreeSet<Dir> held() {
-    return Keep.held(tree, TreeSet.ofAll(durable.standing().keySet()));
+    return RequiredDirfrags.held(tree, TreeSet.ofAll(durable.standing().keySet()));
   }
 
   private Dirfrag dirfrag(Dir d) {

@@ -1,21 +1,21 @@
 package tern.kernel.bystander;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeSet;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
-import tern.kernel.Scene;
 import tern.kernel.cache.DirAuth;
 
 final class HandleExportNotifyTest {
@@ -32,11 +32,11 @@ final class HandleExportNotifyTest {
     return new Message.MExportDirNotifyAck(1, 1, 1, A, 1, after);
   }
 
-  private static Scene told(String shape, Message news) {
-    return Scene.of(shape).mail(R0, R2, news);
+  private static Fixture told(String shape, Message news) {
+    return Fixture.of(shape).mail(R0, R2, news);
   }
 
-  private static Scene believing(DirAuth auth, Message news) {
+  private static Fixture believing(DirAuth auth, Message news) {
     return told("bystander", news).with(R2, m -> m.withDirfrag(A, f -> f.withDirAuth(auth)));
   }
 

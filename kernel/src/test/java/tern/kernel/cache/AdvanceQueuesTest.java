@@ -1,26 +1,26 @@
 package tern.kernel.cache;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.taken;
 
 import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.Transition;
 
 final class AdvanceQueuesTest {
   private static final Event.Delivery LOOK = new Event.AdvanceQueues(R0, R1);
 
-  private static Scene expired(String shape, State sender, Repair... repairs) {
-    return Scene.of(shape, repairs)
+  private static Fixture expired(String shape, State sender, Repair... repairs) {
+    return Fixture.of(shape, repairs)
         .mail(R1, R0, new Message.MCacheExpire(1, 1, 1, A, A, 1))
         .with(R0, m -> m.withMap(m.map().withState(R1, sender)));
   }

@@ -3,12 +3,12 @@ package tern.kernel.cache;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
 
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Dir;
-import tern.kernel.Scene;
+import tern.kernel.Fixture;
 import tern.kernel.Step;
 import tern.kernel.Waiter.On;
 import tern.kernel.cache.Dirfrag.Flag;
@@ -27,7 +27,7 @@ final class AuthorityTest {
   private static final DirAuth SHARED = new DirAuth(R0, R1);
 
   private static Step begin(String shape) {
-    var scene = Scene.of(shape);
+    var scene = Fixture.of(shape);
     return Step.begin(scene.model().rules(), scene.at(R0));
   }
 
@@ -46,7 +46,7 @@ final class AuthorityTest {
 
   @Test
   void anInodeIsOwnedByWhoeverOwnsTheDirfragThatHoldsIt() {
-    var scene = Scene.of("bound");
+    var scene = Fixture.of("bound");
     var tree = scene.model().rules().tree();
     assertTrue(Authority.isInodeAuth(tree, scene.at(R0), B));
     assertFalse(Authority.isInodeAuth(tree, scene.at(R2), B));

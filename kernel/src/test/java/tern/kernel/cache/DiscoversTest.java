@@ -3,14 +3,14 @@ package tern.kernel.cache;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.asking;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.asking;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -19,16 +19,16 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Rank;
-import tern.kernel.Scene;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 
 final class DiscoversTest {
-  private static final Scene BOUND = Scene.of("bound");
+  private static final Fixture BOUND = Fixture.of("bound");
   private static final Tree TREE = BOUND.model().rules().tree();
 
   /// Returns rank 1 with replicas of the root, of /a and of the inode of /a/b.
@@ -39,18 +39,18 @@ final class DiscoversTest {
   }
 
   /// Returns the scene after `m`, which is rank 1, has seen rank `q` change its state.
-  private static Scene seen(Mds m, Rank q, State from, State to) {
+  private static Fixture seen(Mds m, Rank q, State from, State to) {
     return BOUND
         .with(R1, _ -> m.withMap(m.map().withState(q, from)))
         .published(R1, m.map().withState(q, to).nextEpoch())
         .then(new Event.HandleMdsMap(R1, 1));
   }
 
-  private static Vector<Message> discovers(Scene scene, Rank to) {
+  private static Vector<Message> discovers(Fixture scene, Rank to) {
     return scene.channel(R1, to).filter(Message.MDiscover.class::isInstance);
   }
 
-  private static Scene answered(Mds m, Rank from) {
+  private static Fixture answered(Mds m, Rank from) {
     var reply =
         new Message.MDiscoverReply(
             0, 1, 1, ROOT, false, A, TreeMap.empty(), TreeSet.of(A), Rank.UNKNOWN, false);

@@ -3,38 +3,38 @@ package tern.kernel.cache;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.disabled;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.disabled;
 
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Context;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.MdsMap;
 import tern.kernel.Message;
-import tern.kernel.Scene;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 
 final class EarlyTrimmingTest {
   /// Returns a cluster whose exporter has failed while the import of /a is in the given phase.
-  private static Scene lost(String shape, Class<? extends Import> phase) {
-    return Scene.of(shape)
+  private static Fixture lost(String shape, Class<? extends Import> phase) {
+    return Fixture.of(shape)
         .then(new Event.ExportDir(R0, A, R1))
         .until(R1, m -> m.imports().get(A).exists(phase::isInstance))
         .then(new Event.Halt(R0), new Event.PublishFailed(R0));
   }
 
-  private static Vector<String> toBystander(Scene scene) {
+  private static Vector<String> toBystander(Fixture scene) {
     return scene.channel(R1, R2).map(message -> message.getClass().getSimpleName());
   }
 
   /// Checks that only the step `trimming` drops the bound, and that its expire precedes the notify.
-  private static void assertExpiresFirst(Scene scene, Event plain, Event trimming) {
+  private static void assertExpiresFirst(Fixture scene, Event plain, Event trimming) {
     assertTrue(scene.cluster().enabled(scene.model()).contains(trimming));
     var kept = scene.then(plain);
     assertEquals(Vector.of("MExportDirNotify"), toBystander(kept));
@@ -74,7 +74,7 @@ final class EarlyTrimmingTest {
   void handleExportNotifyAckAndTrimExpiresBeforeAQueuedContextRuns() {
     var last = new Event.HandleExportNotifyAckAndTrim(R0, R2);
     var scene =
-        Scene.of("bound")
+        Fixture.of("bound")
             .then(new Event.ExportDir(R0, A, R1))
             .until(R0, m -> m.exports().get(A).exists(Export.Notifying.class::isInstance))
             .then(new Event.HandleExportNotify(R2, R0));

@@ -3,26 +3,26 @@ package tern.kernel.cache;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.C;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.ROOT;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.C;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.ROOT;
 
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Context;
-import tern.kernel.Scene;
+import tern.kernel.Fixture;
 import tern.kernel.Step;
 import tern.kernel.Waiter.On;
 
 final class FreezingTest {
 
   private static Step begin(String shape) {
-    var scene = Scene.of(shape);
+    var scene = Fixture.of(shape);
     return Step.begin(scene.model().rules(), scene.at(R0));
   }
 

@@ -1,13 +1,13 @@
 package tern.kernel.cache;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -17,13 +17,13 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Late;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.exporting.Export;
 
 final class HandleCacheExpireTest {
@@ -35,12 +35,12 @@ final class HandleCacheExpireTest {
 
   /// Returns a scene in which rank 2 has dropped its replica of /a, which it believed to be a
   /// subtree root.
-  private static Scene expired(int nonce, Repair... repairs) {
-    return Scene.of("bystander", repairs).mail(R2, R0, gone(A, nonce));
+  private static Fixture expired(int nonce, Repair... repairs) {
+    return Fixture.of("bystander", repairs).mail(R2, R0, gone(A, nonce));
   }
 
   /// Returns a scene in which the cache expire message meets an export of /a in the given phase.
-  private static Scene exporting(Export e) {
+  private static Fixture exporting(Export e) {
     return expired(1).with(R0, m -> m.withExport(A, e).withDirfrag(A, f -> f.withFreeze(A, true)));
   }
 
@@ -52,12 +52,12 @@ final class HandleCacheExpireTest {
     return new Export.Notifying(R1, 1, TreeSet.empty(), notified);
   }
 
-  private static void assertStruck(Scene scene) {
+  private static void assertStruck(Fixture scene) {
     var expected = scene.at(R0).withDirfrag(A, f -> f.withReplicas(TreeMap.empty()));
     assertEquals(taken(expected), scene.step(EXPIRE));
   }
 
-  private static void assertPutAside(Scene scene) {
+  private static void assertPutAside(Fixture scene) {
     var late = Vector.of(new Late(R2, gone(A, 1)));
     assertEquals(taken(scene.at(R0).withDelayedExpires(TreeMap.of(A, late))), scene.step(EXPIRE));
   }
@@ -69,7 +69,7 @@ final class HandleCacheExpireTest {
 
   @Test
   void theContainerMayBeTheSubtreeThatItIsIn() {
-    assertStruck(Scene.of("bystander").mail(R2, R0, gone(ROOT, 1)));
+    assertStruck(Fixture.of("bystander").mail(R2, R0, gone(ROOT, 1)));
   }
 
   @Test
@@ -151,8 +151,8 @@ final class HandleCacheExpireTest {
 
   /// Returns a scene in which rank 2 believes that rank 0 may still be the authority of a subtree
   /// that rank 1 owns.
-  private static Scene misled(Repair... repairs) {
-    return Scene.of("bystander", repairs)
+  private static Fixture misled(Repair... repairs) {
+    return Fixture.of("bystander", repairs)
         .mail(R2, R0, gone(A, 1))
         .with(
             R0,
@@ -173,7 +173,7 @@ final class HandleCacheExpireTest {
   @Test
   void aDirfragThatIsNotTheReceiversKillsIt() {
     var scene =
-        Scene.of("bystander")
+        Fixture.of("bystander")
             .mail(R2, R0, gone(ROOT, 1))
             .with(R0, m -> m.withDirfrag(A, f -> f.withAuth(false, TreeMap.empty(), 1)));
     assertEquals(died(Assertion.HandleCacheExpireDirAuth), scene.step(EXPIRE));

@@ -1,17 +1,17 @@
 package tern.kernel.cache;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.C;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.asking;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.C;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.asking;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -21,11 +21,11 @@ import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 
@@ -37,8 +37,8 @@ final class HandleDiscoverReplyTest {
 
   /// Returns a scene in which rank 1 caches /a and the inode of /a/b, and waits for the condition
   /// `on` at `d`.
-  private static Scene waiting(String shape, On on, Dir d) {
-    return Scene.of(shape)
+  private static Fixture waiting(String shape, On on, Dir d) {
+    return Fixture.of(shape)
         .with(
             R1,
             m ->
@@ -62,7 +62,7 @@ final class HandleDiscoverReplyTest {
         new Message.MDiscoverReply(
             0, 1, 1, ROOT, false, A, NO_DIRS, TreeSet.of(A), Rank.UNKNOWN, false);
     var scene =
-        Scene.of("one")
+        Fixture.of("one")
             .with(R1, m -> m.withWaiting(Vector.of(new Waiter(On.Dentry, TreeSet.of(A), CONTEXT))))
             .mail(R0, R1, found);
     var m = scene.at(R1);
@@ -101,7 +101,7 @@ final class HandleDiscoverReplyTest {
     var found =
         new Message.MDiscoverReply(
             0, 1, 1, ROOT, false, B, TreeMap.of(A, 1), TreeSet.of(A, B), Rank.UNKNOWN, false);
-    var scene = Scene.of("nested").mail(R0, R1, found).then(REPLY);
+    var scene = Fixture.of("nested").mail(R0, R1, found).then(REPLY);
     assertEquals(TreeSet.of(ROOT, A, B), scene.at(R1).inodes().keySet());
     assertEquals(Dirfrag.replica(DirAuth.INHERIT, 1), scene.at(R1).dirfrag(A));
   }
@@ -150,7 +150,7 @@ final class HandleDiscoverReplyTest {
     assertEquals(taken(path.at(R1)), path.step(REPLY));
   }
 
-  private static Scene waitingForPath(Message hint) {
+  private static Fixture waitingForPath(Message hint) {
     return waiting("nested", On.Dentry, B)
         .with(R1, m -> m.withInodes(m.inodes().remove(B)))
         .mail(R0, R1, hint);
@@ -188,13 +188,13 @@ final class HandleDiscoverReplyTest {
 
   @Test
   void anAnswerAboutAnInodeThatIsNotHereKillsTheAsker() {
-    var scene = Scene.of("one").mail(R0, R1, dirfrag(A, 1));
+    var scene = Fixture.of("one").mail(R0, R1, dirfrag(A, 1));
     assertEquals(died(Assertion.HandleDiscoverReplyInode), scene.step(REPLY));
   }
 
   @Test
   void theRepairExpiresTheDirfragsOfAnAnswerWhoseInodeIsGone() {
-    var scene = Scene.of("one", Repair.IgnoreRepeatedReply).mail(R0, R1, dirfrag(A, 2));
+    var scene = Fixture.of("one", Repair.IgnoreRepeatedReply).mail(R0, R1, dirfrag(A, 2));
     assertEquals(
         taken(scene.at(R1), send(R0, new Message.MCacheExpire(1, 1, 1, A, A, 2))),
         scene.step(REPLY));

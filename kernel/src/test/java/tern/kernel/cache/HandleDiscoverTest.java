@@ -1,15 +1,15 @@
 package tern.kernel.cache;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -19,11 +19,11 @@ import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Rank;
-import tern.kernel.Scene;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 
@@ -32,8 +32,8 @@ final class HandleDiscoverTest {
   private static final TreeMap<Dir, Integer> NO_DIRS = TreeMap.empty();
   private static final TreeSet<Dir> NO_INODES = TreeSet.empty();
 
-  private static Scene asked(String shape, Dir base, boolean wantsBaseDir, Dir want) {
-    return Scene.of(shape).mail(R1, R0, new Message.MDiscover(1, 1, 1, base, wantsBaseDir, want));
+  private static Fixture asked(String shape, Dir base, boolean wantsBaseDir, Dir want) {
+    return Fixture.of(shape).mail(R1, R0, new Message.MDiscover(1, 1, 1, base, wantsBaseDir, want));
   }
 
   private static Mds replicated(Mds m, Dir d) {
@@ -99,7 +99,7 @@ final class HandleDiscoverTest {
   void theAskerWaitsForTheThawOfAFrozenBase() {
     var message = new Message.MDiscover(1, 1, 1, B, true, Dir.NONE);
     var scene =
-        Scene.of("nested")
+        Fixture.of("nested")
             .mail(R1, R0, message)
             .with(R0, m -> m.withDirfrag(B, f -> f.withFreeze(A, true)));
     var waiter = new Waiter(On.Unfreeze, TreeSet.of(A), new Context.RetryDiscover(R1, message));
@@ -125,7 +125,7 @@ final class HandleDiscoverTest {
 
   @Test
   void whoDoesNotKnowTheInodeSaysSo() {
-    var scene = Scene.of("one").mail(R0, R1, new Message.MDiscover(1, 1, 1, A, true, Dir.NONE));
+    var scene = Fixture.of("one").mail(R0, R1, new Message.MDiscover(1, 1, 1, A, true, Dir.NONE));
     var error =
         new Message.MDiscoverReply(
             0, 1, 1, A, true, Dir.NONE, NO_DIRS, NO_INODES, Rank.UNKNOWN, true);

@@ -1,14 +1,14 @@
 package tern.kernel.cache;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.asking;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.asking;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.Message;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.Transition;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
@@ -28,11 +28,11 @@ final class RetryDiscoverPathTest {
   private static final Event.AtRank RETRY = new Event.RetryDiscoverPath(R1);
   private static final Context CONTEXT = new Context.RetryDiscoverPath(ROOT, A);
 
-  private static Scene single() {
-    return Scene.of("one").with(R1, m -> m.withContexts(Vector.of(CONTEXT)));
+  private static Fixture single() {
+    return Fixture.of("one").with(R1, m -> m.withContexts(Vector.of(CONTEXT)));
   }
 
-  private static Mds drained(Scene scene) {
+  private static Mds drained(Fixture scene) {
     return scene.at(R1).withContexts(Vector.empty());
   }
 
@@ -55,7 +55,7 @@ final class RetryDiscoverPathTest {
 
   @Test
   void aRankThatOwnsTheDirfragByNowDoesNotAskItself() {
-    var scene = Scene.of("one").with(R0, m -> m.withContexts(Vector.of(CONTEXT)));
+    var scene = Fixture.of("one").with(R0, m -> m.withContexts(Vector.of(CONTEXT)));
     assertEquals(
         taken(scene.at(R0).withContexts(Vector.empty())),
         scene.step(new Event.RetryDiscoverPath(R0)));
@@ -63,13 +63,13 @@ final class RetryDiscoverPathTest {
 
   @Test
   void reefAsksItselfAndAbortsUnlessItIsRepaired() {
-    assertEquals(died(Assertion.HandleDiscoverSelf), retryAtReefOwner(Scene.of("one")));
-    var repaired = Scene.of("one", Repair.SkipOwnDiscover);
+    assertEquals(died(Assertion.HandleDiscoverSelf), retryAtReefOwner(Fixture.of("one")));
+    var repaired = Fixture.of("one", Repair.SkipOwnDiscover);
     assertEquals(taken(repaired.at(R0)), retryAtReefOwner(repaired));
   }
 
-  private static Transition retryAtReefOwner(Scene start) {
-    return new Scene(start.model().withReef(true), start.cluster())
+  private static Transition retryAtReefOwner(Fixture start) {
+    return new Fixture(start.model().withReef(true), start.cluster())
         .with(R0, m -> m.withContexts(Vector.of(CONTEXT)))
         .step(new Event.RetryDiscoverPath(R0));
   }

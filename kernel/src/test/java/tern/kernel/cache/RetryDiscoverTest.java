@@ -1,11 +1,11 @@
 package tern.kernel.cache;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -14,17 +14,17 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Rank;
-import tern.kernel.Scene;
 
 final class RetryDiscoverTest {
   private static final Event.AtRank RETRY = new Event.RetryDiscover(R0);
 
-  private static Scene thawed() {
+  private static Fixture thawed() {
     var context = new Context.RetryDiscover(R1, new Message.MDiscover(1, 1, 1, A, true, Dir.NONE));
-    return Scene.of("one").with(R0, m -> m.withContexts(Vector.of(context)));
+    return Fixture.of("one").with(R0, m -> m.withContexts(Vector.of(context)));
   }
 
   @Test

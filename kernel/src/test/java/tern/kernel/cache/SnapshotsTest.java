@@ -2,24 +2,24 @@ package tern.kernel.cache;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.exporting.Export;
@@ -29,10 +29,10 @@ final class SnapshotsTest {
   private static final Event.AtRank SEND = new Event.SendSnapUpdate(R1, B);
   private static final Message NEWS = new Message.MMDSSnapUpdate(1, 1, 1, B);
 
-  private static Scene start(Repair... repairs) {
-    var plain = Scene.of("overtaking", repairs).model();
+  private static Fixture start(Repair... repairs) {
+    var plain = Fixture.of("overtaking", repairs).model();
     var model = plain.within(plain.bounds().with(Budget.Kind.SNAPSHOTS, 1));
-    return new Scene(model, Cluster.initial(model));
+    return new Fixture(model, Cluster.initial(model));
   }
 
   @Test

@@ -1,18 +1,18 @@
 package tern.kernel.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.C1;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.C1;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
 
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Rank;
 import tern.kernel.Rules;
-import tern.kernel.Scene;
 import tern.kernel.client.ClientState.Held;
 import tern.kernel.client.ClientState.Standing;
 import tern.kernel.session.Call;
@@ -21,7 +21,7 @@ import tern.kernel.session.Cap;
 /// Tests that a client may receive the export and import messages of one cap migration in either
 /// order.
 final class CapOrderProperties {
-  private static final Rules RULES = Scene.of("client").model().rules();
+  private static final Rules RULES = Fixture.of("client").model().rules();
 
   private static ClientState hears(ClientState k, Rank from, Call call) {
     return ((Reaction.Taken) Clients.step(RULES, k, new Event.ClientHandleCaps(C1, from), call))

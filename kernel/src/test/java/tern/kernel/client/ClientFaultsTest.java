@@ -3,29 +3,29 @@ package tern.kernel.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.C1;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.C1;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
 
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.cluster.Cluster.Outcome;
 import tern.kernel.exporting.Export;
 import tern.kernel.session.Call;
 
 /// Tests the faults of a client and its connections.
 final class ClientFaultsTest {
-  private static Scene flushing(Repair... repairs) {
-    return Scene.of("client", repairs)
+  private static Fixture flushing(Repair... repairs) {
+    return Fixture.of("client", repairs)
         .then(new Event.ExportDir(R0, A, R1))
         .until(R0, m -> m.exports().get(A).exists(Export.Prepping.class::isInstance));
   }
 
-  private static String guard(Scene scene, Event event) {
+  private static String guard(Fixture scene, Event event) {
     return switch (scene.cluster().apply(scene.model(), event)) {
       case Outcome.Disabled(var guard) -> guard;
       case Outcome.Happened _ -> "it happens";
@@ -72,8 +72,8 @@ final class ClientFaultsTest {
   void resetSessionLosesNothingElse() {
     var guard = "Head(calls[c][r].down).type \\in types";
     var reset = new Event.ResetSession(C1, R0);
-    assertEquals(guard, guard(Scene.of("client"), reset));
-    assertEquals(guard, guard(Scene.of("client").tells(R0, C1, new Call.SessionOpen()), reset));
+    assertEquals(guard, guard(Fixture.of("client"), reset));
+    assertEquals(guard, guard(Fixture.of("client").tells(R0, C1, new Call.SessionOpen()), reset));
   }
 
   @Test

@@ -3,30 +3,30 @@ package tern.kernel.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.C1;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.C1;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
 
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
 import tern.kernel.Rules;
-import tern.kernel.Scene;
 import tern.kernel.client.ClientState.Held;
 import tern.kernel.client.ClientState.Standing;
 import tern.kernel.session.Call;
 import tern.kernel.session.Cap;
 
 final class ClientHandleCapsTest {
-  private static final Rules RULES = Scene.of("client").model().rules();
+  private static final Rules RULES = Fixture.of("client").model().rules();
 
   /// A client whose cap in /a is from rank 0: id 1, sent once, never migrated.
-  private static final ClientState START = Scene.of("client").at(C1);
+  private static final ClientState START = Fixture.of("client").at(C1);
 
   private static final ClientState BOTH = START.with(R1, Standing.OPEN);
 
@@ -56,7 +56,7 @@ final class ClientHandleCapsTest {
   void anOlderCapAtTheImporterLeavesNoAuthCapUnlessItIsReplaced() {
     var revived = BOTH.put(A, R1, new Held(4, 1, 0));
     assertEquals(revived.remove(A, R0), after(revived, R0, EXPORT));
-    var repaired = Scene.of("client", Repair.ReplaceStaleCap).model().rules();
+    var repaired = Fixture.of("client", Repair.ReplaceStaleCap).model().rules();
     assertEquals(
         hears(BOTH, R0, EXPORT),
         Clients.step(repaired, revived, new Event.ClientHandleCaps(C1, R0), EXPORT));
@@ -86,7 +86,7 @@ final class ClientHandleCapsTest {
     assertNull(died.revived().assertion());
     assertEquals(
         hears(BOTH, R0, EXPORT), Clients.step(RULES, BOTH, event, EXPORT, down), "it has one");
-    var repaired = Scene.of("client", Repair.OpenWhenUp).model().rules();
+    var repaired = Fixture.of("client", Repair.OpenWhenUp).model().rules();
     assertEquals(hears(START, R0, EXPORT), Clients.step(repaired, START, event, EXPORT, down));
   }
 
@@ -167,7 +167,7 @@ final class ClientHandleCapsTest {
   @Test
   void aCapAtAnInstanceThatIsGoneIsTakenUnlessThatIsRepaired() {
     var again = BOTH.withIncarnation(R1, 2);
-    var repaired = Scene.of("client", Repair.MatchCapExport).model().rules();
+    var repaired = Fixture.of("client", Repair.MatchCapExport).model().rules();
     var event = new Event.ClientHandleCaps(C1, R0);
     assertEquals(TreeSet.of(R1), after(again, R0, EXPORT).caps().get(A).get().keySet());
     var without = again.giveUp(A, R0);
@@ -180,7 +180,7 @@ final class ClientHandleCapsTest {
   @Test
   void aCapFromTheNewInstanceCountsWhenTheOtherIsGivenUp() {
     var two = BOTH.withIncarnation(R1, 2).put(A, R1, new ClientState.Held(5, 1, 0));
-    var repaired = Scene.of("client", Repair.MatchCapExport).model().rules();
+    var repaired = Fixture.of("client", Repair.MatchCapExport).model().rules();
     assertEquals(
         taken(two.giveUp(A, R0).withAuthCap(A, R1)),
         Clients.step(repaired, two, new Event.ClientHandleCaps(C1, R0), EXPORT));
@@ -192,7 +192,7 @@ final class ClientHandleCapsTest {
 
   @Test
   void whatIsSaidOfAnInstanceThatIsStillToCallWaitsIfThatIsRepaired() {
-    var rules = Scene.of("client", Repair.AwaitInstance).model().rules();
+    var rules = Fixture.of("client", Repair.AwaitInstance).model().rules();
     var event = new Event.ClientHandleCaps(C1, R0);
     var newer = new Call.CapExport(A, 1, 0, new Cap.Peer(4, 1, 1, R1, 2));
     assertEquals(
@@ -217,7 +217,7 @@ final class ClientHandleCapsTest {
   @Test
   void aCapOfALaterInstanceIsGivenBackUnlessThatIsRepaired() {
     var again = BOTH.withIncarnation(R0, 2);
-    var repaired = Scene.of("client", Repair.MatchCapImport).model().rules();
+    var repaired = Fixture.of("client", Repair.MatchCapImport).model().rules();
     var event = new Event.ClientHandleCaps(C1, R1);
     assertEquals(
         taken(MIGRATED.withIncarnation(R0, 2), new Reaction.Say(R0, new Call.CapRelease(A, 1, 1))),

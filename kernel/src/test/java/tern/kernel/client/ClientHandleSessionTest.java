@@ -1,25 +1,25 @@
 package tern.kernel.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.C1;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.C1;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
 
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Rank;
 import tern.kernel.Rules;
-import tern.kernel.Scene;
 import tern.kernel.client.ClientState.Standing;
 import tern.kernel.cluster.Cluster.Outcome;
 import tern.kernel.session.Call;
 
 final class ClientHandleSessionTest {
-  private static final Rules RULES = Scene.of("client").model().rules();
+  private static final Rules RULES = Fixture.of("client").model().rules();
 
-  private static final ClientState START = Scene.of("client").at(C1);
+  private static final ClientState START = Fixture.of("client").at(C1);
 
   private static Reaction hears(ClientState k, Rank from, Call call) {
     return Clients.step(RULES, k, new Event.ClientHandleSession(C1, from), call);
@@ -73,7 +73,7 @@ final class ClientHandleSessionTest {
   @Test
   void nothingIsHeardBeforeItIsSaid() {
     var guard = "Head(calls[c][r].down).type \\in types";
-    var scene = Scene.of("client");
+    var scene = Fixture.of("client");
     var event = new Event.ClientHandleSession(C1, R0);
     assertEquals(new Outcome.Disabled(guard), scene.cluster().apply(scene.model(), event));
     assertEquals(

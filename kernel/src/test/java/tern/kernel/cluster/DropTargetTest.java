@@ -2,20 +2,21 @@ package tern.kernel.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
 
 import io.vavr.collection.TreeSet;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
-import tern.kernel.Scene;
+import tern.kernel.Fixture;
 import tern.kernel.Waiter.On;
 
 final class DropTargetTest {
   private static final Event DROP = new Event.DropTarget(R0, R1);
-  private static final Scene DROPPED = Scene.allowing(Budget.Kind.LAPSES, "bystander").then(DROP);
+  private static final Fixture DROPPED =
+      Fixture.allowing(Budget.Kind.LAPSES, "bystander").then(DROP);
 
   @Test
   void onlyOneTargetOfOneRankLeavesTheMap() {

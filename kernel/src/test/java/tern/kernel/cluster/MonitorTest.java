@@ -3,23 +3,23 @@ package tern.kernel.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.MdsMap;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
-import tern.kernel.Scene;
 import tern.kernel.cluster.Monitor.Publication;
 
 final class MonitorTest {
 
-  private static final Monitor START = Scene.of("oneWaits").cluster().monitor();
+  private static final Monitor START = Fixture.of("oneWaits").cluster().monitor();
   private static final TreeMap<Rank, State> NONE = TreeMap.empty();
 
   private static Publication published(MdsMap map) {
@@ -135,8 +135,8 @@ final class MonitorTest {
   }
 
   /// Rank 1 has failed, and its successor has asked for the state resolve.
-  private static Scene replayed() {
-    return Scene.of("oneWaits")
+  private static Fixture replayed() {
+    return Fixture.of("oneWaits")
         .then(
             new Event.Halt(R1),
             new Event.PublishFailed(R1),
@@ -144,7 +144,7 @@ final class MonitorTest {
             new Event.BootStart(R1, 1));
   }
 
-  private static boolean grants(Scene scene) {
+  private static boolean grants(Fixture scene) {
     return scene.cluster().enabled(scene.model()).contains(new Event.PublishWanted(R1));
   }
 
@@ -296,9 +296,10 @@ final class MonitorTest {
 
   @Test
   void aMapGoesToEveryRankThatWasUpAlsoToTheOneThatItStops() {
-    var scene = Scene.of("one").then(new Event.PublishStopping(R1), new Event.HandleMdsMap(R1, 1));
+    var scene =
+        Fixture.of("one").then(new Event.PublishStopping(R1), new Event.HandleMdsMap(R1, 1));
     var asked =
-        new Scene(
+        new Fixture(
             scene.model(),
             new Cluster(
                 scene.cluster().mds(),

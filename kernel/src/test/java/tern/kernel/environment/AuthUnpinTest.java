@@ -1,12 +1,12 @@
 package tern.kernel.environment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Message;
-import tern.kernel.Scene;
 import tern.kernel.cache.DirAuth;
 
 final class AuthUnpinTest {
@@ -24,14 +24,14 @@ final class AuthUnpinTest {
 
   @Test
   void aRequestThatEndsDropsItsPin() {
-    var start = Scene.of("one");
+    var start = Fixture.of("one");
     assertEquals(taken(start.at(R0)), start.then(new Event.AuthPin(R0, A)).step(UNPIN));
   }
 
   @Test
   void theLastPinThatGoesQueuesWhoWaitsForTheFrozenTree() {
     var scene =
-        Scene.of("one")
+        Fixture.of("one")
             .then(new Event.AuthPin(R0, A), new Event.ExportDir(R0, A, R1))
             .mail(R1, R0, new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, true))
             .then(new Event.HandleExportDiscoverAck(R0, R1));
@@ -48,12 +48,12 @@ final class AuthUnpinTest {
 
   @Test
   void withoutARequestNothingEnds() {
-    assertEquals(disabled("d \\in mds[r].clientPins"), Scene.of("one").step(UNPIN));
+    assertEquals(disabled("d \\in mds[r].clientPins"), Fixture.of("one").step(UNPIN));
   }
 
   @Test
   void aPinThatIsGoneAlreadyKillsTheRank() {
-    var scene = Scene.of("one").with(R0, m -> m.withClientPins(TreeSet.of(A)));
+    var scene = Fixture.of("one").with(R0, m -> m.withClientPins(TreeSet.of(A)));
     assertEquals(died(Assertion.AuthUnpinUnpinned), scene.step(UNPIN));
   }
 }

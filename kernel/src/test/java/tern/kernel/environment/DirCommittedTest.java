@@ -1,18 +1,18 @@
 package tern.kernel.environment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Context;
 import tern.kernel.Event;
-import tern.kernel.Scene;
+import tern.kernel.Fixture;
 
 final class DirCommittedTest {
 
@@ -20,14 +20,14 @@ final class DirCommittedTest {
 
   @Test
   void aFreshInodeIsCommitted() {
-    var scene = Scene.of("oneWaits");
+    var scene = Fixture.of("oneWaits");
     assertEquals(taken(scene.at(R0).withUncommitted(TreeSet.empty())), scene.step(COMMITTED));
   }
 
   @Test
   void anExportThatWaitsForItGoesOn() {
     var scene =
-        Scene.of("oneWaits")
+        Fixture.of("oneWaits")
             .then(
                 new Event.PublishTarget(R0, R1),
                 new Event.HandleMdsMap(R0, 1),
@@ -43,6 +43,6 @@ final class DirCommittedTest {
 
   @Test
   void whatIsCommittedIsNotCommittedAgain() {
-    assertEquals(disabled("d \\in m.uncommitted"), Scene.of("one").step(COMMITTED));
+    assertEquals(disabled("d \\in m.uncommitted"), Fixture.of("one").step(COMMITTED));
   }
 }

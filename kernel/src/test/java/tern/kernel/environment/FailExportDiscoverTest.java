@@ -1,27 +1,27 @@
 package tern.kernel.environment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.cache.DirAuth;
 
 final class FailExportDiscoverTest {
   private static final Event.AtRank LOST = new Event.FailExportDiscover(R2, R1);
 
   /// Returns a scene in which rank 2 looks up /a while the cancel from rank 1 is in flight.
-  private static Scene cancelled(String shape, Repair... repairs) {
-    return Scene.of(shape, repairs)
+  private static Fixture cancelled(String shape, Repair... repairs) {
+    return Fixture.of(shape, repairs)
         .then(
             new Event.ExportDir(R1, A, R2),
             new Event.RemoteWaiter(R1, A),
@@ -43,7 +43,7 @@ final class FailExportDiscoverTest {
   @Test
   void thePathIsLockedUntilTheExporterCancels() {
     var scene =
-        Scene.of("awayRenames")
+        Fixture.of("awayRenames")
             .then(new Event.ExportDir(R1, A, R2), new Event.HandleExportDiscover(R2, R1));
     assertEquals(disabled("cancel.type = \"MExportDirCancel\""), scene.step(LOST));
   }
@@ -52,7 +52,7 @@ final class FailExportDiscoverTest {
   void theExporterSaysSoAfterItsCancel() {
     var scene =
         cancelled("awayRenames")
-            .with(R2, m -> m.withDirfrag(Scene.ROOT, f -> f.withDirAuth(DirAuth.sole(R1))));
+            .with(R2, m -> m.withDirfrag(Fixture.ROOT, f -> f.withDirAuth(DirAuth.sole(R1))));
     assertEquals(disabled("p \\notin {owner[1], owner[2]}"), scene.step(LOST));
   }
 

@@ -1,21 +1,21 @@
 package tern.kernel.environment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.taken;
 
 import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Message;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.Transition;
 
 final class HandleAckAfterSplitTest {
@@ -27,11 +27,11 @@ final class HandleAckAfterSplitTest {
   void whereNothingIsSplitTheAnswerFindsItsDirfrag() {
     var answer = new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, true);
     assertEquals(
-        disabled("Tree.settings.renames"), Scene.of("away").mail(R2, R1, answer).step(SPLIT));
+        disabled("Tree.settings.renames"), Fixture.of("away").mail(R2, R1, answer).step(SPLIT));
   }
 
-  private static Scene answered(Message answer, Repair... repairs) {
-    return Scene.of("awayRenames", repairs).mail(R2, R1, answer);
+  private static Fixture answered(Message answer, Repair... repairs) {
+    return Fixture.of("awayRenames", repairs).mail(R2, R1, answer);
   }
 
   @Test
@@ -62,7 +62,7 @@ final class HandleAckAfterSplitTest {
   @Test
   void anExporterThatOwnsTheInodeWaitsForTheImportersReplica() {
     var answer = new Message.MExportDirPrepAck(1, 1, 1, A, 1, true);
-    var scene = Scene.of("thirdRenames").mail(R1, R0, answer);
+    var scene = Fixture.of("thirdRenames").mail(R1, R0, answer);
     assertEquals(NEEDS_LOCK, scene.step(new Event.HandleAckAfterSplit(R0, R1)));
   }
 
@@ -70,7 +70,7 @@ final class HandleAckAfterSplitTest {
   void anExporterThatOwnsTheInodeDoesNotWaitForARankWithoutAReplica() {
     var declined = new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, false);
     var scene =
-        Scene.of("thirdRenames")
+        Fixture.of("thirdRenames")
             .with(R0, m -> m.withDirfrag(ROOT, f -> f.withReplicas(f.replicas().remove(R1))))
             .mail(R1, R0, declined);
     assertEquals(
@@ -81,7 +81,7 @@ final class HandleAckAfterSplitTest {
   @Test
   void anImporterThatOwnsTheInodeGrantsTheLockOnlyAfterItsAnswer() {
     var answer = new Message.MExportDirPrepAck(1, 1, 1, A, 1, true);
-    var scene = Scene.of("awayRenames").mail(R0, R1, answer);
+    var scene = Fixture.of("awayRenames").mail(R0, R1, answer);
     assertEquals(NEEDS_LOCK, scene.step(new Event.HandleAckAfterSplit(R1, R0)));
   }
 }

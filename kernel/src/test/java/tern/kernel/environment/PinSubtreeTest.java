@@ -2,25 +2,25 @@ package tern.kernel.environment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeSet;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
-import tern.kernel.Scene;
+import tern.kernel.Fixture;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.cluster.Budget.Kind;
 
 /// Tests the export pin of `/a/b` to its owner, rank 0.
 final class PinSubtreeTest {
-  private static final Scene START = Scene.allowing(Kind.REPINS, "nested");
+  private static final Fixture START = Fixture.allowing(Kind.REPINS, "nested");
   private static final Event.AtRank PIN = new Event.PinSubtree(R0, B);
   private static final Event.AtRank UNPIN = new Event.UnpinSubtree(R0, B);
   private static final Event EXPORT = new Event.ExportDir(R0, A, R1);
@@ -54,7 +54,7 @@ final class PinSubtreeTest {
 
   @Test
   void thePinsOfTheTopologyNeverChange() {
-    var fixed = Scene.allowing(Kind.REPINS, "pinned");
+    var fixed = Fixture.allowing(Kind.REPINS, "pinned");
     assertEquals(
         disabled("d \\in DOMAIN Tree.settings.exportPins => ExportPin(d) = r"),
         fixed.step(new Event.PinSubtree(R0, A)));

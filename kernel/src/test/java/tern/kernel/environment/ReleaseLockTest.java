@@ -2,20 +2,20 @@ package tern.kernel.environment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Message;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.Waiter.On;
 import tern.kernel.exporting.Export;
 
@@ -26,13 +26,13 @@ final class ReleaseLockTest {
 
   @Test
   void aLockThatIsLetGoTakesItsPinAlong() {
-    var start = Scene.of("one");
+    var start = Fixture.of("one");
     assertEquals(taken(start.at(R0)), start.then(new Event.TakeLock(R0, A)).step(RELEASE));
   }
 
   @Test
   void aLockWithoutAPinJustGoes() {
-    var start = Scene.of("away");
+    var start = Fixture.of("away");
     assertEquals(
         taken(start.at(R1)),
         start.then(new Event.TakeLock(R1, A)).step(new Event.ReleaseLock(R1, A)));
@@ -40,16 +40,16 @@ final class ReleaseLockTest {
 
   @Test
   void anExportThatWaitsForTheLockGoesOnAtOnce() {
-    var scene = Scene.of("one").then(new Event.TakeLock(R0, A), new Event.ExportDir(R0, A, R1));
+    var scene = Fixture.of("one").then(new Event.TakeLock(R0, A), new Event.ExportDir(R0, A, R1));
     var after = scene.then(RELEASE);
-    assertEquals(Scene.of("one").then(new Event.ExportDir(R0, A, R1)).at(R0), after.at(R0));
+    assertEquals(Fixture.of("one").then(new Event.ExportDir(R0, A, R1)).at(R0), after.at(R0));
     assertEquals(Vector.of(new Message.MExportDirDiscover(1, 1, 1, A, 1)), after.channel(R0, R1));
   }
 
   @Test
   void theOthersWaitOn() {
     var scene =
-        Scene.of("queue")
+        Fixture.of("queue")
             .then(new Event.TakeLock(R0, A), new Event.TakeLock(R0, OTHER))
             .then(new Event.ExportDirNicely(R0, A, R1), new Event.ExportDirNicely(R0, OTHER, R1));
     var m = scene.then(RELEASE).at(R0);
@@ -58,8 +58,8 @@ final class ReleaseLockTest {
     assertEquals(true, m.waits(On.Lock, OTHER));
   }
 
-  private static Scene revoking(Repair... repairs) {
-    return Scene.of("unanswered", repairs)
+  private static Fixture revoking(Repair... repairs) {
+    return Fixture.of("unanswered", repairs)
         .then(new Event.TakeLock(R0, B), new Event.ExportDir(R0, A, R1))
         .rest();
   }
@@ -81,6 +81,6 @@ final class ReleaseLockTest {
 
   @Test
   void withoutALockNothingIsLetGo() {
-    assertEquals(disabled("d \\in DOMAIN m.locked"), Scene.of("one").step(RELEASE));
+    assertEquals(disabled("d \\in DOMAIN m.locked"), Fixture.of("one").step(RELEASE));
   }
 }

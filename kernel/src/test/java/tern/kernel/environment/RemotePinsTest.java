@@ -2,14 +2,14 @@ package tern.kernel.environment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -19,10 +19,10 @@ import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 import tern.kernel.cache.DirAuth;
@@ -36,7 +36,7 @@ final class RemotePinsTest {
 
   @Test
   void beginRequestPinsHereAndAsksTheOwnerForAnother() {
-    var scene = Scene.of("crossing");
+    var scene = Fixture.of("crossing");
     assertEquals(
         taken(
             scene.at(R0).withRequests(TreeMap.of(A, R1)).withDirfrag(A, f -> f.addAuthPins(1)),
@@ -47,7 +47,7 @@ final class RemotePinsTest {
 
   @Test
   void beginRequestNeedsWhatTheModelListsAndAnOwnerThatIsKnown() {
-    var scene = Scene.of("crossing");
+    var scene = Fixture.of("crossing");
     assertEquals(
         disabled("<<r, d, x>> \\in Tree.requests"),
         scene.step(new Event.BeginRequest(R0, ROOT, B)));
@@ -61,15 +61,15 @@ final class RemotePinsTest {
 
   @Test
   void handleSlaveAuthPinGivesThePinOrSaysThatItIsSomebodyElses() {
-    var scene = Scene.of("crossing").then(AT_0);
+    var scene = Fixture.of("crossing").then(AT_0);
     var answer = send(R0, new Message.MMDSSlaveAuthPinAck(1, 1, 1, A, B));
     assertEquals(taken(scene.at(R1), answer), scene.step(ASKED));
     var without = scene.with(R1, m -> m.withDirfrag(B, f -> f.handedOver(1)));
     assertEquals(taken(without.at(R1), answer), without.step(ASKED));
   }
 
-  private static Scene waiting() {
-    return Scene.of("crossing").then(AT_0, new Event.ExportDir(R1, B, R0), ASKED);
+  private static Fixture waiting() {
+    return Fixture.of("crossing").then(AT_0, new Event.ExportDir(R1, B, R0), ASKED);
   }
 
   @Test
@@ -85,7 +85,7 @@ final class RemotePinsTest {
   @Test
   void aFreezeThatIsNobodysExportKillsTheRank() {
     var scene =
-        Scene.of("crossing")
+        Fixture.of("crossing")
             .then(AT_0)
             .with(R1, m -> m.withDirfrag(B, f -> f.withFreeze(B, false)));
     assertEquals(died(Assertion.ExportFreezeIncNumWaiters), scene.step(ASKED));
@@ -111,13 +111,14 @@ final class RemotePinsTest {
   @Test
   void aRequestThatWaitsForARankThatIsGoneEnds() {
     var scene =
-        Scene.of("crossing").then(AT_0, new Event.PublishFailed(R1), new Event.HandleMdsMap(R0, 1));
+        Fixture.of("crossing")
+            .then(AT_0, new Event.PublishFailed(R1), new Event.HandleMdsMap(R0, 1));
     assertEquals(TreeMap.empty(), scene.at(R0).requests());
   }
 
   /// Returns a deadlock: each of two requests waits for a freeze that waits for the other request.
-  private static Scene crossed(String shape, Repair... repairs) {
-    return Scene.of(shape, repairs)
+  private static Fixture crossed(String shape, Repair... repairs) {
+    return Fixture.of(shape, repairs)
         .then(AT_0, AT_1)
         .then(new Event.ExportDir(R0, A, R1), new Event.ExportDir(R1, B, R0))
         .rest();

@@ -1,25 +1,25 @@
 package tern.kernel.environment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeSet;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
-import tern.kernel.Scene;
+import tern.kernel.Fixture;
 import tern.kernel.exporting.Export;
 
 final class RemoteWaiterTest {
 
   private static final Event.AtRank WAIT = new Event.RemoteWaiter(R0, A);
 
-  private static Scene discovering() {
-    return Scene.of("one").then(new Event.AuthPin(R0, A), new Event.ExportDir(R0, A, R1));
+  private static Fixture discovering() {
+    return Fixture.of("one").then(new Event.AuthPin(R0, A), new Event.ExportDir(R0, A, R1));
   }
 
   @Test
@@ -37,12 +37,12 @@ final class RemoteWaiterTest {
 
   @Test
   void withoutAnExportNobodyWaits() {
-    assertEquals(disabled("d \\in DOMAIN m.exports"), Scene.of("one").step(WAIT));
+    assertEquals(disabled("d \\in DOMAIN m.exports"), Fixture.of("one").step(WAIT));
   }
 
   @Test
   void anExportThatTakesItsLocksKeepsNobodyWaiting() {
-    var scene = Scene.of("one").then(new Event.TakeLock(R0, A), new Event.ExportDir(R0, A, R1));
+    var scene = Fixture.of("one").then(new Event.TakeLock(R0, A), new Event.ExportDir(R0, A, R1));
     assertEquals(
         disabled("m.exports[d].state \\in {\"DISCOVERING\", \"FREEZING\"}"), scene.step(WAIT));
   }

@@ -2,29 +2,29 @@ package tern.kernel.environment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Context;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
-import tern.kernel.Scene;
 import tern.kernel.cluster.Budget.Kind;
 
 /// Tests how rank 1 gets replicas of `/a` and `/a/b`, which rank 0 owns, without a migration.
 final class ReplicatingTest {
-  private static final Scene LOOKING = Scene.allowing(Kind.LOOKUPS, "nested");
-  private static final Scene CREATING = Scene.allowing(Kind.MKDIRS, "nested");
+  private static final Fixture LOOKING = Fixture.allowing(Kind.LOOKUPS, "nested");
+  private static final Fixture CREATING = Fixture.allowing(Kind.MKDIRS, "nested");
   private static final Event.AtRank LINK = new Event.SendDentryLink(R0, A, R1);
 
   @Test
@@ -85,8 +85,8 @@ final class ReplicatingTest {
   void aDirectoryThatIsExportedOrReplicatedIsNotNew() {
     var old = disabled("IsNew(m, d)");
     assertEquals(old, CREATING.then(new Event.ExportDir(R0, A, R1)).step(LINK));
-    assertEquals(old, Scene.of("bystander").step(LINK));
-    assertEquals(old, Scene.of("away").step(LINK));
+    assertEquals(old, Fixture.of("bystander").step(LINK));
+    assertEquals(old, Fixture.of("away").step(LINK));
   }
 
   @Test

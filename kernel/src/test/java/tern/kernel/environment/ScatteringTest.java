@@ -3,19 +3,19 @@ package tern.kernel.environment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.disabled;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.disabled;
 
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
-import tern.kernel.Scene;
+import tern.kernel.Fixture;
 import tern.kernel.Waiter.On;
 import tern.kernel.cluster.Budget.Kind;
 import tern.kernel.exporting.Export;
@@ -23,8 +23,8 @@ import tern.kernel.exporting.Export;
 /// Tests an export of `/a` from rank 0 to rank 1 that waits for a scatter lock.
 final class ScatteringTest {
   private static final Event EXPORT = new Event.ExportDir(R0, A, R1);
-  private static final Scene START = Scene.allowing(Kind.SCATTERS, "bystander");
-  private static final Scene WAITING =
+  private static final Fixture START = Fixture.allowing(Kind.SCATTERS, "bystander");
+  private static final Fixture WAITING =
       START.then(new Event.ScatterLock(R0, A, R1), new Event.ScatterLock(R0, A, R2), EXPORT);
 
   @Test
@@ -55,7 +55,7 @@ final class ScatteringTest {
   @Test
   void theLockOfAnAncestorDoesNotDelayAnExport() {
     var scene =
-        Scene.allowing(Kind.SCATTERS, "nested")
+        Fixture.allowing(Kind.SCATTERS, "nested")
             .then(new Event.ScatterLock(R0, A, R0), new Event.ExportDir(R0, B, R1));
     assertInstanceOf(Export.Discovering.class, scene.at(R0).exportOf(B));
   }
@@ -64,8 +64,8 @@ final class ScatteringTest {
   void anAuthorityAsksOnlyHoldersAndAHolderOnlyTheAuthority() {
     var stranger = disabled("p \\in LockPeers(m, d) \\ Unanswered(m, d)");
     assertEquals(stranger, WAITING.step(new Event.ScatterLock(R0, A, R2)));
-    assertEquals(stranger, Scene.of("nested").step(new Event.ScatterLock(R0, B, R1)));
-    var away = Scene.allowing(Kind.SCATTERS, "away");
+    assertEquals(stranger, Fixture.of("nested").step(new Event.ScatterLock(R0, B, R1)));
+    var away = Fixture.allowing(Kind.SCATTERS, "away");
     assertEquals(stranger, away.step(new Event.ScatterLock(R1, A, R2)));
     var asked = away.then(new Event.ScatterLock(R1, A, R0));
     assertEquals(TreeSet.of(R0), asked.at(R1).remoteRequests().unanswered(A));

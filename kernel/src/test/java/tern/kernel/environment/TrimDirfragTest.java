@@ -1,15 +1,15 @@
 package tern.kernel.environment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
-import tern.kernel.Scene;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 import tern.kernel.cache.DirAuth;
@@ -36,8 +36,8 @@ final class TrimDirfragTest {
 
   /// Returns a scene in which rank 2 has a replica of /a, as a subtree root with the given
   /// authority.
-  private static Scene replica(DirAuth auth) {
-    return Scene.of("nestedApart")
+  private static Fixture replica(DirAuth auth) {
+    return Fixture.of("nestedApart")
         .with(
             R2,
             m ->
@@ -45,7 +45,7 @@ final class TrimDirfragTest {
                     .withInodes(m.inodes().put(A, TreeSet.empty())));
   }
 
-  private static Mds without(Scene scene) {
+  private static Mds without(Fixture scene) {
     return scene.at(R2).withCache(scene.at(R2).cache().remove(A));
   }
 

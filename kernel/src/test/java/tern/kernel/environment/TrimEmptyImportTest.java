@@ -1,21 +1,21 @@
 package tern.kernel.environment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.disabled;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.disabled;
 
 import io.vavr.collection.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
-import tern.kernel.Scene;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.exporting.Export;
@@ -24,8 +24,8 @@ final class TrimEmptyImportTest {
   private static final Event.AtRank TRIM = new Event.TrimEmptyImport(R1, A);
 
   /// Returns a scene in which rank 1 owns the empty directory /a, and rank 0 its inode.
-  private static Scene empty() {
-    return Scene.of("awayHome").then(new Event.EmptyDir(R1, A));
+  private static Fixture empty() {
+    return Fixture.of("awayHome").then(new Event.EmptyDir(R1, A));
   }
 
   @Test

@@ -2,15 +2,15 @@ package tern.kernel.environment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -20,11 +20,11 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Flush;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
-import tern.kernel.Scene;
 import tern.kernel.Transition;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
@@ -41,8 +41,8 @@ final class TrimInodeTest {
   private static final Event.AtRank TRIM = new Event.TrimInode(R2, A);
 
   /// Returns a scene in which rank 2 has a replica of /a, inside the root's subtree.
-  private static Scene replica() {
-    return Scene.of("bystander");
+  private static Fixture replica() {
+    return Fixture.of("bystander");
   }
 
   private static Mds without(Mds m, Dir d) {
@@ -65,7 +65,7 @@ final class TrimInodeTest {
   void anImporterSaysNothingOfWhatItIsAboutToGet() {
     var importing = Dirfrag.replica(new DirAuth(R0, R1), 1).flag(Flag.IMPORTING);
     var scene =
-        Scene.of("nested")
+        Fixture.of("nested")
             .with(
                 R1,
                 m ->

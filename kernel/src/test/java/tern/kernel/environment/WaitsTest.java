@@ -2,13 +2,13 @@ package tern.kernel.environment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Context;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
-import tern.kernel.Scene;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 import tern.kernel.exporting.Export;
@@ -30,7 +30,7 @@ final class WaitsTest {
 
   /// Applies events that are not optional, except those that end a request, until rank 1's state
   /// passes the test.
-  private static Scene on(Scene scene, Predicate<Mds> holds) {
+  private static Fixture on(Fixture scene, Predicate<Mds> holds) {
     var now = scene;
     while (!holds.test(now.at(R1))) {
       var cluster = now.cluster();
@@ -38,29 +38,29 @@ final class WaitsTest {
           cluster
               .steps(now.model())
               .find(s -> cluster.isOwed(s.event()) && !(s.event() instanceof Event.AuthUnpin));
-      now = new Scene(now.model(), next.get().next());
+      now = new Fixture(now.model(), next.get().next());
     }
     return now;
   }
 
   /// Returns a scene in which a request keeps /a/b from freezing for its export to rank 0, and rank
   /// 1 has imported the enclosing /a.
-  private static Scene around() {
+  private static Fixture around() {
     var inside =
-        Scene.of("aroundFor").then(new Event.AuthPin(R1, B), new Event.ExportDir(R1, B, R0));
+        Fixture.of("aroundFor").then(new Event.AuthPin(R1, B), new Event.ExportDir(R1, B, R0));
     var freezing = on(inside, m -> m.exports().get(B).exists(Export.Freezing.class::isInstance));
     return on(
         freezing.then(new Event.ExportDir(R0, A, R1)),
         m -> m.dirfrag(A).auth() && m.imports().isEmpty());
   }
 
-  private static Scene freezing() {
+  private static Fixture freezing() {
     return around().then(new Event.ExportDir(R1, A, R0));
   }
 
   /// Returns a scene in which the enclosing /a has frozen, since the request has no auth pin there,
   /// while /a/b is still freezing.
-  private static Scene frozen() {
+  private static Fixture frozen() {
     return on(freezing(), m -> m.dirfrag(A).frozen() && !m.draining());
   }
 
@@ -110,7 +110,7 @@ final class WaitsTest {
   }
 
   /// Returns a copy in which the waiting request at rank 1 is queued for a retry.
-  private static Scene woken(Scene scene) {
+  private static Fixture woken(Fixture scene) {
     var context = new Context.RetryRequest(B, A);
     return scene.with(
         R1,

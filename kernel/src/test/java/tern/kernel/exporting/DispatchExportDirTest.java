@@ -1,15 +1,15 @@
 package tern.kernel.exporting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.Message;
-import tern.kernel.Scene;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 import tern.kernel.cache.DirAuth;
@@ -32,12 +32,12 @@ final class DispatchExportDirTest {
   private static final Event.AtRank DISPATCH = new Event.DispatchExportDir(R0);
 
   /// Returns a scene in which the export waits for a lock that a request holds.
-  private static Scene waiting() {
-    return Scene.of("one").then(new Event.TakeLock(R0, A), new Event.ExportDir(R0, A, R1));
+  private static Fixture waiting() {
+    return Fixture.of("one").then(new Event.TakeLock(R0, A), new Event.ExportDir(R0, A, R1));
   }
 
   /// Returns a scene in which the lock is free again and the export is queued for a retry.
-  private static Scene released() {
+  private static Fixture released() {
     return waiting()
         .with(
             R0,
@@ -48,12 +48,12 @@ final class DispatchExportDirTest {
                     .withContexts(Vector.of(new Context.DispatchExportDir(A, 1, 0))));
   }
 
-  private static Scene queued(Scene scene, int tid, int count) {
+  private static Fixture queued(Fixture scene, int tid, int count) {
     var again = new Context.DispatchExportDir(A, tid, count);
     return scene.with(R0, m -> m.withContexts(Vector.of(again)));
   }
 
-  private static Mds cancelled(Scene scene) {
+  private static Mds cancelled(Fixture scene) {
     return scene
         .at(R0)
         .withContexts(Vector.empty())
@@ -90,7 +90,7 @@ final class DispatchExportDirTest {
   @Test
   void theFirstOfSeveralTakenLocksIsWaitedFor() {
     var m =
-        Scene.of("nested")
+        Fixture.of("nested")
             .then(
                 new Event.TakeLock(R0, B),
                 new Event.TakeLock(R0, A),
@@ -102,7 +102,7 @@ final class DispatchExportDirTest {
   /// Returns the state of rank 2 as it exports /a/b, whose lock a request holds. The subtree that
   /// contains the inode has the given authority.
   private static Mds theirs(DirAuth auth) {
-    return Scene.of("boundMoves")
+    return Fixture.of("boundMoves")
         .then(new Event.TakeLock(R2, B))
         .with(R2, m -> m.withDirfrag(ROOT, f -> f.withDirAuth(auth)))
         .then(new Event.ExportDir(R2, B, R0))
@@ -156,7 +156,7 @@ final class DispatchExportDirTest {
 
   @Test
   void anExportToARankThatIsNoTargetWaitsForTheNextMap() {
-    var m = Scene.of("oneWaits").then(new Event.ExportDir(R0, A, R1)).at(R0);
+    var m = Fixture.of("oneWaits").then(new Event.ExportDir(R0, A, R1)).at(R0);
     var again = new Context.DispatchExportDir(A, 1, 1);
     assertEquals(new Export.Locking(R1, 1, TreeSet.empty()), m.exportOf(A));
     assertEquals(Vector.of(new Waiter(On.Map, TreeSet.of(A), again)), m.waiting());
@@ -164,7 +164,7 @@ final class DispatchExportDirTest {
 
   @Test
   void theFifthLookForATargetIsTheLast() {
-    var start = Scene.of("oneWaits").then(new Event.ExportDir(R0, A, R1));
+    var start = Fixture.of("oneWaits").then(new Event.ExportDir(R0, A, R1));
     var fourth = queued(start, 1, 3).with(R0, m -> m.withWaiting(Vector.empty()));
     var again = new Context.DispatchExportDir(A, 1, 4);
     var expected =
@@ -206,7 +206,7 @@ final class DispatchExportDirTest {
   @Test
   void anExportThatThrashesMakesASubtreeThatStaysOneUntilItGoes() {
     var export = new Event.ExportDir(R0, A, R1);
-    var begun = Scene.of("thrash").then(export);
+    var begun = Fixture.of("thrash").then(export);
     assertEquals(DirAuth.sole(R0), begun.at(R0).dirfrag(A).dirAuth());
     var turned =
         begun.then(new Event.RemoteWaiter(R0, A), new Event.FindStaleExportFreeze(R0, A)).rest();
@@ -214,6 +214,6 @@ final class DispatchExportDirTest {
     assertEquals(DirAuth.sole(R0), turned.at(R0).dirfrag(A).dirAuth());
     var gone = begun.rest().at(R0).cache().get(A);
     assertEquals(false, gone.exists(f -> f.state().contains(Flag.AUXSUBTREE)));
-    assertEquals(DirAuth.INHERIT, Scene.of("nested").then(export).at(R0).dirfrag(A).dirAuth());
+    assertEquals(DirAuth.INHERIT, Fixture.of("nested").then(export).at(R0).dirfrag(A).dirAuth());
   }
 }

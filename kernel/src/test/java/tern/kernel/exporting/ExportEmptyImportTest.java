@@ -1,11 +1,11 @@
 package tern.kernel.exporting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -13,10 +13,10 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
-import tern.kernel.Scene;
 import tern.kernel.Step;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag.Flag;
@@ -25,9 +25,9 @@ final class ExportEmptyImportTest {
 
   /// Returns a scene near the end of the migration of /a from rank 1 to rank 2. Rank 0 owns the
   /// inode, and `before` can empty the directory.
-  private static Scene finishing(UnaryOperator<Scene> before) {
+  private static Fixture finishing(UnaryOperator<Fixture> before) {
     return before
-        .apply(Scene.of("away"))
+        .apply(Fixture.of("away"))
         .then(new Event.ExportDir(R1, A, R2))
         .until(R2, m -> m.journal().isEmpty() && !m.imports().isEmpty() && told(m));
   }
@@ -36,7 +36,7 @@ final class ExportEmptyImportTest {
     return m.imports().get(A).exists(tern.kernel.importing.Import.Finishing.class::isInstance);
   }
 
-  private static Scene emptied(Scene scene) {
+  private static Fixture emptied(Fixture scene) {
     return scene.then(new Event.EmptyDir(R1, A));
   }
 
@@ -76,7 +76,7 @@ final class ExportEmptyImportTest {
   }
 
   private static Step handedBack(UnaryOperator<Mds> change) {
-    var scene = Scene.of("awayHome").then(new Event.EmptyDir(R1, A)).with(R1, change);
+    var scene = Fixture.of("awayHome").then(new Event.EmptyDir(R1, A)).with(R1, change);
     return EmptyImport.exportEmptyImport(Step.begin(scene.model().rules(), scene.at(R1)), A);
   }
 

@@ -1,16 +1,16 @@
 package tern.kernel.exporting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.C;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.C;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -20,11 +20,11 @@ import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Flush;
 import tern.kernel.Mds;
 import tern.kernel.Message;
 import tern.kernel.Rank;
-import tern.kernel.Scene;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag.Flag;
 
@@ -32,17 +32,17 @@ final class ExportFrozenTest {
   private static final Event.AtRank FROZEN = new Event.ExportFrozen(R0);
 
   /// Returns a scene in which `export_frozen` is queued and no reply is outstanding.
-  private static Scene frozen(String shape) {
-    return Scene.of(shape)
+  private static Fixture frozen(String shape) {
+    return Fixture.of(shape)
         .then(new Event.ExportDir(R0, A, R1))
         .until(R0, m -> m.contexts().contains(new Context.ExportFrozen(A, 1)));
   }
 
-  private static Mds drained(Scene scene) {
+  private static Mds drained(Fixture scene) {
     return scene.at(R0).withContexts(Vector.empty()).withDraining(false);
   }
 
-  private static Mds prepping(Scene scene) {
+  private static Mds prepping(Fixture scene) {
     return drained(scene)
         .withExport(
             A, new Export.Prepping(R1, 1, TreeSet.of(ROOT), TreeSet.empty(), TreeSet.empty()))
@@ -97,7 +97,7 @@ final class ExportFrozenTest {
         scene.step(FROZEN));
   }
 
-  private static Mds cancelled(Scene scene) {
+  private static Mds cancelled(Fixture scene) {
     return drained(scene)
         .withExports(TreeMap.empty())
         .withDirfrag(
@@ -124,7 +124,7 @@ final class ExportFrozenTest {
   @Test
   void anInodeOfAnotherRankIsNotPinned() {
     var scene =
-        Scene.of("away")
+        Fixture.of("away")
             .then(new Event.ExportDir(R1, A, R2))
             .until(R1, m -> m.contexts().contains(new Context.ExportFrozen(A, 1)))
             .then(new Event.ExportFrozen(R1));

@@ -1,16 +1,16 @@
 package tern.kernel.exporting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -18,9 +18,9 @@ import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.Message;
-import tern.kernel.Scene;
 import tern.kernel.Transition;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cluster.Enabled;
@@ -31,13 +31,13 @@ final class ExportGoSyncedTest {
   private static final Event.AtRank SAFE = new Event.JournalSafe(R0);
   private static final Transition NOT_DUE = disabled("journal[i].kind \\in kinds");
 
-  private static Scene warned(String shape) {
-    return Scene.of(shape)
+  private static Fixture warned(String shape) {
+    return Fixture.of(shape)
         .then(new Event.ExportDir(R0, A, R1))
         .until(R0, m -> !m.journal().isEmpty());
   }
 
-  private static Mds synced(Scene scene) {
+  private static Mds synced(Fixture scene) {
     return scene.at(R0).withJournal(Vector.empty());
   }
 

@@ -1,15 +1,15 @@
 package tern.kernel.exporting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -19,10 +19,10 @@ import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Late;
 import tern.kernel.Mds;
 import tern.kernel.Message;
-import tern.kernel.Scene;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 import tern.kernel.cache.DirAuth;
@@ -34,13 +34,13 @@ import tern.kernel.journal.Replay.Standing;
 final class ExportLoggedFinishTest {
   private static final Event.AtRank LOGGED = new Event.ExportLoggedFinish(R0);
 
-  private static Scene logging(String shape) {
-    return Scene.of(shape)
+  private static Fixture logging(String shape) {
+    return Fixture.of(shape)
         .then(new Event.ExportDir(R0, A, R1))
         .until(R0, m -> m.journal().exists(Entry.EExport.class::isInstance));
   }
 
-  private static Mds durable(Scene scene) {
+  private static Mds durable(Fixture scene) {
     return scene.at(R0).withJournal(Vector.empty()).withDurable(TreeMap.of(ROOT, Standing.OWNED));
   }
 
@@ -104,7 +104,7 @@ final class ExportLoggedFinishTest {
 
   @Test
   void theBoundsAreBoundsNoMore() {
-    var scene = Scene.of("bound").then(new Event.ExportDir(R0, A, R1)).rest();
+    var scene = Fixture.of("bound").then(new Event.ExportDir(R0, A, R1)).rest();
     assertEquals(TreeSet.empty(), scene.at(R0).dirfrag(B).state());
     assertEquals(DirAuth.sole(R2), scene.at(R0).dirfrag(B).dirAuth());
   }

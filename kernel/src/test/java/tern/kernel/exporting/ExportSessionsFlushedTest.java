@@ -1,15 +1,15 @@
 package tern.kernel.exporting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -17,22 +17,22 @@ import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Flush;
 import tern.kernel.Message;
 import tern.kernel.Rank;
-import tern.kernel.Scene;
 import tern.kernel.journal.Entry;
 
 final class ExportSessionsFlushedTest {
   private static final Event.AtRank FLUSHED = new Event.ExportSessionsFlushed(R0, A);
 
-  private static Scene prepping() {
-    return Scene.of("oneCaps")
+  private static Fixture prepping() {
+    return Fixture.of("oneCaps")
         .then(new Event.ExportDir(R0, A, R1))
         .until(R0, m -> !m.flushes().isEmpty());
   }
 
-  private static Scene warning() {
+  private static Fixture warning() {
     return prepping()
         .mail(R1, R0, new Message.MExportDirPrepAck(1, 1, 1, A, 1, true))
         .then(new Event.HandleExportPrepAck(R0, R1));
@@ -105,6 +105,6 @@ final class ExportSessionsFlushedTest {
 
   @Test
   void withoutAFlushNothingIsFlushed() {
-    assertEquals(disabled("flushes # {}"), Scene.of("oneCaps").step(FLUSHED));
+    assertEquals(disabled("flushes # {}"), Fixture.of("oneCaps").step(FLUSHED));
   }
 }

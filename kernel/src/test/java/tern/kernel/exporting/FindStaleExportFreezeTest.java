@@ -1,14 +1,14 @@
 package tern.kernel.exporting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.Vector;
@@ -16,27 +16,27 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
-import tern.kernel.Scene;
 import tern.kernel.cache.Dirfrag.Flag;
 
 final class FindStaleExportFreezeTest {
   private static final Event.AtRank STALE = new Event.FindStaleExportFreeze(R0, A);
   private static final Message CANCEL = new Message.MExportDirCancel(1, 1, 1, A, 1);
 
-  private static Scene discovering() {
-    return Scene.of("one").then(new Event.AuthPin(R0, A), new Event.ExportDir(R0, A, R1));
+  private static Fixture discovering() {
+    return Fixture.of("one").then(new Event.AuthPin(R0, A), new Event.ExportDir(R0, A, R1));
   }
 
-  private static Scene freezing() {
+  private static Fixture freezing() {
     return discovering()
         .mail(R1, R0, new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, true))
         .then(new Event.HandleExportDiscoverAck(R0, R1));
   }
 
-  private static Mds thawed(Scene scene) {
+  private static Mds thawed(Fixture scene) {
     return scene
         .at(R0)
         .withExports(TreeMap.empty())
@@ -75,13 +75,13 @@ final class FindStaleExportFreezeTest {
 
   @Test
   void anExportInAnotherPhaseGoesOn() {
-    var scene = Scene.of("one").then(new Event.TakeLock(R0, A), new Event.ExportDir(R0, A, R1));
+    var scene = Fixture.of("one").then(new Event.TakeLock(R0, A), new Event.ExportDir(R0, A, R1));
     assertEquals(disabled("e.state \\in {\"DISCOVERING\", \"FREEZING\"}"), scene.step(STALE));
   }
 
   @Test
   void withoutAnExportThereIsNothingToFind() {
-    assertEquals(disabled("d \\in DOMAIN m.exports"), Scene.of("one").step(STALE));
+    assertEquals(disabled("d \\in DOMAIN m.exports"), Fixture.of("one").step(STALE));
   }
 
   @Test

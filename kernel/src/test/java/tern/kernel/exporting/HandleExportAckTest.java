@@ -1,14 +1,14 @@
 package tern.kernel.exporting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -17,26 +17,26 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.Message;
-import tern.kernel.Scene;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.journal.Entry;
 
 final class HandleExportAckTest {
   private static final Event.AtRank ACK = new Event.HandleExportAck(R0, R1);
 
-  private static Scene exporting() {
-    return Scene.of("bound")
+  private static Fixture exporting() {
+    return Fixture.of("bound")
         .then(new Event.ExportDir(R0, A, R1))
         .until(R0, m -> m.exports().get(A).exists(Export.Exporting.class::isInstance));
   }
 
-  private static Scene acknowledged(int tid) {
+  private static Fixture acknowledged(int tid) {
     return exporting().mail(R1, R0, new Message.MExportDirAck(1, 1, 1, A, tid, TreeMap.empty()));
   }
 
-  private static Mds logging(Scene scene) {
+  private static Mds logging(Fixture scene) {
     return scene
         .at(R0)
         .withExport(A, new Export.LoggingFinish(R1, 1, TreeSet.of(ROOT), TreeSet.of(R2)))

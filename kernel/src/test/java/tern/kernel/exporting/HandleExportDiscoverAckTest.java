@@ -1,13 +1,13 @@
 package tern.kernel.exporting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -17,20 +17,20 @@ import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.Message;
-import tern.kernel.Scene;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag.Flag;
 
 final class HandleExportDiscoverAckTest {
   private static final Event.AtRank ACK = new Event.HandleExportDiscoverAck(R0, R1);
 
-  private static Scene discovering() {
-    return Scene.of("one").then(new Event.ExportDir(R0, A, R1));
+  private static Fixture discovering() {
+    return Fixture.of("one").then(new Event.ExportDir(R0, A, R1));
   }
 
-  private static Scene answered(int tid, boolean success) {
+  private static Fixture answered(int tid, boolean success) {
     return discovering().mail(R1, R0, new Message.MExportDirDiscoverAck(1, 1, 1, A, tid, success));
   }
 
@@ -55,7 +55,7 @@ final class HandleExportDiscoverAckTest {
   @Test
   void aTreeThatAClientPinsGoesOnFreezing() {
     var pinned =
-        Scene.of("one")
+        Fixture.of("one")
             .then(new Event.AuthPin(R0, A), new Event.ExportDir(R0, A, R1))
             .mail(R1, R0, new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, true));
     assertEquals(taken(freezing(pinned.at(R0))), pinned.step(ACK));
@@ -88,7 +88,7 @@ final class HandleExportDiscoverAckTest {
   @Test
   void anAnswerFromAnotherRankIsDropped() {
     var scene =
-        Scene.of("attempts")
+        Fixture.of("attempts")
             .then(new Event.ExportDir(R0, A, R1))
             .mail(R2, R0, new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, true));
     assertEquals(taken(scene.at(R0)), scene.step(new Event.HandleExportDiscoverAck(R0, R2)));
@@ -97,7 +97,7 @@ final class HandleExportDiscoverAckTest {
   @Test
   void anAnswerWithoutAnExportIsDropped() {
     var scene =
-        Scene.of("one").mail(R1, R0, new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, true));
+        Fixture.of("one").mail(R1, R0, new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, true));
     assertEquals(taken(scene.at(R0)), scene.step(ACK));
   }
 

@@ -1,14 +1,14 @@
 package tern.kernel.exporting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -16,26 +16,26 @@ import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Message;
 import tern.kernel.Rank;
-import tern.kernel.Scene;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.journal.Entry;
 
 final class HandleExportNotifyAckTest {
   private static final Event.AtRank ACK = new Event.HandleExportNotifyAck(R0, R2);
 
-  private static Scene start() {
-    return Scene.of("bystander").then(new Event.ExportDir(R0, A, R1));
+  private static Fixture start() {
+    return Fixture.of("bystander").then(new Event.ExportDir(R0, A, R1));
   }
 
-  private static Scene answered(Scene scene) {
+  private static Fixture answered(Fixture scene) {
     return scene.mail(R2, R0, new Message.MExportDirNotifyAck(1, 1, 1, A, 1, DirAuth.sole(R1)));
   }
 
   /// Returns a scene with the export in the given phase, and no message from the bystander in
   /// flight.
-  private static Scene in(Class<? extends Export> phase) {
+  private static Fixture in(Class<? extends Export> phase) {
     return start().until(R0, m -> m.exports().get(A).exists(phase::isInstance));
   }
 
@@ -90,7 +90,7 @@ final class HandleExportNotifyAckTest {
     assertEquals(taken(warned.at(R0)), warned.step(ACK));
     var prepping = answered(in(Export.Prepping.class));
     assertEquals(taken(prepping.at(R0)), prepping.step(ACK));
-    var idle = answered(Scene.of("bystander"));
+    var idle = answered(Fixture.of("bystander"));
     assertEquals(taken(idle.at(R0)), idle.step(ACK));
   }
 

@@ -1,15 +1,15 @@
 package tern.kernel.exporting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.journal.Entry;
@@ -30,13 +30,13 @@ import tern.kernel.journal.Entry;
 final class HandleExportPrepAckTest {
   private static final Event.AtRank ACK = new Event.HandleExportPrepAck(R0, R1);
 
-  private static Scene prepping(String shape, Repair... repairs) {
-    return Scene.of(shape, repairs)
+  private static Fixture prepping(String shape, Repair... repairs) {
+    return Fixture.of(shape, repairs)
         .then(new Event.ExportDir(R0, A, R1))
         .until(R0, m -> m.exports().get(A).exists(Export.Prepping.class::isInstance));
   }
 
-  private static Scene answered(Scene scene, boolean success) {
+  private static Fixture answered(Fixture scene, boolean success) {
     return scene.mail(R1, R0, new Message.MExportDirPrepAck(0, 1, 1, A, 1, success));
   }
 
@@ -105,7 +105,7 @@ final class HandleExportPrepAckTest {
         Vector.of(new Entry.ExportGo(A, 1)), answered(starting, true).then(ACK).at(R0).journal());
   }
 
-  private static Scene gone(Scene scene) {
+  private static Fixture gone(Fixture scene) {
     return scene.with(R0, m -> m.withMap(m.map().withState(R2, State.STOPPED)));
   }
 

@@ -1,24 +1,24 @@
 package tern.kernel.exporting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
 
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Dir;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
-import tern.kernel.Scene;
 import tern.kernel.cache.Dirfrag.Flag;
 
 /// Tests each condition that refuses an export, on its own.
 final class RefusalsTest {
   private static boolean may(String shape, Dir d, Rank dest, UnaryOperator<Mds> change) {
-    var scene = Scene.of(shape);
+    var scene = Fixture.of(shape);
     return Refusals.mayExport(scene.model().rules(), change.apply(scene.at(R0)), d, dest);
   }
 
@@ -36,7 +36,7 @@ final class RefusalsTest {
 
   @Test
   void thePinOfADirectoryCountsBeforeThatOfTheOneAroundIt() {
-    var rules = Scene.of("pinned").model().rules();
+    var rules = Fixture.of("pinned").model().rules();
     assertEquals(R1, rules.exportPin(A));
     assertEquals(R0, rules.exportPin(B));
     assertEquals(Rank.NONE, rules.exportPin(Dir.ROOT));

@@ -2,24 +2,24 @@ package tern.kernel.exporting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
 
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.queue.Queued;
 
 /// Tests the export queue after an importer has failed and recovered.
 final class ResumeAfterCancelTest {
   private static final Dir SECOND = new Dir("/b");
 
-  private static Scene recovered(Repair... repairs) {
-    return Scene.of("queueWatched", repairs)
+  private static Fixture recovered(Repair... repairs) {
+    return Fixture.of("queueWatched", repairs)
         .then(new Event.ExportDirNicely(R0, A, R1), new Event.ExportDirNicely(R0, SECOND, R1))
         .until(R0, m -> m.exportOf(A) instanceof Export.Warning)
         .then(new Event.Halt(R1), new Event.PublishFailed(R1), new Event.HandleMdsMap(R0, 1))

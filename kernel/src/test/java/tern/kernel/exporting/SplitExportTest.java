@@ -3,11 +3,11 @@ package tern.kernel.exporting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.ROOT;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.ROOT;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -15,7 +15,7 @@ import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Dir;
 import tern.kernel.Event;
-import tern.kernel.Scene;
+import tern.kernel.Fixture;
 import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.queue.ExportBase;
 import tern.kernel.queue.Queued;
@@ -25,11 +25,11 @@ final class SplitExportTest {
   private static final Dir C = new Dir("/a/c");
   private static final Event ASK = new Event.ExportDirNicely(R0, A, R1);
 
-  private static Scene split() {
-    return Scene.of("split").then(ASK);
+  private static Fixture split() {
+    return Fixture.of("split").then(ASK);
   }
 
-  private static Scene cancelled(Scene scene, Dir part) {
+  private static Fixture cancelled(Fixture scene, Dir part) {
     return scene
         .then(new Event.RemoteWaiter(R0, part))
         .then(new Event.FindStaleExportFreeze(R0, part));
@@ -83,27 +83,27 @@ final class SplitExportTest {
 
   @Test
   void theSearchStopsAtTheFirstThatIsEnough() {
-    var scene = Scene.of("split").then(new Event.HandleConfChange(R0, 1500), ASK);
+    var scene = Fixture.of("split").then(new Event.HandleConfChange(R0, 1500), ASK);
     assertEquals(TreeSet.of(B), scene.at(R0).exports().keySet());
   }
 
   @Test
   void aTreeThatIsNotTooLargeGoesAsAWhole() {
-    var scene = Scene.of("split").then(new Event.HandleConfChange(R0, 7000), ASK);
+    var scene = Fixture.of("split").then(new Event.HandleConfChange(R0, 7000), ASK);
     assertEquals(TreeSet.of(A), scene.at(R0).exports().keySet());
     assertEquals(2802 + 2 * 1801, scene.at(R0).exportQueue().exporting());
   }
 
   @Test
   void whatIsNotBusyInATreeThatFitsGoesOnItsOwn() {
-    var scene = Scene.of("splitNested").then(new Event.ExportDir(R0, B, R1), ASK);
+    var scene = Fixture.of("splitNested").then(new Event.ExportDir(R0, B, R1), ASK);
     assertEquals(TreeSet.of(B, C), scene.at(R0).exports().keySet());
     assertEquals(TreeMap.of(C, 2), scene.at(R0).exportQueue().parents());
   }
 
   @Test
   void aPartIsLookedAtAgainWhenItHasItsLocks() {
-    var locked = Scene.of("split").then(new Event.TakeLock(R0, C), ASK);
+    var locked = Fixture.of("split").then(new Event.TakeLock(R0, C), ASK);
     assertEquals(new Export.Locking(R1, 3, TreeSet.of(ROOT, A)), locked.at(R0).exportOf(C));
     assertEquals(1, locked.at(R0).exportQueue().locking());
     var begun = locked.then(new Event.ReleaseLock(R0, C));

@@ -3,11 +3,11 @@ package tern.kernel.failure;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -15,8 +15,8 @@ import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Effect;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.MdsMap.State;
-import tern.kernel.Scene;
 import tern.kernel.cluster.Budget.Kind;
 import tern.kernel.exporting.Export;
 import tern.kernel.journal.Entry;
@@ -25,13 +25,13 @@ final class HaltTest {
   private static final Event.AtRank HALT = new Event.Halt(R0);
   private static final Entry EXPORT = new Entry.EExport(A, TreeSet.empty());
 
-  private static Scene exporting() {
-    return Scene.of("one")
+  private static Fixture exporting() {
+    return Fixture.of("one")
         .then(new Event.ExportDir(R0, A, R1))
         .until(R0, m -> m.exports().get(A).exists(Export.Exporting.class::isInstance));
   }
 
-  private static int failuresLeft(Scene scene) {
+  private static int failuresLeft(Fixture scene) {
     return scene.cluster().budget().left(Kind.FAILURES);
   }
 
@@ -39,7 +39,7 @@ final class HaltTest {
   void nothingIsLeftButTheJournalAndOfThatNoSyncs() {
     var scene =
         exporting().with(R0, m -> m.withJournal(Vector.of(new Entry.ExportGo(A, 1), EXPORT)));
-    var start = Scene.of("one");
+    var start = Fixture.of("one");
     var left = scene.at(R0).blank(start.at(R0).map()).withJournal(Vector.of(EXPORT));
     assertEquals(taken(left, new Effect.LoseMail(TreeMap.empty())), scene.step(HALT));
     assertTrue(left.halted() && left.cache().isEmpty() && left.exports().isEmpty());
@@ -59,11 +59,11 @@ final class HaltTest {
 
   @Test
   void itHappensOnceAndNotToARankThatHasLeft() {
-    assertEquals(disabled("~mds[r].halted"), Scene.of("one").then(HALT).step(HALT));
-    var map = Scene.of("one").cluster().monitor().map();
-    var left = Scene.of("one").standing(map.withState(R0, State.STOPPED));
+    assertEquals(disabled("~mds[r].halted"), Fixture.of("one").then(HALT).step(HALT));
+    var map = Fixture.of("one").cluster().monitor().map();
+    var left = Fixture.of("one").standing(map.withState(R0, State.STOPPED));
     assertEquals(disabled("monitor.map.state[r] # \"stopped\""), left.step(HALT));
-    var waits = Scene.of("one").with(R0, m -> m.withMap(map.withState(R0, State.STOPPED)));
+    var waits = Fixture.of("one").with(R0, m -> m.withMap(map.withState(R0, State.STOPPED)));
     assertEquals(disabled("State(mds[r]) # \"stopped\""), waits.step(HALT));
   }
 
@@ -77,7 +77,7 @@ final class HaltTest {
 
   @Test
   void theFirstHalfOfAFailureIsPaidForAndTheSecondIsOwed() {
-    var start = Scene.of("one");
+    var start = Fixture.of("one");
     var halted = start.then(HALT);
     var failed = start.then(new Event.PublishFailed(R0));
     assertFalse(start.cluster().isOwed(HALT));
@@ -92,7 +92,7 @@ final class HaltTest {
 
   @Test
   void whatElseARankDoesThatHasFailedButRunsOnStillCosts() {
-    var failed = Scene.of("one").then(new Event.PublishFailed(R0));
+    var failed = Fixture.of("one").then(new Event.PublishFailed(R0));
     var left = failed.cluster().budget().left(Kind.PINS);
     var pinned = failed.then(new Event.AuthPin(R0, A));
     assertEquals(left - 1, pinned.cluster().budget().left(Kind.PINS));
@@ -102,7 +102,7 @@ final class HaltTest {
   @Test
   void aRankThatRecoversCanFailAgain() {
     var failed =
-        Scene.of("one").then(HALT, new Event.PublishFailed(R0), new Event.PublishReplay(R0));
+        Fixture.of("one").then(HALT, new Event.PublishFailed(R0), new Event.PublishReplay(R0));
     assertFalse(failed.cluster().isWhole());
     assertEquals(disabled("~mds[r].halted"), failed.step(HALT));
     var again = failed.then(new Event.BootStart(R0, 1), HALT, new Event.PublishFailed(R0));
@@ -112,7 +112,7 @@ final class HaltTest {
 
   @Test
   void thatItHasGotRidOfAllOutlivesTheInstance() {
-    var scene = Scene.of("one").with(R0, m -> m.withAskedToStop(true)).then(HALT);
+    var scene = Fixture.of("one").with(R0, m -> m.withAskedToStop(true)).then(HALT);
     assertTrue(scene.at(R0).askedToStop());
   }
 }

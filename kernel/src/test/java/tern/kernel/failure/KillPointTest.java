@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -20,11 +20,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import tern.kernel.Effect;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.KillPoint;
 import tern.kernel.Mds;
 import tern.kernel.Message;
 import tern.kernel.Rank;
-import tern.kernel.Scene;
 import tern.kernel.Transition;
 import tern.kernel.cluster.Budget.Kind;
 import tern.kernel.cluster.Cluster.Outcome;
@@ -99,23 +99,23 @@ final class KillPointTest {
     return point.role() == KillPoint.Role.EXPORTER ? R0 : R1;
   }
 
-  private static Model armed(Scene scene, KillPoint point) {
+  private static Model armed(Fixture scene, KillPoint point) {
     return scene.model().killingAt(TreeSet.of(point));
   }
 
-  private static Scene exporting() {
-    return Scene.of("bystander").then(new Event.ExportDir(R0, A, R1));
+  private static Fixture exporting() {
+    return Fixture.of("bystander").then(new Event.ExportDir(R0, A, R1));
   }
 
   /// The state just before a rank crashes, and the event in which it crashes.
-  record Moment(Scene scene, Event.AtRank event) {
+  record Moment(Fixture scene, Event.AtRank event) {
     Transition step(Model model) {
-      return new Scene(model, scene.cluster()).step(event);
+      return new Fixture(model, scene.cluster()).step(event);
     }
   }
 
   private static Moment before(KillPoint point) {
-    var scene = Scene.of("bystander");
+    var scene = Fixture.of("bystander");
     Event next = new Event.ExportDir(R0, A, R1);
     for (int i = 0; i < FAR; i++) {
       if (scene.cluster().apply(armed(scene, point), next) instanceof Outcome.Happened(var cluster)
@@ -182,7 +182,7 @@ final class KillPointTest {
   @Test
   void withoutBystandersAnImportThatWasPreppedStillComesToItsLastPoint() {
     var scene =
-        Scene.of("one")
+        Fixture.of("one")
             .then(new Event.ExportDir(R0, A, R1))
             .until(R1, m -> m.imports().get(A).exists(Import.Prepped.class::isInstance))
             .then(new Event.Halt(R0), new Event.PublishFailed(R0));
@@ -214,7 +214,7 @@ final class KillPointTest {
             .then(new Event.PublishEpoch())
             .mail(R2, R1, new Message.MExportDirCancel(A, 7));
     var after =
-        new Scene(armed(scene, KillPoint.ImportAckSent), scene.cluster()).then(moment.event());
+        new Fixture(armed(scene, KillPoint.ImportAckSent), scene.cluster()).then(moment.event());
     assertEquals(Vector.empty(), after.channel(R2, R1));
     assertEquals(Vector.empty(), after.cluster().maps().get(R1).get());
     assertFalse(after.channel(R1, R0).isEmpty());
@@ -225,7 +225,7 @@ final class KillPointTest {
     var moment = before(KillPoint.ExportWarned);
     var scene = moment.scene();
     var after =
-        new Scene(armed(scene, KillPoint.ExportWarned), scene.cluster()).then(moment.event());
+        new Fixture(armed(scene, KillPoint.ExportWarned), scene.cluster()).then(moment.event());
     assertEquals(
         scene.cluster().budget().left(Kind.FAILURES), after.cluster().budget().left(Kind.FAILURES));
     assertTrue(after.cluster().isOwed(new Event.PublishFailed(R0)));
@@ -233,18 +233,18 @@ final class KillPointTest {
 
   @Test
   void aPointThatIsNotArmedIsPassed() {
-    var scene = Scene.of("bystander");
+    var scene = Fixture.of("bystander");
     var model = armed(scene, KillPoint.ImportAborting);
-    var end = new Scene(model, scene.cluster()).then(new Event.ExportDir(R0, A, R1)).rest();
+    var end = new Fixture(model, scene.cluster()).then(new Event.ExportDir(R0, A, R1)).rest();
     assertFalse(end.cluster().mds().values().exists(Mds::halted));
     assertFalse(end.at(R0).exports().get(A).exists(Export.class::isInstance));
   }
 
   @Test
   void theInstanceThatTakesItsPlacePasses() {
-    var start = Scene.of("bystander");
+    var start = Fixture.of("bystander");
     var replaced =
-        new Scene(armed(start, KillPoint.ImportDiscovering), start.cluster())
+        new Fixture(armed(start, KillPoint.ImportDiscovering), start.cluster())
             .then(new Event.Halt(R1), new Event.PublishFailed(R1), new Event.PublishReplay(R1))
             .rest();
     var end = replaced.then(new Event.ExportDir(R0, A, R1)).rest();

@@ -3,12 +3,12 @@ package tern.kernel.failure;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -16,10 +16,10 @@ import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.Message;
 import tern.kernel.Rank;
-import tern.kernel.Scene;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.exporting.Export;
@@ -34,28 +34,28 @@ final class LossTest {
       new Message.MExportDirNotify(
           2, 1, 1, A, 1, true, new DirAuth(R0, R1), DirAuth.sole(R0), TreeSet.empty());
 
-  private static Scene start() {
-    return Scene.of("bystander").then(new Event.ExportDir(R0, A, R1));
+  private static Fixture start() {
+    return Fixture.of("bystander").then(new Event.ExportDir(R0, A, R1));
   }
 
-  private static Scene exporter(Class<? extends Export> phase) {
+  private static Fixture exporter(Class<? extends Export> phase) {
     return start().until(R0, m -> m.exports().get(A).exists(phase::isInstance));
   }
 
-  private static Scene importer(Class<? extends Import> phase) {
+  private static Fixture importer(Class<? extends Import> phase) {
     return start().until(R1, m -> m.imports().get(A).exists(phase::isInstance));
   }
 
   /// Marks rank `who` as failed, and delivers that MDS map to rank `sees`.
-  private static Scene fails(Scene scene, Rank who, Rank sees) {
+  private static Fixture fails(Fixture scene, Rank who, Rank sees) {
     return scene.then(new Event.PublishFailed(who), new Event.HandleMdsMap(sees, 1));
   }
 
-  private static Export exported(Scene scene) {
+  private static Export exported(Fixture scene) {
     return scene.at(R0).exportOf(A);
   }
 
-  private static Import imported(Scene scene) {
+  private static Import imported(Fixture scene) {
     return scene.at(R1).importOf(A);
   }
 
@@ -120,8 +120,8 @@ final class LossTest {
 
   /// Returns a scene in which the importer has found the inode, but a request keeps the subtree
   /// from freezing.
-  private static Scene freezing() {
-    return Scene.of("bystander")
+  private static Fixture freezing() {
+    return Fixture.of("bystander")
         .then(
             new Event.AuthPin(R0, A),
             new Event.ExportDir(R0, A, R1),
@@ -250,9 +250,9 @@ final class LossTest {
 
   @Test
   void noExportStartsWhileARankHasFailed() {
-    var degraded = fails(Scene.of("bystander"), R2, R0);
+    var degraded = fails(Fixture.of("bystander"), R2, R0);
     assertEquals(
-        Scene.disabled("MayExport(m, d, p)"), degraded.step(new Event.ExportDir(R0, A, R1)));
+        Fixture.disabled("MayExport(m, d, p)"), degraded.step(new Event.ExportDir(R0, A, R1)));
   }
 
   @Test

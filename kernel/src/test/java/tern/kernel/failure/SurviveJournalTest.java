@@ -2,18 +2,18 @@ package tern.kernel.failure;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
-import tern.kernel.Scene;
+import tern.kernel.Fixture;
 import tern.kernel.journal.Durable;
 import tern.kernel.journal.Entry;
 import tern.kernel.journal.Replay.Standing;
@@ -23,8 +23,8 @@ final class SurviveJournalTest {
 
   /// Returns a scene in which the importer has crashed after receiving the subtree, before its
   /// journal entry was durable.
-  private static Scene halted() {
-    return Scene.of("one")
+  private static Fixture halted() {
+    return Fixture.of("one")
         .then(new Event.ExportDir(R0, A, R1))
         .until(R1, m -> m.journal().exists(Entry.EImportStart.class::isInstance))
         .then(new Event.Halt(R1));
@@ -49,6 +49,6 @@ final class SurviveJournalTest {
   @Test
   void thereIsNothingToSurviveInAnEmptyJournalOrWhileTheInstanceRuns() {
     assertEquals(disabled("mds[r].journal # <<>>"), halted().then(SURVIVE).step(SURVIVE));
-    assertEquals(disabled("mds[r].halted"), Scene.of("one").step(SURVIVE));
+    assertEquals(disabled("mds[r].halted"), Fixture.of("one").step(SURVIVE));
   }
 }

@@ -3,13 +3,13 @@ package tern.kernel.importing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.Vector;
@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Late;
 import tern.kernel.Mds;
 import tern.kernel.Message;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.cache.Pin;
@@ -30,19 +30,19 @@ import tern.kernel.cache.Pin;
 final class HandleExportCancelTest {
   private static final Event.AtRank CANCEL = new Event.HandleExportCancel(R1, R0);
 
-  private static Scene in(Class<? extends Import> phase, Repair... repairs) {
+  private static Fixture in(Class<? extends Import> phase, Repair... repairs) {
     Predicate<Mds> there = m -> m.imports().get(A).exists(phase::isInstance);
-    return Scene.of("bound", repairs).then(new Event.ExportDir(R0, A, R1)).until(R1, there);
+    return Fixture.of("bound", repairs).then(new Event.ExportDir(R0, A, R1)).until(R1, there);
   }
 
   /// Returns a scene with the importer's state from `scene`, in which only a cancel is in flight.
-  private static Scene cancelled(Scene scene, int tid) {
-    return Scene.of("bound", scene.model().repairs().toJavaArray(Repair[]::new))
+  private static Fixture cancelled(Fixture scene, int tid) {
+    return Fixture.of("bound", scene.model().repairs().toJavaArray(Repair[]::new))
         .with(R1, _ -> scene.at(R1))
         .mail(R0, R1, new Message.MExportDirCancel(1, 1, 1, A, tid));
   }
 
-  private static Mds forgotten(Scene scene) {
+  private static Mds forgotten(Fixture scene) {
     return scene.at(R1).withImports(TreeMap.empty());
   }
 
@@ -85,9 +85,9 @@ final class HandleExportCancelTest {
   @Test
   void aCancelForAnUnknownImportKillsTheImporterUnlessItIsIgnored() {
     var unknown = new Message.MExportDirCancel(1, 1, 1, A, 1);
-    var seed = Scene.of("one").mail(R0, R1, unknown);
+    var seed = Fixture.of("one").mail(R0, R1, unknown);
     assertEquals(died(Assertion.HandleExportCancelUnknown), seed.step(CANCEL));
-    var repaired = Scene.of("one", Repair.IgnoreUnknownCancel).mail(R0, R1, unknown);
+    var repaired = Fixture.of("one", Repair.IgnoreUnknownCancel).mail(R0, R1, unknown);
     assertEquals(taken(repaired.at(R1)), repaired.step(CANCEL));
   }
 
@@ -105,12 +105,12 @@ final class HandleExportCancelTest {
   }
 
   /// Returns a scene in which the importer's resolve messages wait for the import to end.
-  private static Scene pending(Class<? extends Import> phase, Repair... repairs) {
+  private static Fixture pending(Class<? extends Import> phase, Repair... repairs) {
     return cancelled(in(phase, repairs), 1)
         .with(R1, m -> m.withRecovery(m.recovery().withResolvesPending(true)));
   }
 
-  private static boolean isPending(Scene scene) {
+  private static boolean isPending(Fixture scene) {
     return scene.then(CANCEL).at(R1).recovery().resolvesPending();
   }
 

@@ -1,14 +1,14 @@
 package tern.kernel.importing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.C;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.C;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -19,9 +19,9 @@ import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.Message;
-import tern.kernel.Scene;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 import tern.kernel.cache.DirAuth;
@@ -33,13 +33,13 @@ final class HandleExportDirTest {
   private static final Event.AtRank TAKE = new Event.HandleExportDir(R1, R0);
 
   /// Returns a scene in which the subtree's data is in flight.
-  private static Scene sent(String shape) {
-    return Scene.of(shape)
+  private static Fixture sent(String shape) {
+    return Fixture.of(shape)
         .then(new Event.ExportDir(R0, A, R1))
         .until(R0, m -> m.exports().get(A).exists(Export.Exporting.class::isInstance));
   }
 
-  private static Mds logging(Scene scene, TreeSet<Dir> bounds) {
+  private static Mds logging(Fixture scene, TreeSet<Dir> bounds) {
     var e = (Import.Prepped) scene.at(R1).importOf(A);
     return scene
         .at(R1)
@@ -140,7 +140,7 @@ final class HandleExportDirTest {
   void aTreeWithOtherBoundsKillsTheImporter() {
     var replicas = TreeMap.of(A, TreeMap.of(R1, 1));
     var scene =
-        Scene.of("bound")
+        Fixture.of("bound")
             .with(R1, _ -> sent("bound").at(R1))
             .mail(
                 R0,

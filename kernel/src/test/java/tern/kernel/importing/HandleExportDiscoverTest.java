@@ -1,16 +1,16 @@
 package tern.kernel.importing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.asking;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.asking;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -20,11 +20,11 @@ import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 import tern.kernel.cache.DirAuth;
@@ -36,15 +36,15 @@ final class HandleExportDiscoverTest {
       new Message.MExportDirDiscover(1, 1, 1, A, 1);
   private static final Context RESUME = new Context.ResumeExportDiscover(R0, ASKED);
 
-  private static Scene asked(Repair... repairs) {
-    return Scene.of("one", repairs).mail(R0, R1, ASKED);
+  private static Fixture asked(Repair... repairs) {
+    return Fixture.of("one", repairs).mail(R0, R1, ASKED);
   }
 
   private static Message answer(boolean success) {
     return new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, success);
   }
 
-  private static Mds waiting(Scene scene, On on, Dir at) {
+  private static Mds waiting(Fixture scene, On on, Dir at) {
     return scene
         .at(R1)
         .withImport(A, new Import.Discovering(R0, 1))
@@ -53,7 +53,7 @@ final class HandleExportDiscoverTest {
 
   @Test
   void anInodeThatIsHereIsPinned() {
-    var scene = Scene.of("bystander").mail(R0, R2, ASKED);
+    var scene = Fixture.of("bystander").mail(R0, R2, ASKED);
     assertEquals(
         taken(
             scene.at(R2).withImport(A, new Import.Discovered(R0, 1)).pin(A, Pin.IMPORTING),
@@ -74,7 +74,7 @@ final class HandleExportDiscoverTest {
   void aMissingDirfragOnTheWayIsAskedForFirst() {
     var message = new Message.MExportDirDiscover(1, 1, 1, B, 1);
     var scene =
-        Scene.of("nested")
+        Fixture.of("nested")
             .mail(R0, R1, message)
             .with(R1, m -> m.withInodes(m.inodes().put(A, TreeSet.empty())));
     var resume = new Context.ResumeExportDiscover(R0, message);
@@ -116,7 +116,7 @@ final class HandleExportDiscoverTest {
     assertEquals(died(Assertion.PathTraverseNoEntry), scene.step(DISCOVER));
   }
 
-  private static Scene stopping(Scene scene) {
+  private static Fixture stopping(Fixture scene) {
     return scene.with(R1, m -> m.withMap(m.map().withState(R1, State.STOPPING)));
   }
 
@@ -128,15 +128,15 @@ final class HandleExportDiscoverTest {
 
   @Test
   void whileARankHasFailedAnImportBeginsUnlessThatIsDeclined() {
-    var failed = Scene.of("bystander").at(R1).map().withState(R2, State.FAILED);
-    var seed = Scene.of("bystander").mail(R0, R1, ASKED).with(R1, m -> m.withMap(failed));
+    var failed = Fixture.of("bystander").at(R1).map().withState(R2, State.FAILED);
+    var seed = Fixture.of("bystander").mail(R0, R1, ASKED).with(R1, m -> m.withMap(failed));
     assertEquals(
         taken(
             asking(waiting(seed, On.Dentry, A), R0, ROOT, false, A),
             send(R0, new Message.MDiscover(1, 1, 1, ROOT, false, A))),
         seed.step(DISCOVER));
     var repaired =
-        Scene.of("bystander", Repair.DeclineWhileDegraded)
+        Fixture.of("bystander", Repair.DeclineWhileDegraded)
             .mail(R0, R1, ASKED)
             .with(R1, m -> m.withMap(failed));
     assertEquals(taken(repaired.at(R1), send(R0, answer(false))), repaired.step(DISCOVER));

@@ -1,14 +1,14 @@
 package tern.kernel.importing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Late;
 import tern.kernel.Mds;
 import tern.kernel.Message;
-import tern.kernel.Scene;
 import tern.kernel.Step;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag.Flag;
@@ -31,17 +31,17 @@ import tern.kernel.journal.Entry;
 final class HandleExportFinishTest {
   private static final Event.AtRank FINISH = new Event.HandleExportFinish(R1, R0);
 
-  private static Scene acking(String shape) {
-    return Scene.of(shape)
+  private static Fixture acking(String shape) {
+    return Fixture.of(shape)
         .then(new Event.ExportDir(R0, A, R1))
         .until(R1, m -> m.imports().get(A).exists(Import.Acking.class::isInstance));
   }
 
-  private static Scene told(Scene scene, boolean last) {
+  private static Fixture told(Fixture scene, boolean last) {
     return scene.mail(R0, R1, new Message.MExportDirFinish(1, 1, 1, A, 1, last));
   }
 
-  private static Mds ended(Scene scene) {
+  private static Mds ended(Fixture scene) {
     return scene
         .at(R1)
         .withImports(TreeMap.empty())
@@ -83,7 +83,7 @@ final class HandleExportFinishTest {
 
   @Test
   void aTreeThatComesHomeMergesWithItsParents() {
-    var scene = Scene.of("awayHome").then(new Event.ExportDir(R1, A, R0)).rest();
+    var scene = Fixture.of("awayHome").then(new Event.ExportDir(R1, A, R0)).rest();
     assertEquals(DirAuth.INHERIT, scene.at(R0).dirfrag(A).dirAuth());
     assertEquals(DirAuth.INHERIT, scene.at(R1).dirfrag(A).dirAuth());
   }

@@ -1,16 +1,16 @@
 package tern.kernel.importing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.C;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.asking;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.C;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.asking;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -21,10 +21,10 @@ import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
-import tern.kernel.Scene;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 import tern.kernel.cache.DirAuth;
@@ -49,8 +49,8 @@ final class HandleExportPrepTest {
         .withImport(A, new Import.Discovered(R0, 1));
   }
 
-  private static Scene asked(String shape, Message message) {
-    return Scene.of(shape).with(R1, HandleExportPrepTest::discovered).mail(R0, R1, message);
+  private static Fixture asked(String shape, Message message) {
+    return Fixture.of(shape).with(R1, HandleExportPrepTest::discovered).mail(R0, R1, message);
   }
 
   private static Mds holding(Mds m, Dir d, Dirfrag f) {
@@ -112,7 +112,7 @@ final class HandleExportPrepTest {
   @Test
   void aBoundThatIsHereIsMarked() {
     var prep = message(1, TreeSet.of(B));
-    var scene = Scene.of("bound").with(R2, HandleExportPrepTest::discovered).mail(R0, R2, prep);
+    var scene = Fixture.of("bound").with(R2, HandleExportPrepTest::discovered).mail(R0, R2, prep);
     var expected =
         knowing(knowing(scene.at(R2), A), B, Pin.STICKY)
             .withImport(A, new Import.Prepped(R0, 1, TreeSet.of(B), TreeSet.empty()))
@@ -128,7 +128,7 @@ final class HandleExportPrepTest {
         taken(expected, send(R0, answer(1, true))), scene.step(new Event.HandleExportPrep(R2, R0)));
   }
 
-  private static Mds reversed(Scene scene) {
+  private static Mds reversed(Fixture scene) {
     return knowing(holding(scene.at(R1), A, Dirfrag.replica(DirAuth.INHERIT, 7)), A)
         .withImports(TreeMap.empty());
   }

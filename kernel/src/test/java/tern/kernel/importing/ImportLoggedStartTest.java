@@ -1,22 +1,22 @@
 package tern.kernel.importing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.Message;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.journal.Durable;
 import tern.kernel.journal.Entry;
 import tern.kernel.journal.Replay.Standing;
@@ -24,13 +24,13 @@ import tern.kernel.journal.Replay.Standing;
 final class ImportLoggedStartTest {
   private static final Event.AtRank LOGGED = new Event.ImportLoggedStart(R1);
 
-  private static Scene logging(Repair... repairs) {
-    return Scene.of("nested", repairs)
+  private static Fixture logging(Repair... repairs) {
+    return Fixture.of("nested", repairs)
         .then(new Event.ExportDir(R0, A, R1))
         .until(R1, m -> !m.journal().isEmpty());
   }
 
-  private static Mds durable(Scene scene) {
+  private static Mds durable(Fixture scene) {
     return scene
         .at(R1)
         .withJournal(Vector.empty())
@@ -62,7 +62,7 @@ final class ImportLoggedStartTest {
 
   /// Returns a scene whose journal has a reversed import, followed by a second import of the same
   /// directory.
-  private static Scene twice(Repair... repairs) {
+  private static Fixture twice(Repair... repairs) {
     var finish = new Entry.EImportFinish(A, TreeSet.empty(), false);
     return logging(repairs)
         .with(R1, m -> m.withJournal(m.journal().append(finish).appendAll(m.journal())));

@@ -1,18 +1,18 @@
 package tern.kernel.importing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
-import tern.kernel.Scene;
+import tern.kernel.Fixture;
 import tern.kernel.journal.Durable;
 import tern.kernel.journal.Entry;
 import tern.kernel.journal.Replay.Standing;
@@ -23,7 +23,7 @@ final class JournalSafeTest {
   @Test
   void whatHasComeToStayIsOwnedByTheJournal() {
     var scene =
-        Scene.of("bound")
+        Fixture.of("bound")
             .then(new Event.ExportDir(R0, A, R1))
             .until(R1, m -> m.journal().exists(Entry.EImportFinish.class::isInstance));
     assertEquals(TreeMap.of(A, Standing.AMBIGUOUS), scene.at(R1).durable());
@@ -39,7 +39,7 @@ final class JournalSafeTest {
   @Test
   void anotherEntryComesFirst() {
     var scene =
-        Scene.of("bound")
+        Fixture.of("bound")
             .then(new Event.ExportDir(R0, A, R1))
             .until(R1, m -> !m.journal().isEmpty());
     assertEquals(disabled("journal[i].kind \\in kinds"), scene.step(SAFE));

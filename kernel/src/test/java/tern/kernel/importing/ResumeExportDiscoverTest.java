@@ -1,16 +1,16 @@
 package tern.kernel.importing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.asking;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.asking;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -19,11 +19,11 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 import tern.kernel.cache.Pin;
@@ -31,13 +31,13 @@ import tern.kernel.cache.Pin;
 final class ResumeExportDiscoverTest {
   private static final Event.AtRank RESUME = new Event.ResumeExportDiscover(R1);
 
-  private static Scene found(Repair... repairs) {
-    return Scene.of("one", repairs)
+  private static Fixture found(Repair... repairs) {
+    return Fixture.of("one", repairs)
         .then(new Event.ExportDir(R0, A, R1))
         .until(R1, m -> !m.contexts().isEmpty());
   }
 
-  private static Mds resumed(Scene scene) {
+  private static Mds resumed(Fixture scene) {
     return scene.at(R1).withContexts(Vector.empty()).withDraining(false);
   }
 
@@ -82,7 +82,7 @@ final class ResumeExportDiscoverTest {
     assertEquals(taken(resumed(elsewhere)), elsewhere.step(RESUME));
   }
 
-  private static Scene stopping(Scene scene) {
+  private static Fixture stopping(Fixture scene) {
     return scene.with(R1, m -> m.withMap(m.map().withState(R1, State.STOPPING)));
   }
 

@@ -2,15 +2,15 @@ package tern.kernel.importing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.asking;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.asking;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -21,12 +21,12 @@ import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 import tern.kernel.cache.DirAuth;
@@ -36,13 +36,13 @@ final class ResumeExportPrepTest {
   private static final Event.AtRank RESUME = new Event.ResumeExportPrep(R1);
   private static final TreeSet<Rank> BYSTANDERS = TreeSet.of(R2);
 
-  private static Scene open(Repair... repairs) {
-    return Scene.of("bound", repairs)
+  private static Fixture open(Repair... repairs) {
+    return Fixture.of("bound", repairs)
         .then(new Event.ExportDir(R0, A, R1))
         .until(R1, m -> m.contexts().exists(Context.ResumeExportPrep.class::isInstance));
   }
 
-  private static Mds resumed(Scene scene) {
+  private static Mds resumed(Fixture scene) {
     return scene.at(R1).withContexts(Vector.empty()).withDraining(false);
   }
 
@@ -93,7 +93,7 @@ final class ResumeExportPrepTest {
   }
 
   /// Returns a scene in which the exporter has restarted and begun a new attempt with the same id.
-  private static Scene another(Import e, Repair... repairs) {
+  private static Fixture another(Import e, Repair... repairs) {
     return open(repairs)
         .with(R1, m -> m.withMap(m.map().withInstance(R0, MdsMap.State.ACTIVE)).withImport(A, e));
   }

@@ -8,10 +8,10 @@ import io.vavr.collection.Vector;
 import java.util.function.UnaryOperator;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.Rank;
-import tern.kernel.Scene;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag;
 import tern.kernel.cache.Dirfrag.Flag;
@@ -313,7 +313,7 @@ record Broken(String invariant, String how, Model model, Cluster cluster) {
             "ReferencesInv",
             "the inode at which a pending discover starts is trimmed",
             1,
-            m -> Scene.asking(m.withInodes(m.inodes().remove(B)), rank(0), B, true, Dir.NONE)),
+            m -> Fixture.asking(m.withInodes(m.inodes().remove(B)), rank(0), B, true, Dir.NONE)),
         broken(
             "LocksExclusiveInv",
             "a request has a lock above a tree that is exported",
@@ -451,7 +451,7 @@ record Broken(String invariant, String how, Model model, Cluster cluster) {
             "QuietRecoveryInv",
             "a discover to an active rank is lost",
             1,
-            m -> Scene.asking(m, rank(0), Dir.ROOT, false, A)),
+            m -> Fixture.asking(m, rank(0), Dir.ROOT, false, A)),
         broken(
             "QuietRecoveryInv",
             "a rejoin still waits for resolves",

@@ -1,12 +1,12 @@
 package tern.kernel.journal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.C;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.ROOT;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.C;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.ROOT;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -14,7 +14,7 @@ import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
-import tern.kernel.Scene;
+import tern.kernel.Fixture;
 import tern.kernel.cache.Tree;
 import tern.kernel.cluster.Shapes;
 import tern.kernel.journal.Replay.Standing;
@@ -106,7 +106,7 @@ final class ReplayTest {
   @Test
   void whatIsSubmittedIsReplayedInOrder() {
     var m =
-        Scene.of("enclosing")
+        Fixture.of("enclosing")
             .with(
                 R0,
                 x ->

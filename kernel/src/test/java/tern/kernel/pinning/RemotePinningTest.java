@@ -3,15 +3,15 @@ package tern.kernel.pinning;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -21,12 +21,12 @@ import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.MdsMap;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 import tern.kernel.cache.DirAuth;
@@ -42,8 +42,8 @@ final class RemotePinningTest {
 
   /// Returns a scene in which rank 1 exports /a while a request holds a lock on its inode, which
   /// rank 0 owns.
-  private static Scene asking(Repair... repairs) {
-    return Scene.of("away", repairs)
+  private static Fixture asking(Repair... repairs) {
+    return Fixture.of("away", repairs)
         .then(new Event.TakeLock(R1, A), new Event.ExportDir(R1, A, R2));
   }
 
@@ -123,7 +123,7 @@ final class RemotePinningTest {
 
   @Test
   void handleExportAuthPinAckIsOfARequestThatWaitsForIt() {
-    var none = Scene.of("away").mail(R0, R1, answer(TreeSet.of(A), false));
+    var none = Fixture.of("away").mail(R0, R1, answer(TreeSet.of(A), false));
     assertEquals(died(Assertion.RequestGet), none.step(ANSWERED));
     var twice = asking().then(ASKED, ANSWERED).mail(R0, R1, answer(TreeSet.of(A), false));
     assertEquals(died(Assertion.HandleSlaveAuthPinAckWaiting), twice.step(ANSWERED));
@@ -132,7 +132,7 @@ final class RemotePinningTest {
   @Test
   void whatIsPinnedAtARankIsAskedForAgainWithMore() {
     var scene =
-        Scene.of("apart")
+        Fixture.of("apart")
             .then(new Event.TakeLock(R2, B), new Event.ExportDir(R2, B, R0))
             .then(
                 new Event.HandleExportAuthPin(R1, R2),
@@ -167,7 +167,7 @@ final class RemotePinningTest {
 
   /// Delivers to rank 1 an MDS map with rank `who` in the given state; if that is active, as a new
   /// incarnation.
-  private static Scene sees(Scene scene, Rank who, State state) {
+  private static Fixture sees(Fixture scene, Rank who, State state) {
     var map = scene.at(R1).map();
     int instance = map.incarnationOf(who) + (state == State.ACTIVE ? 1 : 0);
     var next =
@@ -225,7 +225,7 @@ final class RemotePinningTest {
 
   @Test
   void whatItHasAskedForIsNotTrimmed() {
-    var scene = Scene.of("apart").then(new Event.TakeLock(R2, A), new Event.ExportDir(R2, B, R0));
+    var scene = Fixture.of("apart").then(new Event.TakeLock(R2, A), new Event.ExportDir(R2, B, R0));
     var m = scene.then(new Event.ReleaseLock(R2, A)).at(R2);
     var gone =
         m.withCache(m.cache().remove(B))

@@ -3,15 +3,15 @@ package tern.kernel.recovery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -21,12 +21,12 @@ import tern.kernel.Assertion;
 import tern.kernel.Dir;
 import tern.kernel.Effect;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.Transition;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag;
@@ -38,13 +38,13 @@ import tern.kernel.journal.Replay.Standing;
 final class BootStartTest {
   private static final Dirfrag UNKNOWN = Dirfrag.replica(DirAuth.UNDEF, 0);
 
-  private static MdsMap first(Scene scene, Rank r) {
+  private static MdsMap first(Fixture scene, Rank r) {
     return scene.cluster().maps().get(r).get().head();
   }
 
   /// Returns the expected state of a new incarnation with the given cache, which is to resolve with
   /// `others`.
-  private static Mds begun(Scene scene, Rank r, TreeMap<Dir, Dirfrag> cache, Rank... others) {
+  private static Mds begun(Fixture scene, Rank r, TreeMap<Dir, Dirfrag> cache, Rank... others) {
     return scene
         .at(r)
         .begun(first(scene, r))
@@ -59,7 +59,7 @@ final class BootStartTest {
 
   @Test
   void anInstanceHasWhatItsJournalSaysAndAsksToResolve() {
-    var scene = Comeback.failed(Scene.of("bound"), R0);
+    var scene = Comeback.failed(Fixture.of("bound"), R0);
     var cache = TreeMap.of(ROOT, own(DirAuth.sole(R0)), A, own(DirAuth.INHERIT), B, UNKNOWN);
     assertEquals(
         taken(begun(scene, R0, cache, R1, R2), new Effect.Ask(State.RESOLVE)),
@@ -72,7 +72,7 @@ final class BootStartTest {
 
   @Test
   void whoseTheWayToItsOwnIsItDoesNotKnow() {
-    var scene = Comeback.failed(Scene.of("bound"), R2);
+    var scene = Comeback.failed(Fixture.of("bound"), R2);
     var way = Dirfrag.replica(DirAuth.INHERIT, 0);
     var cache = TreeMap.of(ROOT, UNKNOWN, A, way, B, own(DirAuth.sole(R2)));
     assertEquals(
@@ -97,7 +97,7 @@ final class BootStartTest {
             TreeMap.of(ROOT, Standing.OWNED, A, Standing.AMBIGUOUS, B, Standing.OWNED),
             TreeSet.of(A),
             null);
-    var scene = Comeback.failed(Scene.of("bound"), R0).with(R0, m -> m.withDurably(durable));
+    var scene = Comeback.failed(Fixture.of("bound"), R0).with(R0, m -> m.withDurably(durable));
     var after = scene.then(new Event.BootStart(R0, 1)).at(R0);
     assertEquals(TreeMap.of(A, TreeSet.of(B)), after.ambiguousImports());
     assertEquals(
@@ -109,7 +109,7 @@ final class BootStartTest {
   void whatComesWithAnImportIsPartOfIt() {
     var durable =
         new Durable(TreeMap.of(A, Standing.AMBIGUOUS, B, Standing.AMBIGUOUS), TreeSet.of(A), null);
-    var scene = Comeback.failed(Scene.of("nested"), R1).with(R1, m -> m.withDurably(durable));
+    var scene = Comeback.failed(Fixture.of("nested"), R1).with(R1, m -> m.withDurably(durable));
     var after = scene.then(new Event.BootStart(R1, 1)).at(R1);
     assertEquals(TreeMap.of(A, TreeSet.empty()), after.ambiguousImports());
     assertEquals(DirAuth.INHERIT, after.dirfrag(B).dirAuth());
@@ -129,15 +129,15 @@ final class BootStartTest {
   void aRankDiesOfWhatItsJournalHolds() {
     var error = Assertion.EImportFinishReplay;
     var scene =
-        Comeback.failed(Scene.of("one"), R1)
+        Comeback.failed(Fixture.of("one"), R1)
             .with(R1, m -> m.withDurably(new Durable(m.durable(), TreeSet.empty(), error)));
     assertEquals(died(error), scene.step(new Event.BootStart(R1, 1)));
   }
 
   @Test
   void aRankThatIsAloneDoesNotResolve() {
-    var map = Scene.of("one").cluster().monitor().map().withState(R1, State.STOPPED);
-    var scene = Comeback.failed(Scene.of("one").standing(map), R0);
+    var map = Fixture.of("one").cluster().monitor().map().withState(R1, State.STOPPED);
+    var scene = Comeback.failed(Fixture.of("one").standing(map), R0);
     var after = scene.then(new Event.BootStart(R0, 1));
     assertEquals(TreeMap.of(R0, State.RECONNECT), after.cluster().monitor().asked());
     assertEquals(Recovery.NONE.withResolveDone(true), after.at(R0).recovery());
@@ -184,18 +184,18 @@ final class BootStartTest {
     assertEquals(Vector.of(new Effect.Ask(State.RESOLVE)), booted.effects());
   }
 
-  private static Scene stopped() {
-    return Scene.of("one")
+  private static Fixture stopped() {
+    return Fixture.of("one")
         .then(new Event.PublishStopping(R1))
         .until(R1, m -> m.state() == State.STOPPED);
   }
 
   @Test
   void anInstanceBeginsOnceAndWithAMapThatIsMeantForIt() {
-    var begun = Comeback.booted(Scene.of("one"), R1).then(new Event.PublishEpoch());
+    var begun = Comeback.booted(Fixture.of("one"), R1).then(new Event.PublishEpoch());
     assertEquals(
         disabled("m.halted \\/ State(m) = \"stopped\""), begun.step(new Event.BootStart(R1, 1)));
-    var halted = Scene.of("one").then(new Event.Halt(R1), new Event.PublishEpoch());
+    var halted = Fixture.of("one").then(new Event.Halt(R1), new Event.PublishEpoch());
     assertEquals(
         disabled("map.incarnation[r] > m.incarnation"), halted.step(new Event.BootStart(R1, 1)));
     assertEquals(disabled("k <= Len(maps[r])"), halted.step(new Event.BootStart(R1, 2)));
@@ -203,7 +203,7 @@ final class BootStartTest {
 
   @Test
   void mapsBeforeTheOneItBeginsWithAreSkipped() {
-    var scene = Comeback.failed(Scene.of("one"), R1).then(new Event.PublishEpoch());
+    var scene = Comeback.failed(Fixture.of("one"), R1).then(new Event.PublishEpoch());
     assertEquals(2, scene.cluster().maps().get(R1).get().size());
     var late = scene.then(new Event.BootStart(R1, 2));
     assertEquals(Vector.empty(), late.cluster().maps().get(R1).get());
@@ -211,9 +211,9 @@ final class BootStartTest {
 
   @Test
   void whatTheInstanceBeforeWasAskedIsLost() {
-    var scene = Comeback.booted(Scene.of("one").then(new Event.ExportDir(R0, A, R1)), R1);
+    var scene = Comeback.booted(Fixture.of("one").then(new Event.ExportDir(R0, A, R1)), R1);
     assertEquals(Vector.empty(), scene.channel(R0, R1));
-    var late = Scene.of("one").then(new Event.Halt(R1), new Event.ExportDir(R0, A, R1));
+    var late = Fixture.of("one").then(new Event.Halt(R1), new Event.ExportDir(R0, A, R1));
     var after =
         late.then(
             new Event.PublishFailed(R1), new Event.PublishReplay(R1), new Event.BootStart(R1, 1));
@@ -226,7 +226,7 @@ final class BootStartTest {
   @Test
   void aSegmentOfTheJournalThatIsWrongIsAnErrorOfTheReplay() {
     var wrong = new Entry.ESubtreeMap(TreeMap.empty(), TreeSet.empty());
-    var scene = Scene.of("one").with(R0, m -> m.withJournal(Vector.of(wrong)));
+    var scene = Fixture.of("one").with(R0, m -> m.withJournal(Vector.of(wrong)));
     var halted =
         scene.then(new Event.Halt(R0), new Event.SurviveJournal(R0), new Event.PublishFailed(R0));
     assertEquals(

@@ -3,14 +3,14 @@ package tern.kernel.recovery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -21,13 +21,13 @@ import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.Transition;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
@@ -41,11 +41,11 @@ final class FollowTest {
   private static final TreeSet<Rank> NOBODY = TreeSet.empty();
 
   /// Returns a copy in which a changed MDS map is pending at rank 0.
-  private static Scene changed(Scene scene, UnaryOperator<MdsMap> change) {
+  private static Fixture changed(Fixture scene, UnaryOperator<MdsMap> change) {
     return scene.published(R0, change.apply(scene.at(R0).map()).nextEpoch());
   }
 
-  private static Mds seen(Scene scene) {
+  private static Mds seen(Fixture scene) {
     return scene.at(R0).withMap(scene.cluster().maps().get(R0).get().head());
   }
 
@@ -58,13 +58,13 @@ final class FollowTest {
     return r.withResolveGather(TreeSet.of(who)).withRejoinGather(TreeSet.of(who));
   }
 
-  private static Scene knows(Scene scene, State state) {
+  private static Fixture knows(Fixture scene, State state) {
     return scene.with(R0, m -> m.withMap(m.map().withState(R1, state)));
   }
 
   @Test
   void theWordOfARankThatHasFailedIsWaitedFor() {
-    var scene = changed(Scene.of("one"), map -> map.withState(R1, State.FAILED));
+    var scene = changed(Fixture.of("one"), map -> map.withState(R1, State.FAILED));
     assertEquals(taken(with(seen(scene), r -> missing(r, R1))), scene.step(SEE));
   }
 
@@ -78,12 +78,12 @@ final class FollowTest {
         r -> missing(r, R1).withRejoinSent(one).withRejoinAckSent(one).withRejoinAckGather(one);
     var scene =
         changed(
-            Scene.of("bystander").with(R0, m -> with(m, before)),
+            Fixture.of("bystander").with(R0, m -> with(m, before)),
             map -> map.withState(R1, State.FAILED));
     assertEquals(taken(with(seen(scene), after)), scene.step(SEE));
     var rejoins =
         changed(
-            Scene.of("bystander")
+            Fixture.of("bystander")
                 .with(R0, m -> with(m, before).withMap(m.map().withState(R0, State.REJOIN))),
             map -> map.withState(R1, State.FAILED));
     assertEquals(taken(with(seen(rejoins), after)), rejoins.step(SEE));
@@ -91,7 +91,7 @@ final class FollowTest {
 
   @Test
   void aFailureThatIsSeenTwiceChangesNothingTheSecondTime() {
-    var failed = knows(Scene.of("one"), State.FAILED);
+    var failed = knows(Fixture.of("one"), State.FAILED);
     for (var state : Vector.of(State.REPLAY)) {
       var scene = changed(failed, map -> map.withInstance(R1, state));
       assertEquals(taken(with(seen(scene), r -> missing(r, R1))), scene.step(SEE));
@@ -109,7 +109,7 @@ final class FollowTest {
 
   @Test
   void aStopInMapsThatAreSkippedIsSeenByTheMigratorAlone() {
-    var importing = Scene.of("one").with(R0, m -> m.withImport(B, new Import.Discovering(R1, 1)));
+    var importing = Fixture.of("one").with(R0, m -> m.withImport(B, new Import.Discovering(R1, 1)));
     var scene = changed(importing, map -> map.withInstance(R1, State.ACTIVE));
     assertEquals(taken(seen(scene).withImports(TreeMap.empty())), scene.step(SEE));
   }
@@ -117,7 +117,7 @@ final class FollowTest {
   @Test
   void aRankThatComesBackAfterItHasStoppedConcernsNobody() {
     var importing =
-        knows(Scene.of("one"), State.STOPPED)
+        knows(Fixture.of("one"), State.STOPPED)
             .with(R0, m -> m.withImport(B, new Import.Discovering(R1, 1)));
     var scene = changed(importing, map -> map.withInstance(R1, State.ACTIVE));
     assertEquals(taken(seen(scene)), scene.step(SEE));
@@ -127,10 +127,10 @@ final class FollowTest {
   void noRankGetsAsFarAsRejoiningUnseen() {
     assertEquals(
         died(Assertion.HandleMdsMapIncarnation),
-        changed(Scene.of("one"), map -> map.withInstance(R1, State.REJOIN)).step(SEE));
+        changed(Fixture.of("one"), map -> map.withInstance(R1, State.REJOIN)).step(SEE));
     assertEquals(
         died(Assertion.HandleMdsMapJoined),
-        changed(knows(Scene.of("one"), State.FAILED), map -> map.withInstance(R1, State.REJOIN))
+        changed(knows(Fixture.of("one"), State.FAILED), map -> map.withInstance(R1, State.REJOIN))
             .step(SEE));
   }
 
@@ -139,8 +139,8 @@ final class FollowTest {
     UnaryOperator<MdsMap> stopsAgain = map -> map.withInstance(R1, State.STOPPING);
     assertEquals(
         died(Assertion.HandleMdsMapJoined),
-        changed(knows(Scene.of("one"), State.STOPPED), stopsAgain).step(SEE));
-    var scene = changed(knows(Scene.of("one", Repair.AcceptStopping), State.STOPPED), stopsAgain);
+        changed(knows(Fixture.of("one"), State.STOPPED), stopsAgain).step(SEE));
+    var scene = changed(knows(Fixture.of("one", Repair.AcceptStopping), State.STOPPED), stopsAgain);
     assertEquals(taken(seen(scene)), scene.step(SEE));
   }
 
@@ -154,14 +154,14 @@ final class FollowTest {
     UnaryOperator<MdsMap> stops = map -> map.withState(R0, State.STOPPING);
     assertEquals(
         died(Assertion.HandleMdsMapStopping),
-        changed(Scene.of("one").with(R0, rejoins), stops).step(SEE));
-    var repaired = changed(Scene.of("one", Repair.PassThroughActive).with(R0, rejoins), stops);
+        changed(Fixture.of("one").with(R0, rejoins), stops).step(SEE));
+    var repaired = changed(Fixture.of("one", Repair.PassThroughActive).with(R0, rejoins), stops);
     assertEquals(Vector.of(retry), repaired.then(SEE).at(R0).contexts());
   }
 
   @Test
   void aRankThatReplaysOnlyTakesNote() {
-    var replaying = Comeback.booted(Scene.of("one"), R0);
+    var replaying = Comeback.booted(Fixture.of("one"), R0);
     var scene =
         changed(replaying, map -> map.withInstance(R1, State.REPLAY).withState(R1, State.RESOLVE));
     assertEquals(taken(seen(scene)), scene.step(SEE));
@@ -169,7 +169,8 @@ final class FollowTest {
 
   @Test
   void aRankThatStartsDoesNotNoticeAFailure() {
-    var starting = Scene.of("one").with(R0, m -> m.withMap(m.map().withState(R0, State.STARTING)));
+    var starting =
+        Fixture.of("one").with(R0, m -> m.withMap(m.map().withState(R0, State.STARTING)));
     var scene =
         changed(starting, map -> map.withState(R0, State.STARTING).withState(R1, State.FAILED));
     assertEquals(taken(seen(scene)), scene.step(SEE));
@@ -177,7 +178,7 @@ final class FollowTest {
 
   @Test
   void whoResolvesWaitsForAllAndSaysWhatIsItsOwn() {
-    var replaying = Comeback.booted(Scene.of("bound"), R0);
+    var replaying = Comeback.booted(Fixture.of("bound"), R0);
     var scene = changed(replaying, map -> map.withState(R0, State.RESOLVE));
     var epoch = seen(scene).map().epoch();
     var message =
@@ -185,35 +186,35 @@ final class FollowTest {
     assertEquals(
         taken(
             with(seen(scene), r -> r.withResolveGather(TreeSet.of(R1, R2))),
-            Scene.send(R1, message),
-            Scene.send(R2, message)),
+            Fixture.send(R1, message),
+            Fixture.send(R2, message)),
         scene.step(SEE));
   }
 
   @Test
   void whoServesTellsThoseThatResolveWhatIsItsOwn() {
-    var scene = changed(Scene.of("bound"), map -> map.withInstance(R2, State.RESOLVE));
+    var scene = changed(Fixture.of("bound"), map -> map.withInstance(R2, State.RESOLVE));
     var message =
         new Message.MMDSResolve(2, 1, 2, TreeMap.of(ROOT, TreeSet.of(B)), TreeMap.empty());
     assertEquals(
         taken(
             with(seen(scene), r -> missing(r, R2).withRecoverySet(TreeSet.of(R1, R2))),
-            Scene.send(R2, message)),
+            Fixture.send(R2, message)),
         scene.step(SEE));
   }
 
   @Test
   void ownTreesThatTouchAreOneClaimAndThoseOfOthersAreBounds() {
     var nested =
-        Scene.of("enclosing")
+        Fixture.of("enclosing")
             .with(
                 R0,
                 m ->
                     m.withDirfrag(B, f -> f.withDirAuth(DirAuth.sole(R0)))
-                        .withDirfrag(Scene.C, f -> f.withDirAuth(DirAuth.sole(R1))));
+                        .withDirfrag(Fixture.C, f -> f.withDirAuth(DirAuth.sole(R1))));
     var scene = changed(nested, map -> map.withInstance(R1, State.RESOLVE));
     var resolve = (Message.MMDSResolve) scene.then(SEE).channel(R0, R1).last();
-    assertEquals(TreeMap.of(ROOT, TreeSet.of(Scene.C)), resolve.subtrees());
+    assertEquals(TreeMap.of(ROOT, TreeSet.of(Fixture.C)), resolve.subtrees());
   }
 
   @Test
@@ -235,7 +236,7 @@ final class FollowTest {
   void whileARankReplaysNobodyResolves() {
     var scene =
         changed(
-            Scene.of("bystander"),
+            Fixture.of("bystander"),
             map -> map.withInstance(R1, State.RESOLVE).withInstance(R2, State.REPLAY));
     var after = scene.then(SEE);
     assertEquals(Vector.empty(), after.channel(R0, R1));
@@ -245,7 +246,7 @@ final class FollowTest {
   @Test
   void resolvesGoOutAgainForARankThatIsAnotherInstance() {
     var resolving =
-        knows(Scene.of("one"), State.RESOLVE).with(R0, m -> m.withMap(m.map().nextEpoch()));
+        knows(Fixture.of("one"), State.RESOLVE).with(R0, m -> m.withMap(m.map().nextEpoch()));
     var again = changed(resolving, map -> map.withInstance(R1, State.RESOLVE));
     assertEquals(1, again.then(SEE).channel(R0, R1).size());
     var same = changed(resolving, UnaryOperator.identity());
@@ -255,7 +256,7 @@ final class FollowTest {
   @Test
   void rejoinsWaitForTheLastResolve() {
     var resolving =
-        knows(Scene.of("one"), State.RESOLVE)
+        knows(Fixture.of("one"), State.RESOLVE)
             .with(
                 R0,
                 m ->
@@ -274,7 +275,7 @@ final class FollowTest {
   @Test
   void whoRejoinsWaitsForAll() {
     var resolving =
-        Scene.of("one")
+        Fixture.of("one")
             .with(
                 R0,
                 m ->
@@ -291,7 +292,7 @@ final class FollowTest {
   /// Returns the requests after rank 0 has entered resolve. Rank 1 is in the state `first` when
   /// rank 0 replays, and in the state `then` afterwards.
   private static TreeMap<Rank, State> askedInResolve(State first, State then, Repair repair) {
-    var scene = Scene.of("one", repair);
+    var scene = Fixture.of("one", repair);
     var map = scene.cluster().monitor().map().withState(R1, first);
     var booted = Comeback.booted(scene.standing(map), R0);
     var next = booted.standing(booted.cluster().monitor().map().withState(R1, then));
@@ -316,8 +317,8 @@ final class FollowTest {
 
   @Test
   void aRankThatIsAloneHasRejoinedAtOnce() {
-    var map = Scene.of("one").cluster().monitor().map().withState(R1, State.STOPPED);
-    var alone = Comeback.booted(Scene.of("one").standing(map), R0);
+    var map = Fixture.of("one").cluster().monitor().map().withState(R1, State.STOPPED);
+    var alone = Comeback.booted(Fixture.of("one").standing(map), R0);
     var after = alone.then(new Event.PublishWanted(R0), SEE, new Event.PublishWanted(R0), SEE);
     assertEquals(TreeMap.of(R0, State.ACTIVE), after.cluster().monitor().asked());
   }
@@ -327,7 +328,7 @@ final class FollowTest {
     var context = new Context.RetryDiscover(R1, new Message.MDiscover(1, 1, 2, A, true, Dir.NONE));
     var scene =
         changed(
-            Scene.of("one")
+            Fixture.of("one")
                 .with(
                     R0,
                     m ->
@@ -343,11 +344,11 @@ final class FollowTest {
   @Test
   void whatComesBackIsWhatWasThere() {
     for (var r : Vector.of(R0, R1, R2)) {
-      var after = Comeback.failed(Scene.of("bound"), r).rest();
+      var after = Comeback.failed(Fixture.of("bound"), r).rest();
       assertEquals(State.ACTIVE, after.at(r).state());
       assertEquals(2, after.at(r).incarnation());
       for (var m : after.cluster().mds().values()) {
-        assertEquals(Scene.of("bound").at(m.rank()).durable(), m.durable());
+        assertEquals(Fixture.of("bound").at(m.rank()).durable(), m.durable());
         assertTrue(after.cluster().isWhole());
       }
     }

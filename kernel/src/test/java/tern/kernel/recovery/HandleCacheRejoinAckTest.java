@@ -2,14 +2,14 @@ package tern.kernel.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Effect;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.Transition;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag;
@@ -31,8 +31,8 @@ final class HandleCacheRejoinAckTest {
 
   /// Returns a scene in which rank 2 is in rejoin, owns /a/b, and waits for rank 0 and, unless
   /// `rejoined`, rank 1.
-  private static Scene waits(boolean rejoined, Repair... repairs) {
-    var scene = Comeback.until(Comeback.booted(Scene.of("bound", repairs), R2), R2, State.REJOIN);
+  private static Fixture waits(boolean rejoined, Repair... repairs) {
+    var scene = Comeback.until(Comeback.booted(Fixture.of("bound", repairs), R2), R2, State.REJOIN);
     var gather = rejoined ? TreeSet.of(R0) : TreeSet.of(R0, R1);
     return scene.with(
         R2,
@@ -69,7 +69,7 @@ final class HandleCacheRejoinAckTest {
   }
 
   /// Returns a scene in which rank 2 has ended its rejoin, and waits for rank 0 again.
-  private static Scene waitsAgain(Repair... repairs) {
+  private static Fixture waitsAgain(Repair... repairs) {
     return waits(true, repairs).with(R2, m -> m.withRecovery(m.recovery().withRejoinEnded(true)));
   }
 
@@ -94,7 +94,7 @@ final class HandleCacheRejoinAckTest {
   @Test
   void aReplicaTrimmedAfterTheRejoinReturnsAndItsExpireIsObsolete() {
     var declared =
-        Comeback.failed(Scene.of("bystander"), R0)
+        Comeback.failed(Fixture.of("bystander"), R0)
             .until(R2, m -> m.recovery().rejoinSent().contains(R0));
     var answered =
         declared
@@ -110,7 +110,7 @@ final class HandleCacheRejoinAckTest {
   @Test
   void aReplicaThatReturnsIsASubtreeRootIfAnotherRankOwnsItsInode() {
     var scene =
-        Comeback.failed(Scene.of("bound"), R2)
+        Comeback.failed(Fixture.of("bound"), R2)
             .until(R0, m -> m.recovery().rejoinSent().contains(R2))
             .with(R0, m -> m.withCache(m.cache().remove(B)));
     var ack = new Message.MMDSCacheRejoinAck(0, 0, 0, TreeMap.of(B, 2));

@@ -3,14 +3,14 @@ package tern.kernel.recovery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Effect;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.Transition;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.exporting.Export;
@@ -34,14 +34,14 @@ final class HandleCacheRejoinTest {
   private static final Message STRONG =
       new Message.MMDSCacheRejoin(0, 0, 0, true, TreeMap.of(ROOT, 7, A, 5));
 
-  private static Transition hears(Scene scene, Rank r, Rank from, Message message) {
+  private static Transition hears(Fixture scene, Rank r, Rank from, Message message) {
     return Comeback.hears(scene, new Event.HandleCacheRejoin(r, from), message);
   }
 
   /// Returns a scene in which rank `who` is in rejoin, and rank `sees` has received that MDS map.
-  private static Scene rejoining(String shape, Rank who, Rank sees) {
+  private static Fixture rejoining(String shape, Rank who, Rank sees) {
     return Comeback.sees(
-        Comeback.until(Comeback.booted(Scene.of(shape), who), who, State.REJOIN), sees);
+        Comeback.until(Comeback.booted(Fixture.of(shape), who), who, State.REJOIN), sees);
   }
 
   @Test
@@ -142,14 +142,14 @@ final class HandleCacheRejoinTest {
 
   @Test
   void aRankThatResolvesDiesOfIt() {
-    var scene = Comeback.sees(Comeback.resolving(Scene.of("one"), R0), R0);
+    var scene = Comeback.sees(Comeback.resolving(Fixture.of("one"), R0), R0);
     assertEquals(died(Assertion.HandleCacheRejoinState), hears(scene, R0, R1, STRONG));
     assertEquals(died(Assertion.HandleCacheRejoinState), hears(scene, R0, R1, WEAK));
   }
 
   @Test
   void aSurvivorSaysWhichNoncesItHas() {
-    var scene = Comeback.until(Comeback.booted(Scene.of("bystander"), R0), R0, State.REJOIN);
+    var scene = Comeback.until(Comeback.booted(Fixture.of("bystander"), R0), R0, State.REJOIN);
     var before = scene.with(R2, m -> m.withDirfrag(A, f -> f.withNonce(4)));
     var after = Comeback.sees(before, R2);
     assertTrue(after.at(R2).recovery().rejoinSent().contains(R0));
@@ -164,14 +164,14 @@ final class HandleCacheRejoinTest {
     assertEquals(TreeSet.of(R1, R2), scene.at(R0).recovery().rejoinSent());
     assertEquals(TreeSet.of(R1, R2), scene.at(R0).recovery().rejoinAckGather());
     var toOwner = (Message.MMDSCacheRejoin) scene.channel(R0, R2).last();
-    assertEquals(TreeMap.of(Scene.B, 0), toOwner.dirs());
+    assertEquals(TreeMap.of(Fixture.B, 0), toOwner.dirs());
     var toOther = (Message.MMDSCacheRejoin) scene.channel(R0, R1).last();
     assertEquals(TreeMap.empty(), toOther.dirs());
   }
 
   @Test
   void aMigrationUnderWayKillsWhoRejoins() {
-    var scene = Comeback.until(Comeback.booted(Scene.of("one"), R0), R0, State.REJOIN);
+    var scene = Comeback.until(Comeback.booted(Fixture.of("one"), R0), R0, State.REJOIN);
     var importing = scene.with(R1, m -> m.withImport(A, new Import.Discovering(R0, 1)));
     assertEquals(
         died(Assertion.RejoinSendRejoinsImporting), importing.step(new Event.HandleMdsMap(R1, 1)));
@@ -185,7 +185,7 @@ final class HandleCacheRejoinTest {
   /// Returns the outcome when a bystander must send rejoin messages while /a has the authority
   /// `auth`. It has already sent one to the ranks in `sent`.
   private static Transition rejoins(DirAuth auth, TreeSet<Rank> sent, Repair... repairs) {
-    return Comeback.until(Comeback.booted(Scene.of("bystander", repairs), R0), R0, State.REJOIN)
+    return Comeback.until(Comeback.booted(Fixture.of("bystander", repairs), R0), R0, State.REJOIN)
         .with(
             R2,
             m ->
@@ -239,7 +239,7 @@ final class HandleCacheRejoinTest {
   void aRankThatWronglyCountsAsAnsweredStaysInRejoin() {
     var both =
         Comeback.until(
-            Comeback.failed(Comeback.failed(Scene.of("client"), R0), R1), R0, State.RECONNECT);
+            Comeback.failed(Comeback.failed(Fixture.of("client"), R0), R1), R0, State.RECONNECT);
     var wrong = both.with(R0, m -> m.withRecovery(m.recovery().withRejoinAckSent(TreeSet.of(R1))));
     assertEquals(State.ACTIVE, both.rest().at(R1).state());
     assertEquals(State.REJOIN, wrong.rest().at(R1).state());

@@ -3,14 +3,14 @@ package tern.kernel.recovery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -21,12 +21,12 @@ import tern.kernel.Assertion;
 import tern.kernel.Dir;
 import tern.kernel.Effect;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.Transition;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.importing.Import;
@@ -39,18 +39,18 @@ final class HandleResolveTest {
 
   /// Returns a scene in which the importer has acknowledged the data, and the exporter has crashed
   /// and is in resolve.
-  private static Scene doubtful(String shape, Repair... repairs) {
+  private static Fixture doubtful(String shape, Repair... repairs) {
     var acking = Comeback.importer(shape, Import.Acking.class, repairs);
     return Comeback.sees(Comeback.resolving(acking, R0), R1);
   }
 
   /// Returns the outcome when the importer receives the exporter's resolve message.
   private static Transition hears(
-      Scene scene, TreeMap<Dir, TreeSet<Dir>> subtrees, TreeMap<Dir, TreeSet<Dir>> ambiguous) {
+      Fixture scene, TreeMap<Dir, TreeSet<Dir>> subtrees, TreeMap<Dir, TreeSet<Dir>> ambiguous) {
     return hears(scene, R1, R0, new Message.MMDSResolve(subtrees, ambiguous));
   }
 
-  private static Transition hears(Scene scene, Rank r, Rank from, Message message) {
+  private static Transition hears(Fixture scene, Rank r, Rank from, Message message) {
     return Comeback.hears(scene, new Event.HandleResolve(r, from), message);
   }
 
@@ -147,7 +147,7 @@ final class HandleResolveTest {
 
   @Test
   void whatIsClaimedIsBelievedAsFarAsItIsHere() {
-    var scene = Comeback.sees(Comeback.resolving(Scene.of("bystander"), R0), R2);
+    var scene = Comeback.sees(Comeback.resolving(Fixture.of("bystander"), R0), R2);
     var claim = TreeMap.of(A, TreeSet.of(B), B, TreeSet.<Dir>empty());
     var after = after(hears(scene, R2, R0, new Message.MMDSResolve(claim, NOTHING)));
     assertEquals(scene.at(R2).cache(), after.cache());
@@ -157,7 +157,7 @@ final class HandleResolveTest {
 
   @Test
   void whatAnotherRankDoesNotKnowIsNoted() {
-    var scene = Comeback.sees(Comeback.resolving(Scene.of("one"), R0), R1);
+    var scene = Comeback.sees(Comeback.resolving(Fixture.of("one"), R0), R1);
     var unknown = TreeMap.of(A, TreeSet.of(B));
     assertEquals(
         TreeMap.of(R0, unknown),
@@ -168,13 +168,13 @@ final class HandleResolveTest {
 
   @Test
   void aRankThatReplaysDoesNotListen() {
-    var scene = Comeback.booted(Scene.of("one"), R0);
+    var scene = Comeback.booted(Fixture.of("one"), R0);
     assertEquals(taken(scene.at(R0)), hears(scene, R0, R1, new Message.MMDSResolve(ALL, NOTHING)));
   }
 
   /// Returns a scene in which rank 1 is in resolve with an ambiguous import of /a, and waits for
   /// the other ranks.
-  private static Scene resolving(String shape) {
+  private static Fixture resolving(String shape) {
     var scene = Comeback.resolving(Comeback.importer(shape, Import.Acking.class), R1);
     return Comeback.sees(scene, R1);
   }
@@ -213,7 +213,7 @@ final class HandleResolveTest {
 
   @Test
   void whatTheOtherDoesNotKnowIsTheOthersIfNobodyClaimsIt() {
-    var scene = Comeback.sees(Comeback.resolving(Scene.of("one"), R0), R0);
+    var scene = Comeback.sees(Comeback.resolving(Fixture.of("one"), R0), R0);
     var unclaimed = scene.with(R0, m -> m.withDirfrag(A, f -> f.withDirAuth(DirAuth.UNDEF)));
     var message = new Message.MMDSResolve(NOTHING, TreeMap.of(A, TreeSet.of(B)));
     var after = after(hears(unclaimed, R0, R1, message));

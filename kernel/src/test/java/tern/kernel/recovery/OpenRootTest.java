@@ -2,11 +2,11 @@ package tern.kernel.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -14,20 +14,20 @@ import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
-import tern.kernel.Scene;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag;
 import tern.kernel.importing.Import;
 
 final class OpenRootTest {
   /// Returns a scene in which rank 1, which owns nothing, has just become active after a failure.
-  private static Scene recovered() {
-    return Comeback.until(Comeback.booted(Scene.of("one"), R1), R1, State.ACTIVE);
+  private static Fixture recovered() {
+    return Comeback.until(Comeback.booted(Fixture.of("one"), R1), R1, State.ACTIVE);
   }
 
-  private static Vector<Message> discovers(Scene scene) {
+  private static Vector<Message> discovers(Fixture scene) {
     return scene
         .channel(R1, R0)
         .filter(Message.MDiscover.class::isInstance)
@@ -36,7 +36,7 @@ final class OpenRootTest {
 
   @Test
   void aRankWithoutSubtreesRecoversWithoutTheRootDirfrag() {
-    var booted = Comeback.booted(Scene.of("one"), R1).at(R1);
+    var booted = Comeback.booted(Fixture.of("one"), R1).at(R1);
     assertEquals(TreeMap.empty(), booted.cache());
     assertEquals(TreeSet.of(ROOT), booted.inodes().keySet());
     assertEquals(TreeMap.empty(), recovered().at(R0).dirfrag(ROOT).replicas());
@@ -52,7 +52,7 @@ final class OpenRootTest {
 
   @Test
   void aRankWithASubtreeKeepsTheRootAndDiscoversNothing() {
-    var m = Comeback.until(Comeback.booted(Scene.of("bound"), R2), R2, State.ACTIVE).at(R2);
+    var m = Comeback.until(Comeback.booted(Fixture.of("bound"), R2), R2, State.ACTIVE).at(R2);
     assertTrue(m.holds(ROOT));
     assertEquals(TreeMap.empty(), m.discovers());
   }

@@ -2,46 +2,46 @@ package tern.kernel.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.C1;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.C1;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.Transition;
 
 /// Tests the search for a file's authority. Rank 1 recovers, and a client has a cap from it on the
 /// file in /a, which rank 2 owns.
 final class OpeningTest {
-  private static Scene asking(Rank peer, Repair... repairs) {
-    return Comeback.failed(Scene.of("clientFar", repairs), R1)
+  private static Fixture asking(Rank peer, Repair... repairs) {
+    return Comeback.failed(Fixture.of("clientFar", repairs), R1)
         .until(R1, m -> m.recovery().openInos().get(A).exists(it -> it.checking().equals(peer)));
   }
 
-  private static OpenIno lookUp(Scene scene) {
+  private static OpenIno lookUp(Fixture scene) {
     return scene.at(R1).recovery().openInos().get(A).get();
   }
 
   private static void assertAnswers(Rank r, Dir d, boolean found, Rank hint) {
-    var scene = Scene.of("clientFar");
+    var scene = Fixture.of("clientFar");
     assertEquals(
-        taken(scene.at(r), Scene.send(R1, new Message.MMDSOpenInoReply(1, 1, 1, d, found, hint))),
+        taken(scene.at(r), Fixture.send(R1, new Message.MMDSOpenInoReply(1, 1, 1, d, found, hint))),
         Comeback.hears(scene, new Event.HandleOpenIno(r, R1), new Message.MMDSOpenIno(d)));
   }
 
-  private static Transition hears(Scene scene, Rank from, boolean found) {
+  private static Transition hears(Fixture scene, Rank from, boolean found) {
     return Comeback.hears(
         scene,
         new Event.HandleOpenInoReply(R1, from),
@@ -102,7 +102,7 @@ final class OpeningTest {
     assertEquals(R0, lookUp(stopped(asking(R2, Repair.ForgetStopped))).checking());
   }
 
-  private static Scene stopped(Scene scene) {
+  private static Fixture stopped(Fixture scene) {
     var map = scene.at(R1).map();
     return Comeback.sees(scene.published(R1, map.nextEpoch().withState(R2, State.STOPPED)), R1);
   }

@@ -2,14 +2,14 @@ package tern.kernel.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.C1;
-import static tern.kernel.Scene.C2;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.C1;
+import static tern.kernel.Fixture.C2;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -17,11 +17,11 @@ import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.client.ClientState.Held;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Cap;
@@ -34,15 +34,15 @@ final class RejoinSessionsTest {
   private static final TreeMap<Client, Integer> NEW = TreeMap.of(C1, 1);
 
   /// Returns a scene in which both ranks have failed and been assigned to standby daemons.
-  private static Scene both(String shape) {
-    return Comeback.failed(Comeback.failed(Scene.of(shape), R0), R1);
+  private static Fixture both(String shape) {
+    return Comeback.failed(Comeback.failed(Fixture.of(shape), R0), R1);
   }
 
   private static boolean opens(Mds m) {
     return m.journal().exists(Entry.ERejoinSessions.class::isInstance);
   }
 
-  private static TreeMap<Client, Cap> caps(Scene scene) {
+  private static TreeMap<Client, Cap> caps(Fixture scene) {
     return scene.at(R0).sessionMap().capsOn(A);
   }
 
@@ -78,8 +78,8 @@ final class RejoinSessionsTest {
   }
 
   /// Returns a scene in which only rank 1 has failed.
-  private static Scene one(Repair... repairs) {
-    return Comeback.failed(Scene.of("clientGather", repairs), R1);
+  private static Fixture one(Repair... repairs) {
+    return Comeback.failed(Fixture.of("clientGather", repairs), R1);
   }
 
   @Test
@@ -102,9 +102,9 @@ final class RejoinSessionsTest {
 
   /// Returns a scene in which rank 1 restarts while rank 0, which has opened its own client's
   /// session, is still in rejoin.
-  private static Scene late(Repair... repairs) {
+  private static Fixture late(Repair... repairs) {
     var opening =
-        Comeback.failed(Scene.of("clientsGather", repairs), R0)
+        Comeback.failed(Fixture.of("clientsGather", repairs), R0)
             .until(R0, RejoinSessionsTest::opens);
     assertEquals(Vector.of(new Entry.ERejoinSessions(TreeMap.of(C2, 0))), opening.at(R0).journal());
     return Comeback.sees(Comeback.failed(opening, R1), R0)
@@ -124,7 +124,7 @@ final class RejoinSessionsTest {
     assertEquals(TreeSet.of(C1, C2), caps(scene).keySet());
   }
 
-  private static Scene twice() {
+  private static Fixture twice() {
     var noted = both("clientGather").until(R0, RejoinSessionsTest::opens);
     return Comeback.sees(Comeback.failed(noted, R1), R0);
   }
@@ -138,7 +138,7 @@ final class RejoinSessionsTest {
   void unlessThatIsRepaired() {
     var noted =
         Comeback.failed(
-                Comeback.failed(Scene.of("clientGather", Repair.ForgetRejoinedCaps), R0), R1)
+                Comeback.failed(Fixture.of("clientGather", Repair.ForgetRejoinedCaps), R0), R1)
             .until(R0, RejoinSessionsTest::opens);
     var scene = Comeback.sees(Comeback.failed(noted, R1), R0);
     assertEquals(TreeSet.empty(), scene.at(R0).sessionMap().rejoin().ranks());
@@ -153,9 +153,9 @@ final class RejoinSessionsTest {
 
   /// Returns a scene in which rank 0 is active before its new session is durable, having asked for
   /// that state before rank 1 restarted again.
-  private static Scene early(Repair... repairs) {
+  private static Fixture early(Repair... repairs) {
     var noted =
-        Comeback.failed(Comeback.failed(Scene.of("clientGather", repairs), R0), R1)
+        Comeback.failed(Comeback.failed(Fixture.of("clientGather", repairs), R0), R1)
             .until(R0, RejoinSessionsTest::opens);
     return noted.with(R0, m -> m.withMap(m.map().withState(R0, State.ACTIVE)));
   }
@@ -169,7 +169,7 @@ final class RejoinSessionsTest {
 
   /// Returns a scene in which rank 0 has acknowledged all rejoin messages before its new session is
   /// durable, because rank 1 restarted again without caps.
-  private static Scene answered() {
+  private static Fixture answered() {
     return both("clientGather")
         .until(R0, RejoinSessionsTest::opens)
         .with(R0, m -> m.withRecovery(m.recovery().withRejoinAckGather(TreeSet.empty())));
@@ -212,7 +212,7 @@ final class RejoinSessionsTest {
 
   @Test
   void anAnswerAboutACapThatWasNotSentKills() {
-    var scene = Comeback.until(Comeback.booted(Scene.of("bound"), R1), R1, State.REJOIN);
+    var scene = Comeback.until(Comeback.booted(Fixture.of("bound"), R1), R1, State.REJOIN);
     var ack =
         new Message.MMDSCacheRejoinAck(
             0, 0, 0, TreeMap.empty(), TreeMap.of(A, TreeMap.of(C1, new Cap.Imported(1, 1, 1, 1))));
@@ -225,7 +225,8 @@ final class RejoinSessionsTest {
   void aCapOnWhatIsNotItsOwnKills() {
     var scene =
         Comeback.sees(
-            Comeback.until(Comeback.booted(Scene.of("clientGather"), R1), R1, State.RECONNECT), R0);
+            Comeback.until(Comeback.booted(Fixture.of("clientGather"), R1), R1, State.RECONNECT),
+            R0);
     var weak =
         new Message.MMDSCacheRejoin(
             0, 0, 0, false, TreeMap.of(ROOT, 0), TreeMap.of(B, TreeMap.of(C1, 1)));

@@ -2,13 +2,13 @@ package tern.kernel.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.Rank;
-import tern.kernel.Scene;
 import tern.kernel.Step;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
@@ -28,14 +28,14 @@ import tern.kernel.journal.Entry;
 import tern.kernel.journal.Replay.Standing;
 
 final class StartSegmentTest {
-  private static Mds with(Scene scene, Rank r, TreeMap<Dir, Standing> dirs, Dir... imports) {
+  private static Mds with(Fixture scene, Rank r, TreeMap<Dir, Standing> dirs, Dir... imports) {
     var m = scene.at(r);
     return m.withJournal(m.journal().append(new Entry.ESubtreeMap(dirs, TreeSet.of(imports))));
   }
 
   @Test
   void aSegmentBeginsWithWhatIsItsOwn() {
-    var scene = Scene.of("bound");
+    var scene = Fixture.of("bound");
     assertEquals(
         taken(with(scene, R0, TreeMap.of(ROOT, Standing.OWNED, A, Standing.OWNED))),
         scene.step(new Event.StartSegment(R0)));
@@ -64,8 +64,8 @@ final class StartSegmentTest {
   }
 
   /// Returns a scene in which rank 1 is stopping and has asked to be marked as stopped.
-  private static Scene capped() {
-    return Scene.of("one")
+  private static Fixture capped() {
+    return Fixture.of("one")
         .with(
             R1, m -> m.withAskedToStop(true).withMap(m.map().withState(R1, MdsMap.State.STOPPING)));
   }
@@ -84,8 +84,8 @@ final class StartSegmentTest {
 
   @Test
   void nobodyWaitsForIt() {
-    var scene = Scene.of("one").then(new Event.StartSegment(R0), new Event.JournalSafe(R0));
-    assertEquals(Scene.of("one").at(R0), scene.at(R0));
+    var scene = Fixture.of("one").then(new Event.StartSegment(R0), new Event.JournalSafe(R0));
+    assertEquals(Fixture.of("one").at(R0), scene.at(R0));
   }
 
   @Test
@@ -105,6 +105,6 @@ final class StartSegmentTest {
   void aRankThatRecoversBeginsNone() {
     assertEquals(
         disabled("State(mds[r]) \\in Serving"),
-        Comeback.booted(Scene.of("one"), R0).step(new Event.StartSegment(R0)));
+        Comeback.booted(Fixture.of("one"), R0).step(new Event.StartSegment(R0)));
   }
 }

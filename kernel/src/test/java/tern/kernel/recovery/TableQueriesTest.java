@@ -2,27 +2,27 @@ package tern.kernel.recovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
-import tern.kernel.Scene;
 
 final class TableQueriesTest {
   /// Makes a rank take its newest map.
-  private static Scene sees(Scene scene, Rank r) {
+  private static Fixture sees(Fixture scene, Rank r) {
     return scene.then(new Event.HandleMdsMap(r, scene.cluster().maps().get(r).get().size()));
   }
 
   /// Crashes a rank, and boots its successor.
-  private static Scene replaced(Scene scene, Rank r) {
+  private static Fixture replaced(Fixture scene, Rank r) {
     return scene.then(
         new Event.Halt(r),
         new Event.PublishFailed(r),
@@ -31,17 +31,17 @@ final class TableQueriesTest {
   }
 
   /// Replaces a rank, and takes its successor into resolve.
-  private static Scene resolving(Scene scene, Rank r) {
+  private static Fixture resolving(Fixture scene, Rank r) {
     return sees(replaced(scene, r).then(new Event.PublishWanted(r)), r);
   }
 
-  private static void assertSent(Scene scene, Rank from, Rank to, String... types) {
+  private static void assertSent(Fixture scene, Rank from, Rank to, String... types) {
     assertEquals(Vector.of(types), scene.channel(from, to).map(m -> m.getClass().getSimpleName()));
   }
 
   @Test
   void handleTableQueryRepliesBehindEarlierMessages() {
-    var exporting = Scene.of("third").then(new Event.ExportDir(R0, A, R1));
+    var exporting = Fixture.of("third").then(new Event.ExportDir(R0, A, R1));
     var asked = sees(sees(resolving(exporting, R2), R0), R1);
     assertSent(
         asked.then(new Event.HandleTableQuery(R0, R1)),
@@ -54,7 +54,7 @@ final class TableQueriesTest {
 
   @Test
   void handleTableQueryReplyReleasesTheResolvesOfASurvivor() {
-    var asked = sees(sees(resolving(Scene.of("third"), R2), R0), R1);
+    var asked = sees(sees(resolving(Fixture.of("third"), R2), R0), R1);
     assertSent(asked, R0, R2, "MMDSResolve");
     assertSent(asked, R1, R2);
     var answered =
@@ -65,7 +65,7 @@ final class TableQueriesTest {
 
   @Test
   void onlyTheReplyToTheLastQueryCounts() {
-    var once = sees(resolving(Scene.of("third"), R2), R1);
+    var once = sees(resolving(Fixture.of("third"), R2), R1);
     var twice = sees(sees(resolving(once, R2), R1), R0);
     var query = new Event.HandleTableQuery(R0, R1);
     var reply = new Event.HandleTableQueryReply(R1, R0);
@@ -76,7 +76,7 @@ final class TableQueriesTest {
   @Test
   void aRankWithoutSessionsStaysInReconnectUntilItHasTheTable() {
     var resolved =
-        sees(resolving(Scene.of("one"), R1), R0)
+        sees(resolving(Fixture.of("one"), R1), R0)
             .then(new Event.HandleResolve(R0, R1), new Event.HandleResolve(R1, R0));
     var waiting = sees(resolved.then(new Event.PublishWanted(R1)), R1);
     assertEquals(State.RECONNECT, waiting.at(R1).state());
@@ -88,7 +88,7 @@ final class TableQueriesTest {
 
   @Test
   void aQueryThatIsLostWithRank0IsRepeatedWhenItsSuccessorResolves() {
-    var lost = sees(replaced(sees(resolving(Scene.of("third"), R2), R1), R0), R1);
+    var lost = sees(replaced(sees(resolving(Fixture.of("third"), R2), R1), R0), R1);
     assertSent(lost, R1, R0);
     var repeated = sees(lost.then(new Event.PublishWanted(R0)), R1);
     assertSent(repeated, R1, R0, "MMDSTableQuery");

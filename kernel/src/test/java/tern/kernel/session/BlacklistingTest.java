@@ -1,24 +1,24 @@
 package tern.kernel.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.C1;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.say;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.C1;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.say;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.MdsMap;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.exporting.Export;
@@ -33,13 +33,13 @@ final class BlacklistingTest {
   private static final Event.AtRank AT_R1 = new Event.ApplyBlacklist(R1, C1);
   private static final Event EXPORT = new Event.ExportDir(R0, A, R1);
 
-  private static Scene of(String shape, Repair... repairs) {
-    var plain = Scene.of(shape, repairs).model();
+  private static Fixture of(String shape, Repair... repairs) {
+    var plain = Fixture.of(shape, repairs).model();
     var model = plain.within(plain.bounds().with(Budget.Kind.BLACKLISTS, 1));
-    return new Scene(model, Cluster.initial(model));
+    return new Fixture(model, Cluster.initial(model));
   }
 
-  private static Scene spared(Repair... repairs) {
+  private static Fixture spared(Repair... repairs) {
     return of("client", repairs)
         .then(EXPORT)
         .until(R1, m -> m.imports().get(A).exists(Import.Acking.class::isInstance))

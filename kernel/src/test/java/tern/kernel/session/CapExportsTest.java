@@ -2,18 +2,18 @@ package tern.kernel.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.C1;
-import static tern.kernel.Scene.C2;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.say;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.C1;
+import static tern.kernel.Fixture.C2;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.say;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -22,9 +22,9 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Message;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.Step;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag;
@@ -40,12 +40,12 @@ final class CapExportsTest {
   private static final Cap.Exported FIRST = new Cap.Exported(1, 1, 1, 1);
   private static final Cap.Imported IMPORTED = new Cap.Imported(1, 1, 0, 1);
 
-  private static Scene gathering() {
-    return Scene.of("clientGather").then(GATHER);
+  private static Fixture gathering() {
+    return Fixture.of("clientGather").then(GATHER);
   }
 
-  private static Scene exported(Repair... repairs) {
-    return Scene.of("clientGather", repairs).then(GATHER, GATHERED);
+  private static Fixture exported(Repair... repairs) {
+    return Fixture.of("clientGather", repairs).then(GATHER, GATHERED);
   }
 
   private static Message.MExportCapsAck ack(int capId) {
@@ -54,7 +54,7 @@ final class CapExportsTest {
 
   @Test
   void gatherCapsAsksWhoHoldsAReplica() {
-    var scene = Scene.of("clientGather");
+    var scene = Fixture.of("clientGather");
     assertEquals(
         taken(scene.at(R0), send(R1, new Message.MGatherCaps(1, 1, 1, A))), scene.step(GATHER));
     var freezing = scene.with(R0, m -> m.withDirfrag(A, f -> f.withFreeze(A, false)));
@@ -66,7 +66,7 @@ final class CapExportsTest {
 
   @Test
   void gatherCapsNeedsAFileOfItsOwnThatIsNotFrozenAndIsHeldElsewhere() {
-    var scene = Scene.of("clientGather");
+    var scene = Fixture.of("clientGather");
     assertEquals(disabled("d \\in Held(m)"), scene.step(new Event.GatherCaps(R0, new Dir("/x"))));
     assertEquals(disabled("m.cache[d].auth"), scene.step(new Event.GatherCaps(R1, A)));
     var frozen = scene.with(R0, m -> m.withDirfrag(A, f -> f.withFreeze(A, true)));
@@ -84,7 +84,7 @@ final class CapExportsTest {
         gathering().step(GATHERED));
   }
 
-  private static void assertHandsNothingOver(Scene scene) {
+  private static void assertHandsNothingOver(Fixture scene) {
     assertEquals(taken(scene.at(R1)), scene.step(GATHERED));
   }
 
@@ -137,7 +137,8 @@ final class CapExportsTest {
     var theirs = exported().with(R0, m -> m.withDirfrag(A, f -> Dirfrag.replica(f.dirAuth(), 1)));
     assertEquals(died(Assertion.HandleExportCapsAuth), theirs.step(EXPORTED));
     var none =
-        Scene.of("clientGather").mail(R1, R0, new Message.MExportCaps(1, 1, 1, A, TreeMap.empty()));
+        Fixture.of("clientGather")
+            .mail(R1, R0, new Message.MExportCaps(1, 1, 1, A, TreeMap.empty()));
     assertEquals(died(Assertion.HandleExportCapsNone), none.step(EXPORTED));
   }
 
@@ -167,7 +168,7 @@ final class CapExportsTest {
 
   @Test
   void loggedImportCapsTellsAClientItself() {
-    var scene = Scene.of("clientsGather").then(GATHER, GATHERED, EXPORTED, LOGGED);
+    var scene = Fixture.of("clientsGather").then(GATHER, GATHERED, EXPORTED, LOGGED);
     assertEquals(
         Vector.of(new Call.CapImport(A, 2, 1, 0, new Cap.Peer(2, 1, 0, R1, 1), true)),
         scene.line(C2, R0).down());
@@ -177,7 +178,7 @@ final class CapExportsTest {
   @Test
   void loggedImportCapsSendsACapThatItHasOnceMore() {
     var twice =
-        Scene.of("clientGather")
+        Fixture.of("clientGather")
             .then(GATHER, GATHER, GATHERED, GATHERED, EXPORTED, EXPORTED, LOGGED, LOGGED);
     assertEquals(TreeMap.of(C1, new Cap(1, 2, 0, false)), twice.at(R0).sessionMap().capsOn(A));
   }
@@ -205,10 +206,10 @@ final class CapExportsTest {
 
   @Test
   void handleExportCapsAckIgnoresACapWithAnotherNumberAndAFileThatIsGone() {
-    var other = Scene.of("clientGather").mail(R0, R1, ack(7));
+    var other = Fixture.of("clientGather").mail(R0, R1, ack(7));
     assertEquals(taken(other.at(R1)), other.step(ACKED));
     var gone =
-        Scene.of("clientGather")
+        Fixture.of("clientGather")
             .mail(R0, R1, ack(1))
             .with(R1, m -> m.withCache(m.cache().remove(A)));
     assertEquals(taken(gone.at(R1)), gone.step(ACKED));
@@ -222,7 +223,7 @@ final class CapExportsTest {
     assertEquals(taken(repaired.at(R1)), repaired.step(ACKED));
   }
 
-  private static Scene late(Repair... repairs) {
+  private static Fixture late(Repair... repairs) {
     return exported(repairs)
         .then(EXPORTED, LOGGED)
         .with(R1, m -> m.withDirfrag(A, f -> Dirfrag.auth(f.dirAuth(), TreeMap.empty())));

@@ -1,12 +1,12 @@
 package tern.kernel.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.C1;
-import static tern.kernel.Scene.C2;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.C1;
+import static tern.kernel.Fixture.C2;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -14,9 +14,9 @@ import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Context;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.Rank;
-import tern.kernel.Scene;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 import tern.kernel.journal.Entry;
@@ -26,8 +26,8 @@ final class CapReleasesTest {
   private static final Call.CapRelease MESSAGE = new Call.CapRelease(A, 1, 1);
   private static final Event.AtRank RELEASE = new Event.HandleCapRelease(R1, C1);
 
-  private static Scene given(Call.CapRelease message) {
-    return Scene.of("clientGather").says(C1, R1, message);
+  private static Fixture given(Call.CapRelease message) {
+    return Fixture.of("clientGather").says(C1, R1, message);
   }
 
   private static Mds without(Mds m) {
@@ -74,7 +74,7 @@ final class CapReleasesTest {
   @Test
   void retryCapReleaseLooksAtItAgainAfterTheThaw() {
     var retry = new Context.RetryCapRelease(C1, MESSAGE);
-    var scene = Scene.of("clientGather").with(R1, m -> m.withContexts(Vector.of(retry)));
+    var scene = Fixture.of("clientGather").with(R1, m -> m.withContexts(Vector.of(retry)));
     assertEquals(
         taken(without(scene.at(R1).withContexts(Vector.empty()))),
         scene.step(new Event.RetryCapRelease(R1)));
@@ -83,7 +83,7 @@ final class CapReleasesTest {
   @Test
   void aClientGivesBackWhatItWasToldTo() {
     var scene =
-        Scene.of("clientsGather")
+        Fixture.of("clientsGather")
             .then(new Event.GatherCaps(R0, A), new Event.HandleGatherCaps(R1, R0))
             .then(new Event.HandleExportCaps(R0, R1), new Event.LoggedImportCaps(R0))
             .then(new Event.ClientHandleCaps(C2, R0));

@@ -2,13 +2,13 @@ package tern.kernel.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.C1;
-import static tern.kernel.Scene.C2;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.C1;
+import static tern.kernel.Fixture.C2;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -16,10 +16,10 @@ import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.client.ClientState;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
@@ -35,21 +35,21 @@ final class CapsMigrationTest {
   private static final Event.AtRank FINISH = new Event.HandleExportFinish(R1, R0);
   private static final Cap FIRST = new Cap(1, 1, 0, false);
 
-  private static Scene sent(String shape, Repair... repairs) {
-    return Scene.of(shape, repairs)
+  private static Fixture sent(String shape, Repair... repairs) {
+    return Fixture.of(shape, repairs)
         .then(new Event.ExportDir(R0, A, R1))
         .until(R0, m -> m.exports().get(A).exists(Export.Exporting.class::isInstance));
   }
 
-  private static Scene acknowledged(Repair... repairs) {
+  private static Fixture acknowledged(Repair... repairs) {
     return sent("client", repairs).then(TAKE, LOGGED);
   }
 
-  private static SessionMap clients(Scene scene, Rank r) {
+  private static SessionMap clients(Fixture scene, Rank r) {
     return scene.at(r).sessionMap();
   }
 
-  private static TreeMap<Client, Cap> cap(Scene scene, Rank r) {
+  private static TreeMap<Client, Cap> cap(Fixture scene, Rank r) {
     return clients(scene, r).capsOn(A);
   }
 
@@ -190,7 +190,7 @@ final class CapsMigrationTest {
   }
 
   /// Crashes the exporter while the importer waits for its finish message, and lets it recover.
-  private static Scene reversed(Scene scene) {
+  private static Fixture reversed(Fixture scene) {
     return scene
         .then(new Event.Halt(R0), new Event.PublishFailed(R0))
         .then(new Event.HandleMdsMap(R1, 1), new Event.PublishReplay(R0))

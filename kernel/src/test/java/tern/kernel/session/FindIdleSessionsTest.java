@@ -1,12 +1,12 @@
 package tern.kernel.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.C1;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.C1;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.taken;
 import static tern.kernel.session.Meeting.flushing;
 import static tern.kernel.session.Meeting.in;
 import static tern.kernel.session.Meeting.meets;
@@ -15,8 +15,8 @@ import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Flush;
-import tern.kernel.Scene;
 import tern.kernel.session.Session.State;
 
 final class FindIdleSessionsTest {
@@ -24,8 +24,8 @@ final class FindIdleSessionsTest {
   private static final Event.AtRank IDLE_AT_R1 = new Event.FindIdleSessions(R1, C1);
   private static final Event.AtRank KILL_AT_R1 = new Event.KillSession(R1, C1);
 
-  private static Scene gone() {
-    return Scene.of("client").then(new Event.ClientGone(C1));
+  private static Fixture gone() {
+    return Fixture.of("client").then(new Event.ClientGone(C1));
   }
 
   @Test
@@ -46,12 +46,12 @@ final class FindIdleSessionsTest {
 
   @Test
   void aClientThatIsThereRenewsItsLease() {
-    assertEquals(disabled("Lapses(r, c)"), Scene.of("client").step(IDLE));
+    assertEquals(disabled("Lapses(r, c)"), Fixture.of("client").step(IDLE));
   }
 
   /// Returns a scene in which rank 1 has a session of which the live client does not know.
-  private static Scene unknown(Session session) {
-    return meets(Scene.of("client"), R1, session);
+  private static Fixture unknown(Session session) {
+    return meets(Fixture.of("client"), R1, session);
   }
 
   @Test

@@ -1,11 +1,11 @@
 package tern.kernel.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.C1;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.say;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.C1;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.say;
+import static tern.kernel.Fixture.taken;
 import static tern.kernel.session.Meeting.CAP_IMPORT;
 import static tern.kernel.session.Meeting.flushing;
 import static tern.kernel.session.Meeting.meets;
@@ -13,15 +13,15 @@ import static tern.kernel.session.Meeting.silent;
 
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.session.Session.State;
 
 final class HandleAcceptTest {
   private static final Event.AtRank ACCEPTED = new Event.HandleAccept(R1, C1);
 
-  private static Scene connected(Session session, Repair... repairs) {
-    return meets(Scene.of("client", repairs).says(C1, R1, new Call.Accept()), R1, session);
+  private static Fixture connected(Session session, Repair... repairs) {
+    return meets(Fixture.of("client", repairs).says(C1, R1, new Call.Accept()), R1, session);
   }
 
   @Test
@@ -51,7 +51,7 @@ final class HandleAcceptTest {
 
   @Test
   void aConnectionWithoutASessionIsNothing() {
-    var scene = Scene.of("client", Repair.ResendFlush).says(C1, R1, new Call.Accept());
+    var scene = Fixture.of("client", Repair.ResendFlush).says(C1, R1, new Call.Accept());
     assertEquals(taken(scene.at(R1)), scene.step(ACCEPTED));
   }
 
@@ -59,6 +59,6 @@ final class HandleAcceptTest {
   void whatIsAboutASessionIsNotTakenForAConnection() {
     assertEquals(
         disabled("Head(calls[c][r].up).type \\in types"),
-        Scene.of("client").says(C1, R1, new Call.RequestOpen()).step(ACCEPTED));
+        Fixture.of("client").says(C1, R1, new Call.RequestOpen()).step(ACCEPTED));
   }
 }

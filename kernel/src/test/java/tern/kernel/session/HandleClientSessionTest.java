@@ -1,14 +1,14 @@
 package tern.kernel.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.C1;
-import static tern.kernel.Scene.C2;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.say;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.C1;
+import static tern.kernel.Fixture.C2;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.say;
+import static tern.kernel.Fixture.taken;
 import static tern.kernel.session.Meeting.CAP_IMPORT;
 import static tern.kernel.session.Meeting.flushing;
 import static tern.kernel.session.Meeting.in;
@@ -19,21 +19,21 @@ import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Flush;
 import tern.kernel.MdsMap;
-import tern.kernel.Scene;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Session.State;
 
 final class HandleClientSessionTest {
   private static final Event.AtRank HEARD = new Event.HandleClientSession(R1, C1);
 
-  private static Scene asked() {
-    return Scene.of("client").says(C1, R1, new Call.RequestOpen());
+  private static Fixture asked() {
+    return Fixture.of("client").says(C1, R1, new Call.RequestOpen());
   }
 
-  private static Scene acknowledged(int seq) {
-    return Scene.of("client").says(C1, R1, new Call.FlushMsgAck(seq));
+  private static Fixture acknowledged(int seq) {
+    return Fixture.of("client").says(C1, R1, new Call.FlushMsgAck(seq));
   }
 
   @Test
@@ -102,8 +102,8 @@ final class HandleClientSessionTest {
   @Test
   void whatIsNotAboutASessionIsNotTakenForThat() {
     var guard = disabled("Head(calls[c][r].up).type \\in types");
-    assertEquals(guard, Scene.of("client").step(HEARD));
-    assertEquals(guard, Scene.of("client").says(C1, R1, new Call.Accept()).step(HEARD));
+    assertEquals(guard, Fixture.of("client").step(HEARD));
+    assertEquals(guard, Fixture.of("client").says(C1, R1, new Call.Accept()).step(HEARD));
   }
 
   @Test
@@ -115,7 +115,7 @@ final class HandleClientSessionTest {
   @Test
   void aFlushOfTheFirstClientIsAskedForAndAnsweredOnOneConnection() {
     var scene =
-        Scene.of("client")
+        Fixture.of("client")
             .then(new Event.ExportDir(R0, A, R1))
             .until(R0, m -> m.sessionMap().session(C1).flushes().nonEmpty());
     assertEquals(Vector.of(new Call.FlushMsg(0)), scene.line(C1, R0).down());

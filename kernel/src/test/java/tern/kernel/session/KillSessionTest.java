@@ -1,10 +1,10 @@
 package tern.kernel.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.C1;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.C1;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.taken;
 import static tern.kernel.session.Meeting.in;
 import static tern.kernel.session.Meeting.meets;
 
@@ -12,16 +12,16 @@ import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Flush;
-import tern.kernel.Scene;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Session.State;
 
 final class KillSessionTest {
   private static final Event.AtRank KILL = new Event.KillSession(R0, C1);
 
-  private static Scene of(Session session) {
-    return meets(Scene.of("client").then(new Event.ClientGone(C1)), R0, session);
+  private static Fixture of(Session session) {
+    return meets(Fixture.of("client").then(new Event.ClientGone(C1)), R0, session);
   }
 
   @Test
@@ -37,7 +37,7 @@ final class KillSessionTest {
   void whoeverWaitsForAFlushGoesOn() {
     var scene = of(Meeting.flushing(State.STALE));
     var after = scene.then(KILL).at(R0);
-    assertEquals(TreeSet.of(new Flush(Scene.A, 1)), after.flushes());
+    assertEquals(TreeSet.of(new Flush(Fixture.A, 1)), after.flushes());
     assertEquals(TreeSet.empty(), after.sessionMap().session(C1).flushes());
   }
 

@@ -1,15 +1,15 @@
 package tern.kernel.session;
 
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.C1;
-import static tern.kernel.Scene.R0;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.C1;
+import static tern.kernel.Fixture.R0;
 
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import java.util.function.UnaryOperator;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.Rank;
-import tern.kernel.Scene;
 import tern.kernel.session.Session.State;
 
 /// Test fixtures for a client's session at a rank.
@@ -41,7 +41,7 @@ final class Meeting {
     return m.withSessionMap(m.sessionMap().put(C1, session));
   }
 
-  static Scene meets(Scene scene, Rank r, Session session) {
+  static Fixture meets(Fixture scene, Rank r, Session session) {
     return scene.with(r, m -> meets(m, session));
   }
 

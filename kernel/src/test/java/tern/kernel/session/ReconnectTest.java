@@ -3,19 +3,19 @@ package tern.kernel.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.C1;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.C1;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.Step;
 import tern.kernel.client.ClientState.Held;
 import tern.kernel.invariant.Invariants;
@@ -29,11 +29,11 @@ final class ReconnectTest {
 
   /// Returns a scene in which rank 0, which had the client's session and cap, has restarted and
   /// waits for reconnects.
-  private static Scene waiting(Repair... repairs) {
-    return recovering(Scene.of("client", repairs));
+  private static Fixture waiting(Repair... repairs) {
+    return recovering(Fixture.of("client", repairs));
   }
 
-  private static Scene recovering(Scene scene) {
+  private static Fixture recovering(Fixture scene) {
     return scene
         .then(new Event.Halt(R0), new Event.PublishFailed(R0), new Event.PublishReplay(R0))
         .until(R0, m -> m.state() == State.RECONNECT);
@@ -59,7 +59,7 @@ final class ReconnectTest {
   @Test
   void whatItHadSaidOnTheOldConnectionIsLost() {
     var scene =
-        Scene.of("client")
+        Fixture.of("client")
             .then(new Event.Halt(R0))
             .says(C1, R0, new Call.FlushMsgAck(0))
             .then(new Event.PublishFailed(R0), new Event.PublishReplay(R0))
@@ -101,7 +101,7 @@ final class ReconnectTest {
     assertEquals(Vector.of(new Call.CapGrant(A, 1)), scene.line(C1, R0).down());
     assertEquals(TreeMap.of(C1, new Cap(1, 1, 0, false)), scene.at(R0).sessionMap().capsOn(A));
     assertEquals(1, scene.at(R0).sessionMap().session(C1).pushSeq());
-    assertEquals(Scene.disabled("dirs # {}"), scene.step(REISSUE));
+    assertEquals(Fixture.disabled("dirs # {}"), scene.step(REISSUE));
     assertEquals(
         TreeMap.of(A, TreeMap.of(R0, new Held(1, 1, 0))),
         scene.then(new Event.ClientHandleCaps(C1, R0)).at(C1).caps());
@@ -120,13 +120,13 @@ final class ReconnectTest {
     var scene = waiting().rest();
     var freezing = scene.then(new Event.ExportDir(R0, A, R1));
     var stale = scene.then(new Event.ClientGone(C1), new Event.FindIdleSessions(R0, C1));
-    assertEquals(Scene.disabled("dirs # {}"), freezing.step(REISSUE));
-    assertEquals(Scene.disabled("dirs # {}"), stale.step(REISSUE));
+    assertEquals(Fixture.disabled("dirs # {}"), freezing.step(REISSUE));
+    assertEquals(Fixture.disabled("dirs # {}"), stale.step(REISSUE));
   }
 
   @Test
   void aGrantForACapThatTheClientLacksChangesNothing() {
-    var scene = Scene.of("clientKnown");
+    var scene = Fixture.of("clientKnown");
     assertEquals(
         scene.at(C1),
         scene
@@ -161,7 +161,7 @@ final class ReconnectTest {
 
   /// Returns a scene in which rank 0 has recovered without the client's reconnect, and has opened a
   /// session for it since.
-  private static Scene late(Session.State state, int importing) {
+  private static Fixture late(Session.State state, int importing) {
     var session = new Session(state, 2, importing, false, OUTBOX, 0, TreeSet.empty());
     return waiting()
         .with(
@@ -191,8 +191,8 @@ final class ReconnectTest {
 
   /// Returns a scene in which rank 1 crashed after an import had opened a session that the client
   /// does not know of.
-  private static Scene untold(Repair... repairs) {
-    var scene = Scene.of("client", repairs);
+  private static Fixture untold(Repair... repairs) {
+    var scene = Fixture.of("client", repairs);
     var start = new Entry.EImportStart(A, TreeSet.empty(), R0, TreeMap.of(C1, 1));
     return scene
         .with(R1, m -> m.withSessionMap(m.sessionMap().replay(start)))
@@ -215,7 +215,7 @@ final class ReconnectTest {
 
   @Test
   void aRankThatHasImportedTheCapFencesTheClientEvenIfRepaired() {
-    var start = Scene.of("client", Repair.SpareForcedSessions);
+    var start = Fixture.of("client", Repair.SpareForcedSessions);
     var scene =
         start
             .then(new Event.ExportDir(R0, A, R1))
@@ -245,7 +245,7 @@ final class ReconnectTest {
   @Test
   void aRankWithoutSessionsWaitsForNobody() {
     var scene =
-        Scene.of("client")
+        Fixture.of("client")
             .then(new Event.Halt(R1), new Event.PublishFailed(R1), new Event.PublishReplay(R1))
             .until(R1, m -> m.state() == State.RECONNECT);
     assertEquals(TreeSet.empty(), scene.at(R1).sessionMap().reconnectGather());
@@ -255,7 +255,7 @@ final class ReconnectTest {
   @Test
   void aCapOnWhatAnotherRankOwnsGoesThereAndTheClientHearsOfIt() {
     var exported =
-        Scene.of("client")
+        Fixture.of("client")
             .then(new Event.ExportDir(R0, A, R1))
             .until(
                 R0,

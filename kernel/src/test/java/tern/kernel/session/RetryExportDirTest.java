@@ -2,11 +2,11 @@ package tern.kernel.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.C1;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.C1;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -14,9 +14,9 @@ import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Context;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
-import tern.kernel.Scene;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 import tern.kernel.client.ClientState.Standing;
@@ -33,13 +33,13 @@ final class RetryExportDirTest {
   private static final Event OPEN = new Event.HandleClientSession(R1, C1);
 
   /// Returns a scene in which the subtree's data is in flight.
-  private static Scene sent() {
-    return Scene.of("clientRace")
+  private static Fixture sent() {
+    return Fixture.of("clientRace")
         .then(new Event.ExportDir(R0, A, R1))
         .until(R0, m -> m.exports().get(A).exists(Export.Exporting.class::isInstance));
   }
 
-  private static Session session(Scene scene) {
+  private static Session session(Fixture scene) {
     return scene.at(R1).sessionMap().session(C1);
   }
 

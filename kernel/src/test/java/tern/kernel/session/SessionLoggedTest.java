@@ -1,11 +1,11 @@
 package tern.kernel.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.C1;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.say;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.C1;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.say;
+import static tern.kernel.Fixture.taken;
 import static tern.kernel.session.Meeting.in;
 import static tern.kernel.session.Meeting.meets;
 
@@ -14,26 +14,26 @@ import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
-import tern.kernel.Scene;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Session.State;
 
 final class SessionLoggedTest {
   private static final Event.AtRank LOGGED = new Event.SessionLogged(R0);
 
-  private static Scene logging(Session session, boolean open, int stateSeq) {
-    return meets(Scene.of("client"), R0, session)
+  private static Fixture logging(Session session, boolean open, int stateSeq) {
+    return meets(Fixture.of("client"), R0, session)
         .with(R0, m -> m.withJournal(Vector.of(new Entry.ESession(C1, open, stateSeq))));
   }
 
-  private static Mds written(Scene scene) {
+  private static Mds written(Fixture scene) {
     var m = scene.at(R0);
     return m.withJournal(Vector.empty()).withSessionMap(m.sessionMap().replay(m.journal().head()));
   }
 
   /// Returns the rank's expected state without the client's session and caps.
-  private static Mds without(Scene scene) {
+  private static Mds without(Fixture scene) {
     return written(scene)
         .withSessionMap(new SessionMap(TreeMap.empty(), TreeMap.empty(), 1, TreeMap.empty()));
   }
@@ -83,9 +83,10 @@ final class SessionLoggedTest {
 
   @Test
   void anotherEntryIsNotTakenForASession() {
-    assertEquals(disabled("mds[r].journal # <<>>"), Scene.of("client").step(LOGGED));
+    assertEquals(disabled("mds[r].journal # <<>>"), Fixture.of("client").step(LOGGED));
     var other =
-        Scene.of("client").with(R0, m -> m.withJournal(Vector.of(new Entry.ExportGo(Scene.A, 1))));
+        Fixture.of("client")
+            .with(R0, m -> m.withJournal(Vector.of(new Entry.ExportGo(Fixture.A, 1))));
     assertEquals(disabled("journal[i].kind \\in kinds"), other.step(LOGGED));
   }
 }

@@ -3,19 +3,19 @@ package tern.kernel.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.C1;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.C1;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.importing.Import;
@@ -26,20 +26,20 @@ final class UnmountTest {
   private static final Event UNMOUNT = new Event.ClientUnmount(C1);
   private static final Event.AtRank ASKED = new Event.HandleClientSession(R1, C1);
 
-  private static Scene mounted(Repair... repairs) {
-    var plain = Scene.of("clientKnown", repairs).model();
+  private static Fixture mounted(Repair... repairs) {
+    var plain = Fixture.of("clientKnown", repairs).model();
     var model = plain.within(plain.bounds().with(Budget.Kind.UNMOUNTS, 1));
-    return new Scene(model, Cluster.initial(model));
+    return new Fixture(model, Cluster.initial(model));
   }
 
   /// Returns a scene in which rank 1 has acknowledged the import, which marks the client's session.
-  private static Scene importing(Repair... repairs) {
+  private static Fixture importing(Repair... repairs) {
     return mounted(repairs)
         .then(new Event.ExportDir(R0, A, R1))
         .until(R1, m -> m.imports().get(A).exists(Import.Acking.class::isInstance));
   }
 
-  private static Scene reversed(Repair... repairs) {
+  private static Fixture reversed(Repair... repairs) {
     return importing(repairs)
         .then(UNMOUNT, ASKED, new Event.Halt(R0), new Event.PublishFailed(R0))
         .rest();
@@ -49,7 +49,7 @@ final class UnmountTest {
   void onlyAClientThatMayUnmountCountsMessages() {
     var export = new Event.ExportDir(R0, A, R1);
     assertEquals(TreeMap.of(R0, 1, R1, 1), mounted().then(export).rest().at(C1).pushes());
-    assertEquals(TreeMap.empty(), Scene.of("clientKnown").then(export).rest().at(C1).pushes());
+    assertEquals(TreeMap.empty(), Fixture.of("clientKnown").then(export).rest().at(C1).pushes());
   }
 
   @Test

@@ -2,14 +2,14 @@ package tern.kernel.stopping;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -21,11 +21,11 @@ import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Effect;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.Transition;
 import tern.kernel.cache.Pin;
 import tern.kernel.exporting.Export;
@@ -41,13 +41,13 @@ final class HandleMdsMapTest {
 
   /// Returns a scene in which the MDS map that marks rank 1 as stopped is pending at rank 0, whose
   /// state `before` has changed.
-  private static Scene stopped(UnaryOperator<Mds> before) {
-    var scene = Scene.of("one").with(R0, before);
+  private static Fixture stopped(UnaryOperator<Mds> before) {
+    var scene = Fixture.of("one").with(R0, before);
     var map = scene.at(R0).map().withState(R1, State.STOPPED).nextEpoch();
     return scene.published(R0, map);
   }
 
-  private static Mds seen(Scene scene) {
+  private static Mds seen(Fixture scene) {
     return scene.at(R0).withMap(scene.cluster().maps().get(R0).get().head());
   }
 
@@ -57,18 +57,19 @@ final class HandleMdsMapTest {
 
   @Test
   void aRankSeesAMap() {
-    var scene = Scene.of("one").then(new Event.PublishEpoch());
+    var scene = Fixture.of("one").then(new Event.PublishEpoch());
     assertEquals(taken(seen(scene)), scene.step(SEE));
   }
 
   @Test
   void withoutAMapThereIsNothingToSee() {
-    assertEquals(disabled("k <= Len(maps[r])"), Scene.of("one").step(SEE));
+    assertEquals(disabled("k <= Len(maps[r])"), Fixture.of("one").step(SEE));
   }
 
   @Test
   void whoWaitsForAMapGoesOn() {
-    var scene = Scene.of("oneWaits").then(new Event.ExportDir(R0, A, R1), new Event.PublishEpoch());
+    var scene =
+        Fixture.of("oneWaits").then(new Event.ExportDir(R0, A, R1), new Event.PublishEpoch());
     var expected =
         seen(scene)
             .withWaiting(Vector.empty())
@@ -148,9 +149,9 @@ final class HandleMdsMapTest {
   @Test
   void anExportToARankThatHasStoppedIsCancelled() {
     var scene =
-        Scene.of("one")
+        Fixture.of("one")
             .then(new Event.AuthPin(R0, A), new Event.ExportDir(R0, A, R1))
-            .published(R0, Scene.of("one").at(R0).map().withState(R1, State.STOPPED).nextEpoch());
+            .published(R0, Fixture.of("one").at(R0).map().withState(R1, State.STOPPED).nextEpoch());
     assertTrue(scene.then(SEE).at(R0).exports().isEmpty());
   }
 
@@ -159,7 +160,7 @@ final class HandleMdsMapTest {
     var scene = stopped(importing(new Import.Discovering(R1, 1)));
     var map = seen(scene).map().withState(R0, State.STOPPED);
     var last =
-        Scene.of("one").with(R0, importing(new Import.Discovering(R1, 1))).published(R0, map);
+        Fixture.of("one").with(R0, importing(new Import.Discovering(R1, 1))).published(R0, map);
     assertEquals(taken(last.at(R0).withMap(map)), last.step(SEE));
   }
 
@@ -167,7 +168,7 @@ final class HandleMdsMapTest {
   /// stopped.
   private static Transition waits(State own, UnaryOperator<Recovery> gather, Repair... repairs) {
     var scene =
-        Scene.of("one", repairs)
+        Fixture.of("one", repairs)
             .with(
                 R0,
                 m ->

@@ -1,20 +1,20 @@
 package tern.kernel.stopping;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.B;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.disabled;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.B;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.disabled;
 
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.MdsMap.State;
-import tern.kernel.Scene;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.queue.Queued;
 
@@ -24,8 +24,8 @@ final class ShutdownExportTest {
   private static final Event.AtRank DRAIN_TWO = new Event.ShutdownExport(R1);
   private static final Dir OTHER = new Dir("/b");
 
-  private static Scene stopping() {
-    return Scene.of("bound").then(new Event.PublishStopping(R2), new Event.HandleMdsMap(R2, 1));
+  private static Fixture stopping() {
+    return Fixture.of("bound").then(new Event.PublishStopping(R2), new Event.HandleMdsMap(R2, 1));
   }
 
   @Test
@@ -47,7 +47,7 @@ final class ShutdownExportTest {
 
   @Test
   void aRankThatIsActiveDrainsNothing() {
-    assertEquals(disabled("Stopping(r)"), Scene.of("bound").step(DRAIN));
+    assertEquals(disabled("Stopping(r)"), Fixture.of("bound").step(DRAIN));
   }
 
   @Test
@@ -62,8 +62,8 @@ final class ShutdownExportTest {
   }
 
   /// Returns a scene in which rank 1 owns two subtrees and is stopping.
-  private static Scene withTwo() {
-    return Scene.of("queueDrained")
+  private static Fixture withTwo() {
+    return Fixture.of("queueDrained")
         .then(new Event.PublishStopping(R1), new Event.HandleMdsMap(R1, 1));
   }
 

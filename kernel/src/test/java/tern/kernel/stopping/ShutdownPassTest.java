@@ -1,13 +1,13 @@
 package tern.kernel.stopping;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.died;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.died;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.Vector;
@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Effect;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.MdsMap.State;
-import tern.kernel.Scene;
 import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 
@@ -24,8 +24,8 @@ final class ShutdownPassTest {
 
   private static final Event.AtRank PASS = new Event.ShutdownPass(R1);
 
-  private static Scene empty() {
-    return Scene.of("one")
+  private static Fixture empty() {
+    return Fixture.of("one")
         .then(
             new Event.PublishStopping(R1),
             new Event.HandleMdsMap(R1, 1),
@@ -47,7 +47,8 @@ final class ShutdownPassTest {
 
   @Test
   void whatIsStillHeldKeepsIt() {
-    var scene = Scene.of("one").then(new Event.PublishStopping(R1), new Event.HandleMdsMap(R1, 1));
+    var scene =
+        Fixture.of("one").then(new Event.PublishStopping(R1), new Event.HandleMdsMap(R1, 1));
     assertEquals(disabled("MayAskToStop(m)"), scene.step(PASS));
   }
 

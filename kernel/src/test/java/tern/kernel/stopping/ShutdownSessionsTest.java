@@ -2,18 +2,18 @@ package tern.kernel.stopping;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.C1;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.disabled;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.C1;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.disabled;
 
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Repair;
-import tern.kernel.Scene;
 import tern.kernel.Transition;
 import tern.kernel.exporting.Export;
 import tern.kernel.journal.Entry;
@@ -23,26 +23,26 @@ import tern.kernel.session.Session;
 final class ShutdownSessionsTest {
   private static final Event.AtRank CLOSE = new Event.ShutdownSessions(R2);
 
-  private static Scene stopping(Scene scene) {
+  private static Fixture stopping(Fixture scene) {
     return scene.then(new Event.PublishStopping(R2), new Event.HandleMdsMap(R2, 1));
   }
 
-  private static Scene stopping(Repair... repairs) {
-    return stopping(Scene.of("clientThird", repairs));
+  private static Fixture stopping(Repair... repairs) {
+    return stopping(Fixture.of("clientThird", repairs));
   }
 
-  private static Scene sent(Repair... repairs) {
-    return Scene.of("clientThird", repairs)
+  private static Fixture sent(Repair... repairs) {
+    return Fixture.of("clientThird", repairs)
         .then(new Event.ExportDir(R1, A, R2))
         .until(R1, m -> m.exports().get(A).exists(Export.Exporting.class::isInstance));
   }
 
   /// Returns a scene in which a rank is stopping while it imports a client's cap.
-  private static Scene importing(Repair... repairs) {
+  private static Fixture importing(Repair... repairs) {
     return stopping(sent(repairs).then(new Event.HandleExportDir(R2, R1)));
   }
 
-  private static Session.State state(Scene scene) {
+  private static Session.State state(Fixture scene) {
     return scene.at(R2).sessionMap().sessions().get(C1).get().state();
   }
 
@@ -64,13 +64,14 @@ final class ShutdownSessionsTest {
   @Test
   void aRankThatOwnsSomethingDoesNot() {
     var scene =
-        stopping().with(R2, m -> m.withDirfrag(Scene.ROOT, f -> f.withAuth(true, f.replicas(), 0)));
+        stopping()
+            .with(R2, m -> m.withDirfrag(Fixture.ROOT, f -> f.withAuth(true, f.replicas(), 0)));
     assertEquals(disabled("MayTerminate(mds[r])"), scene.step(CLOSE));
   }
 
   @Test
   void aRankThatDoesNotStopDoesNot() {
-    assertInstanceOf(Transition.Disabled.class, Scene.of("clientThird").step(CLOSE));
+    assertInstanceOf(Transition.Disabled.class, Fixture.of("clientThird").step(CLOSE));
   }
 
   @Test
@@ -96,7 +97,7 @@ final class ShutdownSessionsTest {
 
   /// Returns a scene in which the exporter has failed, so that the import is reversed before it is
   /// durable.
-  private static Scene back(Repair... repairs) {
+  private static Fixture back(Repair... repairs) {
     return importing(repairs)
         .then(new Event.Halt(R1), new Event.PublishFailed(R1))
         .then(new Event.HandleMdsMap(R2, 1));

@@ -1,13 +1,13 @@
 package tern.kernel.stopping;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -15,8 +15,8 @@ import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Context;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Message;
-import tern.kernel.Scene;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 
@@ -24,8 +24,8 @@ final class ShutdownTrimDirfragTest {
 
   private static final Event.AtRank TRIM = new Event.ShutdownTrimDirfrag(R1, ROOT);
 
-  private static Scene stopping() {
-    return Scene.of("one").then(new Event.PublishStopping(R1), new Event.HandleMdsMap(R1, 1));
+  private static Fixture stopping() {
+    return Fixture.of("one").then(new Event.PublishStopping(R1), new Event.HandleMdsMap(R1, 1));
   }
 
   @Test
@@ -40,7 +40,7 @@ final class ShutdownTrimDirfragTest {
 
   @Test
   void aRankThatIsActiveDoesNot() {
-    assertEquals(disabled("Stopping(r)"), Scene.of("one").step(TRIM));
+    assertEquals(disabled("Stopping(r)"), Fixture.of("one").step(TRIM));
   }
 
   @Test

@@ -1,16 +1,16 @@
 package tern.kernel.stopping;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R1;
-import static tern.kernel.Scene.disabled;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R1;
+import static tern.kernel.Fixture.disabled;
 
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import org.junit.jupiter.api.Test;
 import tern.kernel.Dir;
 import tern.kernel.Event;
-import tern.kernel.Scene;
+import tern.kernel.Fixture;
 import tern.kernel.queue.Queued;
 
 final class ShutdownTrimEmptyImportTest {
@@ -19,8 +19,8 @@ final class ShutdownTrimEmptyImportTest {
   private static final Event.AtRank TRIM = new Event.ShutdownTrimEmptyImport(R1, EMPTY);
 
   /// Returns a scene in which rank 1 is stopping and owns two subtrees, one of them empty.
-  private static Scene stopping() {
-    return Scene.of("queueDrained")
+  private static Fixture stopping() {
+    return Fixture.of("queueDrained")
         .then(new Event.EmptyDir(R1, EMPTY))
         .then(new Event.PublishStopping(R1), new Event.HandleMdsMap(R1, 1));
   }
@@ -47,6 +47,6 @@ final class ShutdownTrimEmptyImportTest {
 
   @Test
   void aRankThatIsActiveDrainsNothing() {
-    assertEquals(disabled("Stopping(r)"), Scene.of("queueDrained").step(TRIM));
+    assertEquals(disabled("Stopping(r)"), Fixture.of("queueDrained").step(TRIM));
   }
 }

@@ -1,25 +1,26 @@
 package tern.kernel.stopping;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static tern.kernel.Scene.A;
-import static tern.kernel.Scene.R0;
-import static tern.kernel.Scene.R2;
-import static tern.kernel.Scene.ROOT;
-import static tern.kernel.Scene.disabled;
-import static tern.kernel.Scene.send;
-import static tern.kernel.Scene.taken;
+import static tern.kernel.Fixture.A;
+import static tern.kernel.Fixture.R0;
+import static tern.kernel.Fixture.R2;
+import static tern.kernel.Fixture.ROOT;
+import static tern.kernel.Fixture.disabled;
+import static tern.kernel.Fixture.send;
+import static tern.kernel.Fixture.taken;
 
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
+import tern.kernel.Fixture;
 import tern.kernel.Message;
-import tern.kernel.Scene;
 
 final class ShutdownTrimInodeTest {
 
   private static final Event.AtRank TRIM = new Event.ShutdownTrimInode(R2, A);
 
-  private static Scene stopping() {
-    return Scene.of("bystander").then(new Event.PublishStopping(R2), new Event.HandleMdsMap(R2, 1));
+  private static Fixture stopping() {
+    return Fixture.of("bystander")
+        .then(new Event.PublishStopping(R2), new Event.HandleMdsMap(R2, 1));
   }
 
   @Test
@@ -35,7 +36,7 @@ final class ShutdownTrimInodeTest {
 
   @Test
   void aRankThatIsActiveDoesNot() {
-    assertEquals(disabled("Stopping(r)"), Scene.of("bystander").step(TRIM));
+    assertEquals(disabled("Stopping(r)"), Fixture.of("bystander").step(TRIM));
   }
 
   @Test

@@ -18,9 +18,9 @@ import tern.checker.bind.FuzzTarget;
 import tern.checker.bind.TraceView;
 import tern.checker.check.Case;
 import tern.checker.check.ConformReport;
+import tern.checker.check.Counterexample;
 import tern.checker.check.Deadline;
 import tern.checker.check.ExploreReport;
-import tern.checker.check.Violation;
 import tern.checker.conform.ComparisonOptions;
 import tern.checker.diff.DiffStory;
 import tern.checker.engine.Limits;
@@ -31,7 +31,6 @@ import tern.checker.engine.diff.Change;
 import tern.checker.explore.ClusterQuestions;
 import tern.checker.explore.ClusterSystem;
 import tern.checker.explore.Member;
-import tern.checker.large.Size;
 import tern.checker.liveness.FairSource;
 import tern.checker.liveness.LivenessReport;
 import tern.checker.liveness.LivenessRun;
@@ -49,26 +48,26 @@ import tern.kernel.Event;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.tla.Progress;
+import tern.tla.StatusLine;
 import tern.tla.UserError;
 import tern.tla.config.Config;
-import tern.tla.trace.BadTrace;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceFormatException;
+import tern.tla.trace.TraceHeader;
+import tern.tla.trace.TraceReplay;
+import tern.tla.trace.ValuePath;
 import tern.words.codec.ModelCodec;
 import tern.words.correction.StoredTrace;
-import tern.words.format.Account;
 import tern.words.format.Dot;
-import tern.words.format.InForce;
+import tern.words.format.EnabledRepairs;
+import tern.words.format.ExplainedTrace;
 import tern.words.format.Legend;
 import tern.words.situation.Situation;
 import tern.words.situation.Vocabulary;
 import tern.words.story.KernelMachine;
-import tern.words.why.Ending;
-import tern.words.why.Endings;
-import tern.words.why.TraceClaims;
+import tern.words.why.HeaderValidation;
+import tern.words.why.TraceConclusion;
+import tern.words.why.TraceConclusions;
 import tools.jackson.databind.node.ObjectNode;
 
 /// A model of Ceph with the chosen protocol variant and bounds. It implements [Binding], the
@@ -78,7 +77,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// @param config the file's TLC configuration, with all overrides applied
 /// @param model the same configuration, converted for the kernel
 /// @param head the header for traces of this model
-public record CephBinding(ModelFile file, Config config, Model model, TraceHead head)
+public record CephBinding(ModelFile file, Config config, Model model, TraceHeader head)
     implements Binding<Cluster, Member, Event> {
 
   @Override
@@ -88,7 +87,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
 
   @Override
   public String protocol() {
-    return InForce.of(model).word();
+    return EnabledRepairs.of(model).word();
   }
 
   @Override
@@ -133,7 +132,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
         _ -> CommandResult.text(found.lines(name() + " " + protocol())),
         () -> withSkipped(found.addTo(describe(graph))),
         () -> found.counterexample().map(path -> view(path, "")),
-        Violation.pageCommand(arguments(), found.violations()));
+        Counterexample.pageCommand(arguments(), found.violations()));
   }
 
   @Override
@@ -157,7 +156,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
   /// @param unfair the sources of steps that get no weak fairness
   public LivenessReport liveness(Set<FairSource> unfair, Deadline deadline) {
     int threads = Runtime.getRuntime().availableProcessors();
-    try (var progress = new Progress()) {
+    try (var progress = new StatusLine()) {
       return new LivenessRun(
               unfair, deadline, threads, line -> progress.show(() -> name() + ": " + line.get()))
           .of(name(), protocol(), model)
@@ -220,13 +219,13 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
   /// Replays a trace on the kernel, and requires that it ends in the violation that its header
   /// names, unless a correction of the model has removed that violation.
   @Override
-  public Replay.Outcome replay(Trace trace) {
+  public TraceReplay.Outcome replay(Trace trace) {
     var stored = new StoredTrace(trace, model);
     var outcome = stored.replay();
-    if (outcome instanceof Replay.Agreement(var behaviour)) {
+    if (outcome instanceof TraceReplay.Agreement(var behaviour)) {
       try {
         requireViolation(trace, behaviour);
-      } catch (BadTrace e) {
+      } catch (TraceFormatException e) {
         return stored.withoutViolation(behaviour).orElseThrow(() -> e);
       }
     }
@@ -234,12 +233,12 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
   }
 
   @Override
-  public CephTrace view(Trace trace, Replay.Outcome outcome) {
+  public CephTrace view(Trace trace, TraceReplay.Outcome outcome) {
     var behaviour = outcome.behaviour().withoutStuttering();
     return view(
         behaviour,
-        outcome instanceof Replay.Divergence divergence
-            ? Ending.of(trace, divergence)
+        outcome instanceof TraceReplay.Divergence divergence
+            ? TraceConclusion.of(trace, divergence)
             : new TraceEnding(model, Set.of(), repairs(behaviour)).of(behaviour));
   }
 
@@ -251,16 +250,18 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
   /// Returns a behaviour with an explanation for display. The explanation concludes with the
   /// behaviour's violation, or with `headline` if there is no violation. The lines in `notes` come
   /// last.
-  public CephTrace view(Behaviour behaviour, String headline, List<String> notes) {
-    return view(behaviour, Endings.of(model, behaviour, repairs(behaviour), headline).with(notes));
+  public CephTrace view(ValuePath behaviour, String headline, List<String> notes) {
+    return view(
+        behaviour, TraceConclusions.of(model, behaviour, repairs(behaviour), headline).with(notes));
   }
 
   /// Explains a behaviour, ending with the given conclusion.
-  public CephTrace view(Behaviour behaviour, Ending ending) {
+  public CephTrace view(ValuePath behaviour, TraceConclusion ending) {
     var traceHead = traceHead();
     var legend = Legend.of(traceHead, file.purpose().replace('\n', ' '), behaviour);
     return new CephTrace(
-        new Account(traceHead, config, behaviour, legend, Account.cautioned(head, ending)));
+        new ExplainedTrace(
+            traceHead, config, behaviour, legend, ExplainedTrace.cautioned(head, ending)));
   }
 
   @Override
@@ -280,41 +281,41 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
   @Override
   public Optional<TraceView> viewRejected(Trace trace, String problem) {
     return trace.hasStates()
-        ? Optional.of(view(Behaviour.of(trace), new Ending(true, problem)))
+        ? Optional.of(view(ValuePath.of(trace), new TraceConclusion(true, problem)))
         : Optional.empty();
   }
 
   @Override
-  public Behaviour behaviour(Path<Cluster, Event> path) {
+  public ValuePath behaviour(Path<Cluster, Event> path) {
     return new KernelMachine(model).behaviour(path);
   }
 
   /// Returns the header for an explained trace. It lists every repair in force, including those
   /// that the model file sets.
-  private TraceHead traceHead() {
-    var inForce = InForce.of(model);
+  private TraceHeader traceHead() {
+    var inForce = EnabledRepairs.of(model);
     var protocol = Protocol.of(inForce);
     var repairs =
         protocol == Protocol.SOUND
             ? List.<String>of()
             : inForce.repairs().stream().map(Repair::toString).toList();
-    return new TraceHead(head.model(), protocol.toString(), repairs, head.set(), head.violates());
+    return new TraceHeader(head.model(), protocol.toString(), repairs, head.set(), head.violates());
   }
 
   /// Whether the repairs are those that a header names, or that it named in an earlier release.
-  private boolean hasRepairsOf(TraceHead said) {
+  private boolean hasRepairsOf(TraceHeader said) {
     var repairs = Set.copyOf(head.repairs());
     var protocol =
         said.protocol() == null ? head.protocol() : Protocol.withoutAlias(said.protocol());
     return Objects.equals(protocol, head.protocol())
         ? Set.copyOf(said.repairs()).equals(repairs)
         : Protocol.SOUND.toString().equals(protocol)
-            && InForce.formerlySound().stream().map(Set::copyOf).anyMatch(repairs::equals);
+            && EnabledRepairs.formerlySound().stream().map(Set::copyOf).anyMatch(repairs::equals);
   }
 
   /// Whether a trace's header describes this model. It does not if command-line options have
   /// changed the model.
-  public boolean isDescribedBy(TraceHead said) {
+  public boolean isDescribedBy(TraceHeader said) {
     return (said.model() == null || fileName(said.model()).equals(fileName(head.model())))
         && hasRepairsOf(said)
         && said.set().equals(head.set());
@@ -322,7 +323,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
 
   /// Throws unless `behaviour` ends in the violation that is named in the header of `trace`, or
   /// that header describes another model.
-  private void requireViolation(Trace trace, Behaviour behaviour) {
+  private void requireViolation(Trace trace, ValuePath behaviour) {
     var said = trace.head();
     boolean same = isDescribedBy(said);
     var violated = said.violates();
@@ -330,11 +331,11 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
       var found =
           new TraceEnding(model, Set.of(), repairs(behaviour)).of(behaviour.withoutStuttering());
       if (!found.violated().contains(violated)) {
-        throw new BadTrace(
+        throw new TraceFormatException(
             trace.file(), trace.line(), "violates: " + violated + " holds: " + found.headline());
       }
     } else if (same) {
-      TraceClaims.requireViolation(trace, model, behaviour);
+      HeaderValidation.requireViolation(trace, model, behaviour);
     }
   }
 
@@ -351,7 +352,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
         ? Optional.empty()
         : manifest()
             .entry(name())
-            .map(entry -> entry.protocols().get(Protocol.of(InForce.of(model))));
+            .map(entry -> entry.protocols().get(Protocol.of(EnabledRepairs.of(model))));
   }
 
   /// Returns a copy of this model in which every budget (a limit on the number of events of one
@@ -375,7 +376,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
   /// Returns a copy of this model with the configuration `changed`. The copy's trace header records
   /// the overridden constants (`set`) and the violated property (`violates`).
   CephBinding with(Config changed, SortedMap<String, String> set, @Nullable String violates) {
-    var header = new TraceHead(head.model(), head.protocol(), head.repairs(), set, violates);
+    var header = new TraceHeader(head.model(), head.protocol(), head.repairs(), set, violates);
     return new CephBinding(file, changed, file.model(changed), header);
   }
 
@@ -393,7 +394,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHead 
   }
 
   /// Returns a function that names the repair for each violation of a behaviour.
-  public Endings.Repairs repairs(Behaviour behaviour) {
+  public TraceConclusions.Repairs repairs(ValuePath behaviour) {
     return listedRepairs().checkedOn(behaviour);
   }
 

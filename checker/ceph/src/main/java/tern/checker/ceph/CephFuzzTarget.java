@@ -21,7 +21,7 @@ import tern.checker.fuzz.ClusterTarget;
 import tern.checker.fuzz.CorpusKeys;
 import tern.checker.fuzz.EventLog;
 import tern.checker.fuzz.FaultyTarget;
-import tern.checker.fuzz.Reach;
+import tern.checker.fuzz.FuzzCoverage;
 import tern.checker.fuzz.Target;
 import tern.checker.model.Installation;
 import tern.checker.model.Manifest;
@@ -32,17 +32,17 @@ import tern.harness.OneLine;
 import tern.harness.Paper;
 import tern.kernel.cluster.Cluster;
 import tern.tla.UserError;
-import tern.words.causality.Breach;
+import tern.words.causality.KernelViolation;
 import tern.words.format.Diagram;
-import tern.words.why.Ending;
-import tern.words.why.Endings;
+import tern.words.why.TraceConclusion;
+import tern.words.why.TraceConclusions;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Adapts a model of Ceph to `tern fuzz`.
 final class CephFuzzTarget implements FuzzTarget {
   private final CephBinding ceph;
   private final boolean seeksSituation;
-  private final @Nullable Reach reach;
+  private final @Nullable FuzzCoverage reach;
   private final Target target;
 
   CephFuzzTarget(CephBinding ceph, String situation, List<Fault> faults, int times) {
@@ -57,7 +57,7 @@ final class CephFuzzTarget implements FuzzTarget {
     this.reach =
         ceph.expected()
             .filter(_ -> faults.isEmpty())
-            .map(it -> Reach.of(Manifest.installed().entry(ceph.name()).orElseThrow(), it))
+            .map(it -> FuzzCoverage.of(Manifest.installed().entry(ceph.name()).orElseThrow(), it))
             .orElse(null);
     this.target =
         faults.isEmpty()
@@ -93,19 +93,25 @@ final class CephFuzzTarget implements FuzzTarget {
     var otherwise =
         "After %s: %s".formatted(Units.count(schedule.size(), "step"), OneLine.of(name));
     if (target instanceof FaultyTarget faulty && FaultyTarget.fault(schedule).isPresent()) {
-      var ending = Endings.at(behaviour.last(), faulty.breaches(schedule), Endings.Repairs.NONE);
+      var ending =
+          TraceConclusions.at(
+              behaviour.last(), faulty.breaches(schedule), TraceConclusions.Repairs.NONE);
       var account =
-          ceph.view(behaviour, ending.bad() ? ending : new Ending(false, otherwise)).account();
+          ceph.view(behaviour, ending.bad() ? ending : new TraceConclusion(false, otherwise))
+              .account();
       var story = faulty.story(schedule);
       return new CephTrace(
           account, paper -> Diagram.of(story, account.legend(), account.ending(), paper));
     }
-    Endings.Repairs repairs =
+    TraceConclusions.Repairs repairs =
         violated -> Optional.of(cause).filter(it -> !it.isEmpty() && violated.equals(name));
     var violating =
         ceph.with(
-            ceph.config(), ceph.head().set(), Breach.named(name).map(Breach::name).orElse(null));
-    return violating.view(behaviour, Endings.of(ceph.model(), behaviour, repairs, otherwise));
+            ceph.config(),
+            ceph.head().set(),
+            KernelViolation.named(name).map(KernelViolation::name).orElse(null));
+    return violating.view(
+        behaviour, TraceConclusions.of(ceph.model(), behaviour, repairs, otherwise));
   }
 
   @Override

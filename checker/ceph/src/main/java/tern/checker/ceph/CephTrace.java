@@ -10,11 +10,11 @@ import tern.checker.model.ModelPath;
 import tern.harness.Paper;
 import tern.tla.UserError;
 import tern.tla.trace.NdjsonTrace;
-import tern.tla.trace.TraceHead;
-import tern.words.causality.Breach;
+import tern.tla.trace.TraceHeader;
+import tern.words.causality.KernelViolation;
 import tern.words.codec.ConstantLines;
 import tern.words.codec.ModelCodec;
-import tern.words.format.Account;
+import tern.words.format.ExplainedTrace;
 import tern.words.format.TraceFormat;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,9 +22,10 @@ import tools.jackson.databind.node.ObjectNode;
 /// A trace of Ceph's protocol with its explanation.
 ///
 /// @param drawing draws the sequence diagram
-public record CephTrace(Account account, Function<Paper, String> drawing) implements TraceView {
+public record CephTrace(ExplainedTrace account, Function<Paper, String> drawing)
+    implements TraceView {
   /// Creates a trace that is drawn as the default sequence diagram.
-  public CephTrace(Account account) {
+  public CephTrace(ExplainedTrace account) {
     this(account, paper -> TraceFormat.TERMINAL.text(account, "", paper));
   }
 
@@ -64,9 +65,10 @@ public record CephTrace(Account account, Function<Paper, String> drawing) implem
             .anyMatch(it ->
                 it.equals(head.violates())
                     || ("NoAssertionInv".equals(head.violates())
-                        && Breach.named(it).orElse(null) instanceof Breach.Death));
+                        && KernelViolation.named(it).orElse(null)
+                            instanceof KernelViolation.Death));
     var stored =
-        new TraceHead(
+        new TraceHeader(
             head.model(),
             head.protocol(),
             head.repairs(),
@@ -74,7 +76,7 @@ public record CephTrace(Account account, Function<Paper, String> drawing) implem
             violates ? head.violates() : null,
             head.revision());
     return new CephTrace(
-        new Account(stored, account.config(), account.behaviour(), account.legend(), ending),
+        new ExplainedTrace(stored, account.config(), account.behaviour(), account.legend(), ending),
         drawing);
   }
 

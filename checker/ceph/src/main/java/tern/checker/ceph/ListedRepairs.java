@@ -10,14 +10,15 @@ import tern.checker.model.Installation;
 import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Protocol;
 import tern.kernel.cluster.Model;
-import tern.tla.trace.Behaviour;
+import tern.tla.trace.ValuePath;
 import tern.words.story.KernelMachine;
-import tern.words.why.Endings;
+import tern.words.why.TraceConclusions;
 
 /// The repairs that `manifest.json` lists for the violations of a model.
 ///
 /// @param name the model's name in the manifest
-record ListedRepairs(Manifest manifest, String name, Model model) implements Endings.Repairs {
+record ListedRepairs(Manifest manifest, String name, Model model)
+    implements TraceConclusions.Repairs {
   /// Searches the expected violations of this model, and then those of all models. Ignores repairs
   /// that are already switched on, and gives an answer only if exactly one repair remains.
   @Override
@@ -29,11 +30,11 @@ record ListedRepairs(Manifest manifest, String name, Model model) implements End
   /// Returns the listed repairs, except where the behaviour survives the listed repair and another
   /// repair stops it. The manifest describes only the shortest violation of each property, and a
   /// longer one may have another cause.
-  Endings.Repairs checkedOn(Behaviour behaviour) {
+  TraceConclusions.Repairs checkedOn(ValuePath behaviour) {
     return violated -> apply(violated).map(listed -> checked(listed, violated, behaviour));
   }
 
-  private String checked(String listed, String violated, Behaviour behaviour) {
+  private String checked(String listed, String violated, ValuePath behaviour) {
     var events = KernelMachine.path(behaviour).steps().stream().map(Step::event).toList();
     if (new RepairCauses(model, List.of(), _ -> events).removes(listed, violated, List.of())) {
       return listed;

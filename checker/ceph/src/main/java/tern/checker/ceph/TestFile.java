@@ -10,7 +10,7 @@ import tern.checker.scenario.TestSource;
 import tern.checker.value.Str;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
-import tern.tla.trace.Behaviour;
+import tern.tla.trace.ValuePath;
 import tern.words.story.KernelMachine;
 
 /// Builds and writes a JUnit source file with one test for each added trace.
@@ -46,7 +46,7 @@ public final class TestFile {
     OutputFile.check(file);
   }
 
-  public void add(CephBinding chosen, Behaviour behaviour) {
+  public void add(CephBinding chosen, ValuePath behaviour) {
     var told = behaviour.withoutStuttering();
     var title =
         "Model %s (%s), %s steps"

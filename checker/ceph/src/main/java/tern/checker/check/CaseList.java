@@ -16,8 +16,8 @@ import tern.checker.model.ModelFile;
 import tern.kernel.Repair;
 import tern.tla.FilesInUse;
 import tern.tla.UserError;
-import tern.tla.trace.TraceHead;
-import tern.words.format.InForce;
+import tern.tla.trace.TraceHeader;
+import tern.words.format.EnabledRepairs;
 
 /// Builds the list of [Case]s to check, from the user's selection and the models listed in
 /// `manifest.json`.
@@ -115,15 +115,15 @@ public final class CaseList {
     var repairs = wanted.repairs().stream().map(Repair::toString).toList();
     var config = file.changed(wanted.set(), protocol, repairs);
     var set = new TreeMap<String, String>();
-    wanted.set().forEach(change -> TraceHead.addChange(set, change));
+    wanted.set().forEach(change -> TraceHeader.addChange(set, change));
     var word = name.startsWith("-") ? "./" + name : name;
     var model = file.model(config);
     boolean changed = !wanted.set().isEmpty() || !wanted.repairs().isEmpty();
     var expected = changed || entry == null ? null : entry.protocols().get(protocol);
     return new Case(
         label,
-        InForce.of(model).word(),
-        new TraceHead(word, protocol.toString(), repairs, set, null).words(),
+        EnabledRepairs.of(model).word(),
+        new TraceHeader(word, protocol.toString(), repairs, set, null).words(),
         protocol == Protocol.SOUND,
         spec,
         config,

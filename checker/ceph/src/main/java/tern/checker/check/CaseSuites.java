@@ -21,11 +21,11 @@ public final class CaseSuites {
   private CaseSuites() {}
 
   /// Returns the XML with a suite for each report.
-  public static String xml(List<Report> reports) {
+  public static String xml(List<CaseReport> reports) {
     return JUnitXml.of(reports.stream().map(CaseSuites::suite).toList());
   }
 
-  private static Suite suite(Report report) {
+  private static Suite suite(CaseReport report) {
     var work = report.work();
     return new Suite(
         work.model() + " under " + work.protocol(),
@@ -36,7 +36,7 @@ public final class CaseSuites {
 
   /// Returns the test cases of a report: one for each property, one for each assertion that failed
   /// or was expected to fail, and one for the report as a whole.
-  static List<PropertyCase> cases(Report report) {
+  static List<PropertyCase> cases(CaseReport report) {
     var cases = new ArrayList<PropertyCase>();
     for (var property : report.properties()) {
       cases.add(
@@ -66,7 +66,7 @@ public final class CaseSuites {
     return new PropertyCase(name, Outcome.SKIPPED, message);
   }
 
-  private static String undecided(Report report, PropertyReport property) {
+  private static String undecided(CaseReport report, PropertyReport property) {
     if (report.kernelOnly()) {
       return "not checked: it needs TLC";
     }
@@ -79,7 +79,7 @@ public final class CaseSuites {
 
   /// Returns the test case for a property that should be true in some reachable state. If no such
   /// state was found, the test case fails only if `manifest.json` requires this model to reach one.
-  private static PropertyCase reach(Report report, PropertyReport property) {
+  private static PropertyCase reach(CaseReport report, PropertyReport property) {
     if (property.holds()) {
       return passed(property.name(), "");
     }
@@ -88,7 +88,7 @@ public final class CaseSuites {
         : skipped(property.name(), "not reached; the manifest does not require it in this model");
   }
 
-  private static PropertyCase holding(Report report, PropertyReport property) {
+  private static PropertyCase holding(CaseReport report, PropertyReport property) {
     if (property.holds()) {
       return passed(property.name(), "");
     }
@@ -102,7 +102,7 @@ public final class CaseSuites {
         .orElseGet(() -> failure(property.name(), "violated"));
   }
 
-  private static PropertyCase violated(Report report, Violation violation) {
+  private static PropertyCase violated(CaseReport report, Counterexample violation) {
     var how = "violated in " + Units.count(violation.steps(), "step");
     return report
         .known(violation)
@@ -110,7 +110,8 @@ public final class CaseSuites {
         .orElseGet(() -> failure(violation.property(), how + ", which is not expected"));
   }
 
-  private static PropertyCase expected(Manifest.Violation known, Violation violation, String how) {
+  private static PropertyCase expected(
+      Manifest.Violation known, Counterexample violation, String how) {
     return known.steps() == violation.steps()
         ? passed(violation.property(), how + ", as expected; repaired by " + known.repair())
         : failure(
@@ -118,7 +119,7 @@ public final class CaseSuites {
   }
 
   /// Returns a test case for each violation that is expected in `manifest.json` but was not found.
-  private static List<PropertyCase> missing(Report report) {
+  private static List<PropertyCase> missing(CaseReport report) {
     var expected = report.work().expected();
     if (expected == null) {
       return List.of();
@@ -135,8 +136,8 @@ public final class CaseSuites {
     return known.property().equals(property);
   }
 
-  private static PropertyCase missing(Report report, Manifest.Violation known) {
-    return report.verdict() == Verdict.UNFINISHED
+  private static PropertyCase missing(CaseReport report, Manifest.Violation known) {
+    return report.verdict() == CaseVerdict.UNFINISHED
         ? skipped(
             known.property(),
             "out of time; not violated so far, but the manifest expects a violation in %s steps"
@@ -147,8 +148,8 @@ public final class CaseSuites {
                 .formatted(known.steps()));
   }
 
-  private static PropertyCase whole(Report report) {
-    if (report.verdict() == Verdict.UNFINISHED) {
+  private static PropertyCase whole(CaseReport report) {
+    if (report.verdict() == CaseVerdict.UNFINISHED) {
       return new PropertyCase(WHOLE, Outcome.ERROR, "out of time");
     }
     return report.differences().isEmpty()
@@ -163,7 +164,7 @@ public final class CaseSuites {
         : failure(WHOLE, String.join("; ", report.differences()));
   }
 
-  private static String comparison(Report report) {
+  private static String comparison(CaseReport report) {
     if (report.spec() != null) {
       return "spec and kernel are equal" + (report.cached() ? " (cached)" : "");
     }

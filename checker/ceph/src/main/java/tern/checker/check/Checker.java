@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcPool;
 import tern.checker.tlc.TlcWarning;
-import tern.tla.Progress;
+import tern.tla.StatusLine;
 
 /// Checks several `Case`s in parallel. Each processor core runs one case at a time.
 public final class Checker {
@@ -21,9 +21,9 @@ public final class Checker {
   private final TlcUse use;
   private final int cores;
   private final Deadline deadline;
-  private final Progress progress;
+  private final StatusLine progress;
 
-  public Checker(TlcJar tlc, TlcUse use, int cores, Deadline deadline, Progress progress) {
+  public Checker(TlcJar tlc, TlcUse use, int cores, Deadline deadline, StatusLine progress) {
     this.tlc = tlc;
     this.use = use;
     this.cores = cores;
@@ -40,11 +40,12 @@ public final class Checker {
   ///
   /// @param first receives each report as soon as it is ready
   /// @param inOrder receives the reports in the order of `cases`, each as early as possible
-  public List<Report> check(List<Case> cases, Consumer<Report> first, Consumer<Report> inOrder) {
+  public List<CaseReport> check(
+      List<Case> cases, Consumer<CaseReport> first, Consumer<CaseReport> inOrder) {
     var progressLine =
         new ProgressLine(progress, cases.size(), cases.stream().mapToLong(Case::cost).sum());
-    var waiting = new HashMap<Integer, Report>();
-    var reports = new ArrayList<Report>();
+    var waiting = new HashMap<Integer, CaseReport>();
+    var reports = new ArrayList<CaseReport>();
     var workers =
         Executors.newFixedThreadPool(
             cores, Thread.ofPlatform().daemon().name("check-", 1).factory());
@@ -53,7 +54,7 @@ public final class Checker {
       // The cache is keyed by the jar, so this is also the version of a cached result.
       var version = tlc.version();
       while (reports.size() < cases.size()) {
-        var done = Jobs.await(jobs);
+        var done = Futures.await(jobs);
         var work = cases.get(done.number());
         var report = ManifestCheck.check(work, done.found(), version, done.warnings());
         progressLine.finish(work, work.cost());

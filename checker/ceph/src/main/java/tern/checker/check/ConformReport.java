@@ -19,7 +19,7 @@ import tern.checker.model.SpecProperties.Named;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcWarning;
 import tern.harness.Plain;
-import tern.tla.Progress;
+import tern.tla.StatusLine;
 import tern.tla.UserError;
 import tern.words.story.Actions;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -74,14 +74,14 @@ public final class ConformReport {
   public static CommandResult run(Case work, TlcJar tlc, Deadline deadline) {
     long begin = System.nanoTime();
     int threads = Runtime.getRuntime().availableProcessors();
-    try (var progress = new Progress();
+    try (var progress = new StatusLine();
         var pool = SpecJob.pool(tlc, List.of(work), 1)) {
       var spec = SpecJob.checking(work, pool, deadline).withoutProperties();
       var job = new CaseJob(work, spec, threads, deadline, new ProgressLine(progress, 1, 1));
       var found = job.run(new TlcUse.Uncached(), TlcInputs.of(tlc));
       var it =
           new ConformReport(work, found, tlc, spec.warnings(), (System.nanoTime() - begin) / 1e9);
-      var page = Violation.pageCommand(work.words(), it.named.violations());
+      var page = Counterexample.pageCommand(work.words(), it.named.violations());
       return new CommandResult(
           it::holds, _ -> CommandResult.text(it.lines()), it::json, Optional::empty, page);
     }

@@ -22,7 +22,7 @@ public final class ExploreReport {
   private final StateGraph.Extent extent;
   private final double seconds;
   private final List<PropertyReport> properties;
-  private final List<Violation> violations;
+  private final List<Counterexample> violations;
   private final MemoryReport memory;
 
   public ExploreReport(StateGraph<Cluster, Event> graph, double seconds) {
@@ -45,7 +45,7 @@ public final class ExploreReport {
   }
 
   /// Returns the violations, shortest trace first.
-  public List<Violation> violations() {
+  public List<Counterexample> violations() {
     return violations;
   }
 

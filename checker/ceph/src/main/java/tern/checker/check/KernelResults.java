@@ -11,4 +11,4 @@ record KernelResults(
     boolean complete,
     SortedMap<String, Long> actions,
     List<PropertyReport> properties,
-    List<Violation> violations) {}
+    List<Counterexample> violations) {}

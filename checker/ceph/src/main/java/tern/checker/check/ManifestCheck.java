@@ -15,7 +15,7 @@ import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.TlcWarning;
 
-/// Builds the [Report] of a case: combines the results of the spec and the kernel, and compares
+/// Builds the [CaseReport] of a case: combines the results of the spec and the kernel, and compares
 /// them with the expected results in `manifest.json`.
 final class ManifestCheck {
   private final Case work;
@@ -23,7 +23,7 @@ final class ManifestCheck {
   private final @Nullable TlcResult tlc;
   private final KernelResults kernel;
   private final TlcOnlyResults named;
-  private final List<Violation> violations;
+  private final List<Counterexample> violations;
   private final List<String> differences = new ArrayList<>();
 
   private ManifestCheck(Case work, CaseJob.Found found) {
@@ -35,12 +35,12 @@ final class ManifestCheck {
     this.violations = new ArrayList<>(kernel.violations());
   }
 
-  static Report check(
+  static CaseReport check(
       Case work, CaseJob.Found found, String tlcVersion, List<TlcWarning> warnings) {
     return new ManifestCheck(work, found).report(tlcVersion, warnings);
   }
 
-  private Report report(String tlcVersion, List<TlcWarning> warnings) {
+  private CaseReport report(String tlcVersion, List<TlcWarning> warnings) {
     boolean finished = (tlc == null || addTlc(tlc)) && named.complete();
     violations.addAll(named.violations());
     @Nullable Mismatch mismatch = null;
@@ -70,7 +70,7 @@ final class ManifestCheck {
           .filter(name -> !isReached(name))
           .forEach(name -> differences.add(name + " is not reached, but the manifest expects it"));
     }
-    return new Report(
+    return new CaseReport(
         work,
         spec,
         kernel.counts(),
@@ -108,9 +108,9 @@ final class ManifestCheck {
       case tern.checker.tlc.Verdict.StepPropertyViolated(var name, var behaviour) ->
           addSafety(name, behaviour);
       case tern.checker.tlc.Verdict.TemporalViolated(var names, var behaviour) ->
-          violations.add(new Violation(String.join(", ", names), trace(behaviour)));
+          violations.add(new Counterexample(String.join(", ", names), trace(behaviour)));
       case tern.checker.tlc.Verdict.Deadlock(var behaviour) ->
-          violations.add(new Violation("Deadlock", trace(behaviour)));
+          violations.add(new Counterexample("Deadlock", trace(behaviour)));
       case tern.checker.tlc.Verdict.Holds _, tern.checker.tlc.Verdict.Failed _ -> {}
       case tern.checker.tlc.Verdict.Cancelled _ -> {
         return false;
@@ -129,7 +129,7 @@ final class ManifestCheck {
     boolean shared =
         kernel.properties().stream().anyMatch(p -> p.name().equals(name) && !p.holds());
     if (!shared) {
-      violations.add(new Violation(name, trace(behaviour)));
+      violations.add(new Counterexample(name, trace(behaviour)));
       differences.add("TLC finds " + name + " violated, but the kernel does not");
     }
   }
@@ -146,7 +146,8 @@ final class ManifestCheck {
 
   private List<PropertyReport> properties() {
     var all = new ArrayList<>(kernel.properties());
-    var failed = violations.stream().map(Violation::property).collect(Collectors.joining(", "));
+    var failed =
+        violations.stream().map(Counterexample::property).collect(Collectors.joining(", "));
     for (var name : SpecJob.temporal(work)) {
       boolean counted = tlc != null && counted(tlc);
       boolean violated = List.of(failed.split(", ")).contains(name);
@@ -200,17 +201,17 @@ final class ManifestCheck {
     }
   }
 
-  private Verdict verdict(boolean finished) {
+  private CaseVerdict verdict(boolean finished) {
     if (!differences.isEmpty()) {
-      return Verdict.DIFFERENT;
+      return CaseVerdict.DIFFERENT;
     }
     if (!finished) {
-      return Verdict.UNFINISHED;
+      return CaseVerdict.UNFINISHED;
     }
     if (work.expected() != null) {
-      return Verdict.AS_EXPECTED;
+      return CaseVerdict.AS_EXPECTED;
     }
-    return violations.isEmpty() ? Verdict.HOLDS : Verdict.VIOLATED;
+    return violations.isEmpty() ? CaseVerdict.HOLDS : CaseVerdict.VIOLATED;
   }
 
   private static String text(Object value) {

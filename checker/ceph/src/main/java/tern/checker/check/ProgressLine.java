@@ -4,12 +4,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import tern.checker.engine.Text;
-import tern.tla.Progress;
+import tern.tla.StatusLine;
 
 /// The progress line of a check: the number of finished cases, the estimated time left, and the
 /// activity of each running case.
 final class ProgressLine {
-  private final Progress progress;
+  private final StatusLine progress;
   private final long all;
   private final Map<String, Supplier<String>> running = new LinkedHashMap<>();
   private final long begin = System.nanoTime();
@@ -22,7 +22,7 @@ final class ProgressLine {
   ///
   /// @param cases the number of cases to check
   /// @param all the sum of the estimated costs of those cases
-  ProgressLine(Progress progress, int cases, long all) {
+  ProgressLine(StatusLine progress, int cases, long all) {
     this.progress = progress;
     this.cases = cases;
     this.all = all;

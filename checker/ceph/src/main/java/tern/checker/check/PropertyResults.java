@@ -51,13 +51,13 @@ final class PropertyResults {
   }
 
   /// Returns the violations, shortest trace first.
-  static List<Violation> violations(StateGraph<Cluster, Event> graph, EventCodec events) {
+  static List<Counterexample> violations(StateGraph<Cluster, Event> graph, EventCodec events) {
     return paths(graph).entrySet().stream()
         .map(it ->
-            new Violation(
+            new Counterexample(
                 it.getKey(),
                 it.getValue().steps().stream().map(Step::event).map(events::encode).toList()))
-        .sorted(Comparator.comparingInt(Violation::steps))
+        .sorted(Comparator.comparingInt(Counterexample::steps))
         .toList();
   }
 }

@@ -10,13 +10,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Formats a [Report] as one line of JSON.
+/// Formats a [CaseReport] as one line of JSON.
 public final class ReportJson {
   private static final EventCodec EVENTS = new EventCodec();
 
   private ReportJson() {}
 
-  public static String line(Report report) {
+  public static String line(CaseReport report) {
     var json = JsonNodeFactory.instance.objectNode();
     json.put("model", report.work().model());
     json.put("protocol", report.work().protocol());
@@ -68,7 +68,8 @@ public final class ReportJson {
     return json;
   }
 
-  static JsonNode violations(List<Violation> violations, Function<Violation, String> repair) {
+  static JsonNode violations(
+      List<Counterexample> violations, Function<Counterexample, String> repair) {
     var json = JsonNodeFactory.instance.arrayNode();
     for (var violation : violations) {
       var object = json.addObject();

@@ -36,7 +36,7 @@ public final class ReportTable {
   }
 
   /// Returns the row of a report, preceded by the header if it is the first row.
-  public List<String> next(Report report) {
+  public List<String> next(CaseReport report) {
     var row = row(report);
     if (begun) {
       return List.of(row);
@@ -45,7 +45,7 @@ public final class ReportTable {
     return List.of(line(MODEL, "states", "steps", "depth", "equal", "s", "result"), row);
   }
 
-  private String row(Report report) {
+  private String row(CaseReport report) {
     var kernel = report.kernel();
     return line(
         name(report.work()),
@@ -77,7 +77,7 @@ public final class ReportTable {
 
   /// Returns the cell that shows whether spec and kernel are equal: `yes`, `no`, `?` if the
   /// comparison is incomplete, or empty if they were not compared.
-  private static String equal(Report report) {
+  private static String equal(CaseReport report) {
     if (report.spec() == null) {
       return "";
     }
@@ -87,7 +87,7 @@ public final class ReportTable {
     return report.mismatch() == null ? UNKNOWN : "no";
   }
 
-  private static String result(Report report) {
+  private static String result(CaseReport report) {
     int violations = report.violations().size();
     return switch (report.verdict()) {
       case AS_EXPECTED ->
@@ -98,7 +98,7 @@ public final class ReportTable {
     };
   }
 
-  private static String holding(Report report) {
+  private static String holding(CaseReport report) {
     long holding = report.properties().stream().filter(it -> !it.isReach() && it.holds()).count();
     return holding == 1 ? "1 property holds" : "%s properties hold".formatted(holding);
   }

@@ -16,15 +16,15 @@ public final class ReportText {
   private static final String NOT_COMPARED =
       "Not compared with the manifest: unlisted models, or changed bounds or repairs.";
 
-  private final List<Report> reports;
+  private final List<CaseReport> reports;
   private final List<String> lines = new ArrayList<>();
 
-  private ReportText(List<Report> reports) {
+  private ReportText(List<CaseReport> reports) {
     this.reports = reports;
   }
 
   /// Returns the lines that `tern check` prints below its table of `reports`.
-  public static List<String> of(List<Report> reports) {
+  public static List<String> of(List<CaseReport> reports) {
     var text = new ReportText(reports);
     text.violations();
     text.undecided();
@@ -59,7 +59,7 @@ public final class ReportText {
     }
   }
 
-  private static List<String> violations(Report report) {
+  private static List<String> violations(CaseReport report) {
     var table = new TextTable(0);
     for (var violation : report.violations()) {
       var repair = report.repair(violation);
@@ -73,11 +73,11 @@ public final class ReportText {
 
   /// Returns a `tern find` command line that reproduces the report's first violation. Violations of
   /// properties that only TLC checks are skipped.
-  private static Optional<String> hint(Report report) {
+  private static Optional<String> hint(CaseReport report) {
     return report.violations().stream()
         .filter(violation -> !report.work().properties().has(violation.property()))
         .findFirst()
-        .flatMap(Violation::situation)
+        .flatMap(Counterexample::situation)
         .map(it -> "  %s find %s '%s'".formatted(Installation.COMMAND, report.work().words(), it));
   }
 
@@ -85,7 +85,7 @@ public final class ReportText {
   private void undecided() {
     var found = new ArrayList<String>();
     for (var report : reports) {
-      if (report.verdict() == Verdict.UNFINISHED) {
+      if (report.verdict() == CaseVerdict.UNFINISHED) {
         var all = report.properties();
         long open = all.stream().filter(property -> !property.decided()).count();
         found.add(
@@ -134,7 +134,7 @@ public final class ReportText {
 
   private void summary() {
     var verdicts =
-        Arrays.stream(Verdict.values())
+        Arrays.stream(CaseVerdict.values())
             .filter(verdict -> of(verdict).findAny().isPresent())
             .map(verdict -> of(verdict).count() + " " + verdict + known(verdict))
             .collect(Collectors.joining(", "));
@@ -149,13 +149,13 @@ public final class ReportText {
 
   /// Adds a note if TLC was skipped, because of the cache or because only the kernel was requested.
   private void withoutTlc() {
-    long cached = reports.stream().filter(Report::cached).count();
+    long cached = reports.stream().filter(CaseReport::cached).count();
     if (cached > 0) {
       lines.add(
           "%s of %s used TLC's cached result; --fresh runs TLC again"
               .formatted(cached, reports.size()));
     }
-    if (reports.stream().anyMatch(Report::kernelOnly)) {
+    if (reports.stream().anyMatch(CaseReport::kernelOnly)) {
       lines.add("Kernel only: the spec and the properties that need TLC were not checked");
     }
   }
@@ -163,9 +163,9 @@ public final class ReportText {
   /// Returns a suffix such as ` (2 known violations)`, which counts the violations in all cases
   /// with this verdict. Returns an empty string if there are none, or if the verdict is not
   /// `AS_EXPECTED`.
-  private String known(Verdict verdict) {
+  private String known(CaseVerdict verdict) {
     int known = of(verdict).mapToInt(report -> report.violations().size()).sum();
-    return verdict == Verdict.AS_EXPECTED && known > 0
+    return verdict == CaseVerdict.AS_EXPECTED && known > 0
         ? " (" + Units.count(known, "known violation") + ")"
         : "";
   }
@@ -185,7 +185,7 @@ public final class ReportText {
     }
   }
 
-  private Stream<Report> of(Verdict verdict) {
+  private Stream<CaseReport> of(CaseVerdict verdict) {
     return reports.stream().filter(report -> report.verdict() == verdict);
   }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.conform.GraphDigest;
 import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.Verdict;
-import tern.tla.Draft;
+import tern.tla.AtomicFile;
 import tern.tla.Sha256;
 import tern.tla.TextFiles;
 
@@ -144,8 +144,8 @@ public final class TlcCache {
 
   private void write(String key, String text) throws IOException {
     Files.createDirectories(directory);
-    try (var draft = Draft.of(directory.resolve(key), text)) {
-      Draft.publish(List.of(draft));
+    try (var draft = AtomicFile.of(directory.resolve(key), text)) {
+      AtomicFile.publish(List.of(draft));
     }
   }
 

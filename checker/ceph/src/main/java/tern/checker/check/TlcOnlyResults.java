@@ -15,7 +15,7 @@ import tern.tla.config.Excerpt;
 ///
 /// @param complete false if TLC ran out of time
 record TlcOnlyResults(
-    List<PropertyReport> properties, List<Violation> violations, boolean complete) {
+    List<PropertyReport> properties, List<Counterexample> violations, boolean complete) {
   /// The maximum length of a quoted TLC error, which may contain whole states.
   private static final int LONGEST = 250;
 
@@ -36,7 +36,7 @@ record TlcOnlyResults(
   /// @param states the number of states of the model
   static TlcOnlyResults of(Case work, SpecJob spec, long states) {
     var reports = new ArrayList<PropertyReport>();
-    var violations = new ArrayList<Violation>();
+    var violations = new ArrayList<Counterexample>();
     var open = new ArrayDeque<List<Named>>();
     add(open, work.properties().all());
     while (!open.isEmpty()) {
@@ -58,7 +58,8 @@ record TlcOnlyResults(
       }
       var named = violated.getFirst();
       reports.add(report(named, false, 0));
-      violations.add(new Violation(named.name(), ManifestCheck.trace(behaviour(verdict, named))));
+      violations.add(
+          new Counterexample(named.name(), ManifestCheck.trace(behaviour(verdict, named))));
       add(open, asked.stream().filter(other -> !other.equals(named)).toList());
     }
     return new TlcOnlyResults(reports, violations, true);

@@ -17,8 +17,8 @@ import tern.checker.engine.diff.Change;
 import tern.checker.engine.diff.Change.Kind;
 import tern.checker.engine.diff.GraphDiff;
 import tern.checker.engine.diff.Side;
-import tern.tla.trace.Behaviour;
 import tern.tla.trace.NdjsonTrace;
+import tern.tla.trace.ValuePath;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -138,7 +138,7 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
   /// Returns this report as one line of JSON.
   ///
   /// @param behaviour converts a path to the spec's states and actions
-  public String json(Function<Path<S, E>, Behaviour> behaviour) {
+  public String json(Function<Path<S, E>, ValuePath> behaviour) {
     var json =
         JsonNodeFactory.instance.objectNode().put("model", this.model).put("equal", diff.equal());
     side(json.putObject("left"), left, diff.left());

@@ -9,11 +9,11 @@ import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Cluster.Outcome;
 import tern.kernel.cluster.Model;
-import tern.tla.trace.Behaviour;
+import tern.tla.trace.ValuePath;
 import tern.words.story.KernelMachine;
-import tern.words.story.Story;
-import tern.words.why.Ending;
-import tern.words.why.Endings;
+import tern.words.story.TraceDescription;
+import tern.words.why.TraceConclusion;
+import tern.words.why.TraceConclusions;
 
 /// Explains the example trace of a difference between two protocols.
 ///
@@ -25,21 +25,21 @@ public record DiffStory(Model left, Model right, String leftName, String rightNa
 
   /// Returns the example trace of a change. Its last step is the one on which the two protocols
   /// differ.
-  public Behaviour behaviour(Change<Cluster, Event> change) {
+  public ValuePath behaviour(Change<Cluster, Event> change) {
     return new KernelMachine(left).behaviour(change.way());
   }
 
   /// Returns the conclusion of the example trace. It states the trace's violation, if any, and what
   /// the last step does under the other of the two compared protocols.
-  public Ending ending(Change<Cluster, Event> change) {
+  public TraceConclusion ending(Change<Cluster, Event> change) {
     int step = change.way().length();
     var under = change.kind() == Change.Kind.NEW ? rightName : leftName;
     var model = change.kind() == Change.Kind.NEW ? right : left;
     var ending =
-        Endings.of(
+        TraceConclusions.of(
             model,
             behaviour(change),
-            Endings.Repairs.NONE,
+            TraceConclusions.Repairs.NONE,
             "The trace ends with step %s under %s.".formatted(step, under));
     return ending.with(otherwise(change));
   }
@@ -75,7 +75,7 @@ public record DiffStory(Model left, Model right, String leftName, String rightNa
     var behaviour = new KernelMachine(right).behaviour(new Path<>(change.way().initial(), steps));
     var lines = new ArrayList<String>();
     lines.add("Under %s, step %s instead:".formatted(rightName, steps.size()));
-    var scene = Story.of(behaviour).scenes().getLast();
+    var scene = TraceDescription.of(behaviour).scenes().getLast();
     scene.changes().forEach(what -> lines.add("  " + (what.startsWith("✗") ? "" : "• ") + what));
     scene.sent().forEach(what -> lines.add("  ▶ " + what));
     return lines;

@@ -15,11 +15,11 @@ public sealed interface Bug permits Finding, Unmodelled {
   /// Returns sentences that describe the failure.
   String consequence();
 
-  Source source();
+  SourceLocation source();
 
   Evidence evidence();
 
-  Production production();
+  Impact production();
 
   /// Returns the symptom in a few words.
   String summary();
@@ -28,7 +28,7 @@ public sealed interface Bug permits Finding, Unmodelled {
   String seen();
 
   default boolean losesData() {
-    return production().effect() == Effect.LOST_FILE;
+    return production().effect() == Symptom.LOST_FILE;
   }
 
   /// Returns any reading of the sources after Reef, and any upstream report or fix; or an empty

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.model.LocatedJson;
-import tern.words.story.Words;
+import tern.words.story.Phrases;
 
 /// The evidence that real Ceph has a [Finding].
 ///
@@ -128,7 +128,7 @@ public record Evidence(List<Result> results) {
   /// Reef`.
   public String summary() {
     return releasesBy(Result::verdict).entrySet().stream()
-        .map(it -> it.getKey() + " " + it.getKey().preposition + " " + Words.and(it.getValue()))
+        .map(it -> it.getKey() + " " + it.getKey().preposition + " " + Phrases.and(it.getValue()))
         .collect(joining("; "));
   }
 
@@ -136,7 +136,7 @@ public record Evidence(List<Result> results) {
   public List<String> observations() {
     return releasesBy(Result::seen).entrySet().stream()
         .filter(it -> !it.getKey().isEmpty())
-        .map(it -> "On " + Words.and(it.getValue()) + ": " + it.getKey())
+        .map(it -> "On " + Phrases.and(it.getValue()) + ": " + it.getKey())
         .toList();
   }
 

@@ -11,7 +11,7 @@ import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.Repairs;
 import tern.kernel.Assertion;
 import tern.kernel.Repair;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
 
 /// A documented bug in the model of Ceph: one entry of `spec/findings.json`.
 ///
@@ -41,9 +41,9 @@ public record Finding(
     List<String> changes,
     boolean shortest,
     String seedLines,
-    Source source,
+    SourceLocation source,
     Evidence evidence,
-    Production production)
+    Impact production)
     implements Bug {
   public Finding {
     changes = List.copyOf(changes);
@@ -72,7 +72,7 @@ public record Finding(
     return assertion
         .map(Assertion::ceph)
         .or(evidence::function)
-        .filter(_ -> production.effect() == Effect.ABORT)
+        .filter(_ -> production.effect() == Symptom.ABORT)
         .map(function -> kind + function.replaceFirst("^.*::", ""))
         .orElse(production.effect().summary());
   }
@@ -94,20 +94,20 @@ public record Finding(
 
   /// Returns the status in Reef. If the evidence leaves that open, returns the status in the
   /// sources after Reef.
-  public Status today() {
+  public FixStatus today() {
     return switch (evidence.on(Release.REEF)) {
-      case REPRODUCED, READ -> Status.THERE;
-      case FIXED -> Status.FIXED;
+      case REPRODUCED, READ -> FixStatus.THERE;
+      case FIXED -> FixStatus.FIXED;
       case NOT_REPRODUCED, MODEL_ONLY -> source.later();
     };
   }
 
   /// Returns the header of this finding's trace.
-  public TraceHead head() {
+  public TraceHeader head() {
     var repairs = protocol == Protocol.SEED ? List.<String>of() : allBut(repair);
     var set = new TreeMap<String, String>();
-    changes.forEach(change -> TraceHead.addChange(set, change));
-    return new TraceHead(model, "seed", repairs, set, property);
+    changes.forEach(change -> TraceHeader.addChange(set, change));
+    return new TraceHeader(model, "seed", repairs, set, property);
   }
 
   /// Returns the names of all repairs except `one`.

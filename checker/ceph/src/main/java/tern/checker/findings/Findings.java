@@ -14,7 +14,7 @@ import tern.checker.model.Repairs;
 import tern.kernel.Assertion;
 import tern.kernel.Repair;
 import tern.tla.UserError;
-import tern.tla.config.Nearest;
+import tern.tla.config.Suggestions;
 
 /// The contents of `spec/findings.json`: all findings, and the evidence that each repair is needed.
 ///
@@ -162,15 +162,15 @@ public record Findings(
 
   /// Returns the location of a bug in Ceph's source. Uses the function named in the JSON entry, if
   /// there is one, and otherwise the first in `place`.
-  private static Source source(LocatedJson.Fields fields, String place, Evidence evidence) {
+  private static SourceLocation source(LocatedJson.Fields fields, String place, Evidence evidence) {
     var run = evidence.on(Release.TENTACLE);
     boolean isRun = !fields.has("later") && (run == Verdict.REPRODUCED || run == Verdict.FIXED);
     var later =
         !isRun
-            ? fields.get("later").oneOf(Status.values())
-            : run == Verdict.FIXED ? Status.FIXED : Status.THERE;
+            ? fields.get("later").oneOf(FixStatus.values())
+            : run == Verdict.FIXED ? FixStatus.FIXED : FixStatus.THERE;
     var function = fields.has("function") ? fields.get("function").string() : first(place);
-    return new Source(
+    return new SourceLocation(
         function,
         Component.of(function)
             .orElseThrow(() ->
@@ -184,7 +184,7 @@ public record Findings(
                                     .map(Object::toString)
                                     .collect(joining(", "))))),
         later,
-        !isRun && later != Status.UNREAD,
+        !isRun && later != FixStatus.UNREAD,
         fields.text("upstream"),
         fields.list("analysis", LocatedJson::string));
   }
@@ -196,12 +196,12 @@ public record Findings(
     return function.contains("::") ? function : Component.Migrator + "::" + function;
   }
 
-  private static Production production(LocatedJson.Fields fields, boolean asserts) {
+  private static Impact production(LocatedJson.Fields fields, boolean asserts) {
     boolean aborts = asserts && !fields.has("effect");
-    return new Production(
+    return new Impact(
         fields.get("likelihood").oneOf(Likelihood.values()),
         fields.get("circumstances").string(),
-        aborts ? Effect.ABORT : fields.get("effect").oneOf(Effect.values()),
+        aborts ? Symptom.ABORT : fields.get("effect").oneOf(Symptom.values()),
         fields.text("remark"),
         fields.list("signs", LocatedJson::string),
         fields.text("confirmation"),
@@ -274,7 +274,8 @@ public record Findings(
   public Finding named(String name) {
     var names = all.stream().map(Finding::name).toList();
     if (!names.contains(name)) {
-      throw new UserError("no finding " + name + Nearest.hint(name, names, "tern findings lists"));
+      throw new UserError(
+          "no finding " + name + Suggestions.hint(name, names, "tern findings lists"));
     }
     return all.get(names.indexOf(name));
   }

@@ -3,7 +3,7 @@ package tern.checker.findings;
 /// An abort that was seen on real Ceph, in code that the model lacks. It has no trace and no
 /// repair.
 public record Unmodelled(
-    String name, String consequence, Source source, Evidence evidence, Production production)
+    String name, String consequence, SourceLocation source, Evidence evidence, Impact production)
     implements Bug {
   public static final String LABEL = "seen on Ceph, not modelled";
 
@@ -14,6 +14,6 @@ public record Unmodelled(
 
   @Override
   public String seen() {
-    return "%s The assertion is in %s.".formatted(Effect.ABORT.sentence(), source.function());
+    return "%s The assertion is in %s.".formatted(Symptom.ABORT.sentence(), source.function());
   }
 }

@@ -8,7 +8,7 @@ import tern.checker.engine.Outline;
 import tern.checker.explore.Member;
 import tern.kernel.Event;
 import tern.kernel.Input;
-import tern.tla.trace.Call;
+import tern.tla.trace.NamedCall;
 import tern.words.codec.EventCodec;
 import tern.words.story.KernelMachine;
 
@@ -34,7 +34,7 @@ final class ClusterOutline {
 
   /// Converts an event to the action call that names it in the fuzzer's schedules. Also remembers
   /// the event, so that `events` can convert the name back.
-  synchronized Call call(Event event) {
+  synchronized NamedCall call(Event event) {
     var call = KernelMachine.call(codec, event);
     events.put(call.toString(), event);
     return call;

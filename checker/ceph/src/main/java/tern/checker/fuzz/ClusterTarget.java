@@ -16,8 +16,8 @@ import tern.kernel.Event;
 import tern.kernel.Input;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.tla.trace.Behaviour;
-import tern.words.format.InForce;
+import tern.tla.trace.ValuePath;
+import tern.words.format.EnabledRepairs;
 import tern.words.story.KernelMachine;
 
 /// A fuzzing target with reliable channels, as in the spec.
@@ -60,7 +60,7 @@ public final class ClusterTarget implements Target {
   /// would remove the violation.
   @Override
   public Causes causes(List<Finding> findings) {
-    return InForce.of(model.repairs()).isAll()
+    return EnabledRepairs.of(model.repairs()).isAll()
         ? Causes.NONE
         : new RepairCauses(model, findings, this::events);
   }
@@ -70,7 +70,7 @@ public final class ClusterTarget implements Target {
   }
 
   @Override
-  public Behaviour behaviour(List<String> schedule) {
+  public ValuePath behaviour(List<String> schedule) {
     return new KernelMachine(model).behaviour(walker.path(schedule));
   }
 }

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import tern.checker.value.Value;
 import tern.kernel.Repair;
 import tern.words.codec.ModelCodec;
-import tern.words.format.InForce;
+import tern.words.format.EnabledRepairs;
 
 /// Lets the fuzzer find a corpus that an older release of Tern saved, by listing a model's
 /// constants as each release would have written them.
@@ -49,7 +49,7 @@ public final class CorpusKeys {
   private static List<Value> repairSets(Value repairs) {
     var sets = new ArrayList<>(List.of(repairs));
     if (repairs.equals(names(List.of(Repair.values())))) {
-      InForce.formerlySound().forEach(former -> sets.add(names(former)));
+      EnabledRepairs.formerlySound().forEach(former -> sets.add(names(former)));
     }
     return sets;
   }

@@ -4,10 +4,10 @@ import java.util.HashMap;
 import java.util.List;
 import tern.checker.value.Value;
 import tern.kernel.Event;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Call;
+import tern.tla.trace.NamedCall;
 import tern.tla.trace.NdjsonTrace;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
+import tern.tla.trace.ValuePath;
 import tern.words.codec.EventCodec;
 import tern.words.story.KernelMachine;
 
@@ -15,22 +15,22 @@ import tern.words.story.KernelMachine;
 public final class EventLog {
   private EventLog() {}
 
-  public static String text(TraceHead head, List<Event> events) {
+  public static String text(TraceHeader head, List<Event> events) {
     return NdjsonTrace.write(head, stateless(events), false);
   }
 
   /// Wraps `events` in a behaviour, so that they can be written as a trace without states. The
   /// behaviour's states are placeholders, and must not be used.
-  public static Behaviour stateless(List<Event> events) {
+  public static ValuePath stateless(List<Event> events) {
     var codec = new EventCodec();
-    var calls = new HashMap<Event, Call>();
+    var calls = new HashMap<Event, NamedCall>();
     var unwritten = Value.set();
     var moves =
         events.stream()
             .map(event ->
-                new Behaviour.Move(
+                new ValuePath.Move(
                     calls.computeIfAbsent(event, _ -> KernelMachine.call(codec, event)), unwritten))
             .toList();
-    return new Behaviour(unwritten, moves);
+    return new ValuePath(unwritten, moves);
   }
 }

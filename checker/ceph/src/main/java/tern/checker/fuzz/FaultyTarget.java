@@ -26,14 +26,14 @@ import tern.kernel.Event;
 import tern.kernel.Input;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Call;
-import tern.words.causality.Breach;
+import tern.tla.trace.NamedCall;
+import tern.tla.trace.ValuePath;
+import tern.words.causality.KernelViolation;
 import tern.words.codec.ClusterCodec;
-import tern.words.story.Commentary;
-import tern.words.story.Node;
-import tern.words.story.Scene;
-import tern.words.story.Story;
+import tern.words.story.Participant;
+import tern.words.story.StepDescriber;
+import tern.words.story.StepDescription;
+import tern.words.story.TraceDescription;
 
 /// A fuzzing target whose channels between ranks are [Unreliable].
 public final class FaultyTarget implements Target {
@@ -71,11 +71,11 @@ public final class FaultyTarget implements Target {
             null);
   }
 
-  private Call call(Act<Event> act) {
+  private NamedCall call(Act<Event> act) {
     return switch (act) {
       case OfProtocol<Event>(var event, _) -> names.call(event);
       case OfNetwork<Event>(var fault, int from, int to) ->
-          Call.of(fault.action(), List.of("p", "r"), List.of(Value.of(from), Value.of(to)));
+          NamedCall.of(fault.action(), List.of("p", "r"), List.of(Value.of(from), Value.of(to)));
     };
   }
 
@@ -118,42 +118,43 @@ public final class FaultyTarget implements Target {
   }
 
   @Override
-  public Behaviour behaviour(List<String> schedule) {
+  public ValuePath behaviour(List<String> schedule) {
     var path = walker.path(schedule);
     var codec = ClusterCodec.remembering();
-    return new Behaviour(
+    return new ValuePath(
         codec.encode(path.initial()),
         path.steps().stream()
-            .map(step -> new Behaviour.Move(call(step.event()), codec.encode(step.next())))
+            .map(step -> new ValuePath.Move(call(step.event()), codec.encode(step.next())))
             .toList());
   }
 
   /// Replays `schedule`, a list of step names, and returns the violations at its end.
-  public List<Breach> breaches(List<String> schedule) {
-    return Breach.at(model, walker.path(schedule));
+  public List<KernelViolation> breaches(List<String> schedule) {
+    return KernelViolation.at(model, walker.path(schedule));
   }
 
   /// Explains a sequence of steps, one by one. Each network fault is shown as a step of its own.
-  public Story story(List<String> schedule) {
+  public TraceDescription story(List<String> schedule) {
     var behaviour = behaviour(schedule);
-    var commentary = new Commentary(behaviour.initial());
-    var scenes = new ArrayList<Scene>();
+    var commentary = new StepDescriber(behaviour.initial());
+    var scenes = new ArrayList<StepDescription>();
     for (var step : walker.path(schedule).steps()) {
       var before = behaviour.state(scenes.size());
       var move = behaviour.moves().get(scenes.size());
       if (step.event() instanceof OfProtocol<Event>(Event.Delivery event, boolean overtakes)
           && overtakes) {
-        commentary.overtake(new Node(event.p().number()), new Node(event.r().number()), 2);
+        commentary.overtake(
+            new Participant(event.p().number()), new Participant(event.r().number()), 2);
       }
       scenes.add(
           step.event() instanceof OfNetwork<Event> fault
               ? scene(fault, commentary, before, move)
               : commentary.follow(before, move));
     }
-    var nodes = new TreeSet<Node>();
-    IntStream.range(0, model.shape().ranks()).mapToObj(Node::new).forEach(nodes::add);
+    var nodes = new TreeSet<Participant>();
+    IntStream.range(0, model.shape().ranks()).mapToObj(Participant::new).forEach(nodes::add);
     scenes.forEach(scene -> nodes.add(scene.actor()));
-    return new Story(
+    return new TraceDescription(
         behaviour.initial(),
         List.copyOf(nodes),
         scenes,
@@ -161,10 +162,10 @@ public final class FaultyTarget implements Target {
         OptionalInt.empty());
   }
 
-  private static Scene scene(
-      OfNetwork<Event> act, Commentary commentary, Value before, Behaviour.Move move) {
-    var from = new Node(act.from());
-    var to = new Node(act.to());
+  private static StepDescription scene(
+      OfNetwork<Event> act, StepDescriber commentary, Value before, ValuePath.Move move) {
+    var from = new Participant(act.from());
+    var to = new Participant(act.to());
     var message =
         commentary.inFlight().stream()
             .filter(it -> it.from().equals(from) && it.to().equals(to))
@@ -183,7 +184,7 @@ public final class FaultyTarget implements Target {
     var change =
         "%s from %s to %s, sent in step %s, %s"
             .formatted(message.name(), from, to, message.sentIn(), fate);
-    return new Scene(
+    return new StepDescription(
         commentary.follow(before, move).number(),
         String.valueOf(move.call()),
         "network: " + act.fault(),
@@ -193,6 +194,6 @@ public final class FaultyTarget implements Target {
         null,
         List.of(change),
         List.of(),
-        Scene.Fate.LIVES);
+        StepDescription.Fate.LIVES);
   }
 }

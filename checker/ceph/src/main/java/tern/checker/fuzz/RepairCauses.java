@@ -13,7 +13,7 @@ import tern.kernel.Event;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.words.causality.Breach;
+import tern.words.causality.KernelViolation;
 
 /// Finds the repair that removes a violation, by replaying the violation's events with each repair
 /// switched on. A repair may add or disable steps. The replay therefore skips disabled events, and
@@ -81,7 +81,7 @@ public final class RepairCauses implements Causes {
   @Override
   public boolean removes(String change, String name, List<String> schedule) {
     var other = with(Repair.valueOf(change));
-    var breach = Breach.named(name).orElse(null);
+    var breach = KernelViolation.named(name).orElse(null);
     if (breach == null) {
       return false;
     }

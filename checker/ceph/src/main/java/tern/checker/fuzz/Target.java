@@ -4,7 +4,7 @@ import java.util.List;
 import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.Causes;
 import tern.checker.findings.Finding;
-import tern.tla.trace.Behaviour;
+import tern.tla.trace.ValuePath;
 
 /// A model of Ceph, prepared for the fuzzer.
 public sealed interface Target permits ClusterTarget, FaultyTarget {
@@ -18,5 +18,5 @@ public sealed interface Target permits ClusterTarget, FaultyTarget {
   int searchLimit();
 
   /// Replays `schedule`, a list of step names, and returns the resulting states and actions.
-  Behaviour behaviour(List<String> schedule);
+  ValuePath behaviour(List<String> schedule);
 }

@@ -27,7 +27,7 @@ final class KillRun {
   static final String NOT_BACK = "a rank is not back";
 
   private final Model model;
-  private final Pair pair;
+  private final KillPointPair pair;
   private final Wish wish;
   private final StateGraph<Cluster, Event> graph;
   private final Cursor<Cluster, Event> cursor;
@@ -36,7 +36,7 @@ final class KillRun {
   private final TreeSet<String> wrong = new TreeSet<>();
   private int dead;
 
-  private KillRun(Model model, Pair pair, int threads, ExploreProgress progress) {
+  private KillRun(Model model, KillPointPair pair, int threads, ExploreProgress progress) {
     this.model = model;
     this.pair = pair;
     this.wish = model.rules().exports().head();
@@ -49,7 +49,7 @@ final class KillRun {
 
   /// Explores `model` with a pair of kill points. The model must request exactly one export, and
   /// allow no other crashes.
-  static Cell cell(Model model, Pair pair, int threads, ExploreProgress progress) {
+  static KillResult cell(Model model, KillPointPair pair, int threads, ExploreProgress progress) {
     return new KillRun(model.killingAt(pair.points()), pair, threads, progress).summarise();
   }
 
@@ -60,7 +60,7 @@ final class KillRun {
         .toArray();
   }
 
-  private Cell summarise() {
+  private KillResult summarise() {
     for (int state = 0; state < graph.size(); state++) {
       cursor.go(state);
       var end = new FinalState(model, wish, cursor.state());
@@ -72,7 +72,7 @@ final class KillRun {
         }
       }
     }
-    return new Cell(pair, graph.size(), dead, ends, wrong);
+    return new KillResult(pair, graph.size(), dead, ends, wrong);
   }
 
   private boolean areDead(FinalState end) {

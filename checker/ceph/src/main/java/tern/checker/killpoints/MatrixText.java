@@ -16,7 +16,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /// @param name the name of the model
 /// @param protocol the name of the protocol
 public record MatrixText(
-    String name, String protocol, Model model, KillMatrix matrix, KillPins pins) {
+    String name, String protocol, Model model, KillMatrix matrix, ExpectedKillResults pins) {
   private static final String UNREACHED = "-";
 
   /// Whether the matrix matches the expected results in `pins`: the same pairs of kill points are
@@ -49,7 +49,7 @@ public record MatrixText(
 
   /// Returns the matrix as rows of text. The first row and the first column are headings.
   public List<List<String>> rows() {
-    var rows = new TreeMap<Integer, TreeMap<Integer, Cell>>();
+    var rows = new TreeMap<Integer, TreeMap<Integer, KillResult>>();
     matrix
         .cells()
         .forEach(cell ->
@@ -78,7 +78,7 @@ public record MatrixText(
     return number == 0 ? "none" : Integer.toString(number);
   }
 
-  private static String word(Cell cell) {
+  private static String word(KillResult cell) {
     if (!cell.isReached()) {
       return UNREACHED;
     }
@@ -147,7 +147,7 @@ public record MatrixText(
       cell.ends().forEach((owner, count) -> ends.put(owner.toString(), count));
     }
     var unreached = json.putArray("unreached");
-    KillPins.byExporter(matrix.unreached())
+    ExpectedKillResults.byExporter(matrix.unreached())
         .forEach((exporter, importers) -> {
           var row = unreached.addObject().put("exporter", exporter);
           importers.forEach(row.putArray("importers")::add);

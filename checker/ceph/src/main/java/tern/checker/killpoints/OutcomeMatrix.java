@@ -21,7 +21,7 @@ final class OutcomeMatrix {
   private OutcomeMatrix() {}
 
   /// Returns the ranks that may own the subtree after crashes at this pair of kill points.
-  static Set<Owner> owners(Pair pair) {
+  static Set<Owner> owners(KillPointPair pair) {
     return pair.exporter() > 0 ? exporterDies(pair.exporter()) : importerDies(pair.importer());
   }
 

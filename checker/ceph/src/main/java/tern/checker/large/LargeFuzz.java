@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import tern.checker.engine.fuzz.Plan;
+import tern.checker.engine.fuzz.CampaignSettings;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
@@ -29,9 +29,9 @@ public final class LargeFuzz {
 
   private final Model model;
   private final Cluster initial;
-  private final Plan plan;
+  private final CampaignSettings plan;
   private final int checkEvery;
-  private final Inspector inspector;
+  private final SliceChecker inspector;
   private final Map<String, List<Event>> violations = new LinkedHashMap<>();
   private List<Event> walk = new ArrayList<>();
   private List<Event> longest = List.of();
@@ -43,13 +43,13 @@ public final class LargeFuzz {
   ///
   /// @param checkEvery the number of steps that a rank takes between two checks of its invariants;
   ///   0 to check only assertions
-  public LargeFuzz(Model model, Cluster initial, Plan plan, int checkEvery) {
+  public LargeFuzz(Model model, Cluster initial, CampaignSettings plan, int checkEvery) {
     this.model = model;
     this.initial = initial;
     this.last = initial;
     this.plan = plan;
     this.checkEvery = checkEvery;
-    this.inspector = new Inspector(model, name -> violations.put(name, List.copyOf(walk)));
+    this.inspector = new SliceChecker(model, name -> violations.put(name, List.copyOf(walk)));
   }
 
   /// Runs random walks until the planned number of events or time limit is reached, or the caller

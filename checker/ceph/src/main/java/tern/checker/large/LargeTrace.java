@@ -18,11 +18,11 @@ import tern.kernel.Event;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.words.causality.Breach;
+import tern.words.causality.KernelViolation;
 import tern.words.format.Diagram;
 import tern.words.story.KernelMachine;
-import tern.words.story.Story;
-import tern.words.why.Endings;
+import tern.words.story.TraceDescription;
+import tern.words.why.TraceConclusions;
 
 /// A walk of a large cluster that ends in a violation. It can be reduced and drawn as a diagram.
 public final class LargeTrace {
@@ -37,14 +37,14 @@ public final class LargeTrace {
 
   private final Model model;
   private final Cluster initial;
-  private final Breach breach;
+  private final KernelViolation breach;
   private List<Event> events;
   private long work;
 
   public LargeTrace(Model model, Cluster initial, String name, List<Event> events) {
     this.model = model;
     this.initial = initial;
-    this.breach = Breach.named(name).orElseThrow();
+    this.breach = KernelViolation.named(name).orElseThrow();
     this.events = events;
   }
 
@@ -82,7 +82,7 @@ public final class LargeTrace {
   private void attempt(List<Event> fewer) {
     work +=
         fewer.size()
-            + (breach instanceof Breach.Death
+            + (breach instanceof KernelViolation.Death
                 ? 0
                 : (long) (INVARIANT_COST * model.shape().parent().size()));
     var taken = new ArrayList<Event>();
@@ -130,7 +130,7 @@ public final class LargeTrace {
   }
 
   /// Draws a sequence diagram, limited to the nodes that act and the directories that change.
-  public String diagram(Endings.Repairs repairs, Paper paper) {
+  public String diagram(TraceConclusions.Repairs repairs, Paper paper) {
     if (events.size() > LONGEST_STORY) {
       return Text.format(
           "%s: %,d steps are too many for a diagram.\n", breach.name(), events.size());
@@ -158,9 +158,9 @@ public final class LargeTrace {
                         .map(it -> new Step<>(it.event(), cut(it.next(), nodes, slice)))
                         .toList()));
     return Diagram.of(
-        Story.of(behaviour),
+        TraceDescription.of(behaviour),
         List.of(),
-        Endings.at(behaviour.last(), List.of(breach), repairs),
+        TraceConclusions.at(behaviour.last(), List.of(breach), repairs),
         paper);
   }
 

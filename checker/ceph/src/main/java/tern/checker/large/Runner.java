@@ -21,15 +21,15 @@ import tern.kernel.Transition;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// Runs one random walk of a large cluster: picks a [Source], then tries its events. A source
+/// Runs one random walk of a large cluster: picks a [StepSource], then tries its events. A source
 /// without an enabled event is set aside until its node changes, so no step scans the whole
 /// cluster. Not thread-safe.
 final class Runner {
-  /// The slowdown of a slow [Source], which takes steps `SLOW` times less often than a normal one.
-  /// Each source is slow with a probability of 1 in `SLOW`, decided once for the whole walk.
+  /// The slowdown of a slow [StepSource], which takes steps `SLOW` times less often than a normal
+  /// one. Each source is slow with a probability of 1 in `SLOW`, decided once for the whole walk.
   private static final int SLOW = 16;
 
-  /// The weight of each [Source] in the random choice of a step. The [Workload], which supplies
+  /// The weight of each [StepSource] in the random choice of a step. The [Workload], which supplies
   /// faults and external events, has the weight 1.
   private static final int SOURCE_WEIGHT = 2;
 
@@ -40,12 +40,12 @@ final class Runner {
   private final SplittableRandom random;
   private final BiConsumer<Event, Assertion> aborts;
   private final long salt;
-  private final List<Source> awake = new ArrayList<>();
-  private final Set<Source> listed = new HashSet<>();
+  private final List<StepSource> awake = new ArrayList<>();
+  private final Set<StepSource> listed = new HashSet<>();
 
   /// The sources without an enabled event, by rank. Sources that do not run at a rank are under
   /// [Rank#NONE].
-  private final Map<Rank, Set<Source>> asleep = new HashMap<>();
+  private final Map<Rank, Set<StepSource>> asleep = new HashMap<>();
 
   private Cluster cluster;
 
@@ -117,7 +117,8 @@ final class Runner {
     if (!events.isEmpty()) {
       asleep
           .computeIfAbsent(
-              source instanceof Source.AtRank at ? at.r() : Rank.NONE, _ -> new LinkedHashSet<>())
+              source instanceof StepSource.AtRank at ? at.r() : Rank.NONE,
+              _ -> new LinkedHashSet<>())
           .add(source);
     }
     return null;
@@ -138,17 +139,23 @@ final class Runner {
     var before = cluster;
     cluster = next;
     if (event instanceof Event.Listening at && isGone(before, at) == isGone(next, at)) {
-      wake(new Source.Up(at.c(), at.r()));
+      wake(new StepSource.Up(at.c(), at.r()));
       if (at instanceof Event.ClientHandleCaps) { // it may send to the migration's other rank
         next.clients()
             .get(at.c())
             .get()
             .sessions()
-            .forEach((r, _) -> wake(new Source.Up(at.c(), r)));
+            .forEach((r, _) -> wake(new StepSource.Up(at.c(), r)));
       }
     } else {
       if (event instanceof Event.ClientUnmount(var c)) {
-        before.clients().get(c).get().sessions().keySet().forEach(r -> wake(new Source.Up(c, r)));
+        before
+            .clients()
+            .get(c)
+            .get()
+            .sessions()
+            .keySet()
+            .forEach(r -> wake(new StepSource.Up(c, r)));
       }
       wakeAll();
     }
@@ -166,14 +173,14 @@ final class Runner {
       case Transition.Died(var assertion) -> aborts.accept(event, assertion);
       case Transition.Taken(var next, var effects) -> {
         cluster = cluster.after(event, next, effects);
-        wake(new Source.Own(r));
+        wake(new StepSource.Own(r));
         wakeAt(r);
         for (var effect : effects) {
           wake(
               switch (effect) {
-                case Effect.Send(var to, _) -> new Source.Channel(r, to);
-                case Effect.Say(var to, _) -> new Source.Down(to, r);
-                case Effect.Ask _, Effect.LoseMail _ -> new Source.OfMonitor();
+                case Effect.Send(var to, _) -> new StepSource.Channel(r, to);
+                case Effect.Say(var to, _) -> new StepSource.Down(to, r);
+                case Effect.Ask _, Effect.LoseMail _ -> new StepSource.OfMonitor();
               });
         }
         return true;
@@ -182,26 +189,26 @@ final class Runner {
     return false;
   }
 
-  private void wake(Source source) {
+  private void wake(StepSource source) {
     if (listed.add(source)) {
       awake.add(source);
     }
   }
 
   private void wakeAt(Rank r) {
-    Objects.requireNonNullElse(asleep.remove(r), Set.<Source>of()).forEach(this::wake);
+    Objects.requireNonNullElse(asleep.remove(r), Set.<StepSource>of()).forEach(this::wake);
   }
 
   private void wakeAll() {
-    wake(new Source.OfMonitor());
+    wake(new StepSource.OfMonitor());
     wakeAt(Rank.NONE);
     cluster
         .mds()
         .forEach((r, _) -> {
-          wake(new Source.Own(r));
-          wake(new Source.Timeouts(r));
+          wake(new StepSource.Own(r));
+          wake(new StepSource.Timeouts(r));
           if (model.bounds().blacklists() > 0) {
-            wake(new Source.Blacklist(r));
+            wake(new StepSource.Blacklist(r));
           }
           wakeAt(r);
         });

@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import tern.checker.engine.Path;
-import tern.checker.engine.liveness.Rest;
-import tern.checker.engine.liveness.Task;
+import tern.checker.engine.liveness.Obligation;
+import tern.checker.engine.liveness.QuiescenceResult;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.words.causality.Breach;
+import tern.words.causality.KernelViolation;
 import tern.words.codec.EventCodec;
 import tern.words.story.Actions;
-import tern.words.why.Ending;
+import tern.words.why.TraceConclusion;
 
 /// Builds the sentences of a [TraceEnding].
 final class EndingWords {
@@ -35,15 +35,15 @@ final class EndingWords {
 
   /// Describes the earliest safety violation on a path, ignoring the path's last step. Returns
   /// empty if there is none.
-  Optional<Ending> before(Path<Cluster, Event> path) {
+  Optional<TraceConclusion> before(Path<Cluster, Event> path) {
     var before = path.initial();
     for (int step = 1; step < path.length(); step++) {
       var next = path.steps().get(step - 1).next();
-      var breaches = Breach.in(model, before, next);
+      var breaches = KernelViolation.in(model, before, next);
       if (!breaches.isEmpty()) {
-        var names = breaches.stream().map(Breach::name).collect(Collectors.joining(", "));
+        var names = breaches.stream().map(KernelViolation::name).collect(Collectors.joining(", "));
         return Optional.of(
-            new Ending(
+            new TraceConclusion(
                 true,
                 "✗ The last state violates nothing, but step %s violates %s."
                     .formatted(step, names),
@@ -57,38 +57,40 @@ final class EndingWords {
 
   /// Describes a stuck state, from which the cluster can reach neither quiescence nor an assertion
   /// failure.
-  Ending stuck(Cluster last) {
-    return new Ending(
+  TraceConclusion stuck(Cluster last) {
+    return new TraceConclusion(
         true,
-        "✗ " + Rest.PROPERTY + " does not hold: the cluster cannot come to rest from this state.",
+        "✗ "
+            + QuiescenceResult.PROPERTY
+            + " does not hold: the cluster cannot come to rest from this state.",
         List.of(
             "At rest, either every export and import has ended and no message is in flight, or a rank has"
                 + " failed permanently and all unfinished work waits for it.",
             possible("Enabled here", last)),
-        List.of(Rest.PROPERTY));
+        List.of(QuiescenceResult.PROPERTY));
   }
 
   /// Describes a liveness violation.
   ///
   /// @param endless the exports, imports, recoveries and stops that never end
   /// @param steps the number of steps at the end of `path` that repeat forever
-  Ending violated(List<Task> endless, Path<Cluster, Event> path, int steps) {
+  TraceConclusion violated(List<Obligation> endless, Path<Cluster, Event> path, int steps) {
     var headlines = new ArrayList<String>();
     for (var property : propertiesOf(endless)) {
       var tasks = endless.stream().filter(task -> task.property().equals(property.toString()));
       headlines.add("✗ %s does not hold: %s.".formatted(property, neverEnd(tasks.toList())));
     }
-    return new Ending(
+    return new TraceConclusion(
         true,
         String.join(" ", headlines),
         meaning(endless, path, steps),
-        propertiesOf(endless).stream().map(Migrations.Property::toString).toList(),
+        propertiesOf(endless).stream().map(LivenessProperties.Property::toString).toList(),
         TraceEnding.conditions(without));
   }
 
   /// Returns sentences that explain a liveness violation: which properties are violated because the
   /// tasks in `endless` never end, and why the trace is weakly fair.
-  List<String> meaning(List<Task> endless, Path<Cluster, Event> path, int steps) {
+  List<String> meaning(List<Obligation> endless, Path<Cluster, Event> path, int steps) {
     var lines = new ArrayList<String>();
     for (var property : propertiesOf(endless)) {
       lines.add(property + ": " + property.sentence());
@@ -114,18 +116,18 @@ final class EndingWords {
   /// Returns sentences that explain why a trace violates no liveness property, although the tasks
   /// in `endless` never end. The trace is not weakly fair: the actions in `denied` stay enabled but
   /// are never taken.
-  List<String> unfair(List<Task> endless, List<Event> denied) {
+  List<String> unfair(List<Obligation> endless, List<Event> denied) {
     return List.of(
         "In this trace %s, but only because a fair action stays enabled and is never taken: %s."
             .formatted(neverEnd(endless), calls(denied)),
         "With --without %s the trace violates %s."
-            .formatted(Repetition.kinds(denied), properties(endless)));
+            .formatted(TraceCycle.kinds(denied), properties(endless)));
   }
 
   /// Describes the tasks that are still in progress at the end of a trace, and the enabled fair
   /// actions.
-  String goingOn(List<Task> tasks, List<Event> owed) {
-    var names = tasks.stream().map(Task::what).collect(Collectors.joining(", "));
+  String goingOn(List<Obligation> tasks, List<Event> owed) {
+    var names = tasks.stream().map(Obligation::what).collect(Collectors.joining(", "));
     return "Still in progress: "
         + names
         + (owed.isEmpty() ? "." : "; enabled fair actions: " + calls(owed) + ".");
@@ -159,20 +161,20 @@ final class EndingWords {
   }
 
   /// Returns a clause such as `r0's export of /a to r1 (attempt 1) never ends`.
-  static String neverEnd(List<Task> tasks) {
-    return tasks.stream().map(Task::what).collect(Collectors.joining(" and "))
+  static String neverEnd(List<Obligation> tasks) {
+    return tasks.stream().map(Obligation::what).collect(Collectors.joining(" and "))
         + (tasks.size() == 1 ? " never ends" : " never end");
   }
 
   /// Returns the names of the properties that require these tasks to end.
-  static String properties(List<Task> tasks) {
+  static String properties(List<Obligation> tasks) {
     return propertiesOf(tasks).stream()
-        .map(Migrations.Property::toString)
+        .map(LivenessProperties.Property::toString)
         .collect(Collectors.joining(" and "));
   }
 
-  private static List<Migrations.Property> propertiesOf(List<Task> tasks) {
-    return Arrays.stream(Migrations.Property.values())
+  private static List<LivenessProperties.Property> propertiesOf(List<Obligation> tasks) {
+    return Arrays.stream(LivenessProperties.Property.values())
         .filter(property ->
             tasks.stream().anyMatch(task -> task.property().equals(property.toString())))
         .toList();

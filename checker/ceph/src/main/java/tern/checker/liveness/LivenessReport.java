@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 import tern.checker.check.TextTable;
 import tern.checker.check.Units;
 import tern.checker.engine.Text;
-import tern.checker.engine.liveness.Answer;
-import tern.checker.engine.liveness.Ends;
 import tern.checker.engine.liveness.Lasso;
 import tern.checker.engine.liveness.Liveness;
-import tern.checker.engine.liveness.Rest;
+import tern.checker.engine.liveness.LivenessAnswer;
+import tern.checker.engine.liveness.QuiescenceResult;
+import tern.checker.engine.liveness.TerminationResult;
 import tern.harness.Paper;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
@@ -37,7 +37,7 @@ public record LivenessReport(
   /// Whether every liveness property holds without exception. False if a property is violated in
   /// any behaviour, even one in which a rank aborts.
   public boolean holds() {
-    return liveness.answers().stream().allMatch(Answer.HOLDS::equals);
+    return liveness.answers().stream().allMatch(LivenessAnswer.HOLDS::equals);
   }
 
   /// Returns a table with one row for each report.
@@ -63,23 +63,23 @@ public record LivenessReport(
       table.add(cells.toArray(new String[0]));
     }
     var lines = new ArrayList<>(table.lines());
-    if (reports.stream().anyMatch(report -> report.has(Answer.UNLESS_FAILED))) {
-      lines.add("* " + words(Answer.UNLESS_FAILED));
+    if (reports.stream().anyMatch(report -> report.has(LivenessAnswer.UNLESS_FAILED))) {
+      lines.add("* " + words(LivenessAnswer.UNLESS_FAILED));
     }
     return lines;
   }
 
-  private boolean has(Answer answer) {
+  private boolean has(LivenessAnswer answer) {
     return liveness.answers().contains(answer);
   }
 
-  private static String mark(Answer answer) {
-    return answer == Answer.UNLESS_FAILED ? "holds*" : words(answer);
+  private static String mark(LivenessAnswer answer) {
+    return answer == LivenessAnswer.UNLESS_FAILED ? "holds*" : words(answer);
   }
 
   /// Returns the words that report the result for one liveness property, such as `holds` or
   /// `VIOLATED`.
-  public static String words(Answer answer) {
+  public static String words(LivenessAnswer answer) {
     return switch (answer) {
       case HOLDS -> "holds";
       case UNLESS_FAILED -> "unless a rank aborts";
@@ -89,8 +89,8 @@ public record LivenessReport(
 
   /// Returns the JSON value for the result of one liveness property. Other programs depend on these
   /// values.
-  private static String value(Answer answer) {
-    return answer == Answer.UNLESS_FAILED ? "unless a rank dies" : words(answer);
+  private static String value(LivenessAnswer answer) {
+    return answer == LivenessAnswer.UNLESS_FAILED ? "unless a rank dies" : words(answer);
   }
 
   /// Returns the detailed text of this report.
@@ -99,7 +99,7 @@ public record LivenessReport(
     lines.add(Text.format("%s %s%s: %,d states", model, protocol, unfair(), liveness.states()));
     var table = new TextTable(0);
     var rest = liveness.rest();
-    table.add("  " + Rest.PROPERTY, words(rest.answer()), sentence(rest));
+    table.add("  " + QuiescenceResult.PROPERTY, words(rest.answer()), sentence(rest));
     for (var ends : liveness.ends()) {
       table.add("  " + ends.property(), words(ends.answer()), sentence(ends));
     }
@@ -124,8 +124,8 @@ public record LivenessReport(
     return without.isEmpty() ? "" : " without fair " + names(without);
   }
 
-  private String sentence(Rest<Cluster, Event> rest) {
-    if (rest.answer() == Answer.HOLDS) {
+  private String sentence(QuiescenceResult<Cluster, Event> rest) {
+    if (rest.answer() == LivenessAnswer.HOLDS) {
       return "The cluster can come to rest from every state" + waiting(rest) + ".";
     }
     var parts = new ArrayList<String>();
@@ -144,14 +144,14 @@ public record LivenessReport(
     return String.join("; ", parts) + waiting(rest) + ".";
   }
 
-  private static String waiting(Rest<Cluster, Event> rest) {
+  private static String waiting(QuiescenceResult<Cluster, Event> rest) {
     return rest.waiting() == 0
         ? ""
         : Text.format(
             "; in %,d states that count as rest, a rank has failed permanently", rest.waiting());
   }
 
-  private static String sentence(Ends<Cluster, Event> ends) {
+  private static String sentence(TerminationResult<Cluster, Event> ends) {
     var dead =
         ends.failed() == 0
             ? ""
@@ -191,13 +191,13 @@ public record LivenessReport(
 
   private void rest(ObjectNode json) {
     var rest = liveness.rest();
-    answer(json, Rest.PROPERTY, rest.answer());
+    answer(json, QuiescenceResult.PROPERTY, rest.answer());
     json.put("reachedFrom", rest.can()).put("died", rest.failed());
     json.put("leadToDeath", rest.doomed()).put("leadToNeither", rest.stuck());
     rest.witness().ifPresent(path -> steps(json, "trace", story.behaviour(path)));
   }
 
-  private void ends(ObjectNode json, Ends<Cluster, Event> ends) {
+  private void ends(ObjectNode json, TerminationResult<Cluster, Event> ends) {
     answer(json, ends.property(), ends.answer());
     json.put("died", ends.failed());
     ends.lasso()
@@ -208,11 +208,11 @@ public record LivenessReport(
         });
   }
 
-  private static void answer(ObjectNode json, String property, Answer answer) {
+  private static void answer(ObjectNode json, String property, LivenessAnswer answer) {
     json.put("name", property).put("answer", value(answer));
   }
 
-  private static void steps(ObjectNode json, String name, tern.tla.trace.Behaviour behaviour) {
+  private static void steps(ObjectNode json, String name, tern.tla.trace.ValuePath behaviour) {
     var steps = json.putArray(name);
     NdjsonTrace.steps(behaviour).forEach(steps::add);
   }

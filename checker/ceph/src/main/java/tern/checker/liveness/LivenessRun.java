@@ -40,7 +40,9 @@ public record LivenessRun(
     return explore(model)
         .flatMap(graph ->
             Liveness.check(
-                graph, Migrations.demands(model, without), done -> goOn(done, graph.size())))
+                graph,
+                LivenessProperties.demands(model, without),
+                done -> goOn(done, graph.size())))
         .map(liveness ->
             new LivenessReport(
                 name,

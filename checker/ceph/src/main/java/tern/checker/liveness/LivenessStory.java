@@ -11,10 +11,10 @@ import tern.checker.engine.liveness.Liveness;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.tla.trace.Behaviour;
+import tern.tla.trace.ValuePath;
 import tern.words.story.KernelMachine;
-import tern.words.why.Ending;
-import tern.words.why.Endings;
+import tern.words.why.TraceConclusion;
+import tern.words.why.TraceConclusions;
 
 /// Explains the counterexamples to liveness properties.
 public final class LivenessStory {
@@ -32,18 +32,19 @@ public final class LivenessStory {
   }
 
   /// A behaviour with the explanation of its violation.
-  public record Counterexample(Behaviour behaviour, Ending ending) {}
+  public record Counterexample(ValuePath behaviour, TraceConclusion ending) {}
 
   /// Returns the shortest counterexample in which no rank aborts; the first one if there is a tie.
   public Optional<Counterexample> shortest(
-      Liveness<Cluster, Event> liveness, Endings.Repairs repairs) {
+      Liveness<Cluster, Event> liveness, TraceConclusions.Repairs repairs) {
     return counterexamples(liveness, repairs).stream()
         .min(Comparator.comparingInt(counterexample -> counterexample.behaviour().moves().size()));
   }
 
   /// Returns a counterexample for each violated property. Violations that occur only if a rank
   /// aborts are left out.
-  List<Counterexample> counterexamples(Liveness<Cluster, Event> liveness, Endings.Repairs repairs) {
+  List<Counterexample> counterexamples(
+      Liveness<Cluster, Event> liveness, TraceConclusions.Repairs repairs) {
     var endings = new TraceEnding(model, without, repairs);
     var counterexamples = new ArrayList<Counterexample>();
     liveness
@@ -61,12 +62,12 @@ public final class LivenessStory {
     return counterexamples;
   }
 
-  Behaviour behaviour(Path<Cluster, Event> path) {
+  ValuePath behaviour(Path<Cluster, Event> path) {
     return machine.behaviour(path);
   }
 
   /// Returns the steps of a lasso that repeat forever.
-  Behaviour cycle(Lasso<Cluster, Event> lasso) {
+  ValuePath cycle(Lasso<Cluster, Event> lasso) {
     return machine.behaviour(new Path<>(lasso.stem().last(), lasso.cycle()));
   }
 }

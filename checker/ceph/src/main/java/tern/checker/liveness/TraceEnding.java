@@ -7,14 +7,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import tern.checker.engine.Path;
-import tern.checker.engine.liveness.Rest;
+import tern.checker.engine.liveness.QuiescenceResult;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.tla.trace.Behaviour;
+import tern.tla.trace.ValuePath;
 import tern.words.story.KernelMachine;
-import tern.words.why.Ending;
-import tern.words.why.Endings;
+import tern.words.why.TraceConclusion;
+import tern.words.why.TraceConclusions;
 
 /// Explains the end of a behaviour. If its last steps repeat forever, the explanation names the
 /// violated liveness properties, or says why none is violated. `tern liveness` and `tern explain`
@@ -22,13 +22,13 @@ import tern.words.why.Endings;
 public final class TraceEnding {
   private final Model model;
   private final Set<FairSource> without;
-  private final Endings.Repairs repairs;
+  private final TraceConclusions.Repairs repairs;
   private final EndingWords words;
 
   /// Creates an explainer for the behaviours of `model`.
   ///
   /// @param without the kinds of step for which weak fairness is not assumed
-  public TraceEnding(Model model, Set<FairSource> without, Endings.Repairs repairs) {
+  public TraceEnding(Model model, Set<FairSource> without, TraceConclusions.Repairs repairs) {
     this.model = model;
     this.without = Set.copyOf(without);
     this.repairs = repairs;
@@ -37,14 +37,14 @@ public final class TraceEnding {
 
   /// Returns the names of the liveness properties.
   public static Set<String> properties() {
-    var names = new TreeSet<>(Set.of(Rest.PROPERTY));
-    Arrays.stream(Migrations.Property.values()).map(Object::toString).forEach(names::add);
+    var names = new TreeSet<>(Set.of(QuiescenceResult.PROPERTY));
+    Arrays.stream(LivenessProperties.Property.values()).map(Object::toString).forEach(names::add);
     return names;
   }
 
   /// Describes the end of a behaviour in one line. Use this when the behaviour's model is unknown,
   /// so that no property can be checked.
-  public static String unknown(Behaviour behaviour) {
+  public static String unknown(ValuePath behaviour) {
     return behaviour.repeated().isEmpty()
         ? "The trace ends here."
         : EndingWords.where(behaviour.moves().size(), behaviour.repeated().getAsInt())
@@ -52,37 +52,38 @@ public final class TraceEnding {
   }
 
   /// Explains the end of a behaviour, which must have no stuttering steps.
-  public Ending of(Behaviour behaviour) {
+  public TraceConclusion of(ValuePath behaviour) {
     var path = KernelMachine.path(behaviour);
     var wrong = wrong(behaviour, path);
     if (behaviour.repeated().isPresent()) {
       return repeated(wrong, path, behaviour.repeated().getAsInt());
     }
-    return path.last().isAlive() && RestSearch.from(model, path.last()) == RestSearch.Found.NOTHING
+    return path.last().isAlive()
+            && QuiescenceSearch.from(model, path.last()) == QuiescenceSearch.Found.NOTHING
         ? joined(wrong, words.stuck(path.last()))
         : wrong.bad() ? wrong : open(path);
   }
 
   /// Explains the end of a behaviour that is stuck: its last state can reach neither quiescence nor
   /// an assertion failure.
-  Ending ofStuck(Behaviour behaviour) {
+  TraceConclusion ofStuck(ValuePath behaviour) {
     var path = KernelMachine.path(behaviour);
     return joined(wrong(behaviour, path), words.stuck(path.last()));
   }
 
   /// Describes the safety violation in a behaviour's last step. If that step violates nothing,
   /// describes the behaviour's earliest safety violation instead.
-  private Ending wrong(Behaviour behaviour, Path<Cluster, Event> path) {
-    var last = Endings.of(model, behaviour, repairs, "");
+  private TraceConclusion wrong(ValuePath behaviour, Path<Cluster, Event> path) {
+    var last = TraceConclusions.of(model, behaviour, repairs, "");
     return last.bad() ? last : words.before(path).orElse(last);
   }
 
-  private static Ending joined(Ending wrong, Ending more) {
+  private static TraceConclusion joined(TraceConclusion wrong, TraceConclusion more) {
     return wrong.bad() ? wrong.and(more) : more;
   }
 
-  private Ending repeated(Ending wrong, Path<Cluster, Event> path, int steps) {
-    var repetition = Repetition.of(model, path, steps);
+  private TraceConclusion repeated(TraceConclusion wrong, Path<Cluster, Event> path, int steps) {
+    var repetition = TraceCycle.of(model, path, steps);
     var endless = repetition.endless();
     var denied = repetition.denied(without);
     var where = EndingWords.where(path.length(), steps);
@@ -98,9 +99,9 @@ public final class TraceEnding {
     }
     var harmless =
         endless.isEmpty()
-            ? new Ending(
+            ? new TraceConclusion(
                 false, where + " That violates no liveness property: " + EndingWords.ALL_END)
-            : new Ending(
+            : new TraceConclusion(
                 false,
                 where
                     + " That violates no liveness property, because the trace is not weakly fair.",
@@ -109,7 +110,7 @@ public final class TraceEnding {
     return wrong.bad() ? wrong.with(noted(harmless)) : harmless;
   }
 
-  private static List<String> noted(Ending ending) {
+  private static List<String> noted(TraceConclusion ending) {
     var notes = new ArrayList<>(List.of(ending.headline()));
     notes.addAll(ending.lines());
     return notes;
@@ -117,13 +118,13 @@ public final class TraceEnding {
 
   /// Explains the end of a trace that just stops: it has no safety violation, and is not marked as
   /// looping or stuttering forever.
-  private Ending open(Path<Cluster, Event> path) {
+  private TraceConclusion open(Path<Cluster, Event> path) {
     int earlier = earlier(path);
     for (int steps : earlier < 0 ? new int[] {0} : new int[] {path.length() - earlier, 0}) {
-      var repetition = Repetition.of(model, path, steps);
+      var repetition = TraceCycle.of(model, path, steps);
       var endless = repetition.endless();
       if (!endless.isEmpty() && repetition.denied(without).isEmpty()) {
-        return new Ending(
+        return new TraceConclusion(
             true,
             "The trace ends here. %s, %s: that violates %s."
                 .formatted(
@@ -137,14 +138,14 @@ public final class TraceEnding {
             List.of());
       }
     }
-    var goingOn = Migrations.tasks(model, path.last());
+    var goingOn = LivenessProperties.tasks(model, path.last());
     var again = earlier < 0 ? "" : ", in the same state as " + EndingWords.after(earlier);
     return goingOn.isEmpty()
-        ? new Ending(false, "The trace ends here" + again + "; no property is violated.")
-        : new Ending(
+        ? new TraceConclusion(false, "The trace ends here" + again + "; no property is violated.")
+        : new TraceConclusion(
             false,
             "The trace ends here%s; no property is violated so far.".formatted(again),
-            List.of(words.goingOn(goingOn, Repetition.of(model, path, 0).denied(Set.of()))),
+            List.of(words.goingOn(goingOn, TraceCycle.of(model, path, 0).denied(Set.of()))),
             List.of());
   }
 

@@ -1,5 +1,6 @@
-/// Checks the liveness of Ceph's protocol and explains its counterexamples. [Migrations] defines
-/// the tasks that must end. [FairSource] defines the steps for which weak fairness is assumed.
+/// Checks the liveness of Ceph's protocol and explains its counterexamples. [LivenessProperties]
+/// defines the tasks that must end. [FairSource] defines the steps for which weak fairness is
+/// assumed.
 @Internal
 @NullMarked
 package tern.checker.liveness;

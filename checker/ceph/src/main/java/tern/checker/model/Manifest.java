@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.tla.UserError;
-import tern.tla.config.Nearest;
+import tern.tla.config.Suggestions;
 import tern.words.codec.EventCodec;
-import tern.words.format.InForce;
+import tern.words.format.EnabledRepairs;
 
 /// The expected results of each model, from `spec/models/manifest.json`. The file is maintained by
 /// hand and Tern never writes it: a changed number must be investigated, not overwritten.
@@ -57,7 +57,7 @@ public record Manifest(List<Entry> models) {
 
     /// Returns the protocol by which a trace's header names these repairs. The header lists the
     /// repairs unless the protocol is `sound`.
-    public static Protocol of(InForce repairs) {
+    public static Protocol of(EnabledRepairs repairs) {
       return repairs.reef() ? REEF : repairs.isAll() ? SOUND : SEED;
     }
 
@@ -205,7 +205,7 @@ public record Manifest(List<Entry> models) {
   private static String known(LocatedJson json, Collection<String> names, String what) {
     String name = json.string();
     if (!names.contains(name)) {
-      throw json.error(name + " is not a known " + what + Nearest.suggestion(name, names));
+      throw json.error(name + " is not a known " + what + Suggestions.suggestion(name, names));
     }
     return name;
   }

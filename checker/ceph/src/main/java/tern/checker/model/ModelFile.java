@@ -28,7 +28,7 @@ import tern.tla.config.Config;
 import tern.tla.config.ConfigFile;
 import tern.tla.config.ConfigSubset;
 import tern.tla.config.Excerpt;
-import tern.tla.config.Nearest;
+import tern.tla.config.Suggestions;
 import tern.words.codec.CodecException;
 import tern.words.codec.ModelCodec;
 
@@ -76,7 +76,7 @@ public record ModelFile(
         properties,
         entries.assignments().stream()
             .collect(toMap(it -> it.name().text(), it -> it.name().line())),
-        Purpose.of(text));
+        ModelComment.of(text));
   }
 
   /// Returns the configuration with constants overridden, each as `NAME=VALUE`, and with `repairs`
@@ -224,7 +224,7 @@ public record ModelFile(
     return new UserError(
         "no model "
             + Excerpt.of(name)
-            + Nearest.hint(name, names, directory.resolve(MANIFEST) + " has"));
+            + Suggestions.hint(name, names, directory.resolve(MANIFEST) + " has"));
   }
 
   /// Lists the `.cfg` files in `directory`. Skips those whose names begin with `MC`, because they

@@ -17,7 +17,7 @@ import tern.tla.config.Config.Behaviours;
 import tern.tla.config.ConfigFile;
 import tern.tla.config.ConfigSubset;
 import tern.tla.config.ConfigToken;
-import tern.tla.config.Nearest;
+import tern.tla.config.Suggestions;
 
 /// Resolves the operator names that a model file uses. An operator is defined either in the spec,
 /// or in a module beside the model file with the same base name. The TLA+ Toolbox writes such
@@ -67,7 +67,7 @@ final class ModelNames {
               .formatted(
                   own.file(),
                   name.shown(),
-                  Nearest.suggestion(name.text(), own.modules().names())));
+                  Suggestions.suggestion(name.text(), own.modules().names())));
     }
     try {
       return ConfigSubset.literal("", definition.body());
@@ -134,13 +134,13 @@ final class ModelNames {
       if (own.exists()) {
         all.addAll(own.modules().names());
       }
-      boolean near = !Nearest.to(token.text(), all).isEmpty();
+      boolean near = !Suggestions.to(token.text(), all).isEmpty();
       var names = near ? all : CHECKED;
       throw error(
           token,
           "the spec does not define "
               + token.shown()
-              + Nearest.hint(
+              + Suggestions.hint(
                   token.text(),
                   names,
                   "the modules " + spec.resolve("PropertiesOf") + "*.tla define"));

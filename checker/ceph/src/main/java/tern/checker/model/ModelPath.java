@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tern.tla.OutputFile;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
 
 /// Converts between the path of a user's `.cfg` file on the command line and its path in a stored
 /// file, such as a trace. A stored path is relative to the file that holds it, so the two files can
@@ -17,9 +17,9 @@ public final class ModelPath {
   private ModelPath() {}
 
   /// Returns `head` with its model named as in [#stored(String, Path)].
-  public static TraceHead stored(TraceHead head, @Nullable Path file) {
+  public static TraceHeader stored(TraceHeader head, @Nullable Path file) {
     var model = head.model() == null ? null : stored(head.model(), file);
-    return new TraceHead(
+    return new TraceHeader(
         model, head.protocol(), head.repairs(), head.set(), head.violates(), head.revision());
   }
 

@@ -32,17 +32,22 @@ public final class Pinning {
   /// the state of one of the inodes that the message concerns. For a request, that is the inode
   /// that determines the reply. For a release, it is the pinned inode whose state comes last in
   /// `STANDINGS`.
-  static final Machine GIVER =
-      new Machine(
+  static final PhaseMachine GIVER =
+      new PhaseMachine(
           "giver",
           "Remote auth pin requests and releases, by the state of the inode at the receiving rank",
-          Stream.of(Holding.REPLICA, Holding.OWNER, Holding.FREEZING, Holding.FROZEN, READONLY),
+          Stream.of(
+              CachePhases.REPLICA,
+              CachePhases.OWNER,
+              CachePhases.FREEZING,
+              CachePhases.FROZEN,
+              READONLY),
           Stream.of(PIN, FINISH));
 
   /// The state machine of an exporter that has asked another rank for auth pins. Its phase says
   /// whether an export is still waiting for the reply, or has already ended.
-  static final Machine ASKER =
-      new Machine(
+  static final PhaseMachine ASKER =
+      new PhaseMachine(
           "asker",
           "Replies to remote auth pin requests, by the state of the exporter's request",
           Stream.of(WAITS, REFUSED, OUTLIVES, EXPORTED_ANEW),
@@ -51,20 +56,25 @@ public final class Pinning {
   /// The states that an inode can have at a rank, from the easiest to auth-pin to the hardest. The
   /// first state allows a pin at once.
   private static final List<String> STANDINGS =
-      List.of(Holding.OWNER, Holding.FREEZING, Holding.FROZEN, Holding.REPLICA, Machine.NONE);
+      List.of(
+          CachePhases.OWNER,
+          CachePhases.FREEZING,
+          CachePhases.FROZEN,
+          CachePhases.REPLICA,
+          PhaseMachine.NONE);
 
   private Pinning() {}
 
-  /// Returns the coverage [Cell] (receiver's phase and message kind) for a message that rank `m`
-  /// receives. Returns empty if the message is not about an export's remote auth pins.
-  public static Optional<Cell> at(Rules rules, Mds m, Rank from, Message message) {
+  /// Returns the coverage [CoverageCell] (receiver's phase and message kind) for a message that
+  /// rank `m` receives. Returns empty if the message is not about an export's remote auth pins.
+  public static Optional<CoverageCell> at(Rules rules, Mds m, Rank from, Message message) {
     return switch (message) {
       case Message.MMDSExportAuthPin it ->
-          Optional.of(new Cell(GIVER, wanted(rules, m, from, it), PIN));
+          Optional.of(new CoverageCell(GIVER, wanted(rules, m, from, it), PIN));
       case Message.MMDSExportRequestFinish it ->
-          Optional.of(new Cell(GIVER, pinned(rules, m, from, it), FINISH));
+          Optional.of(new CoverageCell(GIVER, pinned(rules, m, from, it), FINISH));
       case Message.MMDSExportAuthPinAck it ->
-          Optional.of(new Cell(ASKER, request(m, it), answer(it)));
+          Optional.of(new CoverageCell(ASKER, request(m, it), answer(it)));
       default -> Optional.empty();
     };
   }
@@ -88,7 +98,7 @@ public final class Pinning {
   private static String pinned(Rules rules, Mds m, Rank from, Message.MMDSExportRequestFinish it) {
     var has = m.remoteRequests().grantedTo(from, it.tid());
     if (has.isEmpty()) {
-      return Machine.NONE;
+      return PhaseMachine.NONE;
     }
     return m.readonly() ? READONLY : standing(rules, m, has);
   }
@@ -101,11 +111,11 @@ public final class Pinning {
 
   private static String standing(Rules rules, Mds m, Dir x) {
     if (!m.inodes().containsKey(x)) {
-      return Machine.NONE;
+      return PhaseMachine.NONE;
     }
     return isInodeAuth(rules.tree(), m, x)
-        ? Holding.owned(m, rules.tree().parentOf(x))
-        : Holding.REPLICA;
+        ? CachePhases.owned(m, rules.tree().parentOf(x))
+        : CachePhases.REPLICA;
   }
 
   private static String request(Mds m, Message.MMDSExportAuthPinAck it) {
@@ -115,7 +125,7 @@ public final class Pinning {
       return ((Export.Requested) live.get()).remote().aborted() ? REFUSED : WAITS;
     }
     if (!m.remoteRequests().aborted().containsKey(it.tid())) {
-      return Machine.NONE;
+      return PhaseMachine.NONE;
     }
     return export.isDefined() ? EXPORTED_ANEW : OUTLIVES;
   }

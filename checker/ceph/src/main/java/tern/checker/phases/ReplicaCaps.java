@@ -17,12 +17,17 @@ public final class ReplicaCaps {
 
   /// The state machine of a file on which clients can hold caps, as one rank sees it. The model
   /// represents only one file for each dirfrag.
-  static final Machine FILE =
-      new Machine(
+  static final PhaseMachine FILE =
+      new PhaseMachine(
           "file",
           "Messages about caps on replicas, by the state of the file at the receiving rank",
           Stream.of(
-              Holding.REPLICA, CAPPED, AMBIGUOUS, Holding.OWNER, Holding.FREEZING, Holding.FROZEN),
+              CachePhases.REPLICA,
+              CAPPED,
+              AMBIGUOUS,
+              CachePhases.OWNER,
+              CachePhases.FREEZING,
+              CachePhases.FROZEN),
           Stream.of(
                   Message.MGatherCaps.class,
                   Message.MExportCaps.class,
@@ -31,9 +36,9 @@ public final class ReplicaCaps {
 
   private ReplicaCaps() {}
 
-  /// Returns the coverage [Cell] (receiver's phase and message kind) for a message that rank `m`
-  /// receives. Returns empty if the message is not about caps on replicas.
-  public static Optional<Cell> at(Rules rules, Mds m, Message message) {
+  /// Returns the coverage [CoverageCell] (receiver's phase and message kind) for a message that
+  /// rank `m` receives. Returns empty if the message is not about caps on replicas.
+  public static Optional<CoverageCell> at(Rules rules, Mds m, Message message) {
     return switch (message) {
       case Message.MGatherCaps it -> Optional.of(cell(rules, m, it.dir(), it));
       case Message.MExportCaps it -> Optional.of(cell(rules, m, it.dir(), it));
@@ -42,19 +47,19 @@ public final class ReplicaCaps {
     };
   }
 
-  private static Cell cell(Rules rules, Mds m, Dir d, Message message) {
-    return new Cell(FILE, phase(rules, m, d), message.getClass().getSimpleName());
+  private static CoverageCell cell(Rules rules, Mds m, Dir d, Message message) {
+    return new CoverageCell(FILE, phase(rules, m, d), message.getClass().getSimpleName());
   }
 
   private static String phase(Rules rules, Mds m, Dir d) {
     if (!m.holds(d)) {
-      return Machine.NONE;
+      return PhaseMachine.NONE;
     }
     if (m.dirfrag(d).auth()) {
-      return Holding.owned(m, d);
+      return CachePhases.owned(m, d);
     }
     if (m.sessionMap().capsOn(d).isEmpty()) {
-      return Holding.REPLICA;
+      return CachePhases.REPLICA;
     }
     return authorityOf(rules.tree(), m, d).isAmbiguous() ? AMBIGUOUS : CAPPED;
   }

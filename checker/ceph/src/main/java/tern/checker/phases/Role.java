@@ -43,7 +43,7 @@ public enum Role {
   RECOVERER(State.REPLAY, State.RESOLVE, State.RECONNECT, State.REJOIN);
 
   @SuppressWarnings("ImmutableEnumChecker") // its lists are copies
-  private final Machine machine;
+  private final PhaseMachine machine;
 
   Role(Class<?>... phases) {
     this(Stream.of(phases).map(Role::phase));
@@ -55,17 +55,17 @@ public enum Role {
 
   Role(Stream<String> phases) {
     var title = "Messages received in each phase of the " + this;
-    this.machine = new Machine(toString(), title, phases, MessageKind.titles());
+    this.machine = new PhaseMachine(toString(), title, phases, MessageKind.titles());
   }
 
   /// Returns the state machine of this role. It lists the phases in the order in which a successful
   /// migration or recovery passes through them. If the role has a phase for failure, that phase
   /// comes last.
-  public Machine machine() {
+  public PhaseMachine machine() {
     return machine;
   }
 
-  /// Returns the phases of this role, [Machine#NONE] first.
+  /// Returns the phases of this role, [PhaseMachine#NONE] first.
   public List<String> phases() {
     return machine.phases();
   }
@@ -81,11 +81,11 @@ public enum Role {
   }
 
   private static String phase(Option<?> entry) {
-    return entry.<String>map(it -> phase(it.getClass())).getOrElse(Machine.NONE);
+    return entry.<String>map(it -> phase(it.getClass())).getOrElse(PhaseMachine.NONE);
   }
 
   private static String recovery(Mds mds) {
-    return mds.state().isRecovering() ? mds.state().name() : Machine.NONE;
+    return mds.state().isRecovering() ? mds.state().name() : PhaseMachine.NONE;
   }
 
   /// Whether two states of a rank agree on the part that this role concerns: the exports for an
@@ -107,8 +107,8 @@ public enum Role {
   }
 
   /// Returns every phase that the rank is currently in for this role. An exporter or importer has
-  /// one phase for each dirfrag that it is migrating. Returns only [Machine#NONE] if the rank is
-  /// not acting in this role.
+  /// one phase for each dirfrag that it is migrating. Returns only [PhaseMachine#NONE] if the rank
+  /// is not acting in this role.
   public Set<String> allPhases(Mds mds) {
     var all =
         switch (this) {
@@ -116,7 +116,7 @@ public enum Role {
               dirs(mds).stream().map(dir -> phase(mds, dir)).collect(toSet());
           case RECOVERER -> Set.of(recovery(mds));
         };
-    return all.isEmpty() ? Set.of(Machine.NONE) : all;
+    return all.isEmpty() ? Set.of(PhaseMachine.NONE) : all;
   }
 
   /// Returns the dirfrags that the rank is migrating in this role.
@@ -134,7 +134,9 @@ public enum Role {
       case EXPORTER -> describe(mds, "exporting");
       case IMPORTER -> describe(mds, "importing");
       case RECOVERER ->
-          recovery(mds).equals(Machine.NONE) ? List.of() : List.of("recovering: " + recovery(mds));
+          recovery(mds).equals(PhaseMachine.NONE)
+              ? List.of()
+              : List.of("recovering: " + recovery(mds));
     };
   }
 

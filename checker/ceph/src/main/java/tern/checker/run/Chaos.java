@@ -15,19 +15,19 @@ import tern.runtime.Answer;
 import tern.runtime.Names;
 import tern.runtime.Operation;
 import tern.runtime.TreeChange;
-import tern.runtime.daemon.Order;
+import tern.runtime.daemon.ControlCommand;
 
 /// Injects migrations and faults into a cluster under load. It works in rounds: each round injects
 /// a migration or a fault, then waits until the cluster is idle again.
 final class Chaos {
-  private final Plan plan;
-  private final Fleet fleet;
+  private final RunSettings plan;
+  private final ProcessGroup fleet;
   private final StatusPoller poller;
   private final Consumer<String> out;
   private final Random random;
   private int kills;
 
-  Chaos(Plan plan, Fleet fleet, StatusPoller poller, Consumer<String> out) {
+  Chaos(RunSettings plan, ProcessGroup fleet, StatusPoller poller, Consumer<String> out) {
     this.plan = plan;
     this.fleet = fleet;
     this.poller = poller;
@@ -208,8 +208,8 @@ final class Chaos {
   private void publish(Event event) {
     fleet.retryUntil(
         Names.MONITOR,
-        new Order.Take(event, 0),
-        "the monitor to take " + Steps.title(event),
+        new ControlCommand.Take(event, 0),
+        "the monitor to take " + RunEvents.title(event),
         _ -> true);
   }
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import tern.harness.Plain;
-import tern.tla.Progress;
+import tern.tla.StatusLine;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Shows a run in progress, in a status line on the terminal and as JSON for the browser page.
@@ -15,11 +15,11 @@ public final class LiveView implements AutoCloseable {
   private static final int KEPT = 200;
 
   private final PrintWriter out;
-  private final Progress progress = new Progress();
+  private final StatusLine progress = new StatusLine();
   private final ArrayDeque<String> lines = new ArrayDeque<>();
   private final CompletableFuture<Boolean> watched = new CompletableFuture<>();
   private final CompletableFuture<Boolean> fetched = new CompletableFuture<>();
-  private Picture picture = new Picture(List.of(), 0);
+  private ClusterSnapshot picture = new ClusterSnapshot(List.of(), 0);
   private List<String> verdict = List.of();
 
   public LiveView(PrintWriter out) {
@@ -42,7 +42,7 @@ public final class LiveView implements AutoCloseable {
   }
 
   /// Updates the status line and the snapshot for the page.
-  public synchronized void show(Picture now) {
+  public synchronized void show(ClusterSnapshot now) {
     picture = now;
     progress.show(now::toString);
   }

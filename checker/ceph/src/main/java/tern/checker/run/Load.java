@@ -62,7 +62,7 @@ final class Load {
 
   /// Creates the load and the files that it will write to. Each file initially contains the number
   /// 0.
-  Load(Plan plan, Path home, Caller caller) throws IOException {
+  Load(RunSettings plan, Path home, Caller caller) throws IOException {
     this.caller = caller;
     root = Setup.files(home);
     random = new Random(plan.seed());

@@ -26,11 +26,11 @@ import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 import tern.runtime.Bulletin;
 import tern.runtime.Names;
-import tern.runtime.daemon.Note;
-import tern.runtime.daemon.NoteLog;
 import tern.runtime.daemon.Setup;
+import tern.runtime.daemon.StepLog;
+import tern.runtime.daemon.StepLogEntry;
 import tern.runtime.wire.Wire;
-import tern.words.causality.Breach;
+import tern.words.causality.KernelViolation;
 
 /// Checks a run of real processes against the kernel: replays their logged steps on a [Cluster],
 /// and checks the properties.
@@ -81,7 +81,7 @@ final class LogReplay {
       Optional<String> divergence) {}
 
   /// Replays the log. An assertion failure is terminal in the model, so later lines are ignored.
-  Result replay(List<NoteLog.Line> lines) {
+  Result replay(List<StepLog.Line> lines) {
     Optional<String> divergence = Optional.empty();
     try {
       for (var line : lines) {
@@ -108,10 +108,10 @@ final class LogReplay {
     return cluster.mds().get(r).get();
   }
 
-  private void follow(Note note) {
+  private void follow(StepLogEntry note) {
     switch (note) {
-      case Note.OfRank(Event.DropStale _, _, _) -> {}
-      case Note.OfRank(var event, var epoch, var digest) -> {
+      case StepLogEntry.OfRank(Event.DropStale _, _, _) -> {}
+      case StepLogEntry.OfRank(var event, var epoch, var digest) -> {
         if (!(event instanceof Event.BootStart) || Instance.of(mds(event.r())) != Instance.RUNS) {
           take(
               event instanceof Event.Seeing seen
@@ -120,23 +120,25 @@ final class LogReplay {
                       seeing(event.r(), map -> map.epoch() == epoch || !hasSeen(event, epoch)).k())
                   : event);
         }
-        digest.forEach(it -> compare(Steps.place(event), it == Steps.digest(event, cluster)));
+        digest.forEach(
+            it -> compare(RunEvents.place(event), it == RunEvents.digest(event, cluster)));
       }
-      case Note.OfClient(var event, var heard, var digest) -> {
+      case StepLogEntry.OfClient(var event, var heard, var digest) -> {
         heard.forEach(call -> skipUnsent((Event.Listening) event, call));
         take(event);
-        compare(Steps.place(event), digest == Steps.digest(event, cluster));
+        compare(RunEvents.place(event), digest == RunEvents.digest(event, cluster));
       }
-      case Note.OfMonitor(var published) when published.number() > bulletin -> publish(published);
-      case Note.Opened opened -> open(opened);
-      case Note.Audited(var r, var version, var digest)
+      case StepLogEntry.OfMonitor(var published) when published.number() > bulletin ->
+          publish(published);
+      case StepLogEntry.Opened opened -> open(opened);
+      case StepLogEntry.Audited(var r, var version, var digest)
           when version == treeVersion && !mds(r).halted() -> {
         compare(Names.of(r), digest == Wire.digest(mds(r)));
         if (!everyState && r.equals(Rank.ROOT)) {
           check(cluster);
         }
       }
-      case Note.OfMonitor _, Note.Audited _ -> {}
+      case StepLogEntry.OfMonitor _, StepLogEntry.Audited _ -> {}
     }
   }
 
@@ -196,14 +198,14 @@ final class LogReplay {
     }
   }
 
-  private void open(Note.Opened opened) {
+  private void open(StepLogEntry.Opened opened) {
     var r = opened.rank();
     halt(r);
     if (opened.treeVersion() == treeVersion) {
-      while (Note.kept(mds(r)) != opened.digest() && !mds(r).journal().isEmpty()) {
+      while (StepLogEntry.kept(mds(r)) != opened.digest() && !mds(r).journal().isEmpty()) {
         take(new Event.SurviveJournal(r));
       }
-      compare("the journal of " + Names.of(r), Note.kept(mds(r)) == opened.digest());
+      compare("the journal of " + Names.of(r), StepLogEntry.kept(mds(r)) == opened.digest());
     }
   }
 
@@ -251,7 +253,7 @@ final class LogReplay {
   private void take(Event event) {
     tryTake(event)
         .ifPresent(guard -> {
-          throw new RunFailure(Steps.title(event) + " is not enabled: " + guard);
+          throw new RunFailure(RunEvents.title(event) + " is not enabled: " + guard);
         });
   }
 
@@ -264,7 +266,7 @@ final class LogReplay {
       case Cluster.Outcome.Happened(var next) -> cluster = next;
     }
     events.add(event);
-    logLine(Integer.toString(events.size()), Steps.title(event));
+    logLine(Integer.toString(events.size()), RunEvents.title(event));
     freezes.step(nanos, event, before, cluster);
     if (everyState || !cluster.isAlive()) {
       check(before);
@@ -274,7 +276,7 @@ final class LogReplay {
 
   private void check(Cluster before) {
     checked++;
-    Breach.in(model, before, cluster)
+    KernelViolation.in(model, before, cluster)
         .forEach(it ->
             violations.computeIfAbsent(
                 it.name(), name -> Text.format("%s in step %,d", name, events.size())));

@@ -14,8 +14,8 @@ import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
 import tern.runtime.Access;
 import tern.runtime.Names;
-import tern.runtime.daemon.Order;
-import tern.runtime.daemon.Status;
+import tern.runtime.daemon.ControlCommand;
+import tern.runtime.daemon.ProcessStatus;
 
 /// Polls the processes of a run, and keeps the latest status of each.
 final class StatusPoller {
@@ -25,10 +25,10 @@ final class StatusPoller {
   /// tree is large, `awaitIdle` calls `audit` once in this many calls; otherwise it never does.
   private static final int AUDITED = 10;
 
-  private record Seen(long asked, Status status) {}
+  private record Seen(long asked, ProcessStatus status) {}
 
-  private final Plan plan;
-  private final Fleet fleet;
+  private final RunSettings plan;
+  private final ProcessGroup fleet;
   private final Vector<String> names;
   private final TreeSet<Dir> dirs;
   private final Map<String, Seen> seen = new HashMap<>();
@@ -36,7 +36,7 @@ final class StatusPoller {
   private int rests;
   private long last = System.nanoTime();
 
-  StatusPoller(Plan plan, Fleet fleet) {
+  StatusPoller(RunSettings plan, ProcessGroup fleet) {
     this.plan = plan;
     this.fleet = fleet;
     names = plan.setup().names();
@@ -55,17 +55,17 @@ final class StatusPoller {
     if (asking.add(name)) {
       fleet.ask(
           name,
-          new Order.Look(dirs).operation(),
+          new ControlCommand.Look(dirs).operation(),
           answer -> {
             asking.remove(name);
-            Fleet.status(answer)
+            ProcessGroup.status(answer)
                 .ifPresentOrElse(
                     status -> seen.put(name, new Seen(now, status)), () -> seen.remove(name));
           });
     }
   }
 
-  Optional<Status> status(String name) {
+  Optional<ProcessStatus> status(String name) {
     return Optional.ofNullable(seen.get(name)).map(Seen::status);
   }
 
@@ -111,11 +111,11 @@ final class StatusPoller {
 
   /// Makes each rank log a digest of its state, which the replay compares with the model.
   void audit() {
-    ranks().forEach(r -> fleet.ask(Names.of(r), new Order.Audit().operation()));
+    ranks().forEach(r -> fleet.ask(Names.of(r), new ControlCommand.Audit().operation()));
   }
 
   private Option<String> whyNotIdle() {
-    int bulletin = Math.max(1, status(Names.MONITOR).map(Status::seen).orElse(0));
+    int bulletin = Math.max(1, status(Names.MONITOR).map(ProcessStatus::seen).orElse(0));
     return names
         .find(name -> status(name).filter(it -> it.idle() && it.seen() == bulletin).isEmpty())
         .map(name -> name + " is busy or lacks the latest MDS map")
@@ -137,10 +137,11 @@ final class StatusPoller {
   }
 
   /// Returns a snapshot of each rank, for the live view.
-  List<Picture.Box> boxes() {
+  List<ClusterSnapshot.Box> boxes() {
     return ranks()
-        .map(
-            r -> new Picture.Box(Names.of(r), state(r), dirs(r, Access.HERE), dirs(r, Access.WAIT)))
+        .map(r ->
+            new ClusterSnapshot.Box(
+                Names.of(r), state(r), dirs(r, Access.HERE), dirs(r, Access.WAIT)))
         .toJavaList();
   }
 

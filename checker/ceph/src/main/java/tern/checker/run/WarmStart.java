@@ -45,7 +45,7 @@ public final class WarmStart {
   private static void train(Jvm jvm, Path home, Path cache) throws IOException {
     var setup =
         new Setup(
-            Plan.shape(3, 1, 1),
+            RunSettings.shape(3, 1, 1),
             TreeSet.empty(),
             TreeSet.of(Repair.values()),
             false,
@@ -54,14 +54,15 @@ public final class WarmStart {
             Option.none());
     var first = Names.of(Rank.ROOT);
     try (var fleet =
-        new Fleet(
+        new ProcessGroup(
             setup,
             home,
             name -> name.equals(first) ? jvm.with("-XX:AOTCacheOutput=" + cache) : jvm)) {
-      new Trial(new Plan(setup, 100, 0, 0, 0, 0, 0, 0, 0), home, fleet, _ -> {}, _ -> {})
+      new ClusterRun(
+              new RunSettings(setup, 100, 0, 0, 0, 0, 0, 0, 0), home, fleet, _ -> {}, _ -> {})
           .run(Chaos::warmUp);
       fleet.shutDown(first);
-    } catch (Patience.TooSlow e) {
+    } catch (StallTimeout.TooSlow e) {
       throw new UserError(String.valueOf(e.getMessage()), e);
     }
   }

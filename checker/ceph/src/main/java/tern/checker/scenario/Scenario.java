@@ -17,7 +17,7 @@ import tern.kernel.cluster.Cluster.Outcome;
 import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Shapes;
 import tern.kernel.session.Client;
-import tern.words.causality.Breach;
+import tern.words.causality.KernelViolation;
 import tern.words.correction.Attribution;
 import tern.words.correction.Corrections;
 import tern.words.story.Actions;
@@ -169,6 +169,6 @@ public record Scenario(Model model, Cluster before, Cluster cluster, Vector<Even
   }
 
   private List<String> wrong() {
-    return Breach.in(model, before, cluster).stream().map(Breach::name).toList();
+    return KernelViolation.in(model, before, cluster).stream().map(KernelViolation::name).toList();
   }
 }

@@ -25,7 +25,7 @@ import tern.kernel.cluster.Budget.Kind;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.session.Client;
-import tern.words.causality.Breach;
+import tern.words.causality.KernelViolation;
 
 /// Generates the source of a JUnit test class that replays traces with [Scenario].
 public final class TestSource {
@@ -207,8 +207,8 @@ public final class TestSource {
                 "thenDies(%s, %s.%s)"
                     .formatted(
                         client(c), type(Assertion.class), requireNonNull(k.assertion()).name())));
-    for (var breach : Breach.at(it.model(), it.path())) {
-      if (!(breach instanceof Breach.Death)) {
+    for (var breach : KernelViolation.at(it.model(), it.path())) {
+      if (!(breach instanceof KernelViolation.Death)) {
         expectations.add("thenViolates(\"" + breach.name() + "\")");
       }
     }
@@ -229,7 +229,7 @@ public final class TestSource {
                     .filterValues(k -> k.assertion() != null)
                     .map(k -> "%sDiesOf%s".formatted(k._1, k._2.assertion())))
             .headOption();
-    var breaches = Breach.at(it.model(), it.path());
+    var breaches = KernelViolation.at(it.model(), it.path());
     var name =
         death.getOrElse(() ->
             breaches.isEmpty()

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.value.Difference;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
-import tern.tla.trace.Call;
+import tern.tla.trace.NamedCall;
 import tern.words.codec.EventCodec;
 import tern.words.codec.PartialState;
 import tern.words.story.Actions;
@@ -13,9 +13,9 @@ import tern.words.story.Actions;
 /// A line of a log, in the kernel's terms.
 ///
 /// @param event the event, if the line gives its action and all its parameters
-record LoggedStep(int line, @Nullable Call call, @Nullable Event event, PartialState state) {
+record LoggedStep(int line, @Nullable NamedCall call, @Nullable Event event, PartialState state) {
   boolean isInit() {
-    return call != null && call.action().equals(Call.INIT);
+    return call != null && call.action().equals(NamedCall.INIT);
   }
 
   boolean hasState() {

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.ActionCall;
 import tern.kernel.Event;
 import tern.kernel.cluster.Model;
-import tern.tla.trace.BadTrace;
-import tern.tla.trace.Call;
 import tern.tla.trace.LogReader;
+import tern.tla.trace.NamedCall;
+import tern.tla.trace.TraceFormatException;
 import tern.words.codec.CodecException;
 import tern.words.codec.EventCodec;
-import tern.words.codec.Names;
+import tern.words.codec.ModelIdentifiers;
 import tern.words.codec.PartialCodec;
 import tern.words.codec.PartialState;
 import tern.words.format.TraceFile;
@@ -26,18 +26,18 @@ final class LoggedSteps {
   private final String file;
   private final EventCodec events;
   private final PartialCodec states;
-  private final Map<Call, Optional<Event>> decoded = new HashMap<>();
+  private final Map<NamedCall, Optional<Event>> decoded = new HashMap<>();
 
   LoggedSteps(Model model, LogReader log) {
-    var names = Names.of(model.shape());
+    var names = ModelIdentifiers.of(model.shape());
     this.log = log;
     this.file = log.header().file();
     this.events = EventCodec.among(names);
     this.states = new PartialCodec(names, log.ignored());
   }
 
-  /// Returns the next step, or null at the end of the log. Throws [BadTrace] if the line names
-  /// something that the model lacks.
+  /// Returns the next step, or null at the end of the log. Throws [TraceFormatException] if the
+  /// line names something that the model lacks.
   @Nullable LoggedStep next() {
     var line = log.next();
     if (line == null) {
@@ -53,22 +53,22 @@ final class LoggedSteps {
       var state = line.state() == null ? PartialState.ANY : states.decode(line.state());
       return new LoggedStep(line.number(), call, event, state);
     } catch (CodecException e) {
-      throw new BadTrace(file, line.number(), String.valueOf(e.getMessage()));
+      throw new TraceFormatException(file, line.number(), String.valueOf(e.getMessage()));
     }
   }
 
-  private Optional<Event> event(LogReader.Line line, Call call) {
+  private Optional<Event> event(LogReader.Line line, NamedCall call) {
     TraceFile.requireAction(file, line.number(), call);
     try {
       call.parameters().forEach((name, value) -> events.check(call.action(), name, value));
-      return call.action().equals(Call.INIT)
+      return call.action().equals(NamedCall.INIT)
               || call.parameters().size() < events.parameters(call.action()).size()
           ? Optional.empty()
           : Optional.of(
               events.decode(
                   new ActionCall(call.action(), List.copyOf(call.parameters().values()))));
     } catch (CodecException e) {
-      throw new BadTrace(file, line.number(), call.action() + ": " + e.getMessage());
+      throw new TraceFormatException(file, line.number(), call.action() + ": " + e.getMessage());
     }
   }
 }

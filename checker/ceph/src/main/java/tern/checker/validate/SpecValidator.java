@@ -23,12 +23,13 @@ public final class SpecValidator {
 
   /// Returns the first step for which the spec has no transition with the same action and the same
   /// next state, if any.
-  public static Optional<Mismatch> run(SpecService spec, Model model, List<Validator.Taken> steps) {
+  public static Optional<RejectedLine> run(
+      SpecService spec, Model model, List<Validator.Taken> steps) {
     var events = new EventCodec();
     var cluster = Cluster.initial(model);
     if (!spec.initialStates().contains(new ClusterCodec().encode(cluster))) {
       return Optional.of(
-          new Mismatch(
+          new RejectedLine(
               1,
               0,
               "the kernel's initial state is not an initial state of the spec",
@@ -54,8 +55,9 @@ public final class SpecValidator {
     return Optional.empty();
   }
 
-  private static Mismatch mismatch(int line, int step, TraceStep taken, List<TraceStep> allowed) {
-    return new Mismatch(
+  private static RejectedLine mismatch(
+      int line, int step, TraceStep taken, List<TraceStep> allowed) {
+    return new RejectedLine(
         line,
         step,
         Actions.text(taken.action()) + " is allowed by the kernel, but not by the spec",

@@ -19,7 +19,7 @@ public record Validation(
     String model,
     String protocol,
     Validator validator,
-    Optional<Mismatch> mismatch,
+    Optional<RejectedLine> mismatch,
     @Nullable Tlc tlc) {
   private static final int MAX_SHOWN = 20;
 
@@ -27,7 +27,7 @@ public record Validation(
   public record Tlc(String version, List<String> warnings) {}
 
   /// Returns a copy with the result of the spec.
-  public Validation onSpec(Optional<Mismatch> found, Tlc by) {
+  public Validation onSpec(Optional<RejectedLine> found, Tlc by) {
     return new Validation(file, model, protocol, validator, found, by);
   }
 
@@ -75,7 +75,7 @@ public record Validation(
     return lines;
   }
 
-  private List<String> rejection(Mismatch found) {
+  private List<String> rejection(RejectedLine found) {
     var lines = new ArrayList<String>();
     lines.add("%s:%s: step %s: %s".formatted(file, found.line(), found.step(), found.what()));
     truncated(found.differences().stream().map(it -> it + " (trace vs model)").toList())

@@ -11,11 +11,11 @@ import tern.kernel.Assertion;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.tla.trace.BadTrace;
 import tern.tla.trace.LogReader;
 import tern.tla.trace.Trace;
-import tern.tla.trace.TraceHead;
-import tern.words.causality.Breach;
+import tern.tla.trace.TraceFormatException;
+import tern.tla.trace.TraceHeader;
+import tern.words.causality.KernelViolation;
 import tern.words.codec.PartialState;
 import tern.words.correction.Corrections;
 
@@ -35,7 +35,7 @@ public final class Validator {
   private final LoggedSteps lines;
   private final PropertyCheck properties;
   private final Corrections corrections;
-  private List<Candidate> candidates;
+  private List<CandidateState> candidates;
   private int steps;
   private int blank;
   private int lastChecked;
@@ -61,16 +61,16 @@ public final class Validator {
     this.lines = new LoggedSteps(model, log);
     this.properties = new PropertyCheck(model);
     this.corrections = new Corrections(model, header.head().revision());
-    var initial = Candidate.initial(model);
+    var initial = CandidateState.initial(model);
     this.candidates =
         List.of(mode == Mode.GENERATED ? initial : checkedWhole(initial, header.line()));
   }
 
-  /// Checks the log, and returns the first mismatch, if any. Throws [BadTrace] if a line names
-  /// something that the model lacks, or if the log says nothing or is too ambiguous.
+  /// Checks the log, and returns the first mismatch, if any. Throws [TraceFormatException] if a
+  /// line names something that the model lacks, or if the log says nothing or is too ambiguous.
   ///
   /// @param progress receives the number of steps from time to time
-  public Optional<Mismatch> run(IntConsumer progress) {
+  public Optional<RejectedLine> run(IntConsumer progress) {
     // Blank lines cannot fail, so they are followed only when a later line needs their states.
     int waiting = 0;
     for (var line = lines.next(); line != null; line = lines.next()) {
@@ -92,7 +92,7 @@ public final class Validator {
       }
     }
     if (checkedSteps() == 0) {
-      throw new BadTrace(
+      throw new TraceFormatException(
           header.file(),
           header.line(),
           steps == 0
@@ -105,9 +105,9 @@ public final class Validator {
     return Optional.empty();
   }
 
-  /// Throws [BadTrace] if no behaviour that matches the log has the violation that its header
-  /// names. Returns a warning instead if the log is from an older revision, or the claim cannot be
-  /// checked.
+  /// Throws [TraceFormatException] if no behaviour that matches the log has the violation that its
+  /// header names. Returns a warning instead if the log is from an older revision, or the claim
+  /// cannot be checked.
   public Optional<String> checkHeader() {
     var name = header.head().violates();
     if (name == null || candidates.stream().anyMatch(it -> violates(it, name))) {
@@ -116,20 +116,20 @@ public final class Validator {
     var claim = "the header names a violation of " + name;
     if (TraceEnding.properties().contains(name)
         || (mode == Mode.GENERATED
-            && Breach.named(name).orElse(null) instanceof Breach.Forbidden)) {
+            && KernelViolation.named(name).orElse(null) instanceof KernelViolation.Forbidden)) {
       return Optional.of("Warning: " + claim + ", which validate does not check");
     }
-    if (header.head().revision() >= TraceHead.REVISION) {
+    if (header.head().revision() >= TraceHeader.REVISION) {
       throw refusal(header.line(), claim + ", but the log has none");
     }
     return Optional.of(
         "Warning: " + claim + ", but the log has none; it may predate a correction of the model");
   }
 
-  private boolean violates(Candidate candidate, String name) {
+  private boolean violates(CandidateState candidate, String name) {
     var state = candidate.cluster();
     return candidate.violations().exists(it -> it.property().equals(name))
-        || Breach.named(name).filter(it -> it.isIn(model, state, state)).isPresent();
+        || KernelViolation.named(name).filter(it -> it.isIn(model, state, state)).isPresent();
   }
 
   private void requireSupported(LoggedStep line) {
@@ -150,14 +150,14 @@ public final class Validator {
   /// Follows the last `count` lines, which say nothing, until they add no further candidate. What
   /// happens in them is attributed to the line `next`.
   private void followBlanks(int count, int next) {
-    List<Candidate> before = List.of();
+    List<CandidateState> before = List.of();
     for (int i = 0; i < count && !candidates.equals(before); i++) {
       before = candidates;
       keep(successors(new LoggedStep(next, null, null, PartialState.ANY)), next, steps + 1);
     }
   }
 
-  private Optional<Mismatch> follow(LoggedStep line) {
+  private Optional<RejectedLine> follow(LoggedStep line) {
     boolean init = steps == 0 && line.isInit();
     int step = init ? 0 : steps + 1;
     var possible = init ? candidates : successors(line);
@@ -166,7 +166,7 @@ public final class Validator {
             ? possible.stream().filter(it -> line.differences(it.cluster()).isEmpty()).toList()
             : possible;
     if (fitting.isEmpty()) {
-      var mismatch = Mismatch.of(model, line, step, candidates, possible);
+      var mismatch = RejectedLine.of(model, line, step, candidates, possible);
       return Optional.of(init ? mismatch : attributed(mismatch, line));
     }
     keep(fitting, line.line(), step);
@@ -176,7 +176,7 @@ public final class Validator {
   }
 
   /// Names the correction of the model that causes a mismatch in an older log, if one does.
-  private Mismatch attributed(Mismatch mismatch, LoggedStep line) {
+  private RejectedLine attributed(RejectedLine mismatch, LoggedStep line) {
     return candidates.stream()
         .limit(MOST_ATTRIBUTED)
         .flatMap(it -> corrections.explain(it.cluster(), line.call(), line::differences).stream())
@@ -185,11 +185,11 @@ public final class Validator {
         .orElse(mismatch);
   }
 
-  private List<Candidate> successors(LoggedStep line) {
+  private List<CandidateState> successors(LoggedStep line) {
     var event = line.event();
     boolean remembers = mode == Mode.SPEC;
     // A line without an action may record a step that does not change the model's state.
-    var next = new ArrayList<Candidate>(line.call() == null ? candidates : List.of());
+    var next = new ArrayList<CandidateState>(line.call() == null ? candidates : List.of());
     for (var from : candidates) {
       if (event == null) {
         for (var step : from.cluster().steps(model)) {
@@ -207,14 +207,14 @@ public final class Validator {
   }
 
   /// Checks the properties of the candidates that match a line, and keeps one for each state.
-  private void keep(List<Candidate> fitting, int line, int step) {
+  private void keep(List<CandidateState> fitting, int line, int step) {
     if (fitting.size() == 1) {
       candidates = List.of(checked(fitting.getFirst(), line, step));
       return;
     }
-    var distinct = new LinkedHashMap<Cluster, Candidate>();
+    var distinct = new LinkedHashMap<Cluster, CandidateState>();
     for (var candidate : fitting) {
-      distinct.merge(candidate.cluster(), checked(candidate, line, step), Candidate::or);
+      distinct.merge(candidate.cluster(), checked(candidate, line, step), CandidateState::or);
       if (distinct.size() > MOST_CANDIDATES) {
         throw refusal(
             line,
@@ -226,7 +226,7 @@ public final class Validator {
     candidates = List.copyOf(distinct.values());
   }
 
-  private Candidate checked(Candidate candidate, int line, int step) {
+  private CandidateState checked(CandidateState candidate, int line, int step) {
     var before = candidate.unchecked();
     if (before != null) {
       corrections.follow(
@@ -235,12 +235,12 @@ public final class Validator {
     return mode == Mode.GENERATED ? candidate : candidate.checked(properties, line, step);
   }
 
-  private Candidate checkedWhole(Candidate candidate, int line) {
+  private CandidateState checkedWhole(CandidateState candidate, int line) {
     return candidate.violating(properties.violatedIn(candidate.cluster()), line, steps);
   }
 
-  private BadTrace refusal(int line, String message) {
-    return new BadTrace(header.file(), line, message);
+  private TraceFormatException refusal(int line, String message) {
+    return new TraceFormatException(header.file(), line, message);
   }
 
   public Mode mode() {
@@ -263,19 +263,20 @@ public final class Validator {
   }
 
   /// Returns the violations of every behaviour that matches the lines accepted so far.
-  public List<Violation> violations() {
+  public List<LoggedViolation> violations() {
     return certain().violations().asJava();
   }
 
   /// Returns the assertion that has failed in every state that matches the lines accepted so far.
   public Optional<Assertion> assertion() {
-    return Breach.deaths(last()).stream()
-        .filter(it -> candidates.stream().allMatch(c -> Breach.deaths(c.cluster()).contains(it)))
+    return KernelViolation.deaths(last()).stream()
+        .filter(it ->
+            candidates.stream().allMatch(c -> KernelViolation.deaths(c.cluster()).contains(it)))
         .findFirst();
   }
 
-  private Candidate certain() {
-    return candidates.stream().reduce(Candidate::or).orElseThrow();
+  private CandidateState certain() {
+    return candidates.stream().reduce(CandidateState::or).orElseThrow();
   }
 
   /// Returns one sequence of kernel steps that matches the lines accepted so far. Requires

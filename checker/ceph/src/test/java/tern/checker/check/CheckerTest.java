@@ -17,7 +17,7 @@ import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.SpecProperties;
 import tern.checker.tlc.TlcJar;
 import tern.kernel.KillPoint;
-import tern.tla.Progress;
+import tern.tla.StatusLine;
 import tern.words.codec.SmallModel;
 
 class CheckerTest {
@@ -41,12 +41,12 @@ class CheckerTest {
         null);
   }
 
-  private static Report check(Case work, Duration time) {
+  private static CaseReport check(Case work, Duration time) {
     return check(work, new TlcUse.Uncached(), time);
   }
 
-  private static Report check(Case work, TlcUse use, Duration time) {
-    try (var progress = new Progress()) {
+  private static CaseReport check(Case work, TlcUse use, Duration time) {
+    try (var progress = new StatusLine()) {
       return new Checker(TlcJar.bundled(), use, 1, Deadline.in(time), progress)
           .check(List.of(work), _ -> {}, _ -> {})
           .getFirst();
@@ -61,7 +61,7 @@ class CheckerTest {
     assertTrue(spec.distinct() < report.kernel().distinct());
     assertTrue(report.equal());
     assertEquals(List.of(), report.differences());
-    assertEquals(Verdict.VIOLATED, report.verdict());
+    assertEquals(CaseVerdict.VIOLATED, report.verdict());
   }
 
   @Test
@@ -93,7 +93,7 @@ class CheckerTest {
   @Test
   void aComparisonThatRunsOutOfTimeIsUnfinished() {
     var report = check(supposedlySound("cancel"), Duration.ZERO);
-    assertEquals(Verdict.UNFINISHED, report.verdict());
+    assertEquals(CaseVerdict.UNFINISHED, report.verdict());
     assertTrue(!report.equal());
   }
 }

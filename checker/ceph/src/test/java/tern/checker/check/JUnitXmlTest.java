@@ -63,7 +63,7 @@ final class JUnitXmlTest {
           </testsuite>
         </testsuites>
         """,
-        CaseSuites.xml(List.of(ReportTest.violating())));
+        CaseSuites.xml(List.of(CaseReportTest.violating())));
   }
 
   @Test
@@ -75,10 +75,10 @@ final class JUnitXmlTest {
                 "as the manifest says",
                 PropertyCase.Outcome.FAILURE,
                 "spec and kernel differ, after 7 equal states")),
-        CaseSuites.cases(ReportTest.differing()));
+        CaseSuites.cases(CaseReportTest.differing()));
   }
 
-  private static PropertyCase only(String name, Report report) {
+  private static PropertyCase only(String name, CaseReport report) {
     return CaseSuites.cases(report).stream()
         .filter(it -> it.name().equals(name))
         .findFirst()
@@ -89,20 +89,22 @@ final class JUnitXmlTest {
   void aViolationThatTheManifestDoesNotHaveIsAFailure() {
     assertEquals(
         new PropertyCase(
-            ReportTest.CANCEL,
+            CaseReportTest.CANCEL,
             PropertyCase.Outcome.FAILURE,
             "violated in 1 step, which is not expected"),
-        only(ReportTest.CANCEL, ReportTest.violating(expecting())));
+        only(CaseReportTest.CANCEL, CaseReportTest.violating(expecting())));
   }
 
   @Test
   void aViolationInOtherStepsThanExpectedIsAFailure() {
     assertEquals(
         new PropertyCase(
-            ReportTest.CANCEL,
+            CaseReportTest.CANCEL,
             PropertyCase.Outcome.FAILURE,
             "violated in 1 step, but the manifest expects 7"),
-        only(ReportTest.CANCEL, ReportTest.violating(expecting(known(ReportTest.CANCEL, 7)))));
+        only(
+            CaseReportTest.CANCEL,
+            CaseReportTest.violating(expecting(known(CaseReportTest.CANCEL, 7)))));
   }
 
   @Test
@@ -114,12 +116,13 @@ final class JUnitXmlTest {
             "not violated, but the manifest expects a violation in 22 steps"),
         only(
             "RestInv",
-            ReportTest.violating(expecting(known(ReportTest.CANCEL, 1), known("RestInv", 22)))));
+            CaseReportTest.violating(
+                expecting(known(CaseReportTest.CANCEL, 1), known("RestInv", 22)))));
   }
 
   @Test
   void aReportHasTheStandardElements() {
-    var xml = CaseSuites.xml(List.of(ReportTest.violating(), ReportTest.differing()));
+    var xml = CaseSuites.xml(List.of(CaseReportTest.violating(), CaseReportTest.differing()));
     assertDoesNotThrow(() -> validate(xml));
     assertThrows(SAXException.class, () -> validate(xml.replace("testcase", "test")));
     assertThrows(SAXException.class, () -> validate(xml.replace("failures=", "failed=")));
@@ -127,7 +130,7 @@ final class JUnitXmlTest {
 
   @Test
   void propertiesUndecidedAtTheTimeLimitAreSkipped() throws Exception {
-    var report = ReportTest.unfinished(expecting(known("RestInv", 22)));
+    var report = CaseReportTest.unfinished(expecting(known("RestInv", 22)));
     assertEquals(
         List.of(
             new PropertyCase(
@@ -152,7 +155,7 @@ final class JUnitXmlTest {
   @Test
   void aReportIsWellFormedWhateverAModelIsCalled() throws Exception {
     var name = "a\"b'<c>&amp;]]>\033[31m\n\0\uD800\uFFFF\u202E-->";
-    var xml = CaseSuites.xml(List.of(ReportTest.differing(name)));
+    var xml = CaseSuites.xml(List.of(CaseReportTest.differing(name)));
     validate(xml);
     var document =
         DocumentBuilderFactory.newInstance()
@@ -169,7 +172,7 @@ final class JUnitXmlTest {
     var before = Locale.getDefault();
     try {
       Locale.setDefault(Locale.GERMANY);
-      validate(CaseSuites.xml(List.of(ReportTest.violating())));
+      validate(CaseSuites.xml(List.of(CaseReportTest.violating())));
     } finally {
       Locale.setDefault(before);
     }

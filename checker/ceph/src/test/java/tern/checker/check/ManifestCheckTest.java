@@ -31,8 +31,9 @@ class ManifestCheckTest {
   private static final ActionCall PIN =
       new ActionCall("AuthPin", List.of(Value.of(0), Value.of("/a")));
   private static final Counts COUNTS = new Counts(10, 20, 5, 1);
-  private static final List<Violation> NONE = List.of();
-  private static final List<Violation> ONE = List.of(new Violation(BUG, List.of(PIN, PIN)));
+  private static final List<Counterexample> NONE = List.of();
+  private static final List<Counterexample> ONE =
+      List.of(new Counterexample(BUG, List.of(PIN, PIN)));
 
   private static Case work(@Nullable Expected expected, String... reaches) {
     var model = SmallModel.of("one");
@@ -72,12 +73,12 @@ class ManifestCheckTest {
 
   private record Kernel(KernelResults findings, Outcome outcome) {}
 
-  private static Report check(Case work, @Nullable TlcResult tlc, Kernel kernel) {
+  private static CaseReport check(Case work, @Nullable TlcResult tlc, Kernel kernel) {
     var spec = SpecResults.of(tlc, kernel.outcome(), TlcOnlyResults.NONE);
     return ManifestCheck.check(work, new CaseJob.Found(spec, kernel.findings()), "2.18", List.of());
   }
 
-  private static Kernel kernel(List<Violation> violations, Outcome outcome) {
+  private static Kernel kernel(List<Counterexample> violations, Outcome outcome) {
     var actions = new TreeMap<String, Long>();
     actions.put("AuthPin", 3L);
     var findings =
@@ -100,15 +101,15 @@ class ManifestCheckTest {
     return tlc(new tern.checker.tlc.Verdict.Holds(), 10, 21);
   }
 
-  private static void assertDifferent(Report report, String... differences) {
+  private static void assertDifferent(CaseReport report, String... differences) {
     assertEquals(List.of(differences), report.differences());
-    assertEquals(Verdict.DIFFERENT, report.verdict());
+    assertEquals(CaseVerdict.DIFFERENT, report.verdict());
   }
 
   @Test
   void aResultThatMatchesTheManifestIsAsExpected() {
     var report = check(work(expected(10, "ab"), "AuthPin"), tlc(), kernel(NONE, equal(0)));
-    assertEquals(Verdict.AS_EXPECTED, report.verdict());
+    assertEquals(CaseVerdict.AS_EXPECTED, report.verdict());
     assertTrue(report.equal());
     assertEquals("ab", report.graphHash());
   }
@@ -116,7 +117,7 @@ class ManifestCheckTest {
   @Test
   void anExpectedViolationIsAsExpected() {
     var report = check(work(expected(10, "ab", known(2))), tlc(), kernel(ONE, equal(0)));
-    assertEquals(Verdict.AS_EXPECTED, report.verdict());
+    assertEquals(CaseVerdict.AS_EXPECTED, report.verdict());
     assertEquals("Mend", report.repair(report.violations().getFirst()));
   }
 
@@ -173,7 +174,7 @@ class ManifestCheckTest {
     assertFalse(holds(check(work(ends), cancelled, kernel(NONE, new Outcome.Unfinished(2)))));
   }
 
-  private static boolean holds(Report report) {
+  private static boolean holds(CaseReport report) {
     return report.properties().stream()
         .filter(property -> property.name().equals("EverythingEndsProp"))
         .allMatch(PropertyReport::holds);
@@ -193,12 +194,12 @@ class ManifestCheckTest {
         check(
             work(null), tlc(new tern.checker.tlc.Verdict.Holds(), 10, 26), kernel(NONE, equal(5)));
     assertEquals(20, Objects.requireNonNull(report.spec()).transitions());
-    assertEquals(Verdict.HOLDS, report.verdict());
+    assertEquals(CaseVerdict.HOLDS, report.verdict());
   }
 
   @Test
   void withoutExpectationsAnyViolationFailsTheCheck() {
-    assertEquals(Verdict.VIOLATED, check(work(null), tlc(), kernel(ONE, equal(0))).verdict());
+    assertEquals(CaseVerdict.VIOLATED, check(work(null), tlc(), kernel(ONE, equal(0))).verdict());
   }
 
   @Test
@@ -214,13 +215,13 @@ class ManifestCheckTest {
             tlc(new tern.checker.tlc.Verdict.InvariantViolated(BUG, behaviour), 3, 4),
             kernel(NONE, equal(0)));
     assertDifferent(report, "TLC finds SomethingInv violated, but the kernel does not");
-    assertEquals(List.of(new Violation(BUG, List.of(PIN))), report.violations());
+    assertEquals(List.of(new Counterexample(BUG, List.of(PIN))), report.violations());
   }
 
   @Test
   void aLargeModelIsJudgedByTheKernelAlone() {
     var report = check(work(expected(10, ""), "AuthPin"), null, kernel(NONE, new Outcome.Alone()));
-    assertEquals(Verdict.AS_EXPECTED, report.verdict());
+    assertEquals(CaseVerdict.AS_EXPECTED, report.verdict());
     assertNull(report.spec());
     assertDifferent(
         check(work(expected(11, "")), null, kernel(NONE, new Outcome.Alone())),
@@ -230,7 +231,7 @@ class ManifestCheckTest {
   @Test
   void aCheckThatRunsOutOfTimeIsUnfinished() {
     assertEquals(
-        Verdict.UNFINISHED,
+        CaseVerdict.UNFINISHED,
         check(
                 work(expected(10, "ab")),
                 tlc(new tern.checker.tlc.Verdict.Cancelled(), 3, 4),

@@ -50,7 +50,7 @@ class SmallSegmentsTest {
     assertEquals(expected.distinct(), graph.size());
     assertEquals(expected.transitions(), graph.transitions());
     assertEquals(expected.depth(), graph.depth());
-    assertEquals(32 * Layout.array(SEGMENT, Integer.BYTES), graph.footprints().get(1).bytes());
+    assertEquals(32 * ObjectSizes.array(SEGMENT, Integer.BYTES), graph.footprints().get(1).bytes());
   }
 
   private static List<Integer> parents(StateGraph<?, ?> graph) {

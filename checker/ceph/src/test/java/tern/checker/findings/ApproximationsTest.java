@@ -27,7 +27,7 @@ import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Discovery;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.tla.trace.Replay;
+import tern.tla.trace.TraceReplay;
 import tern.words.codec.SmallModel;
 import tern.words.format.TraceFile;
 import tern.words.story.KernelMachine;
@@ -81,8 +81,8 @@ final class ApproximationsTest {
   void aThirdRankOwnsTheInodeOfTheSplitDirectory(String name) {
     var spec = SmallModel.SPEC;
     var finding = finding(name);
-    var model = Witness.model(spec, finding);
-    var witness = Witness.read(spec.resolve("findings"), finding, model);
+    var model = ReplayedFinding.model(spec, finding);
+    var witness = ReplayedFinding.read(spec.resolve("findings"), finding, model);
     var steps = KernelMachine.path(witness.behaviour()).steps();
     var last = (Event.HandleAckAfterSplit) steps.getLast().event();
     var exporter = steps.get(steps.size() - 2).next().mds().get(last.r()).get();
@@ -96,7 +96,9 @@ final class ApproximationsTest {
   void theExpireOfTheFindingIsInFlightBeforeItsReceiverSeesTheFailure() {
     var spec = SmallModel.SPEC;
     var finding = finding("laggy-expire");
-    var witness = Witness.read(spec.resolve("findings"), finding, Witness.model(spec, finding));
+    var witness =
+        ReplayedFinding.read(
+            spec.resolve("findings"), finding, ReplayedFinding.model(spec, finding));
     var steps = KernelMachine.path(witness.behaviour()).steps();
     var last = (Event.AdvanceQueues) steps.getLast().event();
     assertEquals(new Event.HandleMdsMap(last.r(), 1), steps.get(steps.size() - 2).event());
@@ -112,7 +114,8 @@ final class ApproximationsTest {
   void theRepairedProtocolAnswersNoRejoinTwice() {
     var trace = TraceFile.read(Path.of("src/test/resources/traces/answered-twice.ndjson"));
     var machine = new KernelMachine(model("client-recovers-again", Protocol.SOUND));
-    var divergence = assertInstanceOf(Replay.Divergence.class, Replay.run(trace, machine));
+    var divergence =
+        assertInstanceOf(TraceReplay.Divergence.class, TraceReplay.run(trace, machine));
     assertEquals(trace.steps().size(), divergence.step(), "the second answer is the last step");
   }
 

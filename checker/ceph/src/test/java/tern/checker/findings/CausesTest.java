@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import tern.words.codec.SmallModel;
-import tern.words.why.Endings;
+import tern.words.why.TraceConclusions;
 
 /// Tests the claims about the causes of findings that the last step of a trace does not show.
 final class CausesTest {
@@ -17,9 +17,11 @@ final class CausesTest {
   private static String why(String name) {
     var finding =
         FINDINGS.all().stream().filter(it -> it.name().equals(name)).findFirst().orElseThrow();
-    var model = Witness.model(SPEC, finding);
-    var behaviour = Witness.read(SPEC.resolve("findings"), finding, model).behaviour();
-    return Endings.of(model, behaviour, Endings.Repairs.NONE, "").lines().getFirst();
+    var model = ReplayedFinding.model(SPEC, finding);
+    var behaviour = ReplayedFinding.read(SPEC.resolve("findings"), finding, model).behaviour();
+    return TraceConclusions.of(model, behaviour, TraceConclusions.Repairs.NONE, "")
+        .lines()
+        .getFirst();
   }
 
   private static void assertSays(String name, String cause) {

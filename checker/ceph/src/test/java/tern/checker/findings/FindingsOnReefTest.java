@@ -13,7 +13,7 @@ import tern.kernel.cluster.Calls;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.session.Call;
-import tern.words.causality.Breach;
+import tern.words.causality.KernelViolation;
 import tern.words.codec.SmallModel;
 
 /// Compares the protocol `reef` with the evidence on real Reef: it must have exactly the findings
@@ -25,9 +25,9 @@ final class FindingsOnReefTest {
   @Tag("exhaustive")
   void aFindingsTraceEndsInItsViolationExactlyIfReefHasTheFinding() {
     var disagreements = new TreeMap<String, String>();
-    for (var witness : Witness.all(SPEC, Findings.of(SPEC))) {
+    for (var witness : ReplayedFinding.all(SPEC, Findings.of(SPEC))) {
       var finding = witness.finding();
-      var ending = ending(witness, Witness.model(SPEC, finding).withReef(true));
+      var ending = ending(witness, ReplayedFinding.model(SPEC, finding).withReef(true));
       boolean agrees =
           switch (finding.evidence().on(Release.REEF)) {
             case REPRODUCED, READ -> ending.equals("violated");
@@ -41,7 +41,7 @@ final class FindingsOnReefTest {
     assertEquals(Map.of(), disagreements);
   }
 
-  private static String ending(Witness witness, Model model) {
+  private static String ending(ReplayedFinding witness, Model model) {
     var before = Cluster.initial(model);
     var state = before;
     for (var step : witness.steps()) {
@@ -52,7 +52,8 @@ final class FindingsOnReefTest {
       state = withoutSecondOpens(model, next);
     }
     var property = witness.finding().property();
-    return Breach.in(model, before, state).stream().anyMatch(it -> it.name().equals(property))
+    return KernelViolation.in(model, before, state).stream()
+            .anyMatch(it -> it.name().equals(property))
         ? "violated"
         : "holds";
   }

@@ -24,8 +24,8 @@ import tern.checker.model.ModelFile;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Model;
 import tern.tla.UserError;
-import tern.tla.trace.Replay;
-import tern.words.causality.Breach;
+import tern.tla.trace.TraceReplay;
+import tern.words.causality.KernelViolation;
 import tern.words.codec.SmallModel;
 import tern.words.format.TraceFile;
 import tern.words.story.KernelMachine;
@@ -87,7 +87,7 @@ final class FindingsTest {
   @Test
   @Tag("exhaustive")
   void aTraceThatIsCalledShortestIsShortestAcrossAllModels() {
-    for (var witness : Witness.all(SPEC, FINDINGS)) {
+    for (var witness : ReplayedFinding.all(SPEC, FINDINGS)) {
       var finding = witness.finding();
       if (finding.protocol() == SEED && finding.shortest()) {
         var least =
@@ -127,9 +127,10 @@ final class FindingsTest {
 
   /// Whether `model` allows a finding's trace, and the trace ends in the finding's violation.
   private static boolean shows(Finding finding, Model model) {
-    var trace = TraceFile.read(Witness.trace(SPEC.resolve("findings"), finding));
-    return Replay.run(trace, new KernelMachine(model)) instanceof Replay.Agreement(var behaviour)
-        && Breach.at(model, KernelMachine.path(behaviour)).stream()
+    var trace = TraceFile.read(ReplayedFinding.trace(SPEC.resolve("findings"), finding));
+    return TraceReplay.run(trace, new KernelMachine(model))
+            instanceof TraceReplay.Agreement(var behaviour)
+        && KernelViolation.at(model, KernelMachine.path(behaviour)).stream()
             .anyMatch(breach -> breach.name().equals(finding.property()));
   }
 
@@ -165,23 +166,26 @@ final class FindingsTest {
   @Test
   void aTraceThatDoesNotShowItsFindingIsRefused() throws IOException {
     var late = find("late-answer");
-    var text = Files.readString(Witness.trace(SPEC.resolve("findings"), late));
+    var text = Files.readString(ReplayedFinding.trace(SPEC.resolve("findings"), late));
     Files.writeString(
-        Witness.trace(directory, late), text.lines().limit(5).reduce("", (a, b) -> a + b + "\n"));
-    var model = Witness.model(SPEC, late);
+        ReplayedFinding.trace(directory, late),
+        text.lines().limit(5).reduce("", (a, b) -> a + b + "\n"));
+    var model = ReplayedFinding.model(SPEC, late);
     assertEquals(
         "the trace of late-answer does not end in a violation of HandleExportDiscoverAckDir",
-        assertThrows(UserError.class, () -> Witness.read(directory, late, model)).getMessage());
+        assertThrows(UserError.class, () -> ReplayedFinding.read(directory, late, model))
+            .getMessage());
   }
 
   @Test
   void aMissingTraceIsReported() {
     var late = find("late-answer");
-    var model = Witness.model(SPEC, late);
+    var model = ReplayedFinding.model(SPEC, late);
     assertEquals(
         directory.resolve("late-answer.ndjson")
             + " is missing; generate it with tern findings --write",
-        assertThrows(UserError.class, () -> Witness.read(directory, late, model)).getMessage());
+        assertThrows(UserError.class, () -> ReplayedFinding.read(directory, late, model))
+            .getMessage());
   }
 
   private static Finding find(String name) {

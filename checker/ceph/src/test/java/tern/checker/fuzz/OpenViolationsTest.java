@@ -21,9 +21,9 @@ import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Guarantee;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
-import tern.tla.trace.Replay;
-import tern.tla.trace.TraceHead;
-import tern.words.causality.Breach;
+import tern.tla.trace.TraceHeader;
+import tern.tla.trace.TraceReplay;
+import tern.words.causality.KernelViolation;
 import tern.words.format.TraceFile;
 import tern.words.story.KernelMachine;
 
@@ -74,12 +74,12 @@ final class OpenViolationsTest {
     var trace = TraceFile.read(path);
     var model = model(trace.head());
     var allowed =
-        switch (Replay.run(trace, new KernelMachine(model))) {
-          case Replay.Agreement it -> it.behaviour();
-          case Replay.Divergence it -> it.behaviour();
+        switch (TraceReplay.run(trace, new KernelMachine(model))) {
+          case TraceReplay.Agreement it -> it.behaviour();
+          case TraceReplay.Divergence it -> it.behaviour();
         };
     var last = KernelMachine.path(allowed).last();
-    var breach = Breach.named(String.valueOf(trace.head().violates()));
+    var breach = KernelViolation.named(String.valueOf(trace.head().violates()));
     assertFalse(breach.isPresent() && breach.get().isIn(model, last, last));
     var guarantees = Invariants.mustHold().filter(it -> Guarantee.of(it.name()).isDefined());
     var random = new SplittableRandom(1);
@@ -117,7 +117,7 @@ final class OpenViolationsTest {
   }
 
   /// Returns the model of a trace, with all repairs except `without`.
-  private static Model model(TraceHead head, Repair... without) {
+  private static Model model(TraceHeader head, Repair... without) {
     var repairs =
         Stream.of(Repair.values())
             .filter(it -> !List.of(without).contains(it))
@@ -135,9 +135,11 @@ final class OpenViolationsTest {
     var model = model(head, without);
     var replay =
         assertInstanceOf(
-            Replay.Agreement.class, Replay.run(trace, new KernelMachine(model)), path.toString());
+            TraceReplay.Agreement.class,
+            TraceReplay.run(trace, new KernelMachine(model)),
+            path.toString());
     var last = KernelMachine.path(replay.behaviour()).last();
-    var breach = Breach.named(String.valueOf(head.violates())).orElseThrow();
+    var breach = KernelViolation.named(String.valueOf(head.violates())).orElseThrow();
     return breach.isIn(model, last, last);
   }
 }

@@ -33,38 +33,39 @@ final class KillMatrixTest {
 
   @TempDir private Path directory = Path.of("");
 
-  private KillPins pins(String text, String protocol) throws IOException {
+  private ExpectedKillResults pins(String text, String protocol) throws IOException {
     var file = directory.resolve("killpoints.json");
     Files.writeString(file, text);
-    return KillPins.read(file, protocol);
+    return ExpectedKillResults.read(file, protocol);
   }
 
-  private static Cell cell(int exporter, int importer, int dead, Owner... owners) {
+  private static KillResult cell(int exporter, int importer, int dead, Owner... owners) {
     var ends = new EnumMap<Owner, Integer>(Owner.class);
     for (var owner : owners) {
       ends.put(owner, 1);
     }
-    return new Cell(new Pair(exporter, importer), 9, dead, ends, new TreeSet<>());
+    return new KillResult(new KillPointPair(exporter, importer), 9, dead, ends, new TreeSet<>());
   }
 
-  private static List<String> differences(KillPins pins, Cell... cells) {
+  private static List<String> differences(ExpectedKillResults pins, KillResult... cells) {
     return pins.differences(new KillMatrix(List.of(cells)));
   }
 
   @Test
   void killPointsAreTestedAloneAndInExporterImporterPairs() {
-    assertEquals(14 * 11 - 1, Pair.all().size());
-    assertEquals("10 ExportLogged x 8 ImportAckSent", new Pair(10, 8).toString());
-    assertEquals("3 ImportPrepping", new Pair(0, 3).toString());
+    assertEquals(14 * 11 - 1, KillPointPair.all().size());
+    assertEquals("10 ExportLogged x 8 ImportAckSent", new KillPointPair(10, 8).toString());
+    assertEquals("3 ImportPrepping", new KillPointPair(0, 3).toString());
   }
 
   @Test
   void authorityMovesWhenTheExportIsDurable() {
-    assertEquals(Set.of(Owner.EXPORTER), OutcomeMatrix.owners(new Pair(9, 8)));
-    assertEquals(EnumSet.of(Owner.EXPORTER, Owner.IMPORTER), OutcomeMatrix.owners(new Pair(10, 8)));
-    assertEquals(Set.of(Owner.IMPORTER), OutcomeMatrix.owners(new Pair(11, 8)));
-    assertEquals(Set.of(Owner.EXPORTER), OutcomeMatrix.owners(new Pair(0, 7)));
-    assertEquals(Set.of(Owner.IMPORTER), OutcomeMatrix.owners(new Pair(0, 9)));
+    assertEquals(Set.of(Owner.EXPORTER), OutcomeMatrix.owners(new KillPointPair(9, 8)));
+    assertEquals(
+        EnumSet.of(Owner.EXPORTER, Owner.IMPORTER), OutcomeMatrix.owners(new KillPointPair(10, 8)));
+    assertEquals(Set.of(Owner.IMPORTER), OutcomeMatrix.owners(new KillPointPair(11, 8)));
+    assertEquals(Set.of(Owner.EXPORTER), OutcomeMatrix.owners(new KillPointPair(0, 7)));
+    assertEquals(Set.of(Owner.IMPORTER), OutcomeMatrix.owners(new KillPointPair(0, 9)));
   }
 
   @Test
@@ -85,15 +86,15 @@ final class KillMatrixTest {
             "4 ExportPrepSent x 1 ImportDiscovering: reachable, but expected to be unreachable",
             "4 ExportPrepSent x 2 ImportDiscoverAckSent: unreachable, but expected to be reachable"),
         differences(pins, cell(4, 1, 2, Owner.EXPORTER), cell(4, 2, 0)));
-    assertEquals(List.of(), differences(KillPins.NONE, cell(4, 2, 0)));
+    assertEquals(List.of(), differences(ExpectedKillResults.NONE, cell(4, 2, 0)));
   }
 
   @Test
   void exactlyTheKnownComplaintsMustOccur() throws IOException {
     var pins = pins(PINS, "seed");
     var wrong =
-        new Cell(
-            new Pair(10, 0),
+        new KillResult(
+            new KillPointPair(10, 0),
             9,
             1,
             Map.of(Owner.EXPORTER, 1),
@@ -114,10 +115,10 @@ final class KillMatrixTest {
   @Test
   void withoutStandbysTheJournalsDetermineTheOwner() {
     var model = SmallModel.of("bystander").with("Exports", 1).model();
-    var cell = KillRun.cell(model, new Pair(11, 0), 1, (_, _, _, _) -> {});
+    var cell = KillRun.cell(model, new KillPointPair(11, 0), 1, (_, _, _, _) -> {});
     assertTrue(cell.isReached());
     assertEquals("B", cell.owners());
     assertEquals(List.of(KillRun.NOT_BACK), cell.complaints());
-    assertFalse(KillRun.cell(model, new Pair(11, 10), 1, (_, _, _, _) -> {}).isReached());
+    assertFalse(KillRun.cell(model, new KillPointPair(11, 10), 1, (_, _, _, _) -> {}).isReached());
   }
 }

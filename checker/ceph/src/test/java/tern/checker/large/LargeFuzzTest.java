@@ -21,21 +21,22 @@ import tern.kernel.cluster.Budget.Kind;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.RestInvariants;
-import tern.words.causality.Breach;
+import tern.words.causality.KernelViolation;
 
 final class LargeFuzzTest {
-  private static final Size SIZE = new Size(5, 97, 6);
+  private static final ClusterSize SIZE = new ClusterSize(5, 97, 6);
   private static final Model MODEL =
-      Model.of(SIZE.shape(), Size.budgets(), TreeSet.of(Repair.values()));
+      Model.of(SIZE.shape(), ClusterSize.budgets(), TreeSet.of(Repair.values()));
   private static final Cluster INITIAL = Cluster.initial(MODEL);
 
   @Test
   void aGeneratedClusterHasItsSizeAndViolatesNothing() {
     assertEquals(
         SIZE,
-        new Size(INITIAL.mds().size(), MODEL.shape().parent().size(), INITIAL.clients().size()));
-    assertEquals(Optional.of(SIZE), Size.named(SIZE.toString()));
-    assertEquals(List.of(), Breach.in(MODEL, INITIAL, INITIAL));
+        new ClusterSize(
+            INITIAL.mds().size(), MODEL.shape().parent().size(), INITIAL.clients().size()));
+    assertEquals(Optional.of(SIZE), ClusterSize.named(SIZE.toString()));
+    assertEquals(List.of(), KernelViolation.in(MODEL, INITIAL, INITIAL));
   }
 
   @Test
@@ -43,7 +44,7 @@ final class LargeFuzzTest {
   void aRunnerTakesKernelStepsAndStopsOnlyWhenNoFairStepIsEnabled() {
     var model =
         MODEL.within(
-            Size.budgets().with(Kind.FAILURES, 1).with(Kind.STANDBYS, 1).with(Kind.GONE, 1));
+            ClusterSize.budgets().with(Kind.FAILURES, 1).with(Kind.STANDBYS, 1).with(Kind.GONE, 1));
     var cluster = Cluster.initial(model);
     var runner =
         new Runner(model, new Workload(model), cluster, new SplittableRandom(1), (_, _) -> {});
@@ -71,9 +72,11 @@ final class LargeFuzzTest {
     for (var damaged : damages) {
       var after = INITIAL.after(new Event.JournalSafe(m.rank()), damaged, Vector.empty());
       var found = new HashSet<String>();
-      var inspector = new Inspector(MODEL, found::add);
+      var inspector = new SliceChecker(MODEL, found::add);
       var expected =
-          Breach.in(MODEL, INITIAL, after).stream().map(Breach::name).collect(Collectors.toSet());
+          KernelViolation.in(MODEL, INITIAL, after).stream()
+              .map(KernelViolation::name)
+              .collect(Collectors.toSet());
       inspector.changes(m, INITIAL, after);
       assertFalse(found.isEmpty());
       assertEquals(

@@ -116,7 +116,7 @@ class FairSourceTest {
   @Test
   void thePropertiesAreTheSpecsWithTheirSentences() throws Exception {
     var text = spec().replaceAll("\\(\\*|\\*\\)", " ").replaceAll("\\s+", " ");
-    for (var property : Migrations.Property.values()) {
+    for (var property : LivenessProperties.Property.values()) {
       var told =
           "%s Without it: %s %s ==".formatted(property.sentence(), property.withoutIt(), property);
       assertTrue(text.contains(told), told);

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tern.checker.check.Deadline;
-import tern.checker.engine.liveness.Answer;
-import tern.checker.engine.liveness.Ends;
+import tern.checker.engine.liveness.LivenessAnswer;
+import tern.checker.engine.liveness.TerminationResult;
 import tern.checker.model.ModelFile;
 import tern.checker.value.Value;
 import tern.kernel.Event;
@@ -41,7 +41,7 @@ class KernelLivenessTest {
     return run.of(name, "", model(name, repairs)).orElseThrow();
   }
 
-  private static Ends<Cluster, Event> ends(LivenessReport report, String property) {
+  private static TerminationResult<Cluster, Event> ends(LivenessReport report, String property) {
     return report.liveness().ends().stream()
         .filter(each -> each.property().equals(property))
         .findFirst()
@@ -60,21 +60,21 @@ class KernelLivenessTest {
   void aMigrationNeedNotEndWhenOneSourceOfStepsIsNotFair(
       String model, FairSource without, String property) {
     var report = check(model, SOUND, without);
-    assertEquals(Answer.VIOLATED, ends(report, property).answer());
-    assertEquals(Answer.HOLDS, report.liveness().rest().answer());
+    assertEquals(LivenessAnswer.VIOLATED, ends(report, property).answer());
+    assertEquals(LivenessAnswer.HOLDS, report.liveness().rest().answer());
   }
 
   @ParameterizedTest
   @MethodSource("tern.checker.spec.FairModels#seeds")
   void underSeedAMigrationNeedNotEnd(String model, String property, boolean holds) {
-    assertEquals(holds, ends(check(model, SEED), property).answer() == Answer.HOLDS);
+    assertEquals(holds, ends(check(model, SEED), property).answer() == LivenessAnswer.HOLDS);
   }
 
   @Test
   void anImportOfADrainedRankRemainsWithNoFairStepEnabled() {
     var ends = ends(check("drain", SEED), "ImportEndsProp");
     var lasso = ends.lasso().orElseThrow();
-    assertEquals(Answer.VIOLATED, ends.answer());
+    assertEquals(LivenessAnswer.VIOLATED, ends.answer());
     assertEquals(List.of(), lasso.cycle());
     var last = lasso.stem().last();
     assertTrue(
@@ -86,19 +86,20 @@ class KernelLivenessTest {
   @Tag("exhaustive")
   void aRankThatHasLeakedAPinNeverStops() {
     assertEquals(
-        Answer.VIOLATED, ends(check("client-recovers-stops", SEED), "StopEndsProp").answer());
+        LivenessAnswer.VIOLATED,
+        ends(check("client-recovers-stops", SEED), "StopEndsProp").answer());
     assertEquals(
-        Answer.HOLDS, ends(check("client-recovers-stops", SOUND), "StopEndsProp").answer());
+        LivenessAnswer.HOLDS, ends(check("client-recovers-stops", SOUND), "StopEndsProp").answer());
   }
 
   @Test
   void anAbortIsNotReportedAsAnEndlessImport() {
     var late = check("late", SEED);
     var ends = ends(late, "ImportEndsProp");
-    assertEquals(Answer.UNLESS_FAILED, ends.answer());
+    assertEquals(LivenessAnswer.UNLESS_FAILED, ends.answer());
     assertTrue(ends.failed() > 0);
     var rest = late.liveness().rest();
-    assertEquals(Answer.UNLESS_FAILED, rest.answer());
+    assertEquals(LivenessAnswer.UNLESS_FAILED, rest.answer());
     assertEquals(late.liveness().states(), rest.can() + rest.failed() + rest.doomed());
   }
 }

@@ -18,18 +18,18 @@ import tern.checker.check.Deadline;
 import tern.checker.model.ModelFile;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Replay;
-import tern.tla.trace.Step;
+import tern.tla.trace.RecordedStep;
 import tern.tla.trace.Trace;
-import tern.tla.trace.TraceHead;
-import tern.words.causality.Breach;
+import tern.tla.trace.TraceHeader;
+import tern.tla.trace.TraceReplay;
+import tern.tla.trace.ValuePath;
+import tern.words.causality.KernelViolation;
 import tern.words.codec.ModelCodec;
 import tern.words.codec.SmallModel;
 import tern.words.format.TraceFile;
 import tern.words.story.KernelMachine;
-import tern.words.why.Ending;
-import tern.words.why.Endings;
+import tern.words.why.TraceConclusion;
+import tern.words.why.TraceConclusions;
 
 /// Tests that a trace written by `tern liveness` is explained in the same words when read back, and
 /// that a trace without a violation is explained too.
@@ -44,26 +44,27 @@ final class TraceEndingTest {
     var run =
         new LivenessRun(without, Deadline.in(Duration.ofHours(1)), 1, LivenessRun.Progress.NONE);
     var report = run.of(model, "seed", model(model)).orElseThrow();
-    return report.story().counterexamples(report.liveness(), Endings.Repairs.NONE);
+    return report.story().counterexamples(report.liveness(), TraceConclusions.Repairs.NONE);
   }
 
   /// Converts a behaviour to a trace, with or without its states.
-  private static Trace trace(Behaviour behaviour, boolean states) {
-    var steps = new ArrayList<Step>();
+  private static Trace trace(ValuePath behaviour, boolean states) {
+    var steps = new ArrayList<RecordedStep>();
     if (states) {
-      steps.add(new Step(1, null, behaviour.initial()));
+      steps.add(new RecordedStep(1, null, behaviour.initial()));
     }
     for (var move : behaviour.moves()) {
       steps.add(
-          new Step(steps.size() + 1, states ? null : move.call(), states ? move.next() : null));
+          new RecordedStep(
+              steps.size() + 1, states ? null : move.call(), states ? move.next() : null));
     }
-    return new Trace("t", 1, TraceHead.UNKNOWN, steps, behaviour.repeated());
+    return new Trace("t", 1, TraceHeader.UNKNOWN, steps, behaviour.repeated());
   }
 
-  private static Ending explained(Model model, Trace trace, Set<FairSource> without) {
-    var replay = Replay.run(trace, new KernelMachine(model));
-    var agreement = assertInstanceOf(Replay.Agreement.class, replay);
-    return new TraceEnding(model, without, Endings.Repairs.NONE)
+  private static TraceConclusion explained(Model model, Trace trace, Set<FairSource> without) {
+    var replay = TraceReplay.run(trace, new KernelMachine(model));
+    var agreement = assertInstanceOf(TraceReplay.Agreement.class, replay);
+    return new TraceEnding(model, without, TraceConclusions.Repairs.NONE)
         .of(agreement.behaviour().withoutStuttering());
   }
 
@@ -111,10 +112,10 @@ final class TraceEndingTest {
   }
 
   /// Returns the ending of a trace that has only the initial state and the given `repeated` header.
-  private static Ending still(OptionalInt repeated) {
+  private static TraceConclusion still(OptionalInt repeated) {
     var model = model("client");
-    var behaviour = new Behaviour(new KernelMachine(model).initial(), List.of(), repeated);
-    return new TraceEnding(model, Set.of(), Endings.Repairs.NONE).of(behaviour);
+    var behaviour = new ValuePath(new KernelMachine(model).initial(), List.of(), repeated);
+    return new TraceEnding(model, Set.of(), TraceConclusions.Repairs.NONE).of(behaviour);
   }
 
   @Test
@@ -131,7 +132,7 @@ final class TraceEndingTest {
   void aTraceWithoutALoopIsAViolationIfItEndsStuck() {
     var counterexample = counterexamples("session-race", Set.of()).getFirst();
     var open =
-        new Behaviour(counterexample.behaviour().initial(), counterexample.behaviour().moves());
+        new ValuePath(counterexample.behaviour().initial(), counterexample.behaviour().moves());
     var ending = explained(model("session-race"), trace(open, true), Set.of());
     assertTrue(ending.bad());
     assertTrue(
@@ -147,18 +148,18 @@ final class TraceEndingTest {
     var model = model("queue-paused");
     var machine = new KernelMachine(model);
     var file = SmallModel.SPEC.resolve("findings/paused-queue.ndjson");
-    var found = Replay.run(TraceFile.read(file), machine).behaviour();
+    var found = TraceReplay.run(TraceFile.read(file), machine).behaviour();
     var next =
         machine.moves(found.last()).stream()
             .map(move -> {
               var moves = new ArrayList<>(found.moves());
               moves.add(move);
-              return new Behaviour(found.initial(), moves);
+              return new ValuePath(found.initial(), moves);
             })
-            .filter(longer -> Breach.at(model, KernelMachine.path(longer)).isEmpty())
+            .filter(longer -> KernelViolation.at(model, KernelMachine.path(longer)).isEmpty())
             .findFirst()
             .orElseThrow();
-    var ending = new TraceEnding(model, Set.of(), Endings.Repairs.NONE).of(next);
+    var ending = new TraceEnding(model, Set.of(), TraceConclusions.Repairs.NONE).of(next);
     assertEquals(
         "✗ The last state violates nothing, but step %d violates QueueMovesInv."
             .formatted(found.moves().size()),
@@ -174,13 +175,13 @@ final class TraceEndingTest {
     var owes = export.next();
     assertEquals(
         List.of(discover.event()),
-        new Repetition(model, List.of(owes), List.of()).denied(Set.of()));
+        new TraceCycle(model, List.of(owes), List.of()).denied(Set.of()));
     assertEquals(
         List.of(),
-        new Repetition(model, List.of(owes), List.of(discover.event())).denied(Set.of()));
+        new TraceCycle(model, List.of(owes), List.of(discover.event())).denied(Set.of()));
     assertEquals(
-        List.of(), new Repetition(model, List.of(owes, first), List.of()).denied(Set.of()));
-    assertEquals(List.of(), new Repetition(model, List.of(owes, first), List.of()).endless());
-    assertEquals(1, new Repetition(model, List.of(owes), List.of()).endless().size());
+        List.of(), new TraceCycle(model, List.of(owes, first), List.of()).denied(Set.of()));
+    assertEquals(List.of(), new TraceCycle(model, List.of(owes, first), List.of()).endless());
+    assertEquals(1, new TraceCycle(model, List.of(owes), List.of()).endless().size());
   }
 }

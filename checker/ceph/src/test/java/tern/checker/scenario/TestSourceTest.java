@@ -25,7 +25,7 @@ import tern.kernel.Repair;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Shapes;
-import tern.tla.trace.Replay;
+import tern.tla.trace.TraceReplay;
 import tern.words.codec.SmallModel;
 import tern.words.format.TraceFile;
 import tern.words.story.KernelMachine;
@@ -39,7 +39,7 @@ final class TestSourceTest {
   private static TestSource.Case trace(String file, String shape, SmallModel bounds) {
     var model = bounds.model();
     var trace = TraceFile.read(CHECKER.resolve("src/test/resources/traces").resolve(file));
-    var replay = Replay.run(trace, new KernelMachine(model));
+    var replay = TraceReplay.run(trace, new KernelMachine(model));
     return new TestSource.Case(file, shape, model, KernelMachine.path(replay.behaviour()));
   }
 

@@ -14,11 +14,11 @@ import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Value;
 import tern.harness.Paper;
-import tern.tla.trace.Behaviour;
+import tern.tla.trace.ValuePath;
 import tern.words.format.Diagram;
 import tern.words.story.Actions;
-import tern.words.story.Story;
-import tern.words.why.Ending;
+import tern.words.story.TraceDescription;
+import tern.words.why.TraceConclusion;
 
 /// A behaviour of the spec or of the kernel, as a sample for jqwik.
 ///
@@ -70,12 +70,13 @@ record Trace(ModelFile model, List<TraceStep> steps) {
     var moves =
         steps.subList(1, count + 1).stream()
             .map(step ->
-                new Behaviour.Move(
+                new ValuePath.Move(
                     Actions.call(step.action().name(), step.action().parameters()), step.state()))
             .toList();
-    var story = Story.of(new Behaviour(steps.getFirst().state(), moves));
+    var story = TraceDescription.of(new ValuePath(steps.getFirst().state(), moves));
     var ending =
-        new Ending(true, "✗ " + problem).with(details.stream().map(String::valueOf).toList());
+        new TraceConclusion(true, "✗ " + problem)
+            .with(details.stream().map(String::valueOf).toList());
     return new AssertionError(
         "\n" + Diagram.of(story, List.of("Model " + model.name()), ending, Paper.PLAIN));
   }

@@ -18,10 +18,10 @@ import tern.checker.model.Installation;
 import tern.checker.model.ModelFile;
 import tern.checker.model.Repairs;
 import tern.kernel.cluster.Model;
-import tern.tla.trace.Behaviour;
 import tern.tla.trace.NdjsonTrace;
-import tern.tla.trace.Replay;
-import tern.words.causality.Breach;
+import tern.tla.trace.TraceReplay;
+import tern.tla.trace.ValuePath;
+import tern.words.causality.KernelViolation;
 import tern.words.format.TraceFile;
 import tern.words.story.KernelMachine;
 
@@ -45,7 +45,7 @@ final class ValidatorTest {
             file.changed(
                 head.set().entrySet().stream().map(Object::toString).toList(),
                 "sound".equals(head.protocol()) ? Repairs.NAMES : head.repairs()));
-    var behaviour = Replay.run(trace, new KernelMachine(model)).behaviour();
+    var behaviour = TraceReplay.run(trace, new KernelMachine(model)).behaviour();
     var text = NdjsonTrace.write(head, behaviour, true).getBytes(UTF_8);
     var log = TraceFile.log("log", new ByteArrayInputStream(text), Set.of());
     var validator = new Validator(model, log, Validator.Mode.KERNEL);
@@ -55,13 +55,13 @@ final class ValidatorTest {
   }
 
   /// Checks every property on the whole cluster after every step.
-  private static Set<Violation> violations(Model model, Behaviour behaviour) {
-    var first = new LinkedHashMap<String, Violation>();
+  private static Set<LoggedViolation> violations(Model model, ValuePath behaviour) {
+    var first = new LinkedHashMap<String, LoggedViolation>();
     var states = KernelMachine.states(behaviour);
     for (int step = 1; step < states.size(); step++) {
-      for (var breach : Breach.in(model, states.get(step - 1), states.get(step))) {
-        if (!(breach instanceof Breach.Death)) {
-          first.putIfAbsent(breach.name(), new Violation(breach.name(), step + 2, step));
+      for (var breach : KernelViolation.in(model, states.get(step - 1), states.get(step))) {
+        if (!(breach instanceof KernelViolation.Death)) {
+          first.putIfAbsent(breach.name(), new LoggedViolation(breach.name(), step + 2, step));
         }
       }
     }

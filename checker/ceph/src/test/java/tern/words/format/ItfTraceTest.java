@@ -16,17 +16,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.model.ModelFile;
 import tern.checker.value.ValueJson;
-import tern.tla.trace.BadTrace;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Call;
-import tern.tla.trace.Replay;
+import tern.tla.trace.NamedCall;
 import tern.tla.trace.Trace;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceFormatException;
+import tern.tla.trace.TraceHeader;
+import tern.tla.trace.TraceReplay;
+import tern.tla.trace.ValuePath;
 import tern.words.Walk;
 import tern.words.codec.ModelCodec;
 import tern.words.codec.SmallModel;
 import tern.words.story.KernelMachine;
-import tern.words.why.Ending;
+import tern.words.why.TraceConclusion;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -42,12 +42,16 @@ final class ItfTraceTest {
               .with("Stops", 1)
               .with("Requests", 1)
               .model());
-  private static final Behaviour WALK = Walk.of(MACHINE, 30, new Random(1)).behaviour();
+  private static final ValuePath WALK = Walk.of(MACHINE, 30, new Random(1)).behaviour();
 
-  private static String write(Behaviour behaviour) {
+  private static String write(ValuePath behaviour) {
     return TraceFormat.itf(
-        new Account(
-            TraceHead.of("seed"), null, behaviour, List.of(), new Ending(false, "The end.")));
+        new ExplainedTrace(
+            TraceHeader.of("seed"),
+            null,
+            behaviour,
+            List.of(),
+            new TraceConclusion(false, "The end.")));
   }
 
   /// Returns the first states of the walk as ITF, with extra text before and after them.
@@ -59,25 +63,25 @@ final class ItfTraceTest {
     return "{" + before + "\n\"states\":[\n" + String.join(",\n", texts) + "]\n" + after + "}";
   }
 
-  private static Behaviour read(String text) {
-    return Behaviour.of(TraceFile.parse("t", text));
+  private static ValuePath read(String text) {
+    return ValuePath.of(TraceFile.parse("t", text));
   }
 
   private static String refusal(String text) {
     return String.valueOf(
-        assertThrows(BadTrace.class, () -> TraceFile.parse("t", text)).getMessage());
+        assertThrows(TraceFormatException.class, () -> TraceFile.parse("t", text)).getMessage());
   }
 
   /// Returns a copy of a behaviour without its actions.
-  private static Behaviour nameless(Behaviour behaviour) {
-    return new Behaviour(
+  private static ValuePath nameless(ValuePath behaviour) {
+    return new ValuePath(
         behaviour.initial(),
-        behaviour.moves().stream().map(move -> new Behaviour.Move(null, move.next())).toList(),
+        behaviour.moves().stream().map(move -> new ValuePath.Move(null, move.next())).toList(),
         behaviour.repeated());
   }
 
-  private static Behaviour first(int steps, OptionalInt repeated) {
-    return new Behaviour(WALK.initial(), WALK.moves().subList(0, steps), repeated);
+  private static ValuePath first(int steps, OptionalInt repeated) {
+    return new ValuePath(WALK.initial(), WALK.moves().subList(0, steps), repeated);
   }
 
   @Test
@@ -116,28 +120,28 @@ final class ItfTraceTest {
 
   @Test
   void aLoopIsTheIndexOfTheStateThatFollowsTheLastOne() {
-    Behaviour lasso = closed(4, 1);
+    ValuePath lasso = closed(4, 1);
     JsonNode json = JSON.readTree(write(lasso));
     assertEquals(1, json.path("loop").intValue());
     assertEquals(5, json.path("states").size());
     assertEquals(nameless(lasso), nameless(read(write(lasso))));
     assertEquals(lasso.moves().subList(0, 4), read(write(lasso)).moves().subList(0, 4));
-    Behaviour resting = first(3, OptionalInt.of(0));
+    ValuePath resting = first(3, OptionalInt.of(0));
     assertEquals(3, JSON.readTree(write(resting)).path("loop").intValue());
     assertEquals(resting, read(write(resting)));
     assertTrue(!write(WALK).contains("\"loop\""));
   }
 
   /// Returns the first `steps` steps of the walk, and a step that loops back to state `back`.
-  private static Behaviour closed(int steps, int back) {
-    List<Behaviour.Move> moves = new ArrayList<>(WALK.moves().subList(0, steps));
-    moves.add(new Behaviour.Move(new Call("PublishEpoch"), WALK.state(back)));
-    return new Behaviour(WALK.initial(), moves, OptionalInt.of(steps + 1 - back));
+  private static ValuePath closed(int steps, int back) {
+    List<ValuePath.Move> moves = new ArrayList<>(WALK.moves().subList(0, steps));
+    moves.add(new ValuePath.Move(new NamedCall("PublishEpoch"), WALK.state(back)));
+    return new ValuePath(WALK.initial(), moves, OptionalInt.of(steps + 1 - back));
   }
 
   @Test
   void aLoopThatIsClosedAlreadyIsNotClosedAgain() {
-    Behaviour lasso = closed(2, 1);
+    ValuePath lasso = closed(2, 1);
     List<String> states = new ArrayList<>();
     for (int i = 0; i <= 3; i++) {
       states.add(ValueJson.toJson(lasso.state(i)).toString());
@@ -149,7 +153,7 @@ final class ItfTraceTest {
 
   @Test
   void keyOrderAndConstantsAreIgnored() {
-    Behaviour two = nameless(first(1, OptionalInt.empty()));
+    ValuePath two = nameless(first(1, OptionalInt.empty()));
     String constants =
         "\"N\":{\"#bigint\":\"123456789012345678901234567890\"},\"All\":{\"#unserializable\":\"Nat\"},";
     String text =
@@ -162,7 +166,7 @@ final class ItfTraceTest {
 
   @Test
   void aSetMayBeAList() {
-    Behaviour two = nameless(first(1, OptionalInt.empty()));
+    ValuePath two = nameless(first(1, OptionalInt.empty()));
     String text = itf(2, "", "");
     assertTrue(text.contains("\"state\":{\"#set\":[]}"));
     assertEquals(two, read(text.replace("\"state\":{\"#set\":[]}", "\"state\":[]")));
@@ -193,7 +197,7 @@ final class ItfTraceTest {
             + "\"},";
     assertEquals("m", TraceFile.parse("t", itf(1, meta, "")).head().model());
     Trace foreign = TraceFile.parse("t", itf(1, "\"#meta\":{\"repair\":3,\"model\":[]},", ""));
-    assertEquals(TraceHead.UNKNOWN, foreign.head());
+    assertEquals(TraceHeader.UNKNOWN, foreign.head());
   }
 
   @Test
@@ -233,6 +237,6 @@ final class ItfTraceTest {
     assertEquals(source.head(), released.head());
     ModelFile cancel = ModelFile.find(SmallModel.SPEC.resolve("models"), "cancel");
     KernelMachine machine = new KernelMachine(ModelCodec.decode(cancel.config().constants()));
-    assertEquals(Replay.run(source, machine), Replay.run(released, machine));
+    assertEquals(TraceReplay.run(source, machine), TraceReplay.run(released, machine));
   }
 }

@@ -14,13 +14,13 @@ import org.junit.jupiter.api.io.TempDir;
 import tern.checker.model.ModelFile;
 import tern.checker.tlc.TlcJar;
 import tern.tla.Cleanup;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
+import tern.tla.trace.TraceReplay;
+import tern.tla.trace.ValuePath;
 import tern.words.codec.ModelCodec;
 import tern.words.story.KernelMachine;
-import tern.words.story.Scene;
-import tern.words.story.Story;
+import tern.words.story.StepDescription;
+import tern.words.story.TraceDescription;
 
 /// Replays and describes the output that TLC prints when a user runs it on the spec.
 final class TlcTextTest {
@@ -33,16 +33,17 @@ final class TlcTextTest {
     Trace trace = TraceFile.parse("tlc.out", tlc(directory, model));
 
     KernelMachine machine = new KernelMachine(ModelCodec.decode(model.config().constants()));
-    Replay.Agreement agreement =
-        assertInstanceOf(Replay.Agreement.class, Replay.run(trace, machine));
+    TraceReplay.Agreement agreement =
+        assertInstanceOf(TraceReplay.Agreement.class, TraceReplay.run(trace, machine));
 
-    List<Scene> scenes = Story.of(agreement.behaviour()).scenes();
+    List<StepDescription> scenes = TraceDescription.of(agreement.behaviour()).scenes();
     assertEquals("HandleExportCancel(r1, r0)", scenes.getLast().title());
     assertEquals(
         List.of("✗ aborts on assertion HandleExportCancelUnknown"), scenes.getLast().changes());
-    List<Scene> alone = Story.of(Behaviour.of(trace)).scenes();
+    List<StepDescription> alone = TraceDescription.of(ValuePath.of(trace)).scenes();
     assertEquals(
-        scenes.stream().map(Scene::changes).toList(), alone.stream().map(Scene::changes).toList());
+        scenes.stream().map(StepDescription::changes).toList(),
+        alone.stream().map(StepDescription::changes).toList());
     assertEquals(scenes.getLast().title(), alone.getLast().title());
     assertEquals("ExportDir", alone.getFirst().title());
   }

@@ -16,16 +16,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.model.ModelFile;
 import tern.harness.Paper;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
+import tern.tla.trace.TraceReplay;
+import tern.tla.trace.ValuePath;
 import tern.words.TraceRun;
 import tern.words.causality.Causality;
 import tern.words.codec.ModelCodec;
 import tern.words.codec.SmallModel;
 import tern.words.story.KernelMachine;
-import tern.words.why.Ending;
-import tern.words.why.Endings;
+import tern.words.why.TraceConclusion;
+import tern.words.why.TraceConclusions;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Reads each format that is meant for another tool the way that tool does.
@@ -39,17 +39,18 @@ final class TraceFormatTest {
   @TempDir private Path directory = Path.of("");
 
   /// Returns the trace in a test resource, with its outcome.
-  private static Account account(String file) {
+  private static ExplainedTrace account(String file) {
     var model = ModelCodec.decode(CANCEL.config().constants());
     Trace trace = TraceFile.read(TRACES.resolve(file));
-    Behaviour behaviour = Replay.run(trace, new KernelMachine(model)).behaviour();
-    Ending ending = Endings.of(model, behaviour, Endings.Repairs.NONE, "The end.");
-    return new Account(trace.head(), CANCEL.config(), behaviour, List.of(), ending);
+    ValuePath behaviour = TraceReplay.run(trace, new KernelMachine(model)).behaviour();
+    TraceConclusion ending =
+        TraceConclusions.of(model, behaviour, TraceConclusions.Repairs.NONE, "The end.");
+    return new ExplainedTrace(trace.head(), CANCEL.config(), behaviour, List.of(), ending);
   }
 
   @Test
   void anItfTraceRecordsItsOrigin() {
-    Account account = account("cancel-unknown.ndjson");
+    ExplainedTrace account = account("cancel-unknown.ndjson");
     String itf = TraceFormat.ITF.text(account, "", Paper.PLAIN);
     assertTrue(itf.contains("\"lastTid\":{\"#bigint\":\"1\"}"), "as Apalache has integers");
     Trace read = TraceFile.parse("t", itf);
@@ -59,7 +60,7 @@ final class TraceFormatTest {
 
   @Test
   void theParserOfAShiVizLogFindsEveryStepAndTheClocksOrderThem() {
-    Account account = account("cancel-unknown.ndjson");
+    ExplainedTrace account = account("cancel-unknown.ndjson");
     List<String> lines = TraceFormat.SHIVIZ.text(account, "", Paper.PLAIN).lines().toList();
     assertEquals("", lines.get(1), "one execution, so nothing separates several");
     Pattern parser = Pattern.compile(lines.getFirst());
@@ -96,7 +97,7 @@ final class TraceFormatTest {
   @Test
   @Tag("exhaustive")
   void tlcFindsTheViolationOfATraceModuleAgain() throws Exception {
-    Account account = account("cancel-unknown.ndjson");
+    ExplainedTrace account = account("cancel-unknown.ndjson");
     String report = tlc(account);
     assertTrue(report.contains("Invariant NoAssertionInv is violated"), report);
     assertTrue(report.contains("State 8:") && !report.contains("State 9:"), report);
@@ -115,21 +116,21 @@ final class TraceFormatTest {
   @Test
   @Tag("exhaustive")
   void tlcFindsNothingWhereTheSpecDoesNotAllowTheTrace() throws Exception {
-    Account account = account("cancel-unknown.ndjson");
-    List<Behaviour.Move> moves = new ArrayList<>(account.behaviour().moves());
+    ExplainedTrace account = account("cancel-unknown.ndjson");
+    List<ValuePath.Move> moves = new ArrayList<>(account.behaviour().moves());
     moves.remove(1); // without the waiter the freeze is not stale
     String report =
         tlc(
-            new Account(
+            new ExplainedTrace(
                 account.head(),
                 account.config(),
-                new Behaviour(account.behaviour().initial(), moves),
+                new ValuePath(account.behaviour().initial(), moves),
                 List.of(),
                 account.ending()));
     assertTrue(report.contains("No error has been found"), report);
   }
 
-  private String tlc(Account account) throws IOException, InterruptedException {
+  private String tlc(ExplainedTrace account) throws IOException, InterruptedException {
     return TraceRun.tlc(account, "K1", directory, SmallModel.SPEC);
   }
 }

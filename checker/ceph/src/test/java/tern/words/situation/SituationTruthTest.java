@@ -27,7 +27,7 @@ import tern.kernel.cluster.Model;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 import tern.kernel.session.Client;
-import tern.words.causality.Breach;
+import tern.words.causality.KernelViolation;
 import tern.words.codec.SmallModel;
 
 /// Compares every claim about ranks and clients with a direct test of the kernel's values, on a
@@ -90,7 +90,7 @@ final class SituationTruthTest {
     }
     claims.put("any died", c -> !c.isAlive());
     for (Assertion assertion : Assertion.values()) {
-      claims.put("any aborted on " + assertion, c -> Breach.deaths(c).contains(assertion));
+      claims.put("any aborted on " + assertion, c -> KernelViolation.deaths(c).contains(assertion));
     }
     return claims;
   }

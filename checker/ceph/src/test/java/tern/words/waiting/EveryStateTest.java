@@ -25,9 +25,9 @@ import tern.checker.engine.Step;
 import tern.checker.explore.ClusterQuestions;
 import tern.checker.explore.ClusterSystem;
 import tern.checker.findings.Findings;
-import tern.checker.findings.Witness;
+import tern.checker.findings.ReplayedFinding;
 import tern.checker.model.ModelFile;
-import tern.checker.phases.Machine;
+import tern.checker.phases.PhaseMachine;
 import tern.checker.phases.Role;
 import tern.harness.Paper;
 import tern.kernel.Event;
@@ -49,8 +49,8 @@ final class EveryStateTest {
       Pattern.compile(
           "\\w\\[|\\w=|@[0-9a-f]{4}|\\bnull\\b|Optional|TreeSet|TreeMap|Vector|Lambda|%|\\$");
 
-  private static final List<Witness> FINDINGS =
-      Witness.all(SmallModel.SPEC, Findings.of(SmallModel.SPEC));
+  private static final List<ReplayedFinding> FINDINGS =
+      ReplayedFinding.all(SmallModel.SPEC, Findings.of(SmallModel.SPEC));
 
   static List<String> models() {
     return List.of("waits", "exporter-recovers", "drain", "stopping-recovers", "client-resets");
@@ -76,7 +76,7 @@ final class EveryStateTest {
     return IntStream.range(0, graph.size()).mapToObj(graph::state).toList();
   }
 
-  private static List<Cluster> states(Witness finding) {
+  private static List<Cluster> states(ReplayedFinding finding) {
     return finding.steps().stream().map(Step::next).toList();
   }
 
@@ -96,14 +96,14 @@ final class EveryStateTest {
   @Tag("exhaustive")
   void everyStateOfAFindingIsReportedCorrectly(String name) {
     var finding = FINDINGS.get(findings().indexOf(name));
-    assertReports(Witness.model(SmallModel.SPEC, finding.finding()), states(finding));
+    assertReports(ReplayedFinding.model(SmallModel.SPEC, finding.finding()), states(finding));
   }
 
   private static void assertReports(Model model, List<Cluster> states) {
-    var search = new Search(model, Search.LIMIT);
+    var search = new WaitSearch(model, WaitSearch.LIMIT);
     var verdicts = new Verdicts(model);
     for (var state : states) {
-      var report = new Reporter(model, History.of(state), search).report();
+      var report = new Reporter(model, TracePrefix.of(state), search).report();
       var text = WaitingText.of(report, Paper.PLAIN);
       assertFalse(DUMP.matcher(text).find(), text);
       assertTrue(text.lines().allMatch(line -> line.length() <= Paper.PLAIN.width()), text);
@@ -143,7 +143,7 @@ final class EveryStateTest {
   private static void assertEveryActivityIsListed(ClusterView view) {
     for (var r : view.ranks()) {
       var found = new HashSet<String>();
-      for (var task : Tasks.tasks(view, r)) {
+      for (var task : PendingActivities.tasks(view, r)) {
         assertFalse(task.waits().isEmpty(), task.activity().subject());
         found.add(task.activity().kind() + " " + task.activity().dir());
       }
@@ -168,9 +168,10 @@ final class EveryStateTest {
     Role.EXPORTER.phases().forEach(phase -> missing.add("EXPORT " + phase));
     Role.IMPORTER.phases().forEach(phase -> missing.add("IMPORT " + phase));
     Role.RECOVERER.phases().forEach(phase -> missing.add("RECOVERY " + phase));
-    missing.removeIf(phase -> phase.endsWith(Machine.NONE));
+    missing.removeIf(phase -> phase.endsWith(PhaseMachine.NONE));
     for (var finding : FINDINGS) {
-      missing.removeAll(phases(Witness.model(SmallModel.SPEC, finding.finding()), states(finding)));
+      missing.removeAll(
+          phases(ReplayedFinding.model(SmallModel.SPEC, finding.finding()), states(finding)));
     }
     for (var name : models()) {
       var model = model(name, List.of());

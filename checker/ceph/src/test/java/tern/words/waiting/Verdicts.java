@@ -12,9 +12,9 @@ import tern.kernel.MdsMap.State;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
-/// The definition of "a wait can end", computed in the plainest way as a reference for [Search]:
-/// steps that must eventually happen lead, without an assertion failure, to a state that does not
-/// have the wait.
+/// The definition of "a wait can end", computed in the plainest way as a reference for
+/// [WaitSearch]: steps that must eventually happen lead, without an assertion failure, to a state
+/// that does not have the wait.
 final class Verdicts {
   private final Model model;
   private final Map<Cluster, State> states = new HashMap<>();
@@ -54,7 +54,7 @@ final class Verdicts {
 
   /// Returns the waits of all ranks.
   static List<Wait> waits(ClusterView view) {
-    return view.ranks().stream().flatMap(r -> Tasks.waits(view, r).stream()).toList();
+    return view.ranks().stream().flatMap(r -> PendingActivities.waits(view, r).stream()).toList();
   }
 
   private State state(Cluster cluster) {

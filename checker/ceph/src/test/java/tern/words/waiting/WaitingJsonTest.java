@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import tern.checker.findings.Findings;
-import tern.checker.findings.Witness;
+import tern.checker.findings.ReplayedFinding;
 import tern.checker.model.ModelFile;
 import tern.words.codec.ModelCodec;
 import tern.words.codec.SmallModel;
@@ -15,8 +15,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Checks the fields of the report's JSON form.
 final class WaitingJsonTest {
-  private static final List<Witness> WITNESSES =
-      Witness.all(SmallModel.SPEC, Findings.of(SmallModel.SPEC));
+  private static final List<ReplayedFinding> WITNESSES =
+      ReplayedFinding.all(SmallModel.SPEC, Findings.of(SmallModel.SPEC));
 
   private static JsonNode json(String finding, int before) {
     var witness =

@@ -75,11 +75,11 @@ final class WaitingProperties {
             keys.contains(key),
             () ->
                 "%s, called endless after step %d, ends in step %d".formatted(key, since, number)));
-    var search = new Search(model, LIMIT);
+    var search = new WaitSearch(model, LIMIT);
     for (var key : keys) {
       if (!never.containsKey(key)) {
         var answer = search.decide(cluster, key).answer();
-        if (answer != Search.Answer.ENDS && answer != Search.Answer.UNDECIDED) {
+        if (answer != WaitSearch.Answer.ENDS && answer != WaitSearch.Answer.UNDECIDED) {
           never.put(key, number);
         }
       }

@@ -12,7 +12,7 @@ import tern.checker.bind.Binding;
 import tern.checker.bind.CommandResult;
 import tern.checker.bind.TraceView;
 import tern.checker.ceph.CephBinding;
-import tern.checker.large.Size;
+import tern.checker.large.ClusterSize;
 import tern.checker.model.ModelFile;
 import tern.checker.page.Browser;
 import tern.checker.page.PageHint;
@@ -21,15 +21,15 @@ import tern.checker.userclass.ClassPath;
 import tern.checker.userclass.UserCodeErrors;
 import tern.harness.Plain;
 import tern.tla.UserError;
-import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
 import tern.tla.trace.TraceReader;
+import tern.tla.trace.TraceReplay;
 import tern.tla.trace.TraceSpec;
 import tern.words.correction.StoredTrace;
 import tern.words.format.TraceFile;
 import tern.words.format.TraceFormat;
-import tern.words.why.Ending;
+import tern.words.why.TraceConclusion;
 
 /// A command that works on a [Binding], whether the user names one of Ceph's models or a class.
 abstract class BindingCommand extends Subcommand {
@@ -83,11 +83,11 @@ abstract class BindingCommand extends Subcommand {
 
   /// Returns the named model or class, configured by the command-line options.
   Binding<?, ?, ?> bind(ModelOptions models, String name) {
-    return bind(models, name, TraceHead.UNKNOWN);
+    return bind(models, name, TraceHeader.UNKNOWN);
   }
 
   /// Returns the named model or class with the settings in `head`, which the options override.
-  Binding<?, ?, ?> bind(ModelOptions models, String name, TraceHead head) {
+  Binding<?, ?, ?> bind(ModelOptions models, String name, TraceHeader head) {
     if (isClass(name)) {
       return load(name, models.set.over(head.set()));
     }
@@ -109,7 +109,7 @@ abstract class BindingCommand extends Subcommand {
       return new OpenTrace(binding.parse(file.toString(), text), binding);
     }
     refuseClassOptions();
-    if (Size.named(name).isPresent()) {
+    if (ClusterSize.named(name).isPresent()) {
       throw new UserError(file + " is a trace of a generated cluster; check it with tern validate");
     }
     var trace = TraceFile.parse(file.toString(), text);
@@ -118,7 +118,7 @@ abstract class BindingCommand extends Subcommand {
   }
 
   /// Replays a trace, and names on stderr any fields of the state that an older trace lacks.
-  Replay.Outcome replay(Binding<?, ?, ?> binding, Trace trace) {
+  TraceReplay.Outcome replay(Binding<?, ?, ?> binding, Trace trace) {
     var outcome = binding.replay(trace);
     if (binding instanceof CephBinding ceph) {
       var missing = new StoredTrace(trace, ceph.model()).missingFields(outcome.behaviour());
@@ -134,9 +134,9 @@ abstract class BindingCommand extends Subcommand {
 
   /// Says on stderr where a correction of the model has cut a trace short, if one has. Call this if
   /// the trace is written to a file, or in a format that lacks its ending.
-  void noteCorrection(Trace trace, Replay.Outcome outcome) {
-    if (outcome instanceof Replay.Divergence divergence && divergence.correction() != null) {
-      note(Plain.of(Ending.of(trace, divergence).headline()));
+  void noteCorrection(Trace trace, TraceReplay.Outcome outcome) {
+    if (outcome instanceof TraceReplay.Divergence divergence && divergence.correction() != null) {
+      note(Plain.of(TraceConclusion.of(trace, divergence).headline()));
     }
   }
 

@@ -14,8 +14,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.findings.Findings;
 import tern.checker.lab.crash.Crash;
+import tern.checker.lab.crash.CrashReport;
 import tern.checker.lab.crash.Diagnosis;
-import tern.checker.lab.crash.Report;
 import tern.checker.lab.evidence.Advice;
 import tern.checker.lab.log.Logs;
 import tern.harness.Plain;
@@ -56,7 +56,7 @@ final class CephCrashCommand extends Subcommand {
     var findings = Findings.of(ModelOptions.spec());
     // One failure may have different verdicts in different releases or processes.
     var diagnoses = new HashMap<Crash, Diagnosis>();
-    Function<Report, Diagnosis> diagnose =
+    Function<CrashReport, Diagnosis> diagnose =
         it -> diagnoses.computeIfAbsent(it.crash(), crash -> Diagnosis.of(crash, findings));
     var crashes =
         read().stream()
@@ -77,13 +77,13 @@ final class CephCrashCommand extends Subcommand {
     return known;
   }
 
-  private List<Report> read() {
-    var reports = new ArrayList<Report>();
+  private List<CrashReport> read() {
+    var reports = new ArrayList<CrashReport>();
     boolean listed = false;
     try (var logs = new Logs(files, _ -> {})) {
       for (var log : logs.daemons()) {
-        boolean isJson = Report.isJson(log);
-        reports.addAll(isJson ? Report.readJson(log) : Report.readText(log));
+        boolean isJson = CrashReport.isJson(log);
+        reports.addAll(isJson ? CrashReport.readJson(log) : CrashReport.readText(log));
         listed |= isJson;
       }
       if (reports.isEmpty() && !listed && !logs.notes().isEmpty()) {

@@ -11,7 +11,7 @@ import picocli.CommandLine.TypeConversionException;
 import tern.checker.engine.Text;
 import tern.checker.findings.Release;
 import tern.checker.lab.host.Installer;
-import tern.tla.Progress;
+import tern.tla.StatusLine;
 
 /// The command `tern ceph install`, which unpacks a Ceph release into the user's cache directory.
 @Command(
@@ -70,7 +70,7 @@ final class CephInstallCommand extends Subcommand {
     }
     if (!installer.has(release)) {
       print("Installing Ceph %s from Debian %s ...".formatted(release, release.suite()));
-      try (var progress = new Progress()) {
+      try (var progress = new StatusLine()) {
         installer.install(
             release,
             Optional.ofNullable(mirror),

@@ -13,7 +13,7 @@ import tern.checker.lab.log.LogReport;
 import tern.checker.lab.log.Logs;
 import tern.harness.Plain;
 import tern.tla.OutputFile;
-import tern.tla.Progress;
+import tern.tla.StatusLine;
 import tern.tla.UserError;
 
 /// The command `tern ceph log`, which lists the migrations in the logs of metadata servers.
@@ -63,7 +63,7 @@ final class CephLogCommand extends Subcommand {
       throw new UserError("--trace needs --check");
     }
     OutputFile.checkAny(trace);
-    try (var progress = new Progress();
+    try (var progress = new StatusLine();
         var logs = new Logs(files, done -> progress.show(() -> CephInstallCommand.bar(done)))) {
       if (check) {
         var result = check(logs);

@@ -8,10 +8,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tern.checker.lab.Batch;
 import tern.checker.lab.Lab;
-import tern.checker.lab.Verdict;
-import tern.checker.lab.cluster.Setup;
+import tern.checker.lab.PlanRunner;
+import tern.checker.lab.PlanVerdict;
+import tern.checker.lab.cluster.ClusterSetup;
 import tern.checker.lab.host.Programs;
 import tern.checker.lab.plans.Scenarios;
 import tern.harness.Plain;
@@ -59,11 +59,11 @@ final class CephRecordCommand extends Subcommand {
         Scenarios.of(scenario, seed)
             .orElseThrow(() ->
                 new UserError("'%s' is not a scenario: use %s".formatted(scenario, SCENARIOS)));
-    var lab = new Lab(new Setup(ceph.root()), Programs.onPath());
+    var lab = new Lab(new ClusterSetup(ceph.root()), Programs.onPath());
     var logs = output == null ? Path.of(scenario + "-" + seed) : output;
-    Batch.prepare(logs, List.of(logs));
+    PlanRunner.prepare(logs, List.of(logs));
     var run = lab.run(plan, false, Optional.of(logs), step -> print(Plain.of(step)));
-    boolean complete = run.verdict() == Verdict.NO_SYMPTOM;
+    boolean complete = run.verdict() == PlanVerdict.NO_SYMPTOM;
     print(
         Plain.of(
             "%s on Ceph %s: %s; the logs are in %s"

@@ -15,10 +15,10 @@ import picocli.CommandLine.Parameters;
 import tern.checker.check.Units;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
-import tern.checker.lab.Batch;
 import tern.checker.lab.Lab;
+import tern.checker.lab.PlanRunner;
 import tern.checker.lab.Reproduction;
-import tern.checker.lab.cluster.Setup;
+import tern.checker.lab.cluster.ClusterSetup;
 import tern.checker.lab.host.Programs;
 import tern.checker.lab.plans.Plan;
 import tern.checker.lab.plans.Plans;
@@ -130,13 +130,14 @@ final class CephReproduceCommand extends Subcommand {
     var findings = Findings.of(ModelOptions.spec());
     var plans = plans(findings);
     begun = givenOptions().contains("--ceph-root"); // a failed build leaves the root incomplete
-    var lab = new Lab(new Setup(ceph.root(), mds, settings, remedy), Programs.onPath());
+    var lab = new Lab(new ClusterSetup(ceph.root(), mds, settings, remedy), Programs.onPath());
     begun = true;
     if (mds != null && !(Files.isRegularFile(mds) && Files.isExecutable(mds))) {
       throw new UserError("--mds: %s is not an executable file".formatted(mds));
     }
     results =
-        new Batch(lab::run, jobs, Optional.ofNullable(output)).run(plans, new Printer(findings));
+        new PlanRunner(lab::run, jobs, Optional.ofNullable(output))
+            .run(plans, new Printer(findings));
     if (!json && results.size() > 1) {
       long confirmed = results.stream().filter(Reproduction::isConfirmed).count();
       print("%s of %s plans confirmed".formatted(confirmed, results.size()));
@@ -190,7 +191,7 @@ final class CephReproduceCommand extends Subcommand {
   }
 
   /// Prints the progress of the runs. If several run at once, each step names its run.
-  private final class Printer implements Batch.Listener {
+  private final class Printer implements PlanRunner.Listener {
     private final Findings findings;
 
     Printer(Findings findings) {

@@ -12,18 +12,18 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.check.Case;
 import tern.checker.check.CaseList;
+import tern.checker.check.CaseReport;
 import tern.checker.check.CaseSuites;
+import tern.checker.check.CaseVerdict;
 import tern.checker.check.Checker;
+import tern.checker.check.Counterexample;
 import tern.checker.check.Deadline;
-import tern.checker.check.Report;
 import tern.checker.check.ReportJson;
 import tern.checker.check.ReportTable;
 import tern.checker.check.ReportText;
 import tern.checker.check.Shard;
 import tern.checker.check.TlcCache;
 import tern.checker.check.TlcUse;
-import tern.checker.check.Verdict;
-import tern.checker.check.Violation;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Guard;
 import tern.checker.model.Installation;
@@ -34,9 +34,9 @@ import tern.checker.userclass.ClassCheck;
 import tern.harness.Plain;
 import tern.kernel.Repair;
 import tern.tla.OutputFile;
-import tern.tla.Progress;
+import tern.tla.StatusLine;
 import tern.tla.UserError;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
 
 /// The command `tern check`, which model-checks the TLA+ spec and the Java kernel. It compares them
 /// with each other, and with the expected results in `manifest.json`.
@@ -186,7 +186,7 @@ final class CheckCommand extends BindingCommand {
     var selected = CaseList.of(ModelOptions.spec(), wanted);
     var cases = shard == null ? selected : Shard.parse(shard).of(selected);
     if (all && !kernelOnly) {
-      Forecast.of(ModelOptions.spec(), cases, CORES).ifPresent(err()::println);
+      TimeEstimate.of(ModelOptions.spec(), cases, CORES).ifPresent(err()::println);
     }
     var reports = json ? json(cases, deadline) : table(cases, deadline);
     if (junitXml != null) {
@@ -204,7 +204,7 @@ final class CheckCommand extends BindingCommand {
     }
     var limits = time.limits(binding.limits());
     var explorer = new Explorer(CORES).catching().stopping(stop.earlyStop());
-    var progress = new Progress();
+    var progress = new StatusLine();
     var printer = new ViolationPrinter<>(this, binding, formats, progress);
     var check =
         new ClassCheck(
@@ -225,15 +225,15 @@ final class CheckCommand extends BindingCommand {
     return print(printer.remainderOf(check.result()), formats);
   }
 
-  private List<Report> json(List<Case> cases, Deadline deadline) {
+  private List<CaseReport> json(List<Case> cases, Deadline deadline) {
     return check(cases, deadline, _ -> {}, report -> print(ReportJson.line(report)));
   }
 
-  private List<Report> table(List<Case> cases, Deadline deadline) {
+  private List<CaseReport> table(List<Case> cases, Deadline deadline) {
     var table = new ReportTable(cases);
     var reports = check(cases, deadline, report -> print(table.next(report)), _ -> {});
     print(ReportText.of(reports));
-    var model = models.size() == 1 ? " " + TraceHead.quoted(models.getFirst()) : "";
+    var model = models.size() == 1 ? " " + TraceHeader.quoted(models.getFirst()) : "";
     print(
         Plain.of(
             "To check that migrations and recoveries end: "
@@ -243,16 +243,19 @@ final class CheckCommand extends BindingCommand {
     reports.stream()
         .filter(report -> !report.violations().isEmpty())
         .findFirst()
-        .ifPresent(
-            it -> PageHint.print(Violation.pageCommand(it.work().words(), it.violations()), out()));
+        .ifPresent(it ->
+            PageHint.print(Counterexample.pageCommand(it.work().words(), it.violations()), out()));
     return reports;
   }
 
-  private List<Report> check(
-      List<Case> cases, Deadline deadline, Consumer<Report> first, Consumer<Report> inOrder) {
+  private List<CaseReport> check(
+      List<Case> cases,
+      Deadline deadline,
+      Consumer<CaseReport> first,
+      Consumer<CaseReport> inOrder) {
     var use = tlcUse();
-    List<Report> reports;
-    try (var progress = new Progress()) {
+    List<CaseReport> reports;
+    try (var progress = new StatusLine()) {
       reports = new Checker(tlc.jar(), use, CORES, deadline, progress).check(cases, first, inOrder);
     }
     if (use instanceof TlcUse.Cached(var cache, _)) {
@@ -271,12 +274,12 @@ final class CheckCommand extends BindingCommand {
         : new TlcUse.Cached(new TlcCache(Path.of(directory, "tlc")), fresh);
   }
 
-  private boolean allHold(List<Report> reports) {
-    var verdicts = reports.stream().map(Report::verdict).toList();
-    if (verdicts.contains(Verdict.DIFFERENT) || verdicts.contains(Verdict.VIOLATED)) {
+  private boolean allHold(List<CaseReport> reports) {
+    var verdicts = reports.stream().map(CaseReport::verdict).toList();
+    if (verdicts.contains(CaseVerdict.DIFFERENT) || verdicts.contains(CaseVerdict.VIOLATED)) {
       return false;
     }
-    long unfinished = verdicts.stream().filter(Verdict.UNFINISHED::equals).count();
+    long unfinished = verdicts.stream().filter(CaseVerdict.UNFINISHED::equals).count();
     if (unfinished > 0) {
       throw new UserError(
           "%s of %s cases ran out of time; raise the limit with --time, or name fewer models"

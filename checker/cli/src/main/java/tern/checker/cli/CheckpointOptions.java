@@ -19,9 +19,9 @@ import tern.kernel.Input;
 import tern.tla.Cleanup;
 import tern.tla.FilesInUse;
 import tern.tla.OutputFile;
-import tern.tla.Progress;
+import tern.tla.StatusLine;
 import tern.tla.UserError;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
 
 /// The options of `tern explore` that save an exploration to a checkpoint file and resume it.
 final class CheckpointOptions {
@@ -126,7 +126,7 @@ final class CheckpointOptions {
   /// Returns the object that saves the exploration periodically, or null if there is no checkpoint
   /// file.
   @SuppressWarnings("unchecked") // only Ceph's models take the options of this class
-  <N, M, E> @Nullable Checkpoints<N, M, E> checkpoints(Progress progress, PrintWriter err) {
+  <N, M, E> @Nullable Checkpoints<N, M, E> checkpoints(StatusLine progress, PrintWriter err) {
     if (file != null) {
       checkpoints =
           new Checkpoints<>(
@@ -153,7 +153,7 @@ final class CheckpointOptions {
             path()
                 + describeContents(saved.states())
                 + ". To continue: tern explore --resume "
-                + TraceHead.quoted(path().toString()));
+                + TraceHeader.quoted(path().toString()));
   }
 
   private static String describeContents(int states) {

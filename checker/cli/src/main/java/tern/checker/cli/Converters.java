@@ -12,7 +12,7 @@ import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.Repairs;
 import tern.kernel.Repair;
 import tern.tla.UserError;
-import tern.tla.config.Nearest;
+import tern.tla.config.Suggestions;
 
 /// Parsers for option values, with error messages that do not mention Java types.
 final class Converters {
@@ -79,7 +79,7 @@ final class Converters {
     return Repairs.find(word)
         .orElseThrow(() ->
             new TypeConversionException(
-                "no repair " + word + Nearest.hint(word, Repairs.NAMES, "tern repairs lists")));
+                "no repair " + word + Suggestions.hint(word, Repairs.NAMES, "tern repairs lists")));
   }
 
   private static Path path(String word) {

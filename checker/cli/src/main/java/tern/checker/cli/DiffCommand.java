@@ -17,7 +17,7 @@ import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
 import tern.checker.userclass.ClassBinding;
 import tern.tla.UserError;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
 
 /// The command `tern diff`, which compares the state graphs of two variants of a protocol.
 @Command(
@@ -91,7 +91,7 @@ final class DiffCommand extends BindingCommand {
     return reports.stream().allMatch(report -> report.diff().equal());
   }
 
-  private TraceHead head(String protocol) {
+  private TraceHeader head(String protocol) {
     if (ModelFile.isThere(ModelOptions.directory(), protocol)) {
       throw new UserError(
           "%s is a model, not a protocol; put the model before the two protocols, as in tern diff %1$s seed sound (see tern diff --help)"
@@ -120,7 +120,7 @@ final class DiffCommand extends BindingCommand {
   /// components, as a comma-separated list of `NAME=VALUE`.
   private ClassBinding variant(String changes) {
     var components = set.over(Map.of());
-    Stream.of(changes.split(",", -1)).forEach(change -> TraceHead.addChange(components, change));
+    Stream.of(changes.split(",", -1)).forEach(change -> TraceHeader.addChange(components, change));
     return load(words.getFirst(), components);
   }
 

@@ -16,20 +16,20 @@ import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.CephTrace;
 import tern.checker.liveness.FairSource;
 import tern.checker.liveness.TraceEnding;
-import tern.checker.search.Faults;
+import tern.checker.search.FewestFaults;
 import tern.tla.UserError;
-import tern.tla.trace.BadTrace;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
-import tern.words.causality.Breach;
-import tern.words.format.Account;
+import tern.tla.trace.TraceFormatException;
+import tern.tla.trace.TraceReplay;
+import tern.tla.trace.ValuePath;
+import tern.words.causality.KernelViolation;
+import tern.words.format.ExplainedTrace;
 import tern.words.format.Legend;
 import tern.words.format.TraceFile;
 import tern.words.story.KernelMachine;
-import tern.words.why.Ending;
-import tern.words.why.Endings;
 import tern.words.why.Reduction;
+import tern.words.why.TraceConclusion;
+import tern.words.why.TraceConclusions;
 
 /// The command `tern explain`, which shows a trace as a sequence diagram, reduces it or converts
 /// it.
@@ -110,7 +110,7 @@ final class ExplainCommand extends BindingCommand {
         }
       }
       return explain(opened.trace(), opened.binding());
-    } catch (BadTrace e) {
+    } catch (TraceFormatException e) {
       var message = String.valueOf(e.getMessage());
       throw message.contains(file.toString()) ? e : new UserError(file + ": " + message, e);
     }
@@ -123,11 +123,11 @@ final class ExplainCommand extends BindingCommand {
       return true;
     }
     var outcome = replay(binding, trace);
-    if (outcome instanceof Replay.Divergence cut && cut.correction() != null) {
+    if (outcome instanceof TraceReplay.Divergence cut && cut.correction() != null) {
       explainOlder((CephBinding) binding, trace, cut);
       return false;
     }
-    if (outcome instanceof Replay.Divergence(_, int line, int step, var what, _, _)) {
+    if (outcome instanceof TraceReplay.Divergence(_, int line, int step, var what, _, _)) {
       var problem =
           "%s:%s: step %s is not allowed in %s: %s (see tern replay for details)"
               .formatted(trace.file(), line, step, binding.name(), what);
@@ -143,7 +143,7 @@ final class ExplainCommand extends BindingCommand {
 
   /// Shows an older trace, of which the model allows only the beginning. That has no violation to
   /// reduce or to search for, so of the analyses only `--waiting` applies.
-  private void explainOlder(CephBinding ceph, Trace trace, Replay.Divergence cut) {
+  private void explainOlder(CephBinding ceph, Trace trace, TraceReplay.Divergence cut) {
     if (waiting.wanted() || !formats.printsDiagram()) {
       noteCorrection(trace, cut);
     }
@@ -160,10 +160,11 @@ final class ExplainCommand extends BindingCommand {
     if (needsModel() || !trace.hasStates()) {
       throw new UserError(file + " does not name its model; add --model MODEL");
     }
-    var behaviour = Behaviour.of(trace);
-    var ending = Endings.of(behaviour, TraceEnding.unknown(behaviour));
+    var behaviour = ValuePath.of(trace);
+    var ending = TraceConclusions.of(behaviour, TraceEnding.unknown(behaviour));
     return new CephTrace(
-        new Account(trace.head(), null, behaviour, Legend.of(trace.head(), "", behaviour), ending));
+        new ExplainedTrace(
+            trace.head(), null, behaviour, Legend.of(trace.head(), "", behaviour), ending));
   }
 
   private boolean needsModel() {
@@ -172,7 +173,7 @@ final class ExplainCommand extends BindingCommand {
 
   /// Analyses a trace of one of Ceph's models, and prints the result. This implements the options
   /// that only those models support, such as `--reduce`.
-  private void analyse(CephBinding ceph, Behaviour replayed) {
+  private void analyse(CephBinding ceph, ValuePath replayed) {
     var behaviour = replayed;
     var notes = new ArrayList<String>();
     if (reduce) {
@@ -199,25 +200,25 @@ final class ExplainCommand extends BindingCommand {
 
   /// Returns a sentence that gives the minimum number of faults needed to reach the violation at
   /// the end of `behaviour`.
-  static String fewestFaults(CephBinding ceph, Behaviour behaviour, Ending ending) {
+  static String fewestFaults(CephBinding ceph, ValuePath behaviour, TraceConclusion ending) {
     var model = ceph.model();
-    var breaches = Breach.at(model, KernelMachine.path(behaviour));
+    var breaches = KernelViolation.at(model, KernelMachine.path(behaviour));
     if (breaches.isEmpty() && ending.bad()) {
       return "The minimum number of faults is unknown: --fewest-faults needs a trace whose last state violates a safety property.";
     }
     if (breaches.isEmpty()) {
-      throw new BadTrace(
+      throw new TraceFormatException(
           "--fewest-faults needs a trace that ends in a violation, and this trace does not");
     }
     for (var breach : breaches) {
-      if (breach instanceof Breach.Forbidden(var property)) {
-        throw new BadTrace(
+      if (breach instanceof KernelViolation.Forbidden(var property)) {
+        throw new TraceFormatException(
             "--fewest-faults searches for states, but "
                 + property.name()
                 + " is a property of steps; remove the option");
       }
     }
-    return Faults.fewest(
+    return FewestFaults.fewest(
             model, state -> breaches.stream().allMatch(it -> it.isIn(model, state, state)))
         .sentence(model.bounds());
   }

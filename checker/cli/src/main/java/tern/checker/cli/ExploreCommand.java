@@ -19,7 +19,7 @@ import tern.checker.engine.Stop;
 import tern.checker.engine.Text;
 import tern.checker.userclass.ClassBinding;
 import tern.tla.OutputFile;
-import tern.tla.Progress;
+import tern.tla.StatusLine;
 import tern.tla.UserError;
 
 /// The command `tern explore`, which checks the safety properties of a model in Java, without TLC.
@@ -139,7 +139,7 @@ final class ExploreCommand extends BindingCommand {
               size.get().depth()));
     }
     long begin = System.nanoTime();
-    var progress = new Progress();
+    var progress = new StatusLine();
     var printer = new ViolationPrinter<>(this, binding, formats, progress);
     var graph =
         onSpark
@@ -186,7 +186,7 @@ final class ExploreCommand extends BindingCommand {
       Binding<S, N, E> binding,
       NodeSystem<S, N, M, E> system,
       Limits effectiveLimits,
-      Progress progress,
+      StatusLine progress,
       ExploreProgress line) {
     try (progress) {
       var checkpoints = checkpointOptions.<N, M, E>checkpoints(progress, err());

@@ -9,14 +9,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.bind.Binding;
-import tern.checker.bind.Search;
+import tern.checker.bind.GoalSearch;
 import tern.checker.bind.TraceView;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.CephTrace;
 import tern.checker.check.Units;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.Text;
-import tern.checker.search.Faults;
+import tern.checker.search.FewestFaults;
 import tern.harness.OneLine;
 import tern.tla.OutputFile;
 import tern.words.situation.Situation;
@@ -124,14 +124,15 @@ final class FindCommand extends BindingCommand {
   private static <S, N, E> Optional<TraceView> shortest(
       Binding<S, N, E> binding, String text, ObjectNode result) {
     var search =
-        Search.find(binding.name(), binding.system(), binding.situation(text), binding.limits());
+        GoalSearch.find(
+            binding.name(), binding.system(), binding.situation(text), binding.limits());
     result.put("found", search.path().isPresent()).put("states", search.states());
     return search.path().map(path -> binding.view(path, headline(path.length(), text)));
   }
 
   private static Optional<TraceView> withFewestFaults(
       CephBinding ceph, String text, ObjectNode result) {
-    var faults = Faults.fewest(ceph.model(), ceph.situation(text));
+    var faults = FewestFaults.fewest(ceph.model(), ceph.situation(text));
     var needs = faults.sentence(ceph.model().bounds());
     result
         .put("found", faults.way().isPresent())

@@ -10,15 +10,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tern.checker.bind.Search;
+import tern.checker.bind.GoalSearch;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.CephTrace;
 import tern.checker.engine.Limits;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Findings.Need;
+import tern.checker.findings.ReplayedFinding;
 import tern.checker.findings.Unmodelled;
-import tern.checker.findings.Witness;
 import tern.checker.lab.crash.Symptoms;
 import tern.checker.lab.evidence.Advice;
 import tern.checker.lab.evidence.BugReport;
@@ -29,10 +29,10 @@ import tern.harness.Paper;
 import tern.kernel.Repair;
 import tern.tla.OutputFile;
 import tern.tla.UserError;
-import tern.tla.trace.Behaviour;
 import tern.tla.trace.NdjsonTrace;
-import tern.tla.trace.TraceHead;
-import tern.words.why.Endings;
+import tern.tla.trace.TraceHeader;
+import tern.tla.trace.ValuePath;
+import tern.words.why.TraceConclusions;
 
 /// The command `tern findings`, which lists, shows or regenerates the counterexamples found in the
 /// model of Ceph.
@@ -104,9 +104,9 @@ final class FindingsCommand extends Subcommand {
       var chosen = name == null ? findings.all() : List.of(findings.named(name, this::note));
       for (var finding : chosen) {
         if (finding.shortest()) {
-          OutputFile.check(Witness.trace(directory, finding));
+          OutputFile.check(ReplayedFinding.trace(directory, finding));
         }
-        OutputFile.check(Witness.text(directory, finding));
+        OutputFile.check(ReplayedFinding.text(directory, finding));
       }
       chosen.forEach(finding -> write(directory, finding));
       return true;
@@ -123,7 +123,7 @@ final class FindingsCommand extends Subcommand {
     if (name != null) {
       var finding = findings.named(name, this::note);
       var model = choose(finding);
-      var witness = Witness.read(directory, finding, model.model());
+      var witness = ReplayedFinding.read(directory, finding, model.model());
       if (report) {
         formats.print(_ -> BugReport.of(ModelOptions.spec(), findings, witness), out());
       } else if (json) {
@@ -172,7 +172,7 @@ final class FindingsCommand extends Subcommand {
                   .formatted(Installation.COMMAND),
               "Replaying each trace and checking that each repair is necessary; this takes a minute or more."));
     }
-    var witnesses = Witness.all(ModelOptions.spec(), findings);
+    var witnesses = ReplayedFinding.all(ModelOptions.spec(), findings);
     if (json) {
       print(witnesses.stream().map(FindingsText::json).toList());
     }
@@ -199,20 +199,20 @@ final class FindingsCommand extends Subcommand {
 
   private static boolean isNeeded(Need need) {
     var head =
-        new TraceHead(
+        new TraceHeader(
             need.model(),
             "seed",
             Finding.allBut(need.repair()).stream()
                 .filter(it -> !need.supersededBy().contains(it))
                 .toList(),
-            TraceHead.UNKNOWN.set(),
+            TraceHeader.UNKNOWN.set(),
             need.property());
     var found = search(new ModelOptions().choose(need.model(), head), need.situation());
     return found.stream().anyMatch(way -> way.moves().size() == need.steps());
   }
 
-  private static Optional<Behaviour> search(CephBinding ceph, String situation) {
-    return Search.find(ceph.name(), ceph.system(), ceph.situation(situation), Limits.NONE)
+  private static Optional<ValuePath> search(CephBinding ceph, String situation) {
+    return GoalSearch.find(ceph.name(), ceph.system(), ceph.situation(situation), Limits.NONE)
         .path()
         .map(ceph::behaviour);
   }
@@ -222,12 +222,13 @@ final class FindingsCommand extends Subcommand {
     var way =
         finding.shortest()
             ? shortest(finding, chosen)
-            : Witness.read(directory, finding, chosen.model()).behaviour();
-    var witness = Witness.of(finding, way, chosen.model());
+            : ReplayedFinding.read(directory, finding, chosen.model()).behaviour();
+    var witness = ReplayedFinding.of(finding, way, chosen.model());
     var files = new TreeMap<Path, String>();
-    files.put(Witness.text(directory, finding), view(chosen, witness).diagram(Paper.PLAIN));
+    files.put(ReplayedFinding.text(directory, finding), view(chosen, witness).diagram(Paper.PLAIN));
     if (finding.shortest()) {
-      files.put(Witness.trace(directory, finding), NdjsonTrace.write(finding.head(), way, false));
+      files.put(
+          ReplayedFinding.trace(directory, finding), NdjsonTrace.write(finding.head(), way, false));
     }
     OutputFile.write(files);
     print(
@@ -236,7 +237,7 @@ final class FindingsCommand extends Subcommand {
             : "%s: %s steps".formatted(finding.name(), way.moves().size()));
   }
 
-  private static Behaviour shortest(Finding finding, CephBinding chosen) {
+  private static ValuePath shortest(Finding finding, CephBinding chosen) {
     return search(chosen, finding.situation())
         .orElseThrow(() ->
             new UserError(
@@ -244,14 +245,14 @@ final class FindingsCommand extends Subcommand {
                     .formatted(finding.name(), finding.situation(), finding.model())));
   }
 
-  private static CephTrace view(CephBinding chosen, Witness witness) {
+  private static CephTrace view(CephBinding chosen, ReplayedFinding witness) {
     var finding = witness.finding();
     var behaviour = witness.behaviour();
-    Endings.Repairs repairs =
+    TraceConclusions.Repairs repairs =
         violated ->
             Optional.of(finding.repair().toString())
                 .filter(_ -> violated.equals(finding.property()));
-    var ending = Endings.of(chosen.model(), behaviour, repairs, finding.consequence());
+    var ending = TraceConclusions.of(chosen.model(), behaviour, repairs, finding.consequence());
     var account = chosen.view(behaviour, ending.with(FindingsText.notes(finding))).account();
     var legend = new ArrayList<>(FindingsText.evidence(finding));
     legend.add("");

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
-import tern.checker.findings.Witness;
+import tern.checker.findings.ReplayedFinding;
 import tern.checker.run.Jvm;
-import tern.checker.run.Lead;
+import tern.checker.run.TraceDriver;
 import tern.checker.run.WarmStart;
 import tern.kernel.Repair;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -37,13 +37,13 @@ record FindingsRun(TreeSet<Repair> repairs, boolean reef, boolean json, PrintWri
     boolean expected = true;
     int reproducedCount = 0;
     for (var finding : findings) {
-      var model = Witness.model(spec, finding);
+      var model = ReplayedFinding.model(spec, finding);
       var events =
-          Witness.read(spec.resolve("findings"), finding, model).steps().stream()
+          ReplayedFinding.read(spec.resolve("findings"), finding, model).steps().stream()
               .map(it -> it.event())
               .toList();
       var ending =
-          Lead.along(
+          TraceDriver.along(
               model.repairedBy(model.repairs().addAll(repairs)).withReef(reef || model.reef()),
               events,
               home.resolve(finding.name()),

@@ -15,18 +15,18 @@ import picocli.CommandLine.Parameters;
 import tern.checker.bind.Binding;
 import tern.checker.ceph.CephBinding;
 import tern.checker.check.Units;
-import tern.checker.engine.fuzz.Plan;
+import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.findings.Findings;
-import tern.checker.fuzz.Trial;
-import tern.checker.fuzz.TrialReport;
-import tern.checker.large.Size;
+import tern.checker.fuzz.FindingBenchmark;
+import tern.checker.fuzz.FindingBenchmarkReport;
+import tern.checker.large.ClusterSize;
 import tern.checker.model.ModelFile;
 import tern.checker.page.Browser;
 import tern.checker.page.PageFile;
 import tern.tla.OutputFile;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
 
 /// The command `tern fuzz`, which searches for violations by running a protocol's steps in random
 /// orders. It shortens the trace of each violation that it finds.
@@ -131,18 +131,23 @@ final class FuzzCommand extends BindingCommand {
   /// else all of them. Each bug is searched for with several random seeds. Returns true if, for
   /// every bug, most of these searches found it.
   private boolean benchmark() {
-    var strategy = options.plan(1, Plan.STEPS).strategy();
+    var strategy = options.plan(1, CampaignSettings.STEPS).strategy();
     var known = Findings.of(ModelOptions.spec());
     var named = words.stream().map(name -> known.named(name, this::note)).toList();
-    print(json ? List.of() : List.of(TrialReport.head()));
-    var trials = new ArrayList<Trial>();
+    print(json ? List.of() : List.of(FindingBenchmarkReport.head()));
+    var trials = new ArrayList<FindingBenchmark>();
     for (var finding : known.all()) {
       if (named.isEmpty() || named.contains(finding)) {
-        trials.add(Trial.of(ModelOptions.spec(), finding, options.events(Trial.EVENTS), strategy));
-        print(json ? TrialReport.json(trials.getLast()) : TrialReport.row(trials.getLast()));
+        trials.add(
+            FindingBenchmark.of(
+                ModelOptions.spec(), finding, options.events(FindingBenchmark.EVENTS), strategy));
+        print(
+            json
+                ? FindingBenchmarkReport.json(trials.getLast())
+                : FindingBenchmarkReport.row(trials.getLast()));
       }
     }
-    var report = new TrialReport(trials);
+    var report = new FindingBenchmarkReport(trials);
     print(json ? List.of() : List.of(report.summary()));
     return report.found() == trials.size();
   }
@@ -158,7 +163,7 @@ final class FuzzCommand extends BindingCommand {
     return new SwarmRun(models, this).run();
   }
 
-  private boolean findsInCluster(Size size) {
+  private boolean findsInCluster(ClusterSize size) {
     if (!words.isEmpty()) {
       throw new UserError(
           "--ranks generates its own cluster and takes no model; remove " + words.getFirst());
@@ -168,7 +173,7 @@ final class FuzzCommand extends BindingCommand {
         "--directories --clients --check-every --protocol --repair --set --time --events --random-seed --steps --until --output --log --json");
     var _ = options.output();
     return new GeneratedClusterRun(
-            models.generate(size, TraceHead.UNKNOWN), large.checkEvery(), this)
+            models.generate(size, TraceHeader.UNKNOWN), large.checkEvery(), this)
         .run(log);
   }
 
@@ -185,7 +190,7 @@ final class FuzzCommand extends BindingCommand {
       throw new UserError(
           "--log cannot be combined with --network, because the spec has no steps for network faults");
     }
-    var plan = options.plan(names.size(), Plan.STEPS);
+    var plan = options.plan(names.size(), CampaignSettings.STEPS);
     var situation = String.join(" ", words.subList(names.size(), words.size()));
     // Bind all models first, so that bad input is reported before any fuzzing starts.
     var runs = new ArrayDeque<FuzzRun>();

@@ -13,8 +13,8 @@ import picocli.CommandLine.Option;
 import tern.checker.cli.StopOptions.Until;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Strategy;
-import tern.checker.engine.fuzz.Plan;
-import tern.checker.fuzz.Trial;
+import tern.checker.engine.fuzz.CampaignSettings;
+import tern.checker.fuzz.FindingBenchmark;
 import tern.checker.large.LargeFuzz;
 import tern.harness.Fault;
 import tern.tla.OutputFile;
@@ -38,7 +38,7 @@ final class FuzzOptions {
       paramLabel = "N",
       description =
           "Stop after N steps in each model (default: no limit; "
-              + Trial.EVENTS
+              + FindingBenchmark.EVENTS
               + " with --findings).")
   private @Nullable Long events;
 
@@ -63,7 +63,7 @@ final class FuzzOptions {
       paramLabel = "N",
       description =
           "End each random walk after at most N steps (default: "
-              + Plan.STEPS
+              + CampaignSettings.STEPS
               + "; "
               + LargeFuzz.STEPS
               + " with --ranks).")
@@ -132,11 +132,11 @@ final class FuzzOptions {
   ///
   /// @param models the number of models that share the time limit
   /// @param longest the default for `--steps`
-  Plan plan(int models, int longest) {
-    seed = seed == null ? Plan.drawSeed() : seed;
+  CampaignSettings plan(int models, int longest) {
+    seed = seed == null ? CampaignSettings.drawSeed() : seed;
     var all = Objects.requireNonNullElse(time, events == null ? TIME : Limits.NONE.time());
     try {
-      return new Plan(
+      return new CampaignSettings(
           seed,
           events(Long.MAX_VALUE),
           all.dividedBy(models),
@@ -149,9 +149,10 @@ final class FuzzOptions {
   }
 
   /// Returns `plan` with a thread for each of a cluster's cores, unless `--threads` is given.
-  Plan spread(Plan plan, int cores) {
-    int tasks = threads == null ? Math.min(cores, Plan.MOST_THREADS) : threads;
-    return new Plan(plan.seed(), plan.events(), plan.time(), tasks, plan.steps(), plan.strategy());
+  CampaignSettings spread(CampaignSettings plan, int cores) {
+    int tasks = threads == null ? Math.min(cores, CampaignSettings.MOST_THREADS) : threads;
+    return new CampaignSettings(
+        plan.seed(), plan.events(), plan.time(), tasks, plan.steps(), plan.strategy());
   }
 
   long events(long otherwise) {

@@ -12,12 +12,12 @@ import java.util.function.Supplier;
 import tern.checker.bind.Binding;
 import tern.checker.check.Units;
 import tern.checker.engine.Text;
-import tern.checker.engine.fuzz.Plan;
+import tern.checker.engine.fuzz.CampaignSettings;
 import tern.harness.OneLine;
 import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.tla.Cleanup;
-import tern.tla.Progress;
+import tern.tla.StatusLine;
 import tern.tla.UserError;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -31,7 +31,7 @@ final class FuzzReport {
   private final FuzzOptions options;
   private final FuzzCommand command;
   private final LongSupplier events;
-  private final Progress progress = new Progress();
+  private final StatusLine progress = new StatusLine();
   private final long begin = System.nanoTime();
   private final List<String> lines = new ArrayList<>();
   private final List<ObjectNode> violations = new ArrayList<>();
@@ -40,13 +40,18 @@ final class FuzzReport {
   /// Prints the heading and starts the clock.
   ///
   /// @param events returns the number of steps taken so far
-  FuzzReport(Binding<?, ?, ?> binding, Plan plan, FuzzCommand command, LongSupplier events) {
+  FuzzReport(
+      Binding<?, ?, ?> binding, CampaignSettings plan, FuzzCommand command, LongSupplier events) {
     this(String.valueOf(binding.head().model()), binding, plan, command, events);
   }
 
   /// Begins a report that gives the model another name.
   FuzzReport(
-      String model, Binding<?, ?, ?> binding, Plan plan, FuzzCommand command, LongSupplier events) {
+      String model,
+      Binding<?, ?, ?> binding,
+      CampaignSettings plan,
+      FuzzCommand command,
+      LongSupplier events) {
     this.options = command.options;
     this.command = command;
     this.events = events;

@@ -26,10 +26,10 @@ import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
 import tern.checker.engine.Watchdog;
 import tern.checker.engine.fuzz.Campaign;
+import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.engine.fuzz.Causes;
 import tern.checker.engine.fuzz.CorpusDirectory;
-import tern.checker.engine.fuzz.Found;
-import tern.checker.engine.fuzz.Plan;
+import tern.checker.engine.fuzz.ShrunkViolation;
 import tern.checker.fuzz.FaultyTarget;
 import tern.checker.page.BuiltPage;
 import tern.checker.page.PageFile;
@@ -48,13 +48,14 @@ final class FuzzRun {
   private final FuzzOptions options;
   private final FuzzCommand command;
   private final FuzzTarget target;
-  private final Map<Found, TraceView> traces = Collections.synchronizedMap(new LinkedHashMap<>());
-  private final Map<Found, Path> files = new HashMap<>();
+  private final Map<ShrunkViolation, TraceView> traces =
+      Collections.synchronizedMap(new LinkedHashMap<>());
+  private final Map<ShrunkViolation, Path> files = new HashMap<>();
   private final List<Fault> faults;
   private final int scale;
 
   /// The saved violations whose page has yet to be written.
-  private final Deque<Found> withoutPage = new ArrayDeque<>();
+  private final Deque<ShrunkViolation> withoutPage = new ArrayDeque<>();
 
   /// The number of the campaign's notes that have been printed.
   private int shownNotes;
@@ -86,7 +87,7 @@ final class FuzzRun {
   /// satisfies the user's predicate.
   ///
   /// @param log the file for the longest walk, or null
-  boolean run(Plan given, @Nullable Path log) {
+  boolean run(CampaignSettings given, @Nullable Path log) {
     var corpus =
         options.corpus(binding.name(), target.corpusKeys()).map(CorpusDirectory::ofSettings);
     var spark = command.spark;
@@ -212,7 +213,7 @@ final class FuzzRun {
   }
 
   /// Prints or writes a violation as soon as it is found, so that a killed run loses none.
-  private void publish(Found found, FuzzReport report) {
+  private void publish(ShrunkViolation found, FuzzReport report) {
     var trace = target.view(found.name(), found.cause(), found.schedule());
     traces.put(found, trace);
     // The spec has no steps for network faults, so a trace file cannot hold them.
@@ -257,7 +258,7 @@ final class FuzzRun {
     return String.join(" ", target.fileName(), situation.isEmpty() ? name : "situation", cause);
   }
 
-  private void summarise(Found found, FuzzReport report) {
+  private void summarise(ShrunkViolation found, FuzzReport report) {
     var trace = Objects.requireNonNull(traces.get(found));
     var details =
         Text.format(

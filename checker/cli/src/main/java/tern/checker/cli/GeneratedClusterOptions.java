@@ -4,8 +4,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import tern.checker.large.ClusterSize;
 import tern.checker.large.LargeFuzz;
-import tern.checker.large.Size;
 import tern.tla.UserError;
 
 /// The options of `tern fuzz --ranks`, which fuzzes a large generated cluster instead of a model.
@@ -42,7 +42,7 @@ final class GeneratedClusterOptions {
 
   /// Validates the options and returns the size of the cluster, or empty if `--ranks` was not
   /// given.
-  Optional<Size> size() {
+  Optional<ClusterSize> size() {
     if (ranks == null && (directories != null || clients != null || checkEvery != null)) {
       throw new UserError("--directories, --clients and --check-every require --ranks");
     }
@@ -51,7 +51,7 @@ final class GeneratedClusterOptions {
     }
     return Optional.ofNullable(ranks)
         .map(it ->
-            new Size(
+            new ClusterSize(
                 it,
                 Objects.requireNonNullElse(directories, 100 * it),
                 Objects.requireNonNullElse(clients, 0)));

@@ -8,12 +8,12 @@ import picocli.CommandLine.Option;
 import tern.checker.ceph.CephBinding;
 import tern.checker.check.Units;
 import tern.checker.engine.Text;
+import tern.checker.killpoints.ExpectedKillResults;
 import tern.checker.killpoints.KillMatrix;
-import tern.checker.killpoints.KillPins;
+import tern.checker.killpoints.KillPointPair;
 import tern.checker.killpoints.MatrixText;
-import tern.checker.killpoints.Pair;
 import tern.kernel.cluster.Model;
-import tern.tla.Progress;
+import tern.tla.StatusLine;
 import tern.tla.UserError;
 
 /// The command `tern killpoints`, which shows which server owns a subtree after crashes during its
@@ -79,11 +79,11 @@ final class KillpointsCommand extends Subcommand {
     return text.isAsExpected();
   }
 
-  private List<Pair> pairs() {
-    Units.within("--exporter", exporter == null ? 0 : exporter, 0, Pair.EXPORTER_POINTS);
-    Units.within("--importer", importer == null ? 0 : importer, 0, Pair.IMPORTER_POINTS);
+  private List<KillPointPair> pairs() {
+    Units.within("--exporter", exporter == null ? 0 : exporter, 0, KillPointPair.EXPORTER_POINTS);
+    Units.within("--importer", importer == null ? 0 : importer, 0, KillPointPair.IMPORTER_POINTS);
     var pairs =
-        Pair.all().stream()
+        KillPointPair.all().stream()
             .filter(pair -> exporter == null || pair.exporter() == exporter)
             .filter(pair -> importer == null || pair.importer() == importer)
             .toList();
@@ -116,8 +116,8 @@ final class KillpointsCommand extends Subcommand {
     }
   }
 
-  private static KillMatrix explore(CephBinding chosen, List<Pair> pairs) {
-    try (var progress = new Progress()) {
+  private static KillMatrix explore(CephBinding chosen, List<KillPointPair> pairs) {
+    try (var progress = new StatusLine()) {
       return KillMatrix.of(
           chosen.model(),
           pairs,
@@ -130,12 +130,12 @@ final class KillpointsCommand extends Subcommand {
 
   /// Reads the results that this command is expected to produce from `spec/killpoints.json`. That
   /// file covers only the unmodified default model, with no repairs (`seed`) or all repairs
-  /// (`sound`). For any other model, returns [KillPins#NONE].
-  private KillPins pins(CephBinding chosen) {
+  /// (`sound`). For any other model, returns [ExpectedKillResults#NONE].
+  private ExpectedKillResults pins(CephBinding chosen) {
     boolean changed = !chosen.head().set().isEmpty() || !chosen.head().repairs().isEmpty();
     return changed || !name.equals(MODEL)
-        ? KillPins.NONE
-        : KillPins.read(
+        ? ExpectedKillResults.NONE
+        : ExpectedKillResults.read(
             ModelOptions.spec().resolve("killpoints.json"),
             String.valueOf(chosen.head().protocol()));
   }

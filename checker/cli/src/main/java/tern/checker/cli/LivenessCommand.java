@@ -15,7 +15,7 @@ import tern.checker.liveness.FairSource;
 import tern.checker.liveness.LivenessReport;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.page.PageHint;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
 
 /// The command `tern liveness`, which checks liveness properties under fairness.
 @Command(
@@ -112,8 +112,8 @@ final class LivenessCommand extends BindingCommand {
     boolean one = givenOptions().contains("--protocol") || givenOptions().contains("--repair");
     var protocols = one ? List.of(Protocol.SEED) : Protocol.USUAL;
     return ModelOptions.smallModels().stream()
-        .flatMap(
-            name -> protocols.stream().map(it -> models.choose(name, TraceHead.of(it.toString()))))
+        .flatMap(name ->
+            protocols.stream().map(it -> models.choose(name, TraceHeader.of(it.toString()))))
         .toList();
   }
 }

@@ -21,13 +21,13 @@ import tern.checker.engine.TooLargeException;
 import tern.harness.OneLine;
 import tern.harness.Plain;
 import tern.runtime.StopException;
+import tern.tla.CheckedOutput;
 import tern.tla.Cleanup;
 import tern.tla.FilesInUse;
-import tern.tla.Output;
-import tern.tla.Progress;
+import tern.tla.StatusLine;
 import tern.tla.UserError;
-import tern.tla.config.Nearest;
-import tern.tla.trace.BadTrace;
+import tern.tla.config.Suggestions;
+import tern.tla.trace.TraceFormatException;
 
 /// The entry point of `tern`. It runs the requested command, and reports any failure in one line.
 ///
@@ -130,7 +130,7 @@ public final class Main {
   }
 
   private static void run(String[] args) {
-    var output = Output.install();
+    var output = CheckedOutput.install();
     var tern = commandLine(args);
     int status = execute(tern, args);
     tern.getOut().flush();
@@ -201,7 +201,7 @@ public final class Main {
         command,
         switch (e) {
           case UserError _,
-              BadTrace _,
+              TraceFormatException _,
               CheckpointException _,
               HangException _,
               StopException _,
@@ -233,12 +233,12 @@ public final class Main {
 
     return (command.getSubcommands().isEmpty() ? "unexpected argument: " : "no such command: ")
         + word
-        + Nearest.suggestion(word, command.getSubcommands().keySet());
+        + Suggestions.suggestion(word, command.getSubcommands().keySet());
   }
 
   private static int fail(CommandLine command, String message) {
     if (!Cleanup.interrupted()) {
-      command.getErr().println(Progress.CLEAR + "tern: " + OneLine.of(message));
+      command.getErr().println(StatusLine.CLEAR + "tern: " + OneLine.of(message));
     }
     return BROKEN;
   }

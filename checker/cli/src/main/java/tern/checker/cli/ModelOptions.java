@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Spec.Target;
 import tern.checker.ceph.CephBinding;
-import tern.checker.large.Size;
+import tern.checker.large.ClusterSize;
 import tern.checker.liveness.TraceEnding;
 import tern.checker.model.Installation;
 import tern.checker.model.Manifest;
@@ -28,12 +28,12 @@ import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Model;
 import tern.tla.FilesInUse;
 import tern.tla.UserError;
-import tern.tla.trace.BadTrace;
 import tern.tla.trace.Trace;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceFormatException;
+import tern.tla.trace.TraceHeader;
 import tern.words.correction.StoredTrace;
-import tern.words.format.InForce;
-import tern.words.why.TraceClaims;
+import tern.words.format.EnabledRepairs;
+import tern.words.why.HeaderValidation;
 
 /// The options `--protocol`, `--repair` and `--set` of the commands that take a model.
 public final class ModelOptions {
@@ -88,12 +88,13 @@ public final class ModelOptions {
 
   /// Returns the model with the given name or file path, with only `set` applied.
   public static CephBinding with(String name, SortedMap<String, String> set) {
-    return new ModelOptions().chooseForSpec(name, new TraceHead(name, null, List.of(), set, null));
+    return new ModelOptions()
+        .chooseForSpec(name, new TraceHeader(name, null, List.of(), set, null));
   }
 
   /// Returns the model with the given name or file path, with the options applied.
   CephBinding choose(String name) {
-    return choose(name, TraceHead.UNKNOWN);
+    return choose(name, TraceHeader.UNKNOWN);
   }
 
   /// Returns the model `name`, configured for replaying `trace`. The settings come from the trace's
@@ -130,7 +131,7 @@ public final class ModelOptions {
   /// given, uses that set and prints a note.
   CephBinding chooseCompatible(String name, Trace trace) {
     var chosen = choose(name, trace);
-    TraceClaims.requireNames(trace, chosen.model(), TraceEnding.properties());
+    HeaderValidation.requireNames(trace, chosen.model(), TraceEnding.properties());
     var head = trace.head();
     if (protocol != null || protocol(head) != Protocol.SOUND) {
       return chosen;
@@ -138,14 +139,14 @@ public final class ModelOptions {
     var model = String.valueOf(chosen.head().model());
     var best = chosen;
     int bestFit = fit(chosen, trace);
-    for (var fewer : InForce.formerlySound()) {
+    for (var fewer : EnabledRepairs.formerlySound()) {
       if (bestFit == Integer.MAX_VALUE) {
         break;
       }
       var former =
           choose(
               model,
-              new TraceHead(model, Protocol.SEED.toString(), fewer, head.set(), head.violates()));
+              new TraceHeader(model, Protocol.SEED.toString(), fewer, head.set(), head.violates()));
       int fit = fit(former, trace);
       if (fit > bestFit) {
         best = former;
@@ -164,7 +165,7 @@ public final class ModelOptions {
   private static int fit(CephBinding chosen, Trace trace) {
     try {
       return StoredTrace.fit(chosen.replay(trace));
-    } catch (BadTrace _) { // the command reports it, unless other repairs fit better
+    } catch (TraceFormatException _) { // the command reports it, unless other repairs fit better
       return 0;
     }
   }
@@ -172,7 +173,7 @@ public final class ModelOptions {
   /// Returns the named model. The settings come from the trace header `trace`, and the command-line
   /// options override them. If the model has properties that only TLC can check, prints a note
   /// about them, at most once per command.
-  CephBinding choose(String name, TraceHead trace) {
+  CephBinding choose(String name, TraceHeader trace) {
     var chosen = chooseForSpec(name, trace);
     var tlcOnly = chosen.file().properties().all();
     if (!tlcOnly.isEmpty() && !uncheckedNoted) {
@@ -195,7 +196,7 @@ public final class ModelOptions {
   }
 
   private static String quoted(String name) {
-    return TraceHead.quoted(escapeLeadingDash(name));
+    return TraceHeader.quoted(escapeLeadingDash(name));
   }
 
   /// Prefixes `./` to a file name that begins with a dash, so that it is not mistaken for an
@@ -213,7 +214,7 @@ public final class ModelOptions {
 
   /// Returns the named model. The settings come from the trace header `trace`, and the command-line
   /// options override them.
-  private CephBinding chooseForSpec(String name, TraceHead trace) {
+  private CephBinding chooseForSpec(String name, TraceHeader trace) {
     if (ClassPath.isClassName(name, false) && !ModelFile.isThere(directory(), name)) {
       throw new UserError(
           name
@@ -234,7 +235,7 @@ public final class ModelOptions {
     var config =
         file.changed(changes.entrySet().stream().map(Object::toString).toList(), protocol, extra);
     var head =
-        new TraceHead(
+        new TraceHeader(
             escapeLeadingDash(name),
             protocol.toString(),
             List.copyOf(extra),
@@ -246,13 +247,13 @@ public final class ModelOptions {
   /// Generates a model of a cluster of the given size, and applies the command-line options to it.
   /// Parsing those options needs a `.cfg` file. A generated cluster has none, so this method uses
   /// the file of the built-in model `handover`.
-  CephBinding generate(Size size, TraceHead trace) {
+  CephBinding generate(ClusterSize size, TraceHeader trace) {
     var small = chooseForSpec("handover", trace);
     var head = small.head();
     if (head.set().containsKey("Shape")) {
       throw new UserError(size + " is a generated cluster, so its Shape cannot be set");
     }
-    var bounds = Size.budgets();
+    var bounds = ClusterSize.budgets();
     for (var kind : Budget.Kind.values()) {
       if (head.set().keySet().stream().anyMatch(("Max" + kind)::equalsIgnoreCase)) {
         bounds = bounds.with(kind, small.model().bounds().left(kind));
@@ -263,10 +264,10 @@ public final class ModelOptions {
         small.config(),
         Model.of(size.shape(), small.model().kills(), bounds, small.model().repairs())
             .withReef(small.model().reef()),
-        new TraceHead(size.toString(), head.protocol(), head.repairs(), head.set(), null));
+        new TraceHeader(size.toString(), head.protocol(), head.repairs(), head.set(), null));
   }
 
-  private static Protocol protocol(TraceHead trace) {
+  private static Protocol protocol(TraceHeader trace) {
     return trace.protocol() == null ? Protocol.SEED : Protocol.of(trace.protocol());
   }
 }

@@ -13,7 +13,7 @@ import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tern.tla.config.Config;
 import tern.tla.config.Config.Behaviours.Specification;
-import tern.words.format.Account;
+import tern.words.format.ExplainedTrace;
 import tern.words.format.TraceFormat;
 import tern.words.format.TraceModule;
 
@@ -59,7 +59,7 @@ record ModuleFile(Path module, String name) {
     requireReplaceable();
   }
 
-  void write(Account account) {
+  void write(ExplainedTrace account) {
     requireReplaceable();
     FilesInUse.requireUnread(module);
     FilesInUse.requireUnread(configuration());

@@ -9,9 +9,9 @@ import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.Repairs;
 import tern.kernel.Repair;
 import tern.tla.UserError;
-import tern.tla.config.Nearest;
-import tern.tla.trace.TraceHead;
-import tern.words.format.InForce;
+import tern.tla.config.Suggestions;
+import tern.tla.trace.TraceHeader;
+import tern.words.format.EnabledRepairs;
 
 /// A variant of the protocol, written as one command-line word. `seed` has no repairs and `sound`
 /// has all; `seed+MatchCancel` adds one repair, and `sound-MatchCancel` removes one. A bare repair
@@ -64,17 +64,20 @@ record NamedProtocol(String text, EnumSet<Repair> repairs, boolean reef) {
     return new UserError(
         "%s: %s is neither a protocol nor a repair%s; expected %s"
             .formatted(
-                text, name.isEmpty() ? "\"\"" : name, Nearest.suggestion(name, known), GRAMMAR));
+                text,
+                name.isEmpty() ? "\"\"" : name,
+                Suggestions.suggestion(name, known),
+                GRAMMAR));
   }
 
   /// Returns a trace header that selects this protocol variant. The header names no model, and
   /// overrides the model constants that are given in `set`.
-  TraceHead head(SortedMap<String, String> set) {
-    var protocol = Protocol.of(new InForce(repairs, reef));
+  TraceHeader head(SortedMap<String, String> set) {
+    var protocol = Protocol.of(new EnabledRepairs(repairs, reef));
     var names =
         protocol == Protocol.SOUND
             ? List.<String>of()
             : repairs.stream().map(Repair::toString).toList();
-    return new TraceHead(null, protocol.toString(), names, set, null);
+    return new TraceHeader(null, protocol.toString(), names, set, null);
   }
 }

@@ -28,7 +28,7 @@ import tern.tla.OutputFile;
       "  tern page my.cfg --protocol sound",
       "  tern page cancel --steps 'ExportDir(r0, /a, r1); PublishStopping(r1)'",
     })
-final class PageCommand extends PageOptions {
+final class PageCommand extends AbstractPageCommand {
   @Option(
       names = "--output",
       paramLabel = "FILE",

@@ -3,7 +3,7 @@ package tern.checker.cli;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import tern.checker.liveness.Migrations;
+import tern.checker.liveness.LivenessProperties;
 import tern.checker.model.PropertySentence;
 import tern.kernel.invariant.Guarantee;
 import tern.kernel.invariant.Invariants;
@@ -27,7 +27,7 @@ final class PropertiesCommand extends ListCommand {
   Stream<Entry> entries() {
     return Stream.of(
             Invariants.mustHold().toJavaStream().map(PropertiesCommand::entry),
-            Stream.of(Migrations.Property.values())
+            Stream.of(LivenessProperties.Property.values())
                 .map(it ->
                     new Entry(
                         it.toString(),

@@ -17,10 +17,10 @@ import tern.checker.page.PageHint;
 import tern.checker.value.Value;
 import tern.harness.Plain;
 import tern.tla.UserError;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
-import tern.words.causality.Breach;
+import tern.tla.trace.TraceReplay;
+import tern.tla.trace.ValuePath;
+import tern.words.causality.KernelViolation;
 import tern.words.story.KernelMachine;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -112,17 +112,17 @@ final class ReplayCommand extends BindingCommand {
       formats.print(binding.view(trace, outcome), out());
       noteCorrection(trace, outcome);
     }
-    if (written != null && outcome instanceof Replay.Agreement(var behaviour)) {
+    if (written != null && outcome instanceof TraceReplay.Agreement(var behaviour)) {
       requireEnd(file, (CephBinding) binding, behaviour);
       written.add((CephBinding) binding, behaviour);
     }
-    return outcome instanceof Replay.Agreement;
+    return outcome instanceof TraceReplay.Agreement;
   }
 
   private static List<String> warnings(
-      Trace trace, Binding<?, ?, ?> binding, Replay.Outcome outcome) {
+      Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome outcome) {
     var warnings = new ArrayList<String>();
-    if (outcome instanceof Replay.Agreement(var behaviour) && behaviour.moves().isEmpty()) {
+    if (outcome instanceof TraceReplay.Agreement(var behaviour) && behaviour.moves().isEmpty()) {
       warnings.add("Warning: the trace has no step, so only its initial state was checked");
     }
     if (trace.head().violates() != null && !(binding instanceof CephBinding)) {
@@ -136,18 +136,19 @@ final class ReplayCommand extends BindingCommand {
   /// Throws a `UserError` if `--as-test` cannot turn a trace into a JUnit test. Such a test can
   /// check a final state, but not an infinite behaviour. So a liveness counterexample is rejected,
   /// unless it also ends in a safety violation.
-  static void requireEnd(Path file, CephBinding chosen, Behaviour behaviour) {
+  static void requireEnd(Path file, CephBinding chosen, ValuePath behaviour) {
     var path = KernelMachine.path(behaviour.withoutStuttering());
-    if (behaviour.repeated().isPresent() && Breach.at(chosen.model(), path).isEmpty()) {
+    if (behaviour.repeated().isPresent() && KernelViolation.at(chosen.model(), path).isEmpty()) {
       throw new UserError(
           file + " is a liveness counterexample, which never ends; --as-test needs a finite trace");
     }
   }
 
-  private static List<String> lines(Trace trace, Binding<?, ?, ?> binding, Replay.Outcome outcome) {
+  private static List<String> lines(
+      Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome outcome) {
     if (!(outcome
         instanceof
-        Replay.Divergence(_, int line, int step, var what, var differences, var correction))) {
+        TraceReplay.Divergence(_, int line, int step, var what, var differences, var correction))) {
       var steps = Units.count(outcome.behaviour().moves().size(), "step");
       return List.of(
           "%s: %s, %s, all allowed by the %s%s"
@@ -177,7 +178,7 @@ final class ReplayCommand extends BindingCommand {
     return lines;
   }
 
-  static String repeated(Behaviour behaviour) {
+  static String repeated(ValuePath behaviour) {
     if (behaviour.repeated().isEmpty()) {
       return "";
     }
@@ -194,14 +195,15 @@ final class ReplayCommand extends BindingCommand {
     return value == null ? missing : value.toString();
   }
 
-  private static ObjectNode json(Trace trace, Binding<?, ?, ?> binding, Replay.Outcome outcome) {
+  private static ObjectNode json(
+      Trace trace, Binding<?, ?, ?> binding, TraceReplay.Outcome outcome) {
     var json = binding.identify(JsonNodeFactory.instance.objectNode().put("file", trace.file()));
-    json.put("agrees", outcome instanceof Replay.Agreement)
+    json.put("agrees", outcome instanceof TraceReplay.Agreement)
         .put("steps", outcome.behaviour().moves().size());
     outcome.behaviour().repeated().ifPresent(steps -> json.put("repeated", steps));
     if (outcome
         instanceof
-        Replay.Divergence(_, int line, int step, var what, var differences, var correction)) {
+        TraceReplay.Divergence(_, int line, int step, var what, var differences, var correction)) {
       if (correction != null) {
         json.put("correction", correction);
       }

@@ -21,17 +21,17 @@ import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelPath;
 import tern.checker.page.Browser;
 import tern.checker.page.PageServer;
+import tern.checker.run.ClusterRun;
 import tern.checker.run.Jvm;
 import tern.checker.run.LiveView;
-import tern.checker.run.Plan;
-import tern.checker.run.Trial;
+import tern.checker.run.RunSettings;
 import tern.checker.run.WarmStart;
 import tern.kernel.Repair;
 import tern.tla.Cleanup;
 import tern.tla.OutputFile;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
 
 /// The command `tern run`, which runs the kernel (Tern's Java version of the protocol) in real
 /// processes, with client load and injected failures.
@@ -139,7 +139,7 @@ final class RunCommand extends Subcommand {
         : TreeSet.ofAll(repairs);
   }
 
-  private Plan plan() {
+  private RunSettings plan() {
     if (name == null) {
       if (trace != null) {
         throw new UserError("--trace requires a model, as in tern run back-recovers --trace FILE");
@@ -174,7 +174,7 @@ final class RunCommand extends Subcommand {
         view.awaitViewer();
       }
       var jvm = WarmStart.of(Jvm.of(plan.setup().isSmall()), plan.kills() + plan.pauses());
-      var outcome = Trial.run(plan, home, jvm, view::tell, view::show);
+      var outcome = ClusterRun.run(plan, home, jvm, view::tell, view::show);
       view.end(outcome.lines());
       if (json) {
         out.println(outcome.json());
@@ -189,13 +189,13 @@ final class RunCommand extends Subcommand {
     }
   }
 
-  private TraceHead head(Plan plan) {
+  private TraceHeader head(RunSettings plan) {
     var bounds =
         TreeMap.ofEntries(
             Vector.of("Exports", "Pins", "Failures", "Standbys", "Stops", "Restarts", "Drains")
                 .map(it -> Tuple.of("Max" + it, "1000000")));
     var named = protocol == null ? Protocol.SOUND : protocol;
-    return new TraceHead(
+    return new TraceHeader(
         name,
         named.toString(),
         named == Protocol.SOUND

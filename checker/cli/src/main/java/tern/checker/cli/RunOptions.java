@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import tern.checker.run.Plan;
+import tern.checker.run.RunSettings;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Shape;
-import tern.runtime.daemon.Fault;
+import tern.runtime.daemon.InjectedBug;
 import tern.runtime.daemon.Setup;
 import tern.tla.UserError;
 
@@ -93,7 +93,7 @@ final class RunOptions {
       description =
           "Inject the bug NAME into the server code around the kernel, to test that the checks "
               + "detect it; valid names: ${COMPLETION-CANDIDATES} (default: none).")
-  private @Nullable Fault fault;
+  private @Nullable InjectedBug fault;
 
   @Option(
       names = "--port",
@@ -109,13 +109,13 @@ final class RunOptions {
   private @Nullable Long seed;
 
   Shape shape() {
-    return Plan.shape(
+    return RunSettings.shape(
         within("--ranks", ranks, 2, 8),
         within("--dirfrags", dirfrags, 1, 20_000),
         within("--clients", clients, 0, 8));
   }
 
-  Plan plan(Shape shape, TreeSet<Repair> repairs, boolean reef) {
+  RunSettings plan(Shape shape, TreeSet<Repair> repairs, boolean reef) {
     var setup =
         new Setup(
             shape,
@@ -133,7 +133,7 @@ final class RunOptions {
           "process names must be unique and have 1 to 64 letters, digits, _ or -; rename the model's ranks or clients: "
               + setup.names().mkString(", "));
     }
-    return new Plan(
+    return new RunSettings(
         setup,
         within("--files", files, 1, 1_000_000),
         rounds("--handovers", handovers),

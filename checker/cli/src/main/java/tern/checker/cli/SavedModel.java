@@ -14,7 +14,7 @@ import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelPath;
 import tern.tla.UserError;
 import tern.tla.config.Excerpt;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
 import tern.words.codec.ModelCodec;
 
 /// The model of a checkpoint, rebuilt from the metadata that the checkpoint stores.
@@ -75,7 +75,7 @@ record SavedModel(CephBinding chosen, boolean current) {
   static SavedModel choose(
       ModelOptions models, String name, Path path, SortedMap<String, String> saved) {
     var head =
-        new TraceHead(
+        new TraceHeader(
             saved.get(MODEL),
             saved.get(PROTOCOL),
             list(saved.getOrDefault(REPAIRS, "")),
@@ -95,7 +95,7 @@ record SavedModel(CephBinding chosen, boolean current) {
     return new SavedModel(chosen, current);
   }
 
-  private static boolean isSound(TraceHead head) {
+  private static boolean isSound(TraceHeader head) {
     return Protocol.SOUND.toString().equals(head.protocol());
   }
 

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
           + "input, port in use, or interrupted.",
     },
     footer = {"  tern serve", "  tern serve paxos --port 0"})
-final class ServeCommand extends PageOptions {
+final class ServeCommand extends AbstractPageCommand {
   @Override
   boolean run() {
     serve();

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import picocli.CommandLine.Option;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
 
 /// The option `--set`, which overrides constants of a model or record components of a user's class.
 final class SetOption {
@@ -23,7 +23,7 @@ final class SetOption {
   /// assignment replaces any entry with the same name.
   SortedMap<String, String> over(Map<String, String> others) {
     var all = new TreeMap<>(others);
-    changes.forEach(change -> TraceHead.addChange(all, change));
+    changes.forEach(change -> TraceHeader.addChange(all, change));
     return all;
   }
 }

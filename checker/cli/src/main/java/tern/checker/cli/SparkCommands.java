@@ -5,15 +5,15 @@ import java.util.function.Consumer;
 import tern.checker.bind.Binding;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.fuzz.Batch;
+import tern.checker.engine.fuzz.RemoteBatch;
 import tern.harness.Fault;
-import tern.tla.Progress;
+import tern.tla.StatusLine;
 
 /// The parts of commands that run on Apache Spark. The optional module `spark` provides them
 /// through [java.util.ServiceLoader], so that this module does not depend on Spark.
 public interface SparkCommands {
   /// Returns the executors of `master`, prepared as by [Binding#fuzz].
-  Batch.Workers fuzz(
+  RemoteBatch.Workers fuzz(
       String master, Binding<?, ?, ?> binding, String situation, List<Fault> faults, int times);
 
   /// Explores a protocol on the executors of `master`, and returns an
@@ -27,6 +27,6 @@ public interface SparkCommands {
       Binding<S, ?, E> binding,
       String directory,
       Limits limits,
-      Progress progress,
+      StatusLine progress,
       Consumer<String> notes);
 }

@@ -8,7 +8,7 @@ import tern.checker.bind.Binding;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.tla.Cleanup;
-import tern.tla.Progress;
+import tern.tla.StatusLine;
 import tern.tla.UserError;
 
 /// The options that run `tern explore` on Spark.
@@ -46,7 +46,7 @@ final class SparkExploreOptions {
     var levels = directory != null ? directory : Cleanup.temporaryDirectory().toString();
     Cleanup.onInterrupt(() ->
         directory == null ? "" : ". The same command continues from the levels in " + directory);
-    try (var progress = new Progress()) {
+    try (var progress = new StatusLine()) {
       return commands.explore(spark.master(), binding, levels, limits, progress, notes);
     }
   }

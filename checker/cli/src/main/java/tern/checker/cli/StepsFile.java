@@ -15,7 +15,7 @@ import tern.harness.Fault;
 import tern.harness.Plain;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.JsonNode;
@@ -32,11 +32,11 @@ import tools.jackson.databind.json.JsonMapper;
 /// A name that would not survive as a plain line is written as a JSON string. Files of earlier
 /// releases have no header and no such strings.
 ///
-/// @param head the model and its settings; [TraceHead#UNKNOWN] if the file has no header
+/// @param head the model and its settings; [TraceHeader#UNKNOWN] if the file has no header
 /// @param faults the maximum number of network faults
 /// @param predicate the predicate that the fuzzer searched for; empty if it searched for violations
 record StepsFile(
-    TraceHead head, List<Fault> network, int faults, String predicate, List<String> steps) {
+    TraceHeader head, List<Fault> network, int faults, String predicate, List<String> steps) {
   static final String SUFFIX = ".steps";
 
   private static final String FORMAT = "ternSteps";
@@ -80,14 +80,16 @@ record StepsFile(
       throw new UserError(
           "%s is a list of steps with network faults, not a trace; use tern fuzz %s--replay %s"
               .formatted(
-                  file, header ? "" : "MODEL --network FAULT ", TraceHead.quoted(file.toString())));
+                  file,
+                  header ? "" : "MODEL --network FAULT ",
+                  TraceHeader.quoted(file.toString())));
     }
   }
 
   /// Reads a file; throws a [UserError] if it is malformed or has no steps.
   static StepsFile read(Path file) {
     var lines = TextFiles.read(file).lines().map(String::strip).toList();
-    var saved = new StepsFile(TraceHead.UNKNOWN, List.of(), 1, "", List.of());
+    var saved = new StepsFile(TraceHeader.UNKNOWN, List.of(), 1, "", List.of());
     var steps = new ArrayList<String>();
     for (int i = 0; i < lines.size(); i++) {
       var line = lines.get(i);
@@ -123,7 +125,7 @@ record StepsFile(
     var set = new TreeMap<String, String>();
     json.path("set").properties().forEach(it -> set.put(it.getKey(), it.getValue().asString()));
     var head =
-        new TraceHead(
+        new TraceHeader(
             json.required("model").asString(),
             json.path("protocol").stringValue(null),
             json.path("repairs").valueStream().map(JsonNode::asString).toList(),

@@ -12,14 +12,14 @@ import tern.checker.ceph.CephBinding;
 import tern.checker.check.Units;
 import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.Campaign;
-import tern.checker.engine.fuzz.Hit;
-import tern.checker.engine.fuzz.Plan;
+import tern.checker.engine.fuzz.CampaignSettings;
+import tern.checker.engine.fuzz.RawViolation;
 import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.fuzz.ClusterTarget;
 import tern.checker.fuzz.RandomModel;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
 
 /// A run of `tern fuzz --swarm`, which fuzzes one random model after another.
 final class SwarmRun {
@@ -31,7 +31,7 @@ final class SwarmRun {
 
   private final ModelOptions models;
   private final FuzzOptions options;
-  private final Plan plan;
+  private final CampaignSettings plan;
   private final FuzzReport report;
   private final BooleanSupplier outOfTime;
   private final List<Finding> findings = Findings.of(ModelOptions.spec()).all();
@@ -42,8 +42,8 @@ final class SwarmRun {
   SwarmRun(ModelOptions models, FuzzCommand command) {
     this.models = models;
     this.options = command.options;
-    this.plan = options.plan(1, Plan.STEPS);
-    var base = models.choose(RandomModel.BASE, TraceHead.UNKNOWN);
+    this.plan = options.plan(1, CampaignSettings.STEPS);
+    var base = models.choose(RandomModel.BASE, TraceHeader.UNKNOWN);
     this.report = new FuzzReport("random models", base, plan, command, () -> events);
     this.outOfTime = plan.clock();
   }
@@ -67,10 +67,12 @@ final class SwarmRun {
   private void fuzz(RandomModel drawn, long seed) {
     var ceph =
         models.choose(
-            RandomModel.BASE, new TraceHead(null, null, List.of(), drawn.constants(), null));
+            RandomModel.BASE, new TraceHeader(null, null, List.of(), drawn.constants(), null));
     var target = new ClusterTarget(ceph.model(), ClusterTarget.properties(ceph.model()), null);
     long share = Math.min(drawn.events(), plan.events() - events);
-    var part = new Plan(seed, share, plan.time(), plan.threads(), plan.steps(), plan.strategy());
+    var part =
+        new CampaignSettings(
+            seed, share, plan.time(), plan.threads(), plan.steps(), plan.strategy());
     var campaign = new Campaign(target.subject(), part, null);
     var occurrences = new HashMap<String, Integer>();
     campaign.run(hits -> {
@@ -92,7 +94,7 @@ final class SwarmRun {
   }
 
   /// Shrinks a violation, and reports it if its signature is new.
-  private void examine(Hit hit, CephBinding ceph, ClusterTarget target) {
+  private void examine(RawViolation hit, CephBinding ceph, ClusterTarget target) {
     var name = hit.name();
     var shrinker = new Shrinker(target.subject(), name, hit.schedule(), _ -> true);
     shrinker.drop();

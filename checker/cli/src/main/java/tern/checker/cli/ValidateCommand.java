@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.ceph.CephBinding;
 import tern.checker.engine.Text;
-import tern.checker.large.Size;
+import tern.checker.large.ClusterSize;
 import tern.checker.model.RootModule;
 import tern.checker.tlc.SpecService;
 import tern.checker.tlc.TlcException;
@@ -23,7 +23,7 @@ import tern.checker.validate.Validation;
 import tern.checker.validate.Validator;
 import tern.checker.validate.Validator.Mode;
 import tern.harness.Plain;
-import tern.tla.Progress;
+import tern.tla.StatusLine;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tern.tla.trace.LogReader;
@@ -98,7 +98,7 @@ final class ValidateCommand extends Subcommand {
     if (name == null) {
       throw new UserError(header.place() + ": the log does not name its model; add --model MODEL");
     }
-    var size = Size.named(name);
+    var size = ClusterSize.named(name);
     var mode = size.isPresent() ? Mode.GENERATED : kernelOnly ? Mode.KERNEL : Mode.SPEC;
     var chosen =
         size.map(it -> models.generate(it, header.head()))
@@ -123,7 +123,7 @@ final class ValidateCommand extends Subcommand {
 
   private static Validation onKernel(String name, CephBinding chosen, LogReader log, Mode mode) {
     var validator = new Validator(chosen.model(), log, mode);
-    try (var progress = new Progress()) {
+    try (var progress = new StatusLine()) {
       var mismatch =
           validator.run(
               steps -> progress.show(() -> Text.format("%s: %,d steps", chosen.protocol(), steps)));

@@ -9,26 +9,29 @@ import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.StateGraph;
 import tern.harness.Paper;
 import tern.tla.FoundSoFar;
-import tern.tla.Progress;
+import tern.tla.StatusLine;
 
 /// Shows the progress of a search, and prints each violation as soon as the search finds it.
 final class ViolationPrinter<S, E> implements ExploreProgress {
   private final BindingCommand command;
   private final Binding<S, ?, E> binding;
   private final FormatOptions formats;
-  private final Progress progress;
-  private final ExploreLine line;
+  private final StatusLine progress;
+  private final ExploreStatus line;
   private final List<String> printed = new ArrayList<>();
   private final FoundSoFar held = new FoundSoFar();
 
   ViolationPrinter(
-      BindingCommand command, Binding<S, ?, E> binding, FormatOptions formats, Progress progress) {
+      BindingCommand command,
+      Binding<S, ?, E> binding,
+      FormatOptions formats,
+      StatusLine progress) {
     this.command = command;
     this.binding = binding;
     this.formats = formats;
     this.progress = progress;
     var expected = binding.expectedSize().stream().mapToLong(Binding.Size::states).findFirst();
-    this.line = new ExploreLine(progress, binding.name(), expected);
+    this.line = new ExploreStatus(progress, binding.name(), expected);
   }
 
   @Override

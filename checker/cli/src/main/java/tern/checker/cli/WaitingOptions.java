@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tern.checker.ceph.CephBinding;
 import tern.tla.UserError;
-import tern.tla.trace.Behaviour;
+import tern.tla.trace.ValuePath;
 import tern.words.story.KernelMachine;
 import tern.words.waiting.WaitingJson;
 import tern.words.waiting.WaitingReport;
@@ -55,7 +55,7 @@ final class WaitingOptions {
   /// @throws UserError if `--at` is not a step of the trace
   void print(
       CephBinding chosen,
-      Behaviour behaviour,
+      ValuePath behaviour,
       FormatOptions formats,
       boolean json,
       PrintWriter out) {

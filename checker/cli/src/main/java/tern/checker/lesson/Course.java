@@ -19,7 +19,7 @@ import tern.checker.page.PageFile;
 import tern.checker.userclass.ClassBinding;
 import tern.harness.PageGraph;
 import tern.tla.UserError;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
 import tern.words.codec.ConstantLines;
 import tern.words.codec.ModelCodec;
 import tools.jackson.databind.json.JsonMapper;
@@ -33,7 +33,7 @@ public final class Course {
   private final BiFunction<String, SortedMap<String, String>, Binding<?, ?, ?>> loader;
   private final Map<String, Path> ids = new HashMap<>();
   private final List<Lesson> lessons = new ArrayList<>();
-  private final Map<List<String>, ClassReferee> classes = new LinkedHashMap<>();
+  private final Map<List<String>, ClassTaskSolver> classes = new LinkedHashMap<>();
   private final Map<String, ModelFile> models = new LinkedHashMap<>();
 
   /// Creates an empty course.
@@ -67,7 +67,7 @@ public final class Course {
     return lessons.getLast();
   }
 
-  private Referee referee(Path path, Section task) {
+  private TaskSolver referee(Path path, UncheckedTask task) {
     var model = task.get("model");
     var usual = model.value().isEmpty() ? own : null;
     if (usual == null && model.value().isEmpty()) {
@@ -82,7 +82,7 @@ public final class Course {
     var set = new LinkedHashMap<String, String>(usual == null ? Map.of() : usual.head().set());
     for (var change : task.list("set")) {
       change.attempt(() -> {
-        TraceHead.addChange(set, change.value());
+        TraceHeader.addChange(set, change.value());
         return set;
       });
     }
@@ -96,12 +96,12 @@ public final class Course {
           usual instanceof CephBinding it
               ? (it.isSound() ? "all" : it.model().repairs().mkString(" "))
               : "";
-      return CephReferee.of(ceph, set.keySet(), repairs, task);
+      return CephTaskSolver.of(ceph, set.keySet(), repairs, task);
     }
     return referee((ClassBinding) binding, task.place());
   }
 
-  private Binding<?, ?, ?> load(String name, SortedMap<String, String> set, Section task) {
+  private Binding<?, ?, ?> load(String name, SortedMap<String, String> set, UncheckedTask task) {
     try {
       return loader.apply(name, set);
     } catch (UserError | InvalidProtocolException e) {
@@ -117,10 +117,10 @@ public final class Course {
     }
   }
 
-  private ClassReferee referee(ClassBinding binding, String place) {
+  private ClassTaskSolver referee(ClassBinding binding, String place) {
     return classes.computeIfAbsent(
         List.of(binding.name(), binding.settings()),
-        _ -> new ClassReferee(binding, new PageGraph<>(binding.system()), place));
+        _ -> new ClassTaskSolver(binding, new PageGraph<>(binding.system()), place));
   }
 
   /// Returns the constants of a model in the form that the page reads.
@@ -161,7 +161,7 @@ public final class Course {
   /// Returns the page's `lessons` and `graphs`. The graph of the course's own class is whole, for
   /// free play, if it fits.
   public ObjectNode data() {
-    var graphs = new LinkedHashMap<ClassReferee, String>();
+    var graphs = new LinkedHashMap<ClassTaskSolver, String>();
     classes.values().forEach(it -> graphs.put(it, it.json()));
     if (own instanceof ClassBinding binding) {
       var free = referee(binding, "");

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// A lesson in the form that the page reads. The texts are [Prose].
+/// A lesson in the form that the page reads. The texts are [MarkdownTree].
 ///
 /// @param id the lesson's name in addresses
 /// @param label the lesson's number or letter

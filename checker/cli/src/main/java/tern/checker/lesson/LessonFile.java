@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tern.tla.config.Excerpt;
-import tern.tla.config.Nearest;
+import tern.tla.config.Suggestions;
 
 /// A lesson as its Markdown file states it. `docs/reference/lessons.md` describes the format.
 ///
@@ -27,7 +27,7 @@ record LessonFile(
     String id,
     String title,
     List<Object> idea,
-    Map<String, Section> parts,
+    Map<String, UncheckedTask> parts,
     Lesson.@Nullable Concept concept) {
   private static final List<String> HEADINGS = List.of("Try it", "Predict", "Break it", "Concept");
   private static final List<String> PARTS = List.of("try", "predict", "break");
@@ -39,27 +39,27 @@ record LessonFile(
       throw new UserError(path + ":1: this is not a text file; write the lesson in Markdown");
     }
     var lines = text.split("\r\n?|\n", -1);
-    var settings = new HashMap<Integer, List<Section.Entry>>();
-    for (var block : Prose.blocks(text)) {
+    var settings = new HashMap<Integer, List<UncheckedTask.Entry>>();
+    for (var block : MarkdownTree.blocks(text)) {
       if (block instanceof Heading && PARTS.contains(key(block))) {
         int below = block.getSourceSpans().getLast().getLineIndex() + 1;
-        settings.put(line(block), Section.settings(path.toString(), lines, below));
+        settings.put(line(block), UncheckedTask.settings(path.toString(), lines, below));
       }
     }
-    var sections = split(path, Prose.blocks(String.join("\n", lines)));
-    var found = new HashMap<String, Section>();
+    var sections = split(path, MarkdownTree.blocks(String.join("\n", lines)));
+    var found = new HashMap<String, UncheckedTask>();
     Lesson.Concept concept = null;
     for (var blocks : sections.subList(1, sections.size())) {
       var heading = blocks.removeFirst();
       var place = path + ":" + line(heading);
       var key = key(heading);
-      var name = Prose.plain(heading);
+      var name = MarkdownTree.plain(heading);
       if (found.containsKey(key) || (key.equals("concept") && concept != null)) {
         throw new UserError(place + ": a second section " + name + "; move it to another file");
       } else if (PARTS.contains(key)) {
         found.put(key, section(place, settings.getOrDefault(line(heading), List.of()), blocks));
       } else if (!key.equals("concept")) {
-        var near = Nearest.suggestion(name, HEADINGS);
+        var near = Suggestions.suggestion(name, HEADINGS);
         throw new UserError(
             "%s: no section %s%s"
                 .formatted(
@@ -71,7 +71,7 @@ record LessonFile(
                             + ", or ### for a heading in the text"
                         : near));
       } else if (name.matches("[^:]*:\\s*\\S.*")) {
-        concept = new Lesson.Concept(name.split(":", 2)[1].strip(), Prose.of(blocks));
+        concept = new Lesson.Concept(name.split(":", 2)[1].strip(), MarkdownTree.of(blocks));
       } else {
         throw new UserError(place + ": name the concept, as in ## Concept: commit point");
       }
@@ -79,11 +79,16 @@ record LessonFile(
     if (found.isEmpty()) {
       throw new UserError(path + ":1: no task; add a section ## Try it, ## Predict or ## Break it");
     }
-    var parts = new LinkedHashMap<String, Section>();
+    var parts = new LinkedHashMap<String, UncheckedTask>();
     PARTS.stream().filter(found::containsKey).forEach(key -> parts.put(key, found.get(key)));
     var top = sections.getFirst();
     return new LessonFile(
-        path, id(path), Prose.plain(top.removeFirst()), Prose.of(top), parts, concept);
+        path,
+        id(path),
+        MarkdownTree.plain(top.removeFirst()),
+        MarkdownTree.of(top),
+        parts,
+        concept);
   }
 
   /// Returns the heading of the part with this key.
@@ -95,7 +100,7 @@ record LessonFile(
   private static List<List<Node>> split(Path path, List<Node> blocks) {
     if (blocks.isEmpty()
         || !(blocks.getFirst() instanceof Heading title)
-        || Prose.plain(title).isBlank()
+        || MarkdownTree.plain(title).isBlank()
         || PARTS.contains(key(title))) {
       throw new UserError(
           "%s:%s: a lesson begins with its title, as in # Two-phase commit"
@@ -117,13 +122,17 @@ record LessonFile(
     return sections;
   }
 
-  private static Section section(String place, List<Section.Entry> entries, List<Node> blocks) {
+  private static UncheckedTask section(
+      String place, List<UncheckedTask.Entry> entries, List<Node> blocks) {
     int end = blocks.size();
     while (end > 0 && blocks.get(end - 1) instanceof BlockQuote) {
       end--;
     }
-    var done = blocks.stream().skip(end).flatMap(quote -> Prose.children(quote).stream()).toList();
-    var section = new Section(place, entries, Prose.of(blocks.subList(0, end)), Prose.of(done));
+    var done =
+        blocks.stream().skip(end).flatMap(quote -> MarkdownTree.children(quote).stream()).toList();
+    var section =
+        new UncheckedTask(
+            place, entries, MarkdownTree.of(blocks.subList(0, end)), MarkdownTree.of(done));
     if (section.get("goal").value().isEmpty()) {
       throw new UserError(place + ": no goal; add - goal: PREDICATE directly under this heading");
     }
@@ -135,7 +144,7 @@ record LessonFile(
 
   /// Returns a heading in lower case, without a final `it`, punctuation, or the text after a colon.
   private static String key(Node heading) {
-    return Prose.plain(heading)
+    return MarkdownTree.plain(heading)
         .toLowerCase(Locale.ROOT)
         .replaceFirst("(\\s+it)?\\s*([:.!?].*)?$", "");
   }

@@ -3,7 +3,7 @@ package tern.checker.lesson;
 import java.util.List;
 
 /// A task in a lesson or exercise: the reader must reach a goal state, or predict whether such a
-/// state is reachable. The texts are [Prose].
+/// state is reachable. The texts are [MarkdownTree].
 ///
 /// @param set the constants that differ from the model's, one `NAME=VALUE` on each line
 /// @param repairs the enabled repairs: names, `all`, or `all -NAME`

@@ -3,37 +3,37 @@ package tern.checker.page;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import tern.checker.bind.Search;
+import tern.checker.bind.GoalSearch;
 import tern.checker.ceph.CephBinding;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Path;
 import tern.harness.Walk;
 import tern.tla.UserError;
-import tern.tla.trace.Behaviour;
+import tern.tla.trace.ValuePath;
 import tern.words.correction.Corrections;
 import tern.words.story.KernelMachine;
 
 /// The moment of one of Ceph's models at which the page opens.
-public record CephPage(CephBinding binding, Behaviour behaviour) {
+public record CephPage(CephBinding binding, ValuePath behaviour) {
   private static final Limits LIMITS = new Limits(2_000_000, Duration.ofMinutes(2));
 
   /// Takes the steps with the given titles; throws a [UserError] if one is not enabled.
   public static CephPage after(CephBinding chosen, List<String> steps) {
     var machine = new KernelMachine(chosen.model());
-    var moves = new ArrayList<Behaviour.Move>();
+    var moves = new ArrayList<ValuePath.Move>();
     for (var step : steps) {
       var state = moves.isEmpty() ? machine.initial() : moves.getLast().next();
       try {
         moves.add(findEnabled(machine.moves(state), step, moves.size() + 1));
       } catch (UserError e) {
         throw new Corrections(chosen.model(), 0)
-            .follow(new Behaviour(machine.initial(), moves))
+            .follow(new ValuePath(machine.initial(), moves))
             .explain(step.strip())
             .map(it -> new UserError("--steps: step " + (moves.size() + 1) + ": " + it, e))
             .orElse(e);
       }
     }
-    return new CephPage(chosen, new Behaviour(machine.initial(), moves));
+    return new CephPage(chosen, new ValuePath(machine.initial(), moves));
   }
 
   /// Returns the number of steps from this moment to a goal, or -1 if it cannot be reached.
@@ -47,11 +47,11 @@ public record CephPage(CephBinding binding, Behaviour behaviour) {
               .findFirst()
               .orElseThrow());
     }
-    var search = Search.find(binding.name(), walk.ahead(), binding.situation(goal), LIMITS);
+    var search = GoalSearch.find(binding.name(), walk.ahead(), binding.situation(goal), LIMITS);
     return search.path().map(Path::length).orElse(-1);
   }
 
-  private static Behaviour.Move findEnabled(List<Behaviour.Move> enabled, String step, int number) {
+  private static ValuePath.Move findEnabled(List<ValuePath.Move> enabled, String step, int number) {
     var titles = enabled.stream().map(move -> String.valueOf(move.call())).toList();
     int found =
         titles.stream().map(CephPage::withoutWhitespace).toList().indexOf(withoutWhitespace(step));

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import picocli.CommandLine.Model.CommandSpec;
 import tern.checker.model.Installation;
 import tern.harness.Plain;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
 
 /// Prints the command that opens a counterexample in a browser, if standard output is a terminal.
 public final class PageHint {
@@ -26,7 +26,7 @@ public final class PageHint {
       if (word.equals("--format") && given.hasNext()) {
         given.next();
       } else if (!word.startsWith("--format=")) {
-        words.add(TraceHead.quoted(word));
+        words.add(TraceHeader.quoted(word));
       }
     }
     int end = words.contains("--") ? words.indexOf("--") : words.size();

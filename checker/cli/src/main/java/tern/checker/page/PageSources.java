@@ -14,6 +14,7 @@ public final class PageSources {
   public static void main(String[] args) throws IOException {
     var directory = Path.of(args[0], PACKAGE.split("\\."));
     Files.createDirectories(directory);
-    Files.writeString(directory.resolve("Anatomy.java"), AnatomySource.in(PACKAGE));
+    Files.writeString(
+        directory.resolve("KernelReflection.java"), KernelReflectionSource.in(PACKAGE));
   }
 }

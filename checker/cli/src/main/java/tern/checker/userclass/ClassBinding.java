@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.bind.Binding;
 import tern.checker.bind.CommandResult;
 import tern.checker.bind.FuzzTarget;
-import tern.checker.bind.Search;
+import tern.checker.bind.GoalSearch;
 import tern.checker.bind.TraceView;
 import tern.checker.conform.ComparisonOptions;
 import tern.checker.engine.Limits;
@@ -39,11 +39,11 @@ import tern.harness.Property;
 import tern.harness.Property.Kind;
 import tern.harness.Walk;
 import tern.tla.UserError;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
-import tern.tla.trace.TraceHead;
-import tern.words.why.Ending;
+import tern.tla.trace.TraceHeader;
+import tern.tla.trace.TraceReplay;
+import tern.tla.trace.ValuePath;
+import tern.words.why.TraceConclusion;
 
 /// The [Binding] for a protocol that a user has written as a Java class.
 ///
@@ -73,7 +73,8 @@ public record ClassBinding(
       throw new UserError(
           name + " is not a protocol: it must implement StateMachine or NodeSystem");
     }
-    var protocol = (NodeSystem<Object, Object, Object, Object>) Components.create(name, type, set);
+    var protocol =
+        (NodeSystem<Object, Object, Object, Object>) ProtocolFactory.create(name, type, set);
     var doubts = Check.of(protocol).doubts(); // throws if the protocol is not pure
     return new ClassBinding(name, classPath, set, protocol, false, doubts);
   }
@@ -126,7 +127,8 @@ public record ClassBinding(
   public String tooLarge(PageGraph.TooLarge cause, String option) {
     var components =
         system instanceof Record ? system.getClass().getRecordComponents() : new RecordComponent[0];
-    var values = Stream.of(components).map(it -> it.getName() + "=" + Components.read(it, system));
+    var values =
+        Stream.of(components).map(it -> it.getName() + "=" + ProtocolFactory.read(it, system));
     return "%s is too large for the page: %s; %s"
         .formatted(
             name,
@@ -160,18 +162,18 @@ public record ClassBinding(
   }
 
   @Override
-  public TraceHead head() {
-    return new TraceHead(name, null, List.of(), set, null);
+  public TraceHeader head() {
+    return new TraceHeader(name, null, List.of(), set, null);
   }
 
   @Override
   public String arguments() {
-    var words = new StringBuilder(TraceHead.quoted(name));
+    var words = new StringBuilder(TraceHeader.quoted(name));
     if (!classPath.text().equals(".")) {
-      words.append(" --class-path ").append(TraceHead.quoted(classPath.text()));
+      words.append(" --class-path ").append(TraceHeader.quoted(classPath.text()));
     }
     set.forEach(
-        (key, value) -> words.append(" --set ").append(TraceHead.quoted(key + "=" + value)));
+        (key, value) -> words.append(" --set ").append(TraceHeader.quoted(key + "=" + value)));
     return words + (symmetry ? " --symmetry" : "");
   }
 
@@ -193,8 +195,9 @@ public record ClassBinding(
     properties().stream()
         .filter(it -> it.kind() != Kind.LEADS_TO && it.kind() != Kind.NO_DEADLOCK)
         .forEach(it -> tests.put(it.name(), it.test()));
-    var predicate = PredicateParser.parse(text, Forms.ofVariables(initial()).keySet(), tests);
-    return state -> predicate.test(new StateView(state));
+    var predicate =
+        PredicateParser.parse(text, ClassSchemas.ofVariables(initial()).keySet(), tests);
+    return state -> predicate.test(new StateVariables(state));
   }
 
   /// Returns the verdicts on the class's properties, including liveness if the graph has every
@@ -222,7 +225,8 @@ public record ClassBinding(
       throw new UserError(
           name + " has no liveness property: add eventually(...) or leadsTo(...) to properties()");
     }
-    var graph = Search.requireComplete(name, Search.explore(name, system, List.of(), limits));
+    var graph =
+        GoalSearch.requireComplete(name, GoalSearch.explore(name, system, List.of(), limits));
     return new ClassResult(this, wanted, Check.of(system).onlyLiveness().within(limits), graph)
         .forCommand();
   }
@@ -243,12 +247,12 @@ public record ClassBinding(
   @Override
   public StateGraph<Object, Object> comparableGraph(Limits limits) {
     var translated = TranslatedGraph.of(Binding.super.comparableGraph(limits));
-    return Search.all(name, translated, List.of(), limits);
+    return GoalSearch.all(name, translated, List.of(), limits);
   }
 
   @Override
-  public Behaviour behaviour(Path<Object, Object> path) {
-    return new Behaviour(
+  public ValuePath behaviour(Path<Object, Object> path) {
+    return new ValuePath(
         ClassSteps.state(path.initial()), path.steps().stream().map(ClassSteps::move).toList());
   }
 
@@ -257,7 +261,8 @@ public record ClassBinding(
   @Override
   public Optional<String> dot() {
     var graph =
-        Search.explore(name, system, List.of(), new Limits(Binding.MOST_DRAWN, limits().time()));
+        GoalSearch.explore(
+            name, system, List.of(), new Limits(Binding.MOST_DRAWN, limits().time()));
     if (!graph.complete()) {
       return Optional.empty();
     }
@@ -290,22 +295,22 @@ public record ClassBinding(
   }
 
   @Override
-  public Replay.Outcome replay(Trace trace) {
-    return Replay.run(trace, new ClassMachine(this, trace));
+  public TraceReplay.Outcome replay(Trace trace) {
+    return TraceReplay.run(trace, new ClassMachine(this, trace));
   }
 
   @Override
-  public TraceView view(Trace trace, Replay.Outcome outcome) {
+  public TraceView view(Trace trace, TraceReplay.Outcome outcome) {
     var machine = new ClassMachine(this, trace);
-    var behaviour = Replay.run(trace, machine).behaviour();
+    var behaviour = TraceReplay.run(trace, machine).behaviour();
     Predicate<Object> violating = state -> violated(state).findAny().isPresent();
     var path = machine.path(violating, 0);
     int repeated =
         behaviour.repeated().isEmpty() ? -1 : machine.path(violating, behaviour.stem()).length();
     var conclusion =
         Stream.concat(violated(path.last()), halted(path)).map(it -> "✗ " + Plain.of(it)).toList();
-    if (outcome instanceof Replay.Divergence divergence) {
-      var ending = Ending.of(trace, divergence);
+    if (outcome instanceof TraceReplay.Divergence divergence) {
+      var ending = TraceConclusion.of(trace, divergence);
       conclusion = Stream.concat(Stream.of(ending.headline()), ending.lines().stream()).toList();
     }
     return new ClassTrace(this, path, repeated, !conclusion.isEmpty(), conclusion);

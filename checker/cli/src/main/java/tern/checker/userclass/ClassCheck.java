@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.bind.CommandResult;
+import tern.checker.check.CaseVerdict;
 import tern.checker.check.Deadline;
 import tern.checker.check.JUnitXml;
 import tern.checker.check.PropertyCase;
 import tern.checker.check.PropertyCase.Outcome;
-import tern.checker.check.Verdict;
 import tern.checker.conform.ComparisonOptions;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
@@ -101,11 +101,11 @@ public final class ClassCheck {
   private ObjectNode json() {
     var json = explored.json().get();
     var comparison = compared == null ? null : compared.json().get();
-    var verdict = json.get("complete").asBoolean() ? Verdict.HOLDS : Verdict.UNFINISHED;
+    var verdict = json.get("complete").asBoolean() ? CaseVerdict.HOLDS : CaseVerdict.UNFINISHED;
     if (comparison != null && comparison.has("story")) {
-      verdict = Verdict.DIFFERENT;
+      verdict = CaseVerdict.DIFFERENT;
     } else if (comparisonFails() || !json.get("violations").isEmpty()) {
-      verdict = Verdict.VIOLATED;
+      verdict = CaseVerdict.VIOLATED;
     }
     json.put("verdict", verdict.toString());
     return comparison == null

@@ -20,7 +20,7 @@ import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcSpec;
 import tern.checker.value.ValueJson;
 import tern.harness.SpecMapping;
-import tern.tla.Progress;
+import tern.tla.StatusLine;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -59,7 +59,7 @@ final class ClassConformance {
     boolean ownNames = comparison.comparesNames() && !(binding.system() instanceof SpecMapping);
     if (result.graphs() instanceof Outcome.Different(var mismatch, _)
         && (ownNames || mismatch instanceof Mismatch.Beginning)) {
-      WrongSpec.rejectIfNamesDiffer(mismatch, result.actions(), binding, module);
+      SpecNameCheck.rejectIfNamesDiffer(mismatch, result.actions(), binding, module);
     }
     return new CommandResult(
         () -> result.outcome() instanceof Outcome.Equal,
@@ -78,7 +78,7 @@ final class ClassConformance {
   }
 
   private ComparisonResult compare(TlcJar tlc, Limits limits) {
-    try (var progress = new Progress()) {
+    try (var progress = new StatusLine()) {
       return comparison.run(
           tlc,
           limits,

@@ -16,8 +16,8 @@ import tern.checker.engine.Step;
 import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.Causes;
-import tern.checker.engine.fuzz.Found;
 import tern.checker.engine.fuzz.Shrinker;
+import tern.checker.engine.fuzz.ShrunkViolation;
 import tern.checker.engine.fuzz.Triage;
 import tern.harness.Fault;
 import tern.harness.Fuzz;
@@ -134,8 +134,8 @@ final class ClassFuzzTarget implements FuzzTarget {
   }
 
   @Override
-  public Comparator<Found> order() {
-    return Comparator.comparing(Found::name);
+  public Comparator<ShrunkViolation> order() {
+    return Comparator.comparing(ShrunkViolation::name);
   }
 
   @Override

@@ -13,18 +13,18 @@ import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.checker.value.Value;
 import tern.harness.Walk;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Call;
-import tern.tla.trace.Machine;
+import tern.tla.trace.NamedCall;
+import tern.tla.trace.ReplayTarget;
 import tern.tla.trace.Trace;
+import tern.tla.trace.ValuePath;
 
-/// Adapts a user's class to the [Machine] interface, so that traces can be replayed on it. The
+/// Adapts a user's class to the [ReplayTarget] interface, so that traces can be replayed on it. The
 /// adapter only moves forwards, with [#follow].
 ///
 /// A trace may not determine the state of the class: `NodeSystem.state` may leave out the channels,
 /// and different Java values may have the same TLA+ value. So the adapter follows every path that
 /// fits the trace.
-final class ClassMachine implements Machine {
+final class ClassMachine implements ReplayTarget {
   private final BiFunction<Object, Integer, Value> translation;
   private final Value initial;
   private boolean ofSpec;
@@ -41,7 +41,7 @@ final class ClassMachine implements Machine {
       Walk<Object, Object, Object, Object> walk,
       @Nullable Candidate before,
       Step<Object, Object> step,
-      Behaviour.Move move,
+      ValuePath.Move move,
       int number) {}
 
   /// Creates a machine that starts in `begin` if that is an initial state of the protocol, and
@@ -71,7 +71,7 @@ final class ClassMachine implements Machine {
             .filter(walk -> translation.apply(walk.state(), 0).equals(initial))
             .map(walk ->
                 new Candidate(
-                    walk, null, new Step<>("", walk.state()), new Behaviour.Move(null, initial), 0))
+                    walk, null, new Step<>("", walk.state()), new ValuePath.Move(null, initial), 0))
             .toList();
   }
 
@@ -81,12 +81,12 @@ final class ClassMachine implements Machine {
   }
 
   @Override
-  public List<Behaviour.Move> moves(Value state) {
+  public List<ValuePath.Move> moves(Value state) {
     return moves(state, null);
   }
 
   @Override
-  public List<Behaviour.Move> moves(Value state, @Nullable Call call) {
+  public List<ValuePath.Move> moves(Value state, @Nullable NamedCall call) {
     var named = named(call);
     if (named.isEmpty()) {
       var _ = candidates.getFirst().walk.steps(); // an exception here is why the step is missing
@@ -96,12 +96,12 @@ final class ClassMachine implements Machine {
 
   /// Only a spec may have steps without effect that the class lacks.
   @Override
-  public boolean mayStutter(Value state, Call call) {
+  public boolean mayStutter(Value state, NamedCall call) {
     return ofSpec || named(call).stream().anyMatch(it -> it.move.next().equals(state));
   }
 
   /// Returns the successors whose action equals `call`, or else those that match its parameters.
-  private List<Candidate> named(@Nullable Call call) {
+  private List<Candidate> named(@Nullable NamedCall call) {
     if (successors == null) {
       successors = candidates.stream().flatMap(this::successors).toList();
     }
@@ -113,7 +113,7 @@ final class ClassMachine implements Machine {
   }
 
   /// Whether a step matches `call`, in which a spec may write records with its own tuples and tags.
-  private boolean matches(Call call, Candidate step) {
+  private boolean matches(NamedCall call, Candidate step) {
     var own = Objects.requireNonNull(step.move.call());
     if (call.matches(own)) {
       return true;
@@ -135,14 +135,14 @@ final class ClassMachine implements Machine {
                 it.walk(),
                 before,
                 it.step(),
-                new Behaviour.Move(
+                new ValuePath.Move(
                     ClassSteps.call(it.step().event()),
                     translation.apply(it.step().next(), followed + 1)),
                 followed + 1));
   }
 
   @Override
-  public void follow(@Nullable Call call, Value next) {
+  public void follow(@Nullable NamedCall call, Value next) {
     var fitting = named(call).stream().filter(it -> it.move.next().equals(next)).toList();
     boolean mayStutter = next.equals(current) && (call == null || fitting.isEmpty());
     var distinct = new LinkedHashMap<Object, Candidate>();
@@ -174,7 +174,7 @@ final class ClassMachine implements Machine {
 
   /// Converts a behaviour of the class, which consists of TLA+ values, to a path of its Java states
   /// and events.
-  static Path<Object, Object> path(ClassBinding binding, Behaviour behaviour) {
+  static Path<Object, Object> path(ClassBinding binding, ValuePath behaviour) {
     var machine = new ClassMachine(binding, behaviour.initial());
     behaviour.moves().forEach(move -> machine.follow(move.call(), move.next()));
     return machine.path(_ -> true, 0);

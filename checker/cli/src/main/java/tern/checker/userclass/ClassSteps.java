@@ -22,9 +22,9 @@ import tern.harness.SpecMapping;
 import tern.harness.Unreliable;
 import tern.harness.Walk;
 import tern.harness.World;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Call;
+import tern.tla.trace.NamedCall;
 import tern.tla.trace.Trace;
+import tern.tla.trace.ValuePath;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -42,28 +42,28 @@ final class ClassSteps {
 
   /// Translates an event to an action call. An event that is not a record is parsed from its
   /// `toString`, such as `Ask(1)`.
-  static Call call(Object event) {
-    if (event instanceof Call translated) {
+  static NamedCall call(Object event) {
+    if (event instanceof NamedCall translated) {
       return translated;
     }
     if (event instanceof Unreliable.OfProtocol<?>(var wrapped, _)) {
       return call(wrapped);
     }
     if (event instanceof ActorEvent step) {
-      return new Call(step.action(), NAMES.fields((Record) step));
+      return new NamedCall(step.action(), NAMES.fields((Record) step));
     }
     if (event instanceof Record call) {
-      return new Call(call.getClass().getSimpleName(), NAMES.fields(call));
+      return new NamedCall(call.getClass().getSimpleName(), NAMES.fields(call));
     }
     var call = CALL.matcher(event.toString());
     if (!call.matches()) {
-      return new Call(event.toString());
+      return new NamedCall(event.toString());
     }
     var parameters = new LinkedHashMap<String, Value>();
     for (var parameter : call.group(2).split(",", -1)) {
       parameters.put("_" + (parameters.size() + 1), Value.of(parameter.strip()));
     }
-    return new Call(call.group(1), parameters);
+    return new NamedCall(call.group(1), parameters);
   }
 
   /// Translates an event to a JSON object with its action and parameters, as in an NDJSON trace.
@@ -95,7 +95,7 @@ final class ClassSteps {
   static Function<Object, Value> translation(ClassBinding protocol, @Nullable Value begin) {
     boolean whole =
         begin == null
-            || (WrongSpec.variables(begin).equals(Set.of(WHOLE))
+            || (SpecNameCheck.variables(begin).equals(Set.of(WHOLE))
                 && Walk.all(protocol.system()).stream()
                     .noneMatch(walk -> state(walk.state()).equals(begin)));
     return whole ? ClassSteps::whole : ClassSteps::state;
@@ -132,8 +132,8 @@ final class ClassSteps {
         : state -> state;
   }
 
-  static Behaviour.Move move(Step<Object, Object> step) {
-    return new Behaviour.Move(call(step.event()), state(step.next()));
+  static ValuePath.Move move(Step<Object, Object> step) {
+    return new ValuePath.Move(call(step.event()), state(step.next()));
   }
 
   /// Returns the names of the actions that can be found without exploring any further states. These

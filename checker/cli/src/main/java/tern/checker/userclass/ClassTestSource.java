@@ -91,7 +91,7 @@ record ClassTestSource(ClassBinding binding, List<Fault> faults, int times) {
 
   /// Returns a component's value as a literal, or else as an expression for its default.
   private String argument(RecordComponent component) {
-    var value = Components.read(component, binding.system());
+    var value = ProtocolFactory.read(component, binding.system());
     return value instanceof Number
             || value instanceof Boolean
             || value instanceof String

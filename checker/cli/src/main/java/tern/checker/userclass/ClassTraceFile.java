@@ -19,17 +19,17 @@ import tern.checker.value.Value;
 import tern.harness.SpecMapping;
 import tern.harness.Walk;
 import tern.harness.World;
-import tern.tla.trace.BadTrace;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Call;
 import tern.tla.trace.Fields;
-import tern.tla.trace.Form;
 import tern.tla.trace.ItfTrace;
+import tern.tla.trace.NamedCall;
 import tern.tla.trace.NdjsonTrace;
-import tern.tla.trace.Step;
+import tern.tla.trace.RecordedStep;
 import tern.tla.trace.Trace;
+import tern.tla.trace.TraceFormatException;
 import tern.tla.trace.TraceReader;
 import tern.tla.trace.TraceSpec;
+import tern.tla.trace.ValuePath;
+import tern.tla.trace.ValueSchema;
 
 /// Writes and reads the trace files of a user's class.
 ///
@@ -51,15 +51,15 @@ record ClassTraceFile(ClassBinding binding) {
   String ndjson(Path<Object, Object> path, int repeated) {
     var behaviour = behaviour(path, repeated);
     var moves =
-        behaviour.moves().stream().map(it -> new Behaviour.Move(escaped(it.call()), it.next()));
+        behaviour.moves().stream().map(it -> new ValuePath.Move(escaped(it.call()), it.next()));
     return visible(
         NdjsonTrace.write(
             binding.head(),
-            new Behaviour(behaviour.initial(), moves.toList(), behaviour.repeated()),
+            new ValuePath(behaviour.initial(), moves.toList(), behaviour.repeated()),
             needsStates(behaviour)));
   }
 
-  private boolean needsStates(Behaviour behaviour) {
+  private boolean needsStates(ValuePath behaviour) {
     if (binding.system().starts().size() > 1 || behaviour.moves().isEmpty()) {
       return true;
     }
@@ -67,7 +67,7 @@ record ClassTraceFile(ClassBinding binding) {
     for (int i = 0; i < behaviour.moves().size(); i++) {
       var move = behaviour.moves().get(i);
       // A reader takes a first action named Init for the initial state.
-      if ((i == 0 && move.call() != null && move.call().action().equals(Call.INIT))
+      if ((i == 0 && move.call() != null && move.call().action().equals(NamedCall.INIT))
           || machine.moves(behaviour.state(i), move.call()).size() > 1) {
         return true;
       }
@@ -82,17 +82,17 @@ record ClassTraceFile(ClassBinding binding) {
   String itf(Path<Object, Object> path, int repeated) {
     var variables =
         hasVariables(path)
-            ? Forms.ofVariables(path.initial())
-            : Map.<String, Form>of(ClassSteps.WHOLE, Form.Atom.OTHER);
+            ? ClassSchemas.ofVariables(path.initial())
+            : Map.<String, ValueSchema>of(ClassSteps.WHOLE, ValueSchema.Atom.OTHER);
     return visible(ItfTrace.write(binding.head(), behaviour(path, repeated), variables));
   }
 
-  private static Behaviour behaviour(Path<Object, Object> path, int repeated) {
+  private static ValuePath behaviour(Path<Object, Object> path, int repeated) {
     Function<Object, Value> state = hasVariables(path) ? ClassSteps::state : ClassSteps::whole;
-    return new Behaviour(
+    return new ValuePath(
         state.apply(path.initial()),
         path.steps().stream()
-            .map(it -> new Behaviour.Move(ClassSteps.call(it.event()), state.apply(it.next())))
+            .map(it -> new ValuePath.Move(ClassSteps.call(it.event()), state.apply(it.next())))
             .toList(),
         repeated < 0 ? OptionalInt.empty() : OptionalInt.of(repeated));
   }
@@ -103,7 +103,7 @@ record ClassTraceFile(ClassBinding binding) {
     var type = path.initial().getClass();
     return (type.isRecord() || type == World.class)
         && Stream.of(type.getInterfaces()).noneMatch(Class::isSealed)
-        && !Forms.ofVariables(path.initial()).containsKey(TraceSpec.COUNTER)
+        && !ClassSchemas.ofVariables(path.initial()).containsKey(TraceSpec.COUNTER)
         && path.steps().stream().allMatch(it -> it.next().getClass() == type);
   }
 
@@ -116,18 +116,18 @@ record ClassTraceFile(ClassBinding binding) {
                 it.group().chars().mapToObj("\\u%04x"::formatted).collect(joining())));
   }
 
-  private static @Nullable Call escaped(@Nullable Call call) {
+  private static @Nullable NamedCall escaped(@Nullable NamedCall call) {
     return call == null
             || Stream.concat(Stream.of(call.action()), call.parameters().keySet().stream())
                 .allMatch(IDENTIFIER.asMatchPredicate())
         ? call
-        : Call.of(
+        : NamedCall.of(
             ESCAPED,
             List.of(ACTION, PARAMS),
             List.of(Value.of(call.action()), Value.record(call.parameters())));
   }
 
-  private static @Nullable Call unescaped(@Nullable Call call) {
+  private static @Nullable NamedCall unescaped(@Nullable NamedCall call) {
     var stored = call == null ? null : call.parameters().get(PARAMS);
     if (call == null
         || !call.action().equals(ESCAPED)
@@ -137,19 +137,22 @@ record ClassTraceFile(ClassBinding binding) {
       return call;
     }
     var parameters = new LinkedHashMap<String, Value>();
-    Fields.mappings(stored).forEach((name, value) -> parameters.put(Call.show("", name), value));
-    return new Call(action.text(), parameters);
+    Fields.mappings(stored)
+        .forEach((name, value) -> parameters.put(NamedCall.show("", name), value));
+    return new NamedCall(action.text(), parameters);
   }
 
-  /// Parses a trace; throws a [BadTrace] unless its first state has the variables of the class.
+  /// Parses a trace; throws a [TraceFormatException] unless its first state has the variables of
+  /// the class.
   Trace parse(String file, String text) {
     var actions = new HashSet<>(ClassSteps.actions(binding));
     actions.remove("Next"); // TLC also gives this name to steps that the class names more closely
-    var spec = new TraceSpec(Forms.ofVariables(binding.initial()), actions::contains);
+    var spec = new TraceSpec(ClassSchemas.ofVariables(binding.initial()), actions::contains);
     var trace = TraceReader.parse(file, text, spec);
     if (binding.system() instanceof SpecMapping && ClassSteps.isOfSpec(trace)) {
       // The spec's actions are not the class's events, so the states alone determine the steps.
-      var variables = Forms.ofVariables(ClassSteps.variables(binding).apply(binding.initial()));
+      var variables =
+          ClassSchemas.ofVariables(ClassSteps.variables(binding).apply(binding.initial()));
       trace = TraceReader.parse(file, text, new TraceSpec(variables, _ -> false));
     }
     var first = trace.steps().getFirst();
@@ -157,19 +160,20 @@ record ClassTraceFile(ClassBinding binding) {
       requireVariables(file, first.line(), first.state(), ClassSteps.translation(binding, trace));
     }
     var steps =
-        trace.steps().stream().map(it -> new Step(it.line(), unescaped(it.call()), it.state()));
+        trace.steps().stream()
+            .map(it -> new RecordedStep(it.line(), unescaped(it.call()), it.state()));
     return new Trace(file, trace.line(), trace.head(), steps.toList(), trace.repeated());
   }
 
   private void requireVariables(
       String file, int line, Value state, BiFunction<Object, Integer, Value> translation) {
-    var given = WrongSpec.variables(state);
+    var given = SpecNameCheck.variables(state);
     var expected =
         Walk.all(binding.system()).stream()
-            .map(walk -> WrongSpec.variables(translation.apply(walk.state(), 0)))
+            .map(walk -> SpecNameCheck.variables(translation.apply(walk.state(), 0)))
             .toList();
     if (!expected.contains(given)) {
-      throw new BadTrace(
+      throw new TraceFormatException(
           file,
           line,
           "not a state of %s: the trace has the variables %s, but the class has %s"

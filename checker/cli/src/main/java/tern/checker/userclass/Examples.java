@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tern.checker.model.Installation;
-import tern.tla.config.Nearest;
+import tern.tla.config.Suggestions;
 
 /// The example protocols that come with Tern. A command takes them by a short name, in place of a
 /// class name.
@@ -30,7 +30,7 @@ public final class Examples {
     return NAMES.stream()
         .filter(name -> name.startsWith(word + "-") || name.equalsIgnoreCase(word))
         .findFirst()
-        .or(() -> Nearest.to(word, NAMES).stream().findFirst());
+        .or(() -> Suggestions.to(word, NAMES).stream().findFirst());
   }
 
   /// Returns the class name for a short name. Returns any other name unchanged.

@@ -11,7 +11,7 @@ import tern.checker.conform.ByName;
 import tern.checker.value.Value;
 import tern.harness.OneLine;
 import tern.tla.UserError;
-import tern.tla.config.Nearest;
+import tern.tla.config.Suggestions;
 import tern.tla.trace.ValueReader;
 
 /// Parses a predicate on the states of a user's class. Values are written in TLA+ syntax.
@@ -52,7 +52,7 @@ final class PredicateParser {
   ///
   /// @param variables the names of the state's variables
   /// @param properties the protocol's properties, by name
-  static Predicate<StateView> parse(
+  static Predicate<StateVariables> parse(
       String text, Set<String> variables, Map<String, Predicate<Object>> properties) {
     var parser = new PredicateParser(text, variables, properties);
     var predicate = parser.disjunction();
@@ -62,7 +62,7 @@ final class PredicateParser {
     return predicate;
   }
 
-  private Predicate<StateView> disjunction() {
+  private Predicate<StateVariables> disjunction() {
     var predicate = conjunction();
     while (accept("\\/") || acceptWord("or")) {
       predicate = predicate.or(conjunction());
@@ -70,7 +70,7 @@ final class PredicateParser {
     return predicate;
   }
 
-  private Predicate<StateView> conjunction() {
+  private Predicate<StateVariables> conjunction() {
     var predicate = unary();
     while (accept("/\\") || acceptWord("and")) {
       predicate = predicate.and(unary());
@@ -78,7 +78,7 @@ final class PredicateParser {
     return predicate;
   }
 
-  private Predicate<StateView> unary() {
+  private Predicate<StateVariables> unary() {
     if (accept("~") || acceptWord("not")) {
       return unary().negate();
     }
@@ -100,7 +100,7 @@ final class PredicateParser {
     return comparison();
   }
 
-  private Predicate<StateView> comparison() {
+  private Predicate<StateVariables> comparison() {
     var left = term();
     for (var relation : RELATIONS) {
       if (accept(relation)) {
@@ -113,7 +113,7 @@ final class PredicateParser {
     return view -> Relations.truth(left.of(view));
   }
 
-  private StateView.Term term() {
+  private StateVariables.Term term() {
     int start = skipWhitespace();
     var name = name();
     if (name.isEmpty() || BOOLEANS.contains(name)) {
@@ -131,9 +131,11 @@ final class PredicateParser {
       throw new UserError(
           "no variable %s%s (for a string, write \"%s\")"
               .formatted(
-                  OneLine.name(name), Nearest.hint(name, variables, "the state record has"), name));
+                  OneLine.name(name),
+                  Suggestions.hint(name, variables, "the state record has"),
+                  name));
     }
-    StateView.Term term = view -> view.variable(name);
+    StateVariables.Term term = view -> view.variable(name);
     while (true) {
       var function = term;
       if (accept("[")) {

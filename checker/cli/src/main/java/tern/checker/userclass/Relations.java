@@ -15,7 +15,7 @@ import tern.checker.value.Tuple;
 import tern.checker.value.Value;
 import tern.tla.UserError;
 import tern.tla.config.Excerpt;
-import tern.tla.config.Nearest;
+import tern.tla.config.Suggestions;
 import tern.tla.trace.Fields;
 
 /// Evaluates TLA+ operators on values. An operand of the wrong type is an error, as in TLC. A
@@ -160,7 +160,7 @@ record Relations(boolean quoted) {
         && key instanceof Str(var name)) {
       var fields = fn.keys().stream().map(it -> ((Str) it).text()).toList();
       throw new UserError(
-          "no field " + Excerpt.of(name) + Nearest.hint(name, fields, "tern page shows"));
+          "no field " + Excerpt.of(name) + Suggestions.hint(name, fields, "tern page shows"));
     }
     return found.orElseThrow(
         () -> new UserError("no key, index or field %s in %s".formatted(key, function)));

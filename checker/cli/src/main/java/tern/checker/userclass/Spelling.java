@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.conform.ByName;
 import tern.harness.Address;
 import tern.harness.World;
-import tern.tla.config.Nearest;
+import tern.tla.config.Suggestions;
 
 /// Finds misspelt strings in a predicate on the states of a user's class.
 public final class Spelling {
@@ -54,7 +54,7 @@ public final class Spelling {
     var cases = Stream.of(text, text.toUpperCase(Locale.ROOT), text.toLowerCase(Locale.ROOT));
     return Stream.concat(
             words.stream().filter(text::equalsIgnoreCase),
-            cases.flatMap(it -> Nearest.to(it, words).stream()))
+            cases.flatMap(it -> Suggestions.to(it, words).stream()))
         .filter(it -> text.length() > 3 || it.regionMatches(true, 0, text, 0, 1));
   }
 
@@ -79,7 +79,7 @@ public final class Spelling {
           Stream.concat(
               Stream.of(it.getClass()),
               Stream.of(it.getClass().getRecordComponents())
-                  .map(part -> Components.read(part, it)));
+                  .map(part -> ProtocolFactory.read(part, it)));
       case Map<?, ?> it -> Stream.of(it.keySet(), it.values());
       case Iterable<?> it -> StreamSupport.stream(it.spliterator(), false);
       case Optional<?> it -> it.stream();

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.harness.StateMachine;
-import tern.tla.trace.Call;
+import tern.tla.trace.NamedCall;
 
 /// An explored state graph, presented as a state machine whose states and events are TLA+ values.
 /// This makes the graphs of different classes comparable. A fatal failure appears as a step that
@@ -95,7 +95,8 @@ record TranslatedGraph(
       cursor.go(number);
       cursor.forEachStep((_, _, _) -> {});
       if (cursor.failure() != null) {
-        steps.add(new Step<>(new Call("fatal failure " + cursor.failure()), states.get(number)));
+        steps.add(
+            new Step<>(new NamedCall("fatal failure " + cursor.failure()), states.get(number)));
       }
     }
     return steps;
@@ -103,6 +104,6 @@ record TranslatedGraph(
 
   @Override
   public String action(Object event) {
-    return ((Call) event).action();
+    return ((NamedCall) event).action();
   }
 }

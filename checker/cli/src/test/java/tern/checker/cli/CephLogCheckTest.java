@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.tla.trace.TraceHead;
-import tern.words.format.Account;
-import tern.words.why.Ending;
+import tern.tla.trace.TraceHeader;
+import tern.words.format.ExplainedTrace;
+import tern.words.why.TraceConclusion;
 import tools.jackson.databind.json.JsonMapper;
 
 final class CephLogCheckTest {
@@ -51,10 +51,11 @@ final class CephLogCheckTest {
   @Test
   void aViolationInATraceWithItsOwnTreeIsNotClaimedOfCeph() {
     var head =
-        new TraceHead("handover", "reef", List.of(), new TreeMap<>(Map.of("Shape", "[]")), null);
-    var ending = new Ending(true, "", List.of(), List.of("SessionsAccountedInv"));
-    assertTrue(Account.cautioned(head, ending).lines().getFirst().contains("compares no sessions"));
-    assertEquals(ending, Account.cautioned(TraceHead.of("reef"), ending));
+        new TraceHeader("handover", "reef", List.of(), new TreeMap<>(Map.of("Shape", "[]")), null);
+    var ending = new TraceConclusion(true, "", List.of(), List.of("SessionsAccountedInv"));
+    assertTrue(
+        ExplainedTrace.cautioned(head, ending).lines().getFirst().contains("compares no sessions"));
+    assertEquals(ending, ExplainedTrace.cautioned(TraceHeader.of("reef"), ending));
   }
 
   @Test

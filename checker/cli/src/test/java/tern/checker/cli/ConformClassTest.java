@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.checker.check.Verdict;
+import tern.checker.check.CaseVerdict;
 import tern.checker.engine.Step;
 import tern.checker.userclass.ClassPath;
 import tern.harness.StateMachine;
@@ -52,7 +52,7 @@ final class ConformClassTest {
     assertEquals(1, outcome.status(), outcome.toString());
     var json = JsonMapper.shared().readTree(outcome.out());
     assertTrue(json.at("/equal").booleanValue());
-    assertEquals(Verdict.VIOLATED.toString(), json.at("/verdict").stringValue());
+    assertEquals(CaseVerdict.VIOLATED.toString(), json.at("/verdict").stringValue());
   }
 
   @Test

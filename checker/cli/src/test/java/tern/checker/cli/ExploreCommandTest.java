@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.checker.check.Verdict;
+import tern.checker.check.CaseVerdict;
 import tern.checker.cli.MainTest.Outcome;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -110,7 +110,7 @@ class ExploreCommandTest {
     assertEquals(2, cut.status());
     assertContains("\"complete\":false", cut);
     assertContains(
-        "\"verdict\":\"" + Verdict.UNFINISHED + "\"",
+        "\"verdict\":\"" + CaseVerdict.UNFINISHED + "\"",
         MainTest.tern("check", "org.example.Mistakes.Growing", "--time", "0s", "--json"));
   }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.findings.Findings;
-import tern.checker.findings.Witness;
+import tern.checker.findings.ReplayedFinding;
 import tern.kernel.Repair;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -21,7 +21,7 @@ final class FindingsCommandTest {
   void everyFindingIsDrawnAndTheStoredDiagramsAreCurrent() throws IOException {
     int stored = 0;
     for (var finding : Findings.of(ModelOptions.spec()).all()) {
-      var file = Witness.text(ModelOptions.spec().resolve("findings"), finding);
+      var file = ReplayedFinding.text(ModelOptions.spec().resolve("findings"), finding);
       var told = MainTest.tern("findings", finding.name());
       assertEquals(0, told.status(), told.err());
       assertTrue(told.out().contains("Finding " + finding.name()), told.out());

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
-import tern.checker.liveness.Migrations;
+import tern.checker.liveness.LivenessProperties;
 import tern.kernel.Assertion;
 import tern.kernel.Repair;
 import tern.kernel.invariant.Invariants;
@@ -42,7 +42,7 @@ final class ListsTest {
     var properties =
         Stream.of(
             Invariants.mustHold().toJavaStream().map(Property::name),
-            Arrays.stream(Migrations.Property.values()),
+            Arrays.stream(LivenessProperties.Property.values()),
             Invariants.mustBeFound().toJavaStream().map(Property::name));
     assertLists(properties.flatMap(it -> it), "properties");
   }

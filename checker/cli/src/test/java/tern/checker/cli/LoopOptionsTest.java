@@ -10,23 +10,23 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import tern.checker.ceph.CephBinding;
 import tern.tla.UserError;
-import tern.tla.trace.Behaviour;
+import tern.tla.trace.ValuePath;
 import tern.words.story.KernelMachine;
-import tern.words.why.Ending;
 import tern.words.why.Reduction;
+import tern.words.why.TraceConclusion;
 
 /// Checks that each option either preserves the loop of a liveness counterexample or explains why
 /// it does not apply.
 final class LoopOptionsTest {
   private static final CephBinding CLIENT = new ModelOptions().choose("client");
-  private static final Ending NEVER_ENDS = new Ending(true, "✗ It never ends.");
+  private static final TraceConclusion NEVER_ENDS = new TraceConclusion(true, "✗ It never ends.");
 
   /// Returns a behaviour of one step, which starts an export.
-  private static Behaviour behaviour(OptionalInt repeated) {
+  private static ValuePath behaviour(OptionalInt repeated) {
     var machine = new KernelMachine(CLIENT.model());
-    var moves = new ArrayList<Behaviour.Move>();
+    var moves = new ArrayList<ValuePath.Move>();
     moves.add(machine.moves(machine.initial()).getFirst());
-    return new Behaviour(machine.initial(), moves, repeated);
+    return new ValuePath(machine.initial(), moves, repeated);
   }
 
   @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.cli.MainTest.Outcome;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
 import tern.words.format.TraceFile;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -57,7 +57,8 @@ final class OlderTracesTest {
   }
 
   private static String withRevision(String text) {
-    return text.replace("\"tern\":1,", "\"tern\":1,\"revision\":%d,".formatted(TraceHead.REVISION));
+    return text.replace(
+        "\"tern\":1,", "\"tern\":1,\"revision\":%d,".formatted(TraceHeader.REVISION));
   }
 
   @ParameterizedTest
@@ -90,7 +91,7 @@ final class OlderTracesTest {
     assertContains(outcome.err(), "step 10: PublishStopped(r1) is forbidden " + CORRECTED);
     var written = TraceFile.parse("out", outcome.out());
     assertEquals(9, written.steps().size());
-    assertEquals(TraceHead.REVISION, written.head().revision());
+    assertEquals(TraceHeader.REVISION, written.head().revision());
   }
 
   @Test
@@ -123,7 +124,7 @@ final class OlderTracesTest {
   @Test
   void aTraceWithoutARevisionIsNewerIfOneStateHasANewField() throws IOException {
     var current = tern(0, "explain", "--format", "itf", older("discover.itf.json")).out();
-    var lines = current.replace(",\"revision\":" + TraceHead.REVISION, "").lines().toList();
+    var lines = current.replace(",\"revision\":" + TraceHeader.REVISION, "").lines().toList();
     var old = Files.readAllLines(OLDER.resolve("discover.itf.json"));
     int last = lines.size() - 2;
     var mixed = String.join("\n", lines).replace(lines.get(last), old.get(last));

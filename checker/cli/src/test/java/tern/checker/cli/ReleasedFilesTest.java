@@ -23,8 +23,8 @@ import tern.checker.cli.MainTest.Outcome;
 import tern.kernel.Rank;
 import tern.runtime.Names;
 import tern.runtime.Node;
-import tern.runtime.daemon.NoteLog;
 import tern.runtime.daemon.Setup;
+import tern.runtime.daemon.StepLog;
 import tern.runtime.local.Disk;
 import tern.runtime.local.FileJournal;
 import tern.runtime.local.FileStorage;
@@ -264,7 +264,7 @@ final class ReleasedFilesTest {
     var home = copy.resolve("cd61b71b/run");
     var setup = Wire.read(Setup.class, Bytes.of(Files.readAllBytes(home.resolve("setup"))));
     assertEquals("monitor, r0, r1, c1", setup.names().mkString(", "));
-    assertEquals(505, NoteLog.merged(home).size());
+    assertEquals(505, StepLog.merged(home).size());
     assertEquals(
         List.of("49 records: / /a", "10 records: /b /b/n /c"),
         setup.shape().allRanks().toJavaList().stream()

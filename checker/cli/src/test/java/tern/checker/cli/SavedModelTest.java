@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.value.Value;
 import tern.tla.UserError;
-import tern.tla.trace.TraceHead;
-import tern.words.format.InForce;
+import tern.tla.trace.TraceHeader;
+import tern.words.format.EnabledRepairs;
 
 final class SavedModelTest {
   private static final ModelOptions MODELS = new ModelOptions();
@@ -37,7 +37,7 @@ final class SavedModelTest {
   }
 
   private static SortedMap<String, String> savedWith(String protocol, List<String> repairs) {
-    var head = new TraceHead(null, protocol, List.of(), new TreeMap<>(), null);
+    var head = new TraceHeader(null, protocol, List.of(), new TreeMap<>(), null);
     var saved = SavedModel.identity(MODELS.choose("cancel", head), Path.of("a.ckpt"));
     var names = Value.set(repairs.stream().map(Value::of).toList());
     saved.computeIfPresent(
@@ -48,7 +48,7 @@ final class SavedModelTest {
   @Test
   @Tag("exhaustive")
   void aCheckpointOfEachEarlierSoundIsExploredAgainWithAllRepairs() {
-    for (var former : InForce.formerlySound()) {
+    for (var former : EnabledRepairs.formerlySound()) {
       var model = choose(savedWith("sound", former));
       assertEquals("sound", model.chosen().protocol());
       assertFalse(model.current());

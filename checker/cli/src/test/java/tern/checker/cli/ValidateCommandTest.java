@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.cli.MainTest.Outcome;
 import tern.checker.liveness.TraceEnding;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Tests `tern validate` on logs as other implementations write them. In the logs of this class, an
@@ -192,7 +192,7 @@ final class ValidateCommandTest {
   @ValueSource(strings = {"RestInv", "NoAssertionInv", "HandleExportCancelUnknown", "Nonsense"})
   void aViolationThatTheHeaderNamesMustOccur(String name) throws IOException {
     var text = "the header names a violation of " + name + ", but the log has none";
-    assertSays(2, "log:1: " + text, validate(claiming(name, TraceHead.REVISION)));
+    assertSays(2, "log:1: " + text, validate(claiming(name, TraceHeader.REVISION)));
     assertSays(0, "\nWarning: " + text, validate(claiming(name, 1)));
     assertSays(0, "\"warnings\":[\"Warning: " + text, validate(claiming(name, 1), "--json"));
   }
@@ -201,12 +201,12 @@ final class ValidateCommandTest {
   void aViolationThatCannotBeCheckedGivesAWarning() throws IOException {
     var liveness = TraceEnding.properties().iterator().next();
     assertSays(
-        0, "which validate does not check", validate(claiming(liveness, TraceHead.REVISION)));
+        0, "which validate does not check", validate(claiming(liveness, TraceHeader.REVISION)));
   }
 
   @Test
   void theHeaderSaysNothingAboutAnotherProtocol() throws IOException {
-    assertSays(0, "", validate(claiming("RestInv", TraceHead.REVISION), "--protocol", "sound"));
+    assertSays(0, "", validate(claiming("RestInv", TraceHeader.REVISION), "--protocol", "sound"));
   }
 
   @Test

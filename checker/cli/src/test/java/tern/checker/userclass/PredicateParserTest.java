@@ -29,7 +29,7 @@ class PredicateParserTest {
             text,
             Set.of("phase", "granted", "client", "queue"),
             Map.of("Small", state -> ((State) state).granted().size() < 2))
-        .test(new StateView(STATE));
+        .test(new StateVariables(STATE));
   }
 
   @ParameterizedTest
@@ -84,8 +84,8 @@ class PredicateParserTest {
             null,
             new Idle(),
             List.of(1));
-    return PredicateParser.parse(text, Forms.ofVariables(state).keySet(), Map.of())
-        .test(new StateView(state));
+    return PredicateParser.parse(text, ClassSchemas.ofVariables(state).keySet(), Map.of())
+        .test(new StateVariables(state));
   }
 
   @ParameterizedTest

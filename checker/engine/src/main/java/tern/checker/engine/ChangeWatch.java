@@ -16,7 +16,7 @@ final class ChangeWatch {
   ///
   /// @param what the value's name in messages
   void add(String what, Object value, long fingerprint) {
-    if (fingerprint != Fingerprint.CONSTANT) {
+    if (fingerprint != MutationFingerprint.CONSTANT) {
       Watched oldest;
       synchronized (this) {
         latest.add(new Watched(what, value, fingerprint));
@@ -34,8 +34,8 @@ final class ChangeWatch {
   }
 
   static void requireUnchanged(String what, Object value, long fingerprint) {
-    if (Fingerprint.differs(fingerprint, value)) {
-      throw Fingerprint.changed(what + " was changed after the step that created it");
+    if (MutationFingerprint.differs(fingerprint, value)) {
+      throw MutationFingerprint.changed(what + " was changed after the step that created it");
     }
   }
 }

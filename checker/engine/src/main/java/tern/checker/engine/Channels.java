@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 
 /// The operations on the contents of each kind of channel. Contents are unmodifiable lists in a
 /// canonical order, so that channels that behave alike have equal lists: an inbox is sorted by
-/// sender, and a bag or set by [ValueOrder].
+/// sender, and a bag or set by [JavaValueOrder].
 ///
 /// @param <T> an entry of a channel
 /// @param message returns an entry's message
@@ -71,7 +71,7 @@ public record Channels<T>(Function<T, ?> message) {
     int order = Integer.compare(sender(link, a), sender(link, b));
     return order != 0 || link.kind() == Link.Kind.FIFO
         ? order
-        : ValueOrder.compare(message.apply(a), message.apply(b));
+        : JavaValueOrder.compare(message.apply(a), message.apply(b));
   }
 
   private int sender(Link link, T entry) {

@@ -69,10 +69,10 @@ public final class CheckpointFile implements AutoCloseable {
   ///   resuming, the caller must compare them with those of the new run.
   /// @throws CheckpointException if the file already exists or cannot be written
   public static CheckpointFile create(Path path, SortedMap<String, String> identity) {
-    return create(path, identity, Sync.DISK);
+    return create(path, identity, DiskSync.DISK);
   }
 
-  static CheckpointFile create(Path path, SortedMap<String, String> identity, Sync sync) {
+  static CheckpointFile create(Path path, SortedMap<String, String> identity, DiskSync sync) {
     var channel = open(path, "write", CREATE_NEW, READ, WRITE);
     try {
       var head = ByteBuffer.allocate(DATA).putLong(MAGIC).putInt(FORMAT).rewind();

@@ -23,8 +23,8 @@ public final class Checkpoints<N, M, E> {
   private final Consumer<String> warnings;
 
   private List<AppendOnlyTable> tables = List.of();
-  private @Nullable Totals totals;
-  private Snapshot saved = Snapshot.none(List.of());
+  private @Nullable ExplorationTotals totals;
+  private CheckpointSummary saved = CheckpointSummary.none(List.of());
 
   // The following fields are guarded by `this`.
   private long begun;
@@ -70,7 +70,7 @@ public final class Checkpoints<N, M, E> {
     savedTables.addAll(cache.savedTables(encoding));
     tables = savedTables;
     totals = graph.totals();
-    saved = Snapshot.none(tables);
+    saved = CheckpointSummary.none(tables);
     if (file.commits() > 0) {
       restore(graph.totals());
       graph.markResumed();
@@ -83,12 +83,12 @@ public final class Checkpoints<N, M, E> {
     }
   }
 
-  private void restore(Totals totals) {
+  private void restore(ExplorationTotals totals) {
     try {
       var in = file.read();
       var read = saved;
       for (int i = 0; i < file.commits(); i++) {
-        read = Snapshot.read(read, tables, totals, in);
+        read = CheckpointSummary.read(read, tables, totals, in);
       }
       saved = read;
     } catch (IOException | RuntimeException e) {
@@ -96,8 +96,8 @@ public final class Checkpoints<N, M, E> {
     }
   }
 
-  private void saveFirst(Totals totals) {
-    var first = Snapshot.of(tables, totals);
+  private void saveFirst(ExplorationTotals totals) {
+    var first = CheckpointSummary.of(tables, totals);
     try {
       commit(first);
     } catch (IOException e) {
@@ -110,13 +110,13 @@ public final class Checkpoints<N, M, E> {
   /// Starts writing a checkpoint in the background if one is due. The exploration calls this after
   /// it has merged a [Chunk] of states into the graph, and before it merges the next.
   void afterChunk() {
-    Snapshot snapshot;
+    CheckpointSummary snapshot;
     synchronized (this) {
       boolean due = wanted > begun || System.nanoTime() - next >= 0;
       if (!due || begun > ended || totals == null) {
         return;
       }
-      snapshot = Snapshot.of(tables, totals);
+      snapshot = CheckpointSummary.of(tables, totals);
       begun++;
     }
     Thread.ofPlatform().daemon().name("checkpoint").start(() -> save(snapshot));
@@ -129,7 +129,7 @@ public final class Checkpoints<N, M, E> {
       awaitEnd(begun);
     }
     if (done && totals != null) {
-      save(Snapshot.of(tables, totals));
+      save(CheckpointSummary.of(tables, totals));
     }
     close();
   }
@@ -143,7 +143,7 @@ public final class Checkpoints<N, M, E> {
 
   // Writing a checkpoint.
 
-  private void save(Snapshot snapshot) {
+  private void save(CheckpointSummary snapshot) {
     try {
       if (!snapshot.isSame(saved)) {
         commit(snapshot);
@@ -161,7 +161,7 @@ public final class Checkpoints<N, M, E> {
     }
   }
 
-  private void commit(Snapshot snapshot) throws IOException {
+  private void commit(CheckpointSummary snapshot) throws IOException {
     file.commit(out -> snapshot.write(saved, tables, out));
     synchronized (this) {
       saved = snapshot;

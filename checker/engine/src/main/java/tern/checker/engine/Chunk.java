@@ -17,7 +17,7 @@ final class Chunk {
 
   final int sequence;
   final int from;
-  final Tally tally = new Tally();
+  final ResultCounts tally = new ResultCounts();
   final SortedMap<String, Integer> failures = new TreeMap<>();
   final Map<String, Caught> caught = new LinkedHashMap<>();
   private long[] unknown = new long[0];

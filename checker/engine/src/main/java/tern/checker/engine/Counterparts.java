@@ -16,8 +16,8 @@ public final class Counterparts {
 
   private final TransitionCache<?, ?, ?, ?> from;
   private final TransitionCache<?, ?, ?, ?> to;
-  private final List<Ints> known = new ArrayList<>();
-  private final Ints knownEvents = new Ints();
+  private final List<IntArray> known = new ArrayList<>();
+  private final IntArray knownEvents = new IntArray();
   private final int[] cells;
   private final int[] found;
 
@@ -32,7 +32,7 @@ public final class Counterparts {
     this.found = new int[to.tree.cells()];
     Arrays.fill(cells, -1);
     for (int place = 0; place < from.tree.places; place++) {
-      known.add(new Ints());
+      known.add(new IntArray());
     }
   }
 

@@ -101,7 +101,7 @@ public final class Details {
       for (var it : type.open) {
         readAt(it, it.read(value), it.name(field), compared);
       }
-    } else if (type.all.length > 0 && objects++ < Fingerprint.MOST_OBJECTS) {
+    } else if (type.all.length > 0 && objects++ < MutationFingerprint.MOST_OBJECTS) {
       readFields(value, type, field, compared);
     }
   }

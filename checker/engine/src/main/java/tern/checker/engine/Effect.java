@@ -9,7 +9,7 @@ public sealed interface Effect<M> {
   /// the [sender][Link#sender], unless the move puts back the message that it has received.
   record Send<M>(int link, M message) implements Effect<M> {
     public Send {
-      Creations.report(null, message);
+      StepCreationHook.report(null, message);
     }
   }
 
@@ -20,7 +20,7 @@ public sealed interface Effect<M> {
   /// computes the new local state by passing `note` to [NodeSystem#told].
   record Tell<M>(int node, Object note) implements Effect<M> {
     public Tell {
-      Creations.report(null, note);
+      StepCreationHook.report(null, note);
     }
   }
 

@@ -146,7 +146,9 @@ final class Expander<S, N, M, E> implements StateView<S> {
 
   @Override
   public S state() {
-    return machine == null ? cache.state(cells) : Machines.state(cache.system, machine.value());
+    return machine == null
+        ? cache.state(cells)
+        : StateMachines.state(cache.system, machine.value());
   }
 
   @Override

@@ -81,7 +81,7 @@ public final class Explorer {
     var cache =
         new Watchdog(limits.time())
             .call(() -> {
-              boolean isMachine = checkpoints == null && Machines.applyTo(system, questions);
+              boolean isMachine = checkpoints == null && StateMachines.applyTo(system, questions);
               return new TransitionCache<>(system, catching && checkpoints == null, isMachine);
             });
     var graph = explore(cache, questions, limits, progress, untilTrue, checkpoints);

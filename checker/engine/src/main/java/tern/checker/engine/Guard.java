@@ -102,7 +102,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
 
   /// Evaluates a property in a state, and throws if that changes the state.
   public static <S> boolean test(String property, Predicate<S> test, S state) {
-    return test(property, test, state, Fingerprint.of(state));
+    return test(property, test, state, MutationFingerprint.of(state));
   }
 
   static <S> boolean test(String property, Predicate<S> test, S state, long fingerprint) {
@@ -114,8 +114,9 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   }
 
   private static void requireUnchanged(String property, Object state, long fingerprint) {
-    if (Fingerprint.differs(fingerprint, state)) {
-      throw Fingerprint.changed("the property " + property + " changes the state that it tests");
+    if (MutationFingerprint.differs(fingerprint, state)) {
+      throw MutationFingerprint.changed(
+          "the property " + property + " changes the state that it tests");
     }
   }
 
@@ -213,7 +214,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
     Supplier<N> call =
         () -> new StepWatch(name).run(() -> system.told(node, value, note), value, note);
     var next = present(call.get(), "told()");
-    if (Fingerprint.hasIdentity(Fingerprint.of(next))) {
+    if (MutationFingerprint.hasIdentity(MutationFingerprint.of(next))) {
       requireEqual(next, call.get());
     }
     return next;

@@ -37,6 +37,9 @@ public final class HangException extends RuntimeException {
         .formatted(
             call,
             steps.isEmpty() ? "none" : steps,
-            Origin.own(Stream.of(stack)).limit(FRAMES).map(String::valueOf).collect(joining(", ")));
+            ThrowSite.own(Stream.of(stack))
+                .limit(FRAMES)
+                .map(String::valueOf)
+                .collect(joining(", ")));
   }
 }

@@ -15,7 +15,9 @@ final class Interner<T> {
 
   /// The bytes per entry: a map node, two slots of a half-full hash table, and a boxed id.
   private static final long ENTRY =
-      Layout.object(Integer.BYTES + 3 * Layout.REFERENCE) + 2 * Layout.REFERENCE + Layout.INTEGER;
+      ObjectSizes.object(Integer.BYTES + 3 * ObjectSizes.REFERENCE)
+          + 2 * ObjectSizes.REFERENCE
+          + ObjectSizes.INTEGER;
 
   private final ConcurrentMap<Object, Integer> numbers = new ConcurrentHashMap<>();
   private final PagedArray<T> values = new PagedArray<>();
@@ -24,7 +26,7 @@ final class Interner<T> {
   /// The name in messages of a user's values, or null if the values are not watched for changes.
   private final @Nullable String watched;
 
-  /// The [Fingerprint] of each watched value that has a modifiable part.
+  /// The [MutationFingerprint] of each watched value that has a modifiable part.
   private final PagedArray<Long> fingerprints = new PagedArray<>();
 
   private final boolean hashesContent;
@@ -67,7 +69,7 @@ final class Interner<T> {
   }
 
   /// Returns an interner for a user's states or their components. It watches them, and does not
-  /// rely on the hash codes of sets and maps; see [Content#hash].
+  /// rely on the hash codes of sets and maps; see [StructuralHash#hash].
   static <T> Interner<T> ofStates() {
     return new Interner<>("a state", true);
   }
@@ -99,7 +101,7 @@ final class Interner<T> {
   }
 
   private Object key(Object value) {
-    var key = hashesContent ? new Key(value, Long.hashCode(Content.hash(value))) : value;
+    var key = hashesContent ? new Key(value, Long.hashCode(StructuralHash.hash(value))) : value;
     var apart = name == null || merged != null ? Set.of() : Details.of(value);
     return apart.isEmpty() ? key : List.of(key, apart);
   }
@@ -146,12 +148,14 @@ final class Interner<T> {
 
   /// Returns the interner's heap usage in bytes, excluding the values themselves.
   synchronized long bytes() {
-    long entry = ENTRY + (hashesContent ? Layout.object(Integer.BYTES + Layout.REFERENCE) : 0);
+    long entry =
+        ENTRY + (hashesContent ? ObjectSizes.object(Integer.BYTES + ObjectSizes.REFERENCE) : 0);
     return size * entry + values.bytes() + (watched == null ? 0 : fingerprints.bytes());
   }
 
   private int add(T value) {
-    int number = add(value, watched == null ? Fingerprint.CONSTANT : Fingerprint.of(value));
+    int number =
+        add(value, watched == null ? MutationFingerprint.CONSTANT : MutationFingerprint.of(value));
     var own = merged == null ? List.<Detail>of() : Details.listed(value);
     if (!own.isEmpty()) {
       details.set(number, List.copyOf(own));
@@ -160,7 +164,7 @@ final class Interner<T> {
   }
 
   private synchronized int add(T value, long fingerprint) {
-    if (fingerprint != Fingerprint.CONSTANT) {
+    if (fingerprint != MutationFingerprint.CONSTANT) {
       fingerprints.set(size, fingerprint);
     }
     values.set(size, value);

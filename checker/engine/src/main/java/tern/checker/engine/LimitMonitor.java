@@ -11,7 +11,7 @@ final class LimitMonitor {
 
   private final Limits limits;
   private final VectorTree tree;
-  private final Heap heap;
+  private final HeapMonitor heap;
   private final int maxStates;
   private final long begin = System.nanoTime();
   private long next = begin;
@@ -19,7 +19,7 @@ final class LimitMonitor {
   LimitMonitor(Limits limits, VectorTree tree) {
     this.limits = limits;
     this.tree = tree;
-    this.heap = new Heap(limits.heap());
+    this.heap = new HeapMonitor(limits.heap());
     this.maxStates = Math.min(limits.states(), tree.root().limit());
   }
 

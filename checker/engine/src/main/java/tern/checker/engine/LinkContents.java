@@ -21,7 +21,7 @@ final class LinkContents {
   private final Interner<List<Integer>> contents = new Interner<>();
   private final Interner<Edit> effects = new Interner<>();
   private final PairTable applied = new PairTable();
-  private final Ints results = new Ints();
+  private final IntArray results = new IntArray();
   private final PairTable offers = new PairTable();
   private final List<PagedArray<Inbox>> inboxes = new ArrayList<>();
 
@@ -162,8 +162,10 @@ final class LinkContents {
     var bytes = new LongAdder(); // each list has a header, an array and boxed elements
     for (int number = 0; number < contents.size(); number++) {
       int length = value(number).size();
-      bytes.add(Layout.object(Layout.REFERENCE) + Layout.array(length, Layout.REFERENCE));
-      bytes.add(length * Layout.INTEGER);
+      bytes.add(
+          ObjectSizes.object(ObjectSizes.REFERENCE)
+              + ObjectSizes.array(length, ObjectSizes.REFERENCE));
+      bytes.add(length * ObjectSizes.INTEGER);
     }
     for (var column : new HashSet<>(inboxes)) {
       column.forEach(inbox -> bytes.add(bytes(inbox)));
@@ -178,7 +180,7 @@ final class LinkContents {
   }
 
   private static long bytes(Inbox inbox) {
-    return Layout.object(2 * Layout.REFERENCE)
-        + 2 * Layout.array(inbox.offers().length, Integer.BYTES);
+    return ObjectSizes.object(2 * ObjectSizes.REFERENCE)
+        + 2 * ObjectSizes.array(inbox.offers().length, Integer.BYTES);
   }
 }

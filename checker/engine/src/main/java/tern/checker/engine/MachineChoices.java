@@ -127,7 +127,7 @@ final class MachineChoices<N, E> {
     if (label == null) {
       label = new Label(nameOf.apply(event), texts.action(event));
       labels.put(event, label);
-      watch.add("an event", event, Fingerprint.of(event));
+      watch.add("an event", event, MutationFingerprint.of(event));
     }
     return label;
   }

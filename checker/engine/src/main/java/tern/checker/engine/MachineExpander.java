@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Enumerates the steps of a [state machine][Machines] for an [Expander]. It calls the protocol
-/// each time, because a search needs the steps of a state only once. Not thread-safe.
+/// Enumerates the steps of a [state machine][StateMachines] for an [Expander]. It calls the
+/// protocol each time, because a search needs the steps of a state only once. Not thread-safe.
 final class MachineExpander<S, N, M, E> {
   private static final BitSet NONE_FALSE = new BitSet();
   private static final int[] NO_VIEWS = {};
 
   private final TransitionCache<S, N, M, E> cache;
-  private final Components<N> components;
+  private final StateVectorCodec<N> components;
   private final Predicate<Throwable> recover;
   private final int places;
 
@@ -36,7 +36,7 @@ final class MachineExpander<S, N, M, E> {
   /// @param recover records an exception, and returns whether the search goes on
   MachineExpander(
       TransitionCache<S, N, M, E> cache,
-      Components<N> components,
+      StateVectorCodec<N> components,
       int[] cells,
       Predicate<Throwable> recover) {
     this.cache = cache;
@@ -82,7 +82,7 @@ final class MachineExpander<S, N, M, E> {
   ///
   /// @param next a copy of the current vector, which holds each successor in turn
   List<Move<N, M, E>> forEachStep(int[] next, Expander.Visitor visitor) {
-    var moves = encode(Machines.moves(cache.system, value(), recover));
+    var moves = encode(StateMachines.moves(cache.system, value(), recover));
     for (int step = 0; step < moves.size(); step++) {
       int[] successor = successors[step];
       long changed = 0;

@@ -10,8 +10,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.MachineChoices.Option;
 
-/// Adapts a [state machine][Machines] to the fuzzer's [Subject] interface. It takes the same walks
-/// as a [Walker], but hashes only the states that it visits, and remembers only the latest.
+/// Adapts a [state machine][StateMachines] to the fuzzer's [Subject] interface. It takes the same
+/// walks as a [Walker], but hashes only the states that it visits, and remembers only the latest.
 @Internal
 public final class MachineWalker<S, N, M, E> implements Subject {
   private static final String INIT = "Init";
@@ -48,7 +48,8 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   /// A snapshot of a walker. Snapshots are equal if their values are the same.
   record Saved<N>(N value, long fingerprint, long hash, Object details) {
     static <N> Saved<N> of(N value) {
-      return new Saved<>(value, Fingerprint.of(value), Content.hash(value), Details.of(value));
+      return new Saved<>(
+          value, MutationFingerprint.of(value), StructuralHash.hash(value), Details.of(value));
     }
 
     @Override
@@ -68,7 +69,7 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   /// A visited state, with its steps and its violations.
   private static final class Position<N, E> {
     private final Saved<N> saved;
-    private final Violated violated = new Violated();
+    private final CurrentViolations violated = new CurrentViolations();
     private List<String> names = List.of();
     private List<Option<N, E>> enabled = List.of();
     private boolean failed;
@@ -83,14 +84,14 @@ public final class MachineWalker<S, N, M, E> implements Subject {
     /// Returns the state after a step. Only a modifiable one is read again each time.
     Saved<N> after(int step) {
       var option = enabled.get(step);
-      if (option.next == null || option.next.fingerprint != Fingerprint.CONSTANT) {
+      if (option.next == null || option.next.fingerprint != MutationFingerprint.CONSTANT) {
         option.next = Saved.of(option.move.next());
       }
       return option.next;
     }
   }
 
-  /// Returns a walker in the initial state. [Machines#applyTo] must accept the arguments.
+  /// Returns a walker in the initial state. [StateMachines#applyTo] must accept the arguments.
   ///
   /// @param questions the invariants
   public static <S, N, M, E> MachineWalker<S, N, M, E> of(
@@ -104,7 +105,7 @@ public final class MachineWalker<S, N, M, E> implements Subject {
     var starts = new ArrayList<Start<N>>();
     for (var value : values) {
       var contents = values.size() > 1 ? texts.contents(value) : "";
-      starts.add(new Start<>(value, Fingerprint.of(value), contents, starts.size()));
+      starts.add(new Start<>(value, MutationFingerprint.of(value), contents, starts.size()));
     }
     starts.sort(Comparator.comparing(Start::contents));
     var bounds = Bounded.of(guarded);
@@ -184,8 +185,8 @@ public final class MachineWalker<S, N, M, E> implements Subject {
     try {
       visit(at == null ? Saved.of(value) : at.after(step));
     } catch (Throwable e) { // from the state's hashCode or equals
-      Violated.requireViolation(e);
-      at = new Position<>(new Saved<>(value, Fingerprint.CONSTANT, 0, ""));
+      CurrentViolations.requireViolation(e);
+      at = new Position<>(new Saved<>(value, MutationFingerprint.CONSTANT, 0, ""));
       at.names = List.of(at.violated.add("", e));
       at.failed = true;
     }
@@ -198,7 +199,7 @@ public final class MachineWalker<S, N, M, E> implements Subject {
       table = (Position<N, E>[]) new Position<?, ?>[1 << RECENT_BITS];
       recent = new SoftReference<>(table);
     }
-    int slot = Slots.of(state.hash, RECENT_BITS);
+    int slot = CacheSlots.of(state.hash, RECENT_BITS);
     var known = table[slot];
     if (known != null && known.saved.equals(state)) {
       ChangeWatch.requireUnchanged(STATE, known.saved.value, known.saved.fingerprint);
@@ -221,9 +222,10 @@ public final class MachineWalker<S, N, M, E> implements Subject {
       failure.ifPresent(violated::add);
       outside =
           !shared.bounds.isEmpty()
-              && Bounded.excludes(shared.bounds, Machines.state(system, state.value));
+              && Bounded.excludes(shared.bounds, StateMachines.state(system, state.value));
       if (failure.isEmpty() && !outside) {
-        position.enabled = choices.sorted(Machines.moves(system, state.value, violated::recover));
+        position.enabled =
+            choices.sorted(StateMachines.moves(system, state.value, violated::recover));
       }
     } catch (Throwable e) {
       violated.add("", e);
@@ -236,11 +238,11 @@ public final class MachineWalker<S, N, M, E> implements Subject {
     return position;
   }
 
-  private void check(N value, boolean isDeadEnd, Violated violated) {
+  private void check(N value, boolean isDeadEnd, CurrentViolations violated) {
     var falses = new ArrayList<String>(0);
     try {
-      var state = Machines.state(shared.system, value);
-      long fingerprint = Fingerprint.of(state);
+      var state = StateMachines.state(shared.system, value);
+      long fingerprint = MutationFingerprint.of(state);
       for (var question : shared.questions) {
         try {
           if ((isDeadEnd || question.scope() instanceof Question.OfState)
@@ -315,7 +317,7 @@ public final class MachineWalker<S, N, M, E> implements Subject {
       var listed = IntStream.range(0, steps()).filter(it -> shared.starts.get(it).listed == 0);
       take(schedule.isEmpty() ? listed.findFirst().orElseThrow() : require(schedule, 0));
     }
-    var initial = Machines.state(shared.system, Objects.requireNonNull(at).saved.value);
+    var initial = StateMachines.state(shared.system, Objects.requireNonNull(at).saved.value);
     var steps = new ArrayList<Step<S, E>>();
     for (int i = first; i < schedule.size(); i++) {
       int step = require(schedule, i);
@@ -323,10 +325,10 @@ public final class MachineWalker<S, N, M, E> implements Subject {
       take(step);
       try {
         if (steps.size() == i - first) {
-          steps.add(new Step<>(move.event(), Machines.state(shared.system, move.next())));
+          steps.add(new Step<>(move.event(), StateMachines.state(shared.system, move.next())));
         }
       } catch (Throwable e) {
-        Violated.requireViolation(e);
+        CurrentViolations.requireViolation(e);
       }
     }
     return new Path<>(initial, steps);

@@ -16,7 +16,7 @@ public record Move<N, M, E>(E event, N next, List<Effect<M>> effects, int cost, 
 
   public Move {
     effects = List.copyOf(effects);
-    Creations.report(event, next);
+    StepCreationHook.report(event, next);
   }
 
   /// Returns a weakly fair move that uses no budget.

@@ -11,7 +11,7 @@ import java.util.List;
 /// @param settled the result of [NodeSystem#isSettled]
 /// @param heldUp the result of [NodeSystem#isHeldUp]
 /// @param views for each question that reads only a projection of the value, the id of that
-///   projection; see [ViewAnswers]
+///   projection; see [ProjectionCache]
 /// @param thrown the exceptions of per-node questions, if these count as violations
 @SuppressWarnings("ArrayRecordComponent") // instances are never compared
 record NodeFacts(

@@ -177,8 +177,8 @@ record PackedMoves(@Nullable String failure, @Nullable Thrown thrown, int[] owed
 
   /// Returns the heap usage of these moves in bytes.
   long bytes() {
-    return Layout.object(3 * Layout.REFERENCE)
-        + Layout.array(owed.length, Integer.BYTES)
-        + Layout.array(others.length, Integer.BYTES);
+    return ObjectSizes.object(3 * ObjectSizes.REFERENCE)
+        + ObjectSizes.array(owed.length, Integer.BYTES)
+        + ObjectSizes.array(others.length, Integer.BYTES);
   }
 }

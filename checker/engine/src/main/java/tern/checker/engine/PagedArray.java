@@ -67,8 +67,8 @@ final class PagedArray<T> {
   /// Returns the array's heap usage in bytes, excluding the elements themselves.
   long bytes() {
     long used = Arrays.stream(pages).filter(Objects::nonNull).count();
-    return used * Layout.array(PAGE, Layout.REFERENCE)
-        + Layout.array(pages.length, Layout.REFERENCE);
+    return used * ObjectSizes.array(PAGE, ObjectSizes.REFERENCE)
+        + ObjectSizes.array(pages.length, ObjectSizes.REFERENCE);
   }
 
   private synchronized @Nullable Object[] page(int page) {

@@ -9,7 +9,7 @@ final class PairCache {
   private final long[] entries;
 
   PairCache(VectorTree tree) {
-    this.bits = Slots.bits(tree);
+    this.bits = CacheSlots.bits(tree);
     this.entries = new long[2 << bits];
   }
 
@@ -26,6 +26,6 @@ final class PairCache {
   }
 
   private int place(long pair) {
-    return Slots.of(pair, bits) << 1;
+    return CacheSlots.of(pair, bits) << 1;
   }
 }

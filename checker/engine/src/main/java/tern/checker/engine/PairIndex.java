@@ -109,10 +109,11 @@ final class PairIndex {
   /// Returns the number of bytes that [#larger] allocates.
   long growth() {
     int added = Math.min(Math.min(segments.length, STEP), MAX_SEGMENTS - segments.length);
-    return added * Layout.array(Math.min(2 * segments[0].length, segmentLength), Integer.BYTES);
+    return added
+        * ObjectSizes.array(Math.min(2 * segments[0].length, segmentLength), Integer.BYTES);
   }
 
   long bytes() {
-    return segments.length * Layout.array(segments[0].length, Integer.BYTES);
+    return segments.length * ObjectSizes.array(segments[0].length, Integer.BYTES);
   }
 }

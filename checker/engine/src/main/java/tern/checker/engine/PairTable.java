@@ -12,7 +12,7 @@ final class PairTable {
   /// The result of a lookup for a pair that is not in the table.
   static final int ABSENT = 0;
 
-  private final Longs pairs = new Longs();
+  private final LongList pairs = new LongList();
 
   /// The index of the pairs, or null while a thread that holds the lock rebuilds it.
   private volatile @Nullable PairIndex index;

@@ -14,16 +14,16 @@ final class PropertyEvaluator<S, N> {
   private final TransitionCache<S, N, ?, ?> cache;
   private final int nodes;
   private final List<PagedArray<NodeFacts>> facts = new ArrayList<>();
-  private final List<ViewAnswers<N>> viewed = new ArrayList<>();
+  private final List<ProjectionCache<N>> viewed = new ArrayList<>();
 
   /// A cache that shows quickly whether a step is invisible to all properties of kind `STEP`. For
   /// each node, it maps the id of a local state to a number, or to 0 if none is computed yet. Two
   /// local states get the same number if none of those properties can tell them apart.
-  private final List<Ints> stepViews = new ArrayList<>();
+  private final List<IntArray> stepViews = new ArrayList<>();
 
   private final Interner<List<Integer>> distinctStepViews = new Interner<>();
   private final Interner<BitSet> answers = new Interner<>();
-  private final Ints answersOfNodes = new Ints();
+  private final IntArray answersOfNodes = new IntArray();
 
   // The questions, grouped by their Question.Scope. Scopes that read projections of node values
   // (views) have a list; each other scope has a bit set.
@@ -60,7 +60,7 @@ final class PropertyEvaluator<S, N> {
         questions.stream().map(it -> new CachedPredicate<>(cache, it.ofWholeState())).toList();
     for (int node = 0; node < nodes; node++) {
       facts.add(new PagedArray<>());
-      stepViews.add(new Ints());
+      stepViews.add(new IntArray());
     }
     for (int place = 0; place < questions.size(); place++) {
       sort(questions.get(place), place);
@@ -72,11 +72,11 @@ final class PropertyEvaluator<S, N> {
     switch (question.scope()) {
       case Question.OfNode<S, N> unused -> ofSome.set(place, question.kind() == Kind.REACH);
       case Question.OfNodes<S, N>(var view) ->
-          ofNodes.add(asked(place, new ViewAnswers<>(view, null, cache.runsUserCode)));
+          ofNodes.add(asked(place, new ProjectionCache<>(view, null, cache.runsUserCode)));
       case Question.WhenQuiet<S, N>(var view) ->
-          whenQuiet.add(asked(place, new ViewAnswers<>(view, null, cache.runsUserCode)));
+          whenQuiet.add(asked(place, new ProjectionCache<>(view, null, cache.runsUserCode)));
       case Question.OfSteps<S, N>(var start, var allows) ->
-          ofSteps.add(asked(place, new ViewAnswers<>(start, allows, cache.runsUserCode)));
+          ofSteps.add(asked(place, new ProjectionCache<>(start, allows, cache.runsUserCode)));
       case Question.AtRest<S, N> unused -> atRest.set(place);
       case Question.OfNodeAtRest<S, N> unused -> ofEachAtRest.set(place);
       case Question.OfState<S, N> unused -> ofState.set(place);
@@ -84,7 +84,7 @@ final class PropertyEvaluator<S, N> {
     }
   }
 
-  private Asked asked(int place, ViewAnswers<N> views) {
+  private Asked asked(int place, ProjectionCache<N> views) {
     viewed.add(views);
     return new Asked(place, viewed.size() - 1);
   }
@@ -214,7 +214,8 @@ final class PropertyEvaluator<S, N> {
 
   private void checkWhole(BitSet asked, StateView<S> at, BitSet falses) {
     var state = cache.lazy ? null : at.state();
-    long fingerprint = cache.runsUserCode ? Fingerprint.of(state) : Fingerprint.CONSTANT;
+    long fingerprint =
+        cache.runsUserCode ? MutationFingerprint.of(state) : MutationFingerprint.CONSTANT;
     for (int place = asked.nextSetBit(0); place >= 0; place = asked.nextSetBit(place + 1)) {
       var question = questions.get(place);
       var test = whole.get(place);
@@ -332,14 +333,14 @@ final class PropertyEvaluator<S, N> {
       bytes.add(column.bytes());
       column.forEach(each ->
           bytes.add(
-              Layout.object(Integer.BYTES + 3 * Layout.REFERENCE)
-                  + Layout.array(each.views().length, Integer.BYTES)));
+              ObjectSizes.object(Integer.BYTES + 3 * ObjectSizes.REFERENCE)
+                  + ObjectSizes.array(each.views().length, Integer.BYTES)));
     }
     whole.forEach(each -> bytes.add(each.bytes()));
     stepViews.forEach(each -> bytes.add(each.bytes()));
     viewed.forEach(each -> bytes.add(each.bytes()));
     bytes.add(answers.bytes() + answersOfNodes.bytes());
-    long combinations = viewed.stream().mapToLong(ViewAnswers::size).sum();
+    long combinations = viewed.stream().mapToLong(ProjectionCache::size).sum();
     return new Footprint("judged combinations", combinations, bytes.sum());
   }
 }

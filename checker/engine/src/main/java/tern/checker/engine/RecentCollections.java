@@ -71,7 +71,7 @@ final class RecentCollections {
     for (var element : elements) {
       hash = hash * 1_000_003 + code(element);
     }
-    return Slots.of(hash, BITS);
+    return CacheSlots.of(hash, BITS);
   }
 
   private static int code(@Nullable Object element) {

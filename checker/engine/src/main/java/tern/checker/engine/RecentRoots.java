@@ -20,7 +20,7 @@ final class RecentRoots {
   /// Adds a state, given in its compressed form (see [VectorTree]). Returns false if the state was
   /// already in the cache.
   boolean add(long root) {
-    int slot = Slots.of(root, BITS);
+    int slot = CacheSlots.of(root, BITS);
     boolean isNew = roots[slot] != root;
     roots[slot] = root;
     return isNew;

@@ -10,7 +10,7 @@ final class ResultCache<T> {
   private final @Nullable Object[] results;
 
   ResultCache(VectorTree tree) {
-    this.bits = Slots.bits(tree);
+    this.bits = CacheSlots.bits(tree);
     this.pairs = new long[1 << bits];
     this.results = new Object[1 << bits];
   }
@@ -18,12 +18,12 @@ final class ResultCache<T> {
   /// Returns the result for a pair, or null on a cache miss.
   @SuppressWarnings("unchecked")
   @Nullable T get(long pair) {
-    int place = Slots.of(pair, bits);
+    int place = CacheSlots.of(pair, bits);
     return pairs[place] == pair ? (T) results[place] : null;
   }
 
   void put(long pair, T result) {
-    int place = Slots.of(pair, bits);
+    int place = CacheSlots.of(pair, bits);
     pairs[place] = pair;
     results[place] = result;
   }

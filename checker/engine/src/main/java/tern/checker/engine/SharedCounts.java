@@ -4,7 +4,7 @@ import java.io.Serializable;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The results of checking some states of a [SharedSystem].
+/// The results of checking some states of a [DistributedSystem].
 ///
 /// @param outside the number of states that are outside the [bound][Bounded]
 /// @param actions the number of steps from the states, by the name of their action

@@ -58,6 +58,7 @@ final class SleepSets {
 
   /// Returns the heap usage of the stored sets in bytes.
   synchronized long bytes() {
-    return used * Layout.array(PAGE, Long.BYTES) + Layout.array(pages.length, Layout.REFERENCE);
+    return used * ObjectSizes.array(PAGE, Long.BYTES)
+        + ObjectSizes.array(pages.length, ObjectSizes.REFERENCE);
   }
 }

@@ -112,7 +112,7 @@ final class SleepTracker {
     if (links != 0 && !trigger.hasMessage()) {
       next |= commuting(links, cells, trigger, packed[offset + PackedMoves.CLASS]);
     }
-    return next | Commuting.among(mine & ~links, trigger, packed, offset);
+    return next | CommutationTest.among(mine & ~links, trigger, packed, offset);
   }
 
   /// Returns the channels whose next delivery commutes with a given move of their receiver, as a
@@ -146,7 +146,7 @@ final class SleepTracker {
   private boolean allCommute(int[] receipts, int transitionClass) {
     for (int offset = 0; offset < receipts.length; offset = PackedMoves.end(receipts, offset)) {
       if (PackedMoves.isLocal(receipts, offset)
-          && Commuting.among(1L << transitionClass, other, receipts, offset) == 0) {
+          && CommutationTest.among(1L << transitionClass, other, receipts, offset) == 0) {
         return false;
       }
     }

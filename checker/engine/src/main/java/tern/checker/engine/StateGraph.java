@@ -25,13 +25,13 @@ public final class StateGraph<S, E> {
   private final Worker<S, ?, ?, E> worker;
   private final List<? extends Question<S, ?>> questions;
   private final PairTable roots;
-  private final Ints parents = new Ints();
+  private final IntArray parents = new IntArray();
 
   /// For a state machine, 1 plus the id of the event that first led to each state. Its steps cannot
   /// be recomputed for a report once it has changed a state in place.
-  private final Ints arrivals = new Ints();
+  private final IntArray arrivals = new IntArray();
 
-  private final Totals totals;
+  private final ExplorationTotals totals;
   private final SleepSets sleepSets = new SleepSets();
   private final Map<String, Caught> caught = new LinkedHashMap<>();
   private int size;
@@ -61,7 +61,7 @@ public final class StateGraph<S, E> {
     this.worker = new Worker<>(cache, evaluator);
     this.questions = List.copyOf(questions);
     this.roots = cache.tree.root();
-    this.totals = new Totals(questions.size());
+    this.totals = new ExplorationTotals(questions.size());
     for (int start = 0; start < cache.starts(); start++) {
       add(worker.initial(start), start);
     }
@@ -145,7 +145,7 @@ public final class StateGraph<S, E> {
     resumed = size;
   }
 
-  Totals totals() {
+  ExplorationTotals totals() {
     return totals;
   }
 
@@ -181,7 +181,7 @@ public final class StateGraph<S, E> {
   public record Extent(long size, long expanded, long outside, long resumed) {}
 
   /// Whether this graph has the results of a whole search, but only a few of its states; see
-  /// [SharedSystem#excerpt].
+  /// [DistributedSystem#excerpt].
   @Internal
   public boolean isExcerpt() {
     return overall != null;
@@ -303,8 +303,8 @@ public final class StateGraph<S, E> {
 
   /// Calls `visitor` with each step from state `number`, which must have been expanded.
   public synchronized void forEachStep(int number, StepVisitor<E> visitor) {
-    var events = new Ints();
-    var roots = new Longs();
+    var events = new IntArray();
+    var roots = new LongList();
     worker.forEachStep(
         root(number),
         (event, root) -> {

@@ -24,8 +24,8 @@ interface StateView<S> {
 
   S state();
 
-  /// Computes the facts of the only node if its value has no id, as it is stored in [Components].
-  /// Otherwise returns null.
+  /// Computes the facts of the only node if its value has no id, as it is stored in
+  /// [StateVectorCodec]. Otherwise returns null.
   default @Nullable NodeFacts machineFacts() {
     return null;
   }

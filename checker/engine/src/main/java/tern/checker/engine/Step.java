@@ -3,6 +3,6 @@ package tern.checker.engine;
 /// A step of a trace: an event and the state after it.
 public record Step<S, E>(E event, S next) {
   public Step {
-    Creations.report(event, next);
+    StepCreationHook.report(event, next);
   }
 }

@@ -17,7 +17,7 @@ final class StepOrder<E> {
   final StepTexts<E> texts;
   private final WalkCache<?, ?, ?, E> tables;
   private final TransitionCache<?, ?, ?, E> cache;
-  private final Comparator<Candidate> byName;
+  private final Comparator<EnabledMove> byName;
 
   /// The text of each value that has been compared, by its index in the state vector and its id.
   private final List<PagedArray<String>> contents = new ArrayList<>();
@@ -51,7 +51,7 @@ final class StepOrder<E> {
   }
 
   /// Sorts the steps from the index `first` on, which one call of the system has listed.
-  void sort(List<Candidate> enabled, int first, int[] cells) {
+  void sort(List<EnabledMove> enabled, int first, int[] cells) {
     enabled.subList(first, enabled.size()).sort(byName);
     int from = first;
     for (int to = first + 1; to <= enabled.size(); to++) {
@@ -64,13 +64,13 @@ final class StepOrder<E> {
     }
   }
 
-  private void sortOutcomes(List<Candidate> outcomes, List<Candidate> earlier, int[] cells) {
+  private void sortOutcomes(List<EnabledMove> outcomes, List<EnabledMove> earlier, int[] cells) {
     int name = outcomes.getFirst().name();
     int index = (int) earlier.stream().filter(it -> it.name() == name).count();
-    var sorted = new ArrayList<Map.Entry<Candidate, int[]>>();
+    var sorted = new ArrayList<Map.Entry<EnabledMove, int[]>>();
     outcomes.forEach(it -> sorted.add(Map.entry(it, it.next(cache, cells))));
     sorted.sort(
-        Map.Entry.<Candidate, int[]>comparingByValue(this::compare)
+        Map.Entry.<EnabledMove, int[]>comparingByValue(this::compare)
             .thenComparing(it -> texts.contents(cache.event(it.getKey().event()))));
     for (int i = 0; i < sorted.size(); i++) {
       var step = sorted.get(i).getKey();
@@ -91,7 +91,7 @@ final class StepOrder<E> {
   }
 
   /// Returns the name that earlier releases gave each of the enabled steps.
-  List<String> formerNames(List<Candidate> enabled) {
+  List<String> formerNames(List<EnabledMove> enabled) {
     var names = new String[enabled.size()];
     var counts = new HashMap<String, Integer>();
     IntStream.range(0, names.length)

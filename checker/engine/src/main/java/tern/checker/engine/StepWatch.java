@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Watches one call of a protocol's code, and detects if it changes its arguments, or a value that
 /// it has already put into a step.
-final class StepWatch implements Creations.Listener {
+final class StepWatch implements StepCreationHook.Listener {
   private final String protocol;
   private final List<Created> created = new ArrayList<>();
 
@@ -29,15 +29,15 @@ final class StepWatch implements Creations.Listener {
   ///
   /// @throws InvalidProtocolException if the call changes a value in place, even if it also throws
   <T> T run(Supplier<T> call, Object value, @Nullable Object message) {
-    long ofValue = Fingerprint.of(value);
-    long ofMessage = Fingerprint.of(message);
-    var outer = Creations.listen(this);
+    long ofValue = MutationFingerprint.of(value);
+    long ofMessage = MutationFingerprint.of(message);
+    var outer = StepCreationHook.listen(this);
     try {
       return call.get();
     } finally {
-      Creations.listen(outer);
-      refuseIf(Fingerprint.differs(ofValue, value), "the state that it is given");
-      refuseIf(Fingerprint.differs(ofMessage, message), "the message that it receives");
+      StepCreationHook.listen(outer);
+      refuseIf(MutationFingerprint.differs(ofValue, value), "the state that it is given");
+      refuseIf(MutationFingerprint.differs(ofMessage, message), "the message that it receives");
       created.forEach(this::requireUnchanged);
     }
   }
@@ -50,14 +50,15 @@ final class StepWatch implements Creations.Listener {
         && created.get(repeated).value == value) {
       repeated++;
     } else {
-      created.add(new Created(event, Fingerprint.of(event), value, Fingerprint.of(value)));
+      created.add(
+          new Created(event, MutationFingerprint.of(event), value, MutationFingerprint.of(value)));
     }
   }
 
   /// Whether the call has put something into a step that is compared by identity.
   boolean sawIdentity() {
     for (var it : created) {
-      if (Fingerprint.hasIdentity(it.ofEvent | it.ofValue)) {
+      if (MutationFingerprint.hasIdentity(it.ofEvent | it.ofValue)) {
         return true;
       }
     }
@@ -65,8 +66,8 @@ final class StepWatch implements Creations.Listener {
   }
 
   private void requireUnchanged(Created it) {
-    refuseIf(Fingerprint.differs(it.ofEvent, it.event), "an event after creating its step");
-    if (Fingerprint.differs(it.ofValue, it.value)) {
+    refuseIf(MutationFingerprint.differs(it.ofEvent, it.event), "an event after creating its step");
+    if (MutationFingerprint.differs(it.ofValue, it.value)) {
       throw changes(
           it.event == null
               ? "a message after sending it"
@@ -81,6 +82,6 @@ final class StepWatch implements Creations.Listener {
   }
 
   private InvalidProtocolException changes(String what) {
-    return Fingerprint.changed(protocol + " changes " + what);
+    return MutationFingerprint.changed(protocol + " changes " + what);
   }
 }

@@ -4,7 +4,7 @@ package tern.checker.engine;
 ///
 /// @param property the name of the property that threw; empty if it was the protocol, or a question
 ///   about several nodes or about steps
-/// @param origin the place in the user's code; see [Origin#of]
+/// @param origin the place in the user's code; see [ThrowSite#of]
 @Internal
 public record Thrown(String property, Throwable exception, String origin) {
 
@@ -15,7 +15,7 @@ public record Thrown(String property, Throwable exception, String origin) {
         e instanceof NoClassDefFoundError && e.getCause() instanceof ExceptionInInitializerError it
             ? it
             : e;
-    return new Thrown(property, first, Origin.of(first));
+    return new Thrown(property, first, ThrowSite.of(first));
   }
 
   /// Whether an exception from a user's code is a violation. It is not if the protocol is invalid
@@ -44,7 +44,7 @@ public record Thrown(String property, Throwable exception, String origin) {
             : exception;
     return shown.getClass().getSimpleName()
         + (shown.getMessage() == null ? "" : ": " + shown.getMessage())
-        + Origin.frames(shown).stream()
+        + ThrowSite.frames(shown).stream()
             .filter(frame -> frame.getLineNumber() > 0)
             .reduce((callee, caller) -> caller)
             .map(frame -> ", at " + frame.getFileName() + ":" + frame.getLineNumber())

@@ -16,7 +16,7 @@ import tern.checker.engine.MovePacker.Cause;
 ///
 /// A state is a vector of ids. Its elements are called places: one for each node, one for each
 /// channel, and a last one for the remaining budget. A state machine is the exception: its places
-/// are those of its [Components], and its moves are not cached.
+/// are those of its [StateVectorCodec], and its moves are not cached.
 final class TransitionCache<S, N, M, E> {
   final NodeSystem<S, N, M, E> system;
 
@@ -48,7 +48,7 @@ final class TransitionCache<S, N, M, E> {
   final TransitionClasses classes;
 
   /// The encoding of a state machine's states, or null if each node has one place.
-  final @Nullable Components<N> components;
+  final @Nullable StateVectorCodec<N> components;
 
   /// The [twins][Details] that this cache has given one id.
   final MergedTwins twins = new MergedTwins();
@@ -83,7 +83,8 @@ final class TransitionCache<S, N, M, E> {
     return new TransitionCache<>(protocol, catching, false, true);
   }
 
-  /// Creates an empty cache that stores states by component if `isMachine` is set; see [Machines].
+  /// Creates an empty cache that stores states by component if `isMachine` is set; see
+  /// [StateMachines].
   TransitionCache(NodeSystem<S, N, M, E> protocol, boolean catching, boolean isMachine) {
     this(protocol, catching, isMachine, false);
   }
@@ -118,7 +119,8 @@ final class TransitionCache<S, N, M, E> {
     links.forEach(unused -> receipts.add(new Table<>()));
     classes = new TransitionClasses(nodeCount, links);
     packer = new MovePacker<>(system, links, values, messages, notes, events, contents, classes);
-    components = isMachine ? new Components<>(starts.getFirst().nodes().getFirst(), twins) : null;
+    components =
+        isMachine ? new StateVectorCodec<>(starts.getFirst().nodes().getFirst(), twins) : null;
     tree =
         components == null
             ? VectorTree.of(nodeCount, links)
@@ -216,7 +218,7 @@ final class TransitionCache<S, N, M, E> {
   /// Decodes a state vector to the system's global state.
   S state(int[] cells) {
     if (components != null) {
-      return Machines.state(system, nodes(cells).getFirst());
+      return StateMachines.state(system, nodes(cells).getFirst());
     }
     var contentOfLinks = new ArrayList<List<M>>();
     for (int link = 0; link < links.size(); link++) {

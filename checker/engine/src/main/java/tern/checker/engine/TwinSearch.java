@@ -42,14 +42,16 @@ public final class TwinSearch<S, E> {
           new Watchdog(limits.time())
               .call(() ->
                   search(
-                      new OnDemand<>(TransitionCache.apart(cache.system, false), questions, small),
+                      new LazyStateGraph<>(
+                          TransitionCache.apart(cache.system, false), questions, small),
                       graph,
                       expanded));
       exact &= !cache.dropsTwins();
     }
   }
 
-  private boolean search(OnDemand<S, ?, E> search, StateGraph<S, E> graph, IntPredicate expanded) {
+  private boolean search(
+      LazyStateGraph<S, ?, E> search, StateGraph<S, E> graph, IntPredicate expanded) {
     var apart = search.graph();
     var counterparts = apart.counterparts(graph);
     var ours = apart.cursor();

@@ -30,7 +30,7 @@ final class ViolationWatch {
   }
 
   /// Looks for new violations in the results of further states.
-  void scan(Tally tally, Map<String, Integer> failures, Collection<Caught> caught) {
+  void scan(ResultCounts tally, Map<String, Integer> failures, Collection<Caught> caught) {
     failures.forEach(this::add);
     for (var it : caught) {
       var thrown = it.thrown();

@@ -30,7 +30,7 @@ final class WalkCache<S, N, M, E> {
   private final List<PagedArray<Integer>> outlines = new ArrayList<>();
   private final List<PagedArray<Integer>> details = new ArrayList<>();
   private final Interner<String> names = new Interner<>();
-  private final Ints nameOfEvent = new Ints();
+  private final IntArray nameOfEvent = new IntArray();
   private final PairTable keys = new PairTable();
   private final PagedArray<Choice> choices = new PagedArray<>();
 
@@ -119,7 +119,7 @@ final class WalkCache<S, N, M, E> {
   }
 
   /// Returns the `Choice` for a step as the outcome with the given index; see [StepOrder].
-  Choice outcome(Candidate step, int index) {
+  Choice outcome(EnabledMove step, int index) {
     var it = step.choice();
     return choice(
         it.node(), step.link(), step.sender(), step.event(), OUTCOME + index, it.cost(), it.owed());

@@ -17,9 +17,9 @@ public final class Walker<S, N, M, E> implements Subject {
   private static final String INIT = "Init";
 
   private final Shared<S, N, M, E> shared;
-  private final List<Candidate> enabled = new ArrayList<>();
+  private final List<EnabledMove> enabled = new ArrayList<>();
   private final BitSet falses = new BitSet();
-  private final Violated violated = new Violated();
+  private final CurrentViolations violated = new CurrentViolations();
 
   /// While the steps of a state are listed, the number of steps so far with each name.
   private int[] namesakes = new int[0];
@@ -38,7 +38,8 @@ public final class Walker<S, N, M, E> implements Subject {
     private final List<Question<S, N>> questions;
     private final Supplier<WalkCache<S, N, M, E>> newTables;
     private final @Nullable Census census;
-    private final Heap heap = new Heap(Math.min(Runtime.getRuntime().maxMemory() / 2, 2L << 30));
+    private final HeapMonitor heap =
+        new HeapMonitor(Math.min(Runtime.getRuntime().maxMemory() / 2, 2L << 30));
     private WalkCache<S, N, M, E> tables;
 
     Shared(
@@ -68,7 +69,7 @@ public final class Walker<S, N, M, E> implements Subject {
   }
 
   /// A state within the bound in which nothing fails or throws, with its steps.
-  private record Restored(Saved state, List<Candidate> enabled, boolean owed) {}
+  private record Restored(Saved state, List<EnabledMove> enabled, boolean owed) {}
 
   /// Creates a walker in the initial state, for a system that lists its steps in the same order in
   /// every JVM.
@@ -230,7 +231,7 @@ public final class Walker<S, N, M, E> implements Subject {
     try {
       return Optional.of(shared.tables.cache.state(cells));
     } catch (Throwable e) {
-      Violated.requireViolation(e);
+      CurrentViolations.requireViolation(e);
       return Optional.empty();
     }
   }
@@ -302,7 +303,7 @@ public final class Walker<S, N, M, E> implements Subject {
     }
   }
 
-  /// The node that moves and the message that it receives, as in a [Candidate].
+  /// The node that moves and the message that it receives, as in a [EnabledMove].
   private record Source(int node, int link, int sender, int rest) {}
 
   private void add(PackedMoves packed, Source source, long affordable, int[] cells) {
@@ -325,7 +326,7 @@ public final class Walker<S, N, M, E> implements Subject {
 
   /// Whether [NodeSystem#told] throws for a step. The violation then belongs to the state before
   /// the step, as it does if [NodeSystem#moves] throws.
-  private boolean throwsInTold(Candidate step, int[] cells) {
+  private boolean throwsInTold(EnabledMove step, int[] cells) {
     try {
       if (step.tells(shared.tables.cache.nodeCount())) {
         var unused = step.next(shared.tables.cache, cells);
@@ -349,7 +350,7 @@ public final class Walker<S, N, M, E> implements Subject {
         }
         int twins = namesakes[name]++;
         enabled.add(
-            new Candidate(
+            new EnabledMove(
                 shared.tables.choice(
                     source.node, source.link, source.sender, event, twins, cost, fair),
                 name,

@@ -14,7 +14,7 @@ record ErraticSystem(RandomSystem base, Shape shape, Method throwing)
   enum Shape {
     /// The nodes and channels of the random system.
     NETWORK,
-    /// One node with the moves of all, which the engine takes for a [state machine][Machines].
+    /// One node with the moves of all, which the engine takes for a [state machine][StateMachines].
     MACHINE,
     /// The same states and steps, but an unused budget keeps the engine on its general path.
     DISGUISED_MACHINE

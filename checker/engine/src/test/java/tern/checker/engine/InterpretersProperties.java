@@ -81,8 +81,8 @@ class InterpretersProperties {
 
     var machine = new ErraticSystem(base, Shape.MACHINE, throwing);
     var disguised = new ErraticSystem(base, Shape.DISGUISED_MACHINE, throwing);
-    assertTrue(Machines.applyTo(machine, QUESTIONS));
-    assertFalse(Machines.applyTo(disguised, QUESTIONS));
+    assertTrue(StateMachines.applyTo(machine, QUESTIONS));
+    assertFalse(StateMachines.applyTo(disguised, QUESTIONS));
     expected = explored(disguised);
     assertAgrees(expected, explored(machine), "MachineExpander");
     assertAgrees(expected, fuzzed(disguised), "Walker");

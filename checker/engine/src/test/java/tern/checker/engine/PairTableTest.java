@@ -74,7 +74,7 @@ class PairTableTest {
   @Test
   void growthAllocatesOnlyTheNewSegmentsUntilTheTableIsFull() {
     var table = new PairTable(1024);
-    long segment = Layout.array(1024, Integer.BYTES);
+    long segment = ObjectSizes.array(1024, Integer.BYTES);
     var segments = new ArrayList<Long>();
     for (int i = 0; i < 30_720; i++) {
       long before = table.indexBytes();

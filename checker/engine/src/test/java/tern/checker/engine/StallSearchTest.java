@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.fuzz.Campaign;
-import tern.checker.engine.fuzz.Plan;
+import tern.checker.engine.fuzz.CampaignSettings;
 import tern.harness.Actor;
 import tern.harness.ActorSystem;
 import tern.harness.Actors;
@@ -72,7 +72,7 @@ final class StallSearchTest {
   private static List<Object> first(boolean forgetful) {
     var walker = (Walker<?, ?, ?, ?>) Fuzz.of(new Rounds(40)).subject();
     var found = new ArrayList<Object>();
-    new Campaign(walker, Plan.of(1, 200_000, Strategy.GUIDED), null)
+    new Campaign(walker, CampaignSettings.of(1, 200_000, Strategy.GUIDED), null)
         .run(hits -> {
           hits.forEach(it -> found.add(List.of(it.events(), it.schedule())));
           if (forgetful) {

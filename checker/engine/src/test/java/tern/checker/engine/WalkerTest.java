@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.fuzz.Campaign;
-import tern.checker.engine.fuzz.Plan;
+import tern.checker.engine.fuzz.CampaignSettings;
 
 /// Compares the fuzzer with the explorer on random systems.
 class WalkerTest {
@@ -61,7 +61,9 @@ class WalkerTest {
     var walker = new Walker<>(system, List.of(), OUTLINE, null);
     var campaign =
         new Campaign(
-            walker, new Plan(seed, 10_000, Limits.NONE.time(), 3, 30, Strategy.GUIDED), null);
+            walker,
+            new CampaignSettings(seed, 10_000, Limits.NONE.time(), 3, 30, Strategy.GUIDED),
+            null);
     var history = new ArrayList<Object>();
     campaign.run(hits -> {
       history.add(List.of(hits, campaign.walks(), campaign.corpus(), campaign.longest()));

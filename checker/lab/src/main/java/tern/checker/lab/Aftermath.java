@@ -15,8 +15,8 @@ public enum Aftermath {
   /// A process has crashed, or the cluster does not serve its file system.
   STILL_BROKEN;
 
-  static Aftermath of(Verdict verdict, boolean healthy) {
-    return !healthy ? STILL_BROKEN : verdict == Verdict.BLOCKED ? ORDER_PREVENTED : PASSED;
+  static Aftermath of(PlanVerdict verdict, boolean healthy) {
+    return !healthy ? STILL_BROKEN : verdict == PlanVerdict.BLOCKED ? ORDER_PREVENTED : PASSED;
   }
 
   @JsonValue

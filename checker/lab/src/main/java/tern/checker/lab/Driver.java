@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.check.Units;
 import tern.checker.engine.Text;
 import tern.checker.findings.RemedyResult;
-import tern.checker.lab.cluster.Blocked;
-import tern.checker.lab.cluster.Cluster;
+import tern.checker.lab.cluster.ClusterSetup;
+import tern.checker.lab.cluster.LabCluster;
+import tern.checker.lab.cluster.PlanBlockedException;
 import tern.checker.lab.cluster.Sandbox;
-import tern.checker.lab.cluster.Setup;
 import tern.checker.lab.host.Programs;
 import tern.checker.lab.plans.Plans;
 import tern.checker.lab.plans.Remedy;
@@ -32,7 +32,7 @@ final class Driver {
   ///
   /// @param plan the name of a plan or a scenario
   /// @param output the directory for the logs; null to discard them
-  record Job(Setup setup, String plan, boolean control, @Nullable Path output) {}
+  record Job(ClusterSetup setup, String plan, boolean control, @Nullable Path output) {}
 
   private final long begin = System.nanoTime();
 
@@ -72,12 +72,12 @@ final class Driver {
     System.out.println(JsonMapper.shared().writeValueAsString(Map.of(field, value)));
   }
 
-  private Run run(Sandbox sandbox, Job job) throws IOException {
+  private PlanResult run(Sandbox sandbox, Job job) throws IOException {
     var plan = Plans.of(job.plan()).orElseGet(() -> Scenarios.named(job.plan()));
     boolean control = job.control();
     try (var log = new PrintWriter(Sandbox.OUT.resolve("steps.txt").toFile(), UTF_8)) {
       var cluster =
-          new Cluster(
+          new LabCluster(
               sandbox,
               control,
               step -> {
@@ -94,25 +94,25 @@ final class Driver {
         if (symptom.isPresent() && !control) {
           plan.requireDelays(cluster.delayed());
         }
-      } catch (Blocked e) {
+      } catch (PlanBlockedException e) {
         blockage = Optional.ofNullable(e.getMessage());
         cluster.pass(1);
       }
-      var judgement = Run.judge(symptom, blockage, cluster.otherCrashes());
+      var judgement = PlanResult.judge(symptom, blockage, cluster.otherCrashes());
       var crashes = cluster.crashes();
       var remedy = Remedy.of(plan.finding());
       RemedyResult result = null;
       Aftermath health = null;
-      if (judgement.verdict() == Verdict.CONFIRMED) {
+      if (judgement.verdict() == PlanVerdict.CONFIRMED) {
         result = cluster.triesRemedy() ? remedy.attempt(cluster) : null;
       } else if (!control && Plans.of(job.plan()).isPresent()) {
         boolean healthy =
-            judgement.verdict() != Verdict.ANOTHER_CRASH
+            judgement.verdict() != PlanVerdict.ANOTHER_CRASH
                 && remedy.isUnnecessary(cluster, blockage.isEmpty());
         health = Aftermath.of(judgement.verdict(), healthy);
         crashes = cluster.crashes();
       }
-      return new Run(
+      return new PlanResult(
           cluster.version(),
           judgement.verdict(),
           judgement.detail(),

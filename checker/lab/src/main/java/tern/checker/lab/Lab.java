@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tern.checker.lab.cluster.ClusterSetup;
 import tern.checker.lab.cluster.Sandbox;
-import tern.checker.lab.cluster.Setup;
 import tern.checker.lab.host.Programs;
 import tern.checker.lab.plans.Plan;
 import tern.tla.Cleanup;
@@ -32,11 +32,11 @@ public final class Lab {
           "-Djava.net.preferIPv4Stack=true",
           "-Dstdout.encoding=UTF-8");
 
-  private final Setup setup;
+  private final ClusterSetup setup;
   private final List<String> launcher;
 
   /// Checks that this machine can run a cluster, or throws a [UserError].
-  public Lab(Setup setup, Programs programs) {
+  public Lab(ClusterSetup setup, Programs programs) {
     this.setup = setup;
     this.launcher = Sandbox.launcher(programs);
     if (setup.root().find("nft").isEmpty()) {
@@ -48,7 +48,7 @@ public final class Lab {
   ///
   /// @param output the directory for the logs and crash reports; empty to discard them
   /// @param steps receives each step as it happens
-  public Run run(Plan plan, boolean control, Optional<Path> output, Consumer<String> steps) {
+  public PlanResult run(Plan plan, boolean control, Optional<Path> output, Consumer<String> steps) {
     var command = new ArrayList<>(launcher);
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(JVM_OPTIONS);
@@ -67,16 +67,16 @@ public final class Lab {
   }
 
   /// Reads a driver's output to its end.
-  static Run read(Stream<String> lines, Consumer<String> steps) {
+  static PlanResult read(Stream<String> lines, Consumer<String> steps) {
     var json = JsonMapper.shared();
-    Optional<Run> run = Optional.empty();
+    Optional<PlanResult> run = Optional.empty();
     var other = new ArrayList<String>();
     for (var rest = lines.iterator(); rest.hasNext(); ) {
       var line = rest.next();
       if (line.startsWith("{\"step\":")) {
         steps.accept(json.readTree(line).path("step").asString());
       } else if (line.startsWith("{\"run\":")) {
-        run = Optional.of(json.treeToValue(json.readTree(line).path("run"), Run.class));
+        run = Optional.of(json.treeToValue(json.readTree(line).path("run"), PlanResult.class));
       } else if (line.startsWith("{\"error\":")) {
         throw new UserError(json.readTree(line).path("error").asString());
       } else {

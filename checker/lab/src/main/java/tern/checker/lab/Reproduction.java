@@ -12,24 +12,26 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The outcome of a plan and of its control.
-public record Reproduction(Plan plan, Run run, Run control) {
+public record Reproduction(Plan plan, PlanResult run, PlanResult control) {
   /// The exit code by which `git bisect run` skips a commit.
   public static final int NO_VERDICT = 125;
 
   /// Whether the plan shows the symptom, and the control runs to its end without symptom or crash.
   public boolean isConfirmed() {
-    return run.verdict() == Verdict.CONFIRMED && control.verdict() == Verdict.NO_SYMPTOM;
+    return run.verdict() == PlanVerdict.CONFIRMED && control.verdict() == PlanVerdict.NO_SYMPTOM;
   }
 
   /// Returns the verdict on the finding. A control that is not clean overrides the plan's verdict.
   public String verdict() {
-    return control.verdict() == Verdict.NO_SYMPTOM ? run.verdict().toString() : "control failed";
+    return control.verdict() == PlanVerdict.NO_SYMPTOM
+        ? run.verdict().toString()
+        : "control failed";
   }
 
   /// Whether `tern ceph crash` matches each crash of the symptom to this finding. That is expected
   /// only of the versions on which the evidence was recorded.
   public boolean isMatched(Findings findings) {
-    return run.verdict() != Verdict.CONFIRMED
+    return run.verdict() != PlanVerdict.CONFIRMED
         || Stream.of(Release.values()).noneMatch(it -> it.version().equals(run.ceph()))
         || run.crashes().stream()
             .allMatch(
@@ -40,7 +42,7 @@ public record Reproduction(Plan plan, Run run, Run control) {
   /// bug or is still broken, and [#NO_VERDICT] if the control has failed or the order was
   /// prevented.
   public int bisectStatus() {
-    if (control.verdict() != Verdict.NO_SYMPTOM || run.health() == Aftermath.ORDER_PREVENTED) {
+    if (control.verdict() != PlanVerdict.NO_SYMPTOM || run.health() == Aftermath.ORDER_PREVENTED) {
       return NO_VERDICT;
     }
     return run.health() == Aftermath.PASSED ? 0 : 1;
@@ -68,7 +70,7 @@ public record Reproduction(Plan plan, Run run, Run control) {
     return lines;
   }
 
-  private static void describe(String label, Run run, List<String> lines) {
+  private static void describe(String label, PlanResult run, List<String> lines) {
     var result =
         switch (run.verdict()) {
           case CONFIRMED -> run.detail();

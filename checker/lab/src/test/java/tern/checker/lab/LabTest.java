@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.findings.Findings;
 import tern.checker.findings.RemedyResult;
+import tern.checker.lab.cluster.ClusterSetup;
 import tern.checker.lab.cluster.Sandbox;
-import tern.checker.lab.cluster.Setup;
 import tern.checker.lab.crash.Crash;
 import tern.checker.lab.host.CephRoot;
 import tern.checker.lab.host.Programs;
@@ -35,15 +35,16 @@ final class LabTest {
   private static final Crash CRASH =
       new Crash("c", "Some::f", "Some.cc: 1: FAILED ceph_assert(x)", List.of(), "");
   private static final Findings FINDINGS = Findings.of(Installation.spec());
-  private static final Run CONFIRMED =
-      new Run("1.2", Verdict.CONFIRMED, CRASH.summary(), List.of(CRASH), 9.5);
-  private static final Run CLEAN = new Run("1.2", Verdict.NO_SYMPTOM, "", List.of(), 8);
+  private static final PlanResult CONFIRMED =
+      new PlanResult("1.2", PlanVerdict.CONFIRMED, CRASH.summary(), List.of(CRASH), 9.5);
+  private static final PlanResult CLEAN =
+      new PlanResult("1.2", PlanVerdict.NO_SYMPTOM, "", List.of(), 8);
 
   @TempDir private Path directory = Path.of("");
   private final List<String> events = new CopyOnWriteArrayList<>();
 
-  private final Batch.Listener listener =
-      new Batch.Listener() {
+  private final PlanRunner.Listener listener =
+      new PlanRunner.Listener() {
         @Override
         public void begin(Plan plan, boolean control) {
           events.add(control ? "control" : plan.finding());
@@ -64,18 +65,19 @@ final class LabTest {
   void anUnexpectedCrashOverridesASymptomAndABlockage() {
     var some = Optional.of("text");
     var none = Optional.<String>empty();
-    assertEquals(Verdict.CONFIRMED, Run.judge(some, none, List.of()).verdict());
-    assertEquals(Verdict.NO_SYMPTOM, Run.judge(none, none, List.of()).verdict());
-    assertEquals(Verdict.BLOCKED, Run.judge(some, some, List.of()).verdict());
-    assertEquals(Verdict.ANOTHER_CRASH, Run.judge(some, none, List.of(CRASH)).verdict());
-    assertEquals(Verdict.ANOTHER_CRASH, Run.judge(none, some, List.of(CRASH)).verdict());
+    assertEquals(PlanVerdict.CONFIRMED, PlanResult.judge(some, none, List.of()).verdict());
+    assertEquals(PlanVerdict.NO_SYMPTOM, PlanResult.judge(none, none, List.of()).verdict());
+    assertEquals(PlanVerdict.BLOCKED, PlanResult.judge(some, some, List.of()).verdict());
+    assertEquals(PlanVerdict.ANOTHER_CRASH, PlanResult.judge(some, none, List.of(CRASH)).verdict());
+    assertEquals(PlanVerdict.ANOTHER_CRASH, PlanResult.judge(none, some, List.of(CRASH)).verdict());
   }
 
   @Test
   void onlyACleanControlLetsAFindingCountAsConfirmed() {
-    for (var verdict : Verdict.values()) {
-      var result = new Reproduction(PLAN, CONFIRMED, new Run("1.2", verdict, "", List.of(), 1));
-      assertEquals(verdict == Verdict.NO_SYMPTOM, result.isConfirmed());
+    for (var verdict : PlanVerdict.values()) {
+      var result =
+          new Reproduction(PLAN, CONFIRMED, new PlanResult("1.2", verdict, "", List.of(), 1));
+      assertEquals(verdict == PlanVerdict.NO_SYMPTOM, result.isConfirmed());
       assertEquals(result.isConfirmed() ? "confirmed" : "control failed", result.verdict());
     }
     assertFalse(new Reproduction(PLAN, CLEAN, CLEAN).isConfirmed());
@@ -85,15 +87,16 @@ final class LabTest {
   void bisectSkipsABuildWhoseControlFailsOrWhoseOrderIsPrevented() {
     assertEquals(1, new Reproduction(PLAN, CONFIRMED, CLEAN).bisectStatus());
     assertEquals(125, new Reproduction(PLAN, CONFIRMED, CONFIRMED).bisectStatus());
-    assertEquals("passed 0", afterwards(Verdict.NO_SYMPTOM, true));
-    assertEquals("order prevented 125", afterwards(Verdict.BLOCKED, true));
-    assertEquals("still broken 1", afterwards(Verdict.NO_SYMPTOM, false));
-    assertEquals("still broken 1", afterwards(Verdict.BLOCKED, false));
+    assertEquals("passed 0", afterwards(PlanVerdict.NO_SYMPTOM, true));
+    assertEquals("order prevented 125", afterwards(PlanVerdict.BLOCKED, true));
+    assertEquals("still broken 1", afterwards(PlanVerdict.NO_SYMPTOM, false));
+    assertEquals("still broken 1", afterwards(PlanVerdict.BLOCKED, false));
   }
 
   /// Returns the health that the JSON gives for a run, and the exit code for git bisect.
-  private static String afterwards(Verdict verdict, boolean healthy) {
-    var run = new Run("1.2", verdict, "", List.of(), 1, null, Aftermath.of(verdict, healthy));
+  private static String afterwards(PlanVerdict verdict, boolean healthy) {
+    var run =
+        new PlanResult("1.2", verdict, "", List.of(), 1, null, Aftermath.of(verdict, healthy));
     var result = new Reproduction(PLAN, run, CLEAN);
     var health = result.json(FINDINGS).at("/plan/health").asString();
     assertTrue(result.text(FINDINGS).contains("  health:  " + health));
@@ -103,14 +106,14 @@ final class LabTest {
   @Test
   void aSettingCannotAddLinesToTheConfiguration() {
     var root = new CephRoot(directory);
-    assertRefused("--set a b:", () -> new Setup(root, null, Map.of("a b", "1"), false));
-    assertRefused("--set a:", () -> new Setup(root, null, Map.of("a", "1\n[mon]"), false));
+    assertRefused("--set a b:", () -> new ClusterSetup(root, null, Map.of("a b", "1"), false));
+    assertRefused("--set a:", () -> new ClusterSetup(root, null, Map.of("a", "1\n[mon]"), false));
   }
 
   @Test
   void aJobReachesTheDriverUnchanged() {
     var odd = directory.resolve("a b%20\"#");
-    var setup = new Setup(new CephRoot(odd), odd, Map.of("debug_ms", "1/5"), true);
+    var setup = new ClusterSetup(new CephRoot(odd), odd, Map.of("debug_ms", "1/5"), true);
     var job = new Driver.Job(setup, "no-owner", true, odd);
     var json = JsonMapper.shared();
     assertEquals(job, json.readValue(json.writeValueAsString(job), Driver.Job.class));
@@ -136,7 +139,9 @@ final class LabTest {
   void aCrashOfARecordedReleaseMustMatchItsFinding() {
     var evidence = FINDINGS.named(PLAN.finding()).evidence().results().getLast();
     var own = new Crash("c", evidence.function(), evidence.crash(), List.of(), "");
-    var run = new Run("18.2.7", Verdict.CONFIRMED, "", List.of(own), 1, RemedyResult.FAILED, null);
+    var run =
+        new PlanResult(
+            "18.2.7", PlanVerdict.CONFIRMED, "", List.of(own), 1, RemedyResult.FAILED, null);
     var result = new Reproduction(PLAN, run, CLEAN);
     assertTrue(result.isMatched(FINDINGS));
     assertEquals(
@@ -145,7 +150,7 @@ final class LabTest {
     var json = JsonMapper.shared().writeValueAsString(Map.of("run", run));
     assertEquals(run, Lab.read(Stream.of(json), _ -> {}));
 
-    var two = new Run("18.2.7", Verdict.CONFIRMED, "", List.of(own, CRASH), 1);
+    var two = new PlanResult("18.2.7", PlanVerdict.CONFIRMED, "", List.of(own, CRASH), 1);
     assertFalse(new Reproduction(PLAN, two, CLEAN).json(FINDINGS).path("matched").asBoolean());
     assertTrue(new Reproduction(PLAN, CONFIRMED, CLEAN).isMatched(FINDINGS));
   }
@@ -163,12 +168,12 @@ final class LabTest {
   @Test
   void oneJobRunsEachPlanAndThenItsControl() {
     var other = Plans.of("unknown-cancel").orElseThrow();
-    Batch.Runner runner =
+    PlanRunner.Runner runner =
         (plan, control, logs, steps) -> {
           steps.accept(directory.relativize(logs.orElseThrow()).toString());
           return control || plan.equals(other) ? CLEAN : CONFIRMED;
         };
-    new Batch(runner, 1, Optional.of(directory)).run(List.of(PLAN, other), listener);
+    new PlanRunner(runner, 1, Optional.of(directory)).run(List.of(PLAN, other), listener);
     assertEquals(
         "alone-in-doubt, alone-in-doubt/plan, control, alone-in-doubt/control, confirmed, "
             + "unknown-cancel, unknown-cancel/plan, control, unknown-cancel/control, no symptom",
@@ -179,23 +184,23 @@ final class LabTest {
   @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void twoJobsRunTwoClustersAtOnce() {
     var both = new Phaser(2);
-    Batch.Runner runner =
+    PlanRunner.Runner runner =
         (_, control, _, _) -> {
           both.arriveAndAwaitAdvance();
           return control ? CLEAN : CONFIRMED;
         };
     assertEquals(
         List.of(new Reproduction(PLAN, CONFIRMED, CLEAN)),
-        new Batch(runner, 2, Optional.empty()).run(List.of(PLAN), listener));
+        new PlanRunner(runner, 2, Optional.empty()).run(List.of(PLAN), listener));
   }
 
   @Test
   void anErrorEndsTheBatchAndEarlierLogsAreNeverOverwritten() throws IOException {
-    Batch.Runner runner =
+    PlanRunner.Runner runner =
         (_, _, _, _) -> {
           throw new UserError("no start");
         };
-    var batch = new Batch(runner, 1, Optional.of(directory));
+    var batch = new PlanRunner(runner, 1, Optional.of(directory));
     assertRefused("no start", () -> batch.run(Plans.all(), listener));
     Files.createDirectory(directory.resolve(PLAN.finding()));
     assertRefused("already exists", () -> batch.run(Plans.all(), listener));
@@ -205,7 +210,7 @@ final class LabTest {
   @Test
   void aMachineWithoutNamespacesOrNftIsToldWhatToDo() throws IOException {
     var programs = new Programs(List.of(directory));
-    var root = new Setup(new CephRoot(directory));
+    var root = new ClusterSetup(new CephRoot(directory));
     assertRefused("needs Linux with util-linux", () -> new Lab(root, programs));
     FakePrograms.write(directory, "unshare", "true");
     FakePrograms.write(directory, "mount", "true");
@@ -221,6 +226,6 @@ final class LabTest {
   void aClusterDoesNotStartOutsideNewNamespaces() {
     assertRefused(
         "only in new namespaces",
-        () -> Sandbox.enter(new Setup(new CephRoot(directory)), new Programs(List.of())));
+        () -> Sandbox.enter(new ClusterSetup(new CephRoot(directory)), new Programs(List.of())));
   }
 }

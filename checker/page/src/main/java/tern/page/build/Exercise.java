@@ -12,18 +12,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
-import tern.checker.findings.Witness;
+import tern.checker.findings.ReplayedFinding;
 import tern.checker.lesson.Course;
 import tern.checker.lesson.Lesson;
-import tern.checker.lesson.Prose;
+import tern.checker.lesson.MarkdownTree;
 import tern.checker.lesson.Task;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
-import tern.words.play.Run;
-import tern.words.play.Search;
-import tern.words.play.Setting;
+import tern.words.play.HintSearch;
+import tern.words.play.PlayRules;
+import tern.words.play.PlaySession;
 import tools.jackson.databind.json.JsonMapper;
 
 /// An exercise in which the page's user reproduces a finding: a protocol defect that Tern has
@@ -66,8 +66,8 @@ public record Exercise(
   public static List<Exercise> all(Path home) {
     var spec = home.resolve("spec");
     var findings = Findings.of(spec);
-    var witnesses = new HashMap<String, Witness>();
-    Witness.all(spec, findings)
+    var witnesses = new HashMap<String, ReplayedFinding>();
+    ReplayedFinding.all(spec, findings)
         .forEach(it -> witnesses.putIfAbsent(it.finding().repair().toString(), it));
     var file = home.resolve(PageData.LESSONS).resolve("exercises.json");
     var groups = new ArrayList<List<Exercise>>();
@@ -122,7 +122,7 @@ public record Exercise(
   }
 
   private static Rated of(
-      Path spec, Witness witness, Findings findings, String group, String title) {
+      Path spec, ReplayedFinding witness, Findings findings, String group, String title) {
     var finding = witness.finding();
     var begin =
         witness.behaviour().moves().stream()
@@ -132,11 +132,11 @@ public record Exercise(
     var set = String.join("\n", finding.changes());
     var repairs = finding.protocol() == Protocol.SEED ? "" : "all -" + finding.repair();
     var constants = Course.constants(ModelFile.find(spec.resolve("models"), finding.model()));
-    var setting = Setting.of(constants + "\n" + set, repairs, "");
-    var run = new Run(setting);
+    var setting = PlayRules.of(constants + "\n" + set, repairs, "");
+    var run = new PlaySession(setting);
     boolean begun = begin.stream().allMatch(run::take);
     var goal = setting.situation(finding.situation());
-    var result = Search.find(setting, run.last(), goal, Search.LIMIT, (_, _) -> {});
+    var result = HintSearch.find(setting, run.last(), goal, HintSearch.LIMIT, (_, _) -> {});
     int steps = result.path().size();
     if (!begun || steps == 0) {
       throw new UserError("the page cannot solve the exercise for " + finding.name());
@@ -151,8 +151,10 @@ public record Exercise(
             begin,
             finding.situation(),
             steps,
-            Prose.of("%s. The shortest way has %s.".formatted(aim(finding), Lesson.steps(steps))),
-            Prose.of("The repair `" + finding.repair() + "`: " + finding.repair().sentence()));
+            MarkdownTree.of(
+                "%s. The shortest way has %s.".formatted(aim(finding), Lesson.steps(steps))),
+            MarkdownTree.of(
+                "The repair `" + finding.repair() + "`: " + finding.repair().sentence()));
     var exercise =
         new Exercise(
             finding.repair().toString(),

@@ -18,9 +18,9 @@ import org.teavm.tooling.TeaVMProblemRenderer;
 import org.teavm.tooling.TeaVMTool;
 import org.teavm.tooling.TeaVMToolException;
 import org.teavm.vm.TeaVMOptimizationLevel;
-import tern.page.Main;
+import tern.page.PageApi;
 
-/// Compiles [tern.page.Main], and all that it calls, to JavaScript.
+/// Compiles [tern.page.PageApi], and all that it calls, to JavaScript.
 final class KernelScript {
   private static final String FILE = "kernel.js";
 
@@ -30,7 +30,7 @@ final class KernelScript {
   /// `directory`.
   static String compile(Path directory) throws IOException, TeaVMToolException {
     var tool = new TeaVMTool();
-    tool.setMainClass(Main.class.getName());
+    tool.setMainClass(PageApi.class.getName());
     tool.setClassPath(
         Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
             .map(File::new)

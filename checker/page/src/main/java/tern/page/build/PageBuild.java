@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.teavm.tooling.TeaVMToolException;
-import tern.checker.check.Jobs;
+import tern.checker.check.Futures;
 import tern.checker.page.BuiltPage;
 import tern.checker.page.PageFile;
 import tern.tla.OutputFile;
@@ -50,7 +50,7 @@ public final class PageBuild {
     var home = Path.of(args[0]);
     var data = CompletableFuture.supplyAsync(() -> PageData.of(home).toString());
     var kernel = KernelScript.compile(Path.of(args[1], "kernel"));
-    write(home, kernel, Jobs.await(data), Path.of(args[1], "page"));
+    write(home, kernel, Futures.await(data), Path.of(args[1], "page"));
   }
 
   /// Writes the page to `out`, first as separate files and then as a single HTML file. The single

@@ -3,10 +3,10 @@ package tern.page.instead;
 import java.util.function.Function;
 import tern.page.BrowserTokens;
 import tern.tla.json.JsonTokens;
-import tern.tla.trace.BadTrace;
+import tern.tla.trace.TraceFormatException;
 
-/// The browser's substitute for the Jackson-based JSON parser. Reports an error as a [BadTrace]
-/// with its line number.
+/// The browser's substitute for the Jackson-based JSON parser. Reports an error as a
+/// [TraceFormatException] with its line number.
 public record JsonParsing(String file, String text) {
   /// Applies `reader` to the tokens and returns its result. An [IllegalArgumentException] is
   /// reported at the line of the current token.
@@ -15,7 +15,7 @@ public record JsonParsing(String file, String text) {
     try {
       return reader.apply(json);
     } catch (IllegalArgumentException e) {
-      throw new BadTrace(file, json.line(), String.valueOf(e.getMessage()));
+      throw new TraceFormatException(file, json.line(), String.valueOf(e.getMessage()));
     }
   }
 }

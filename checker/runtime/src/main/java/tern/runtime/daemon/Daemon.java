@@ -49,7 +49,7 @@ public final class Daemon {
     var setup = Setup.read(home);
     var site = setup.site(home, name);
     var rank = setup.shape().allRanks().find(r -> Names.of(r).equals(name));
-    try (var notes = new NoteLog(home, name)) {
+    try (var notes = new StepLog(home, name)) {
       if (rank.isDefined()) {
         try (var seat = site.rank(rank.get())) {
           new RankDaemon(setup, site, rank.get(), seat, notes).run();
@@ -62,10 +62,10 @@ public final class Daemon {
     }
   }
 
-  private static void monitor(Setup setup, Site site, NoteLog notes) {
-    try (var server = site.monitor(bulletin -> notes.add(new Note.OfMonitor(bulletin)))) {
+  private static void monitor(Setup setup, Site site, StepLog notes) {
+    try (var server = site.monitor(bulletin -> notes.add(new StepLogEntry.OfMonitor(bulletin)))) {
       var node = server.node();
-      var orders = new Orders(server.requests());
+      var orders = new ControlQueue(server.requests());
       if (setup.led()) {
         node.lead();
       }
@@ -75,9 +75,10 @@ public final class Daemon {
           node.request(it);
         }
         orders.obey(
-            order -> order instanceof Order.Take take ? node.take(take.event()) : Option.none(),
+            order ->
+                order instanceof ControlCommand.Take take ? node.take(take.event()) : Option.none(),
             _ ->
-                new Status(
+                new ProcessStatus(
                     node.last().number(),
                     node.last().map().state(),
                     TreeMap.empty(),
@@ -88,7 +89,7 @@ public final class Daemon {
     }
   }
 
-  private static void client(Setup setup, Site site, Client client, NoteLog notes) {
+  private static void client(Setup setup, Site site, Client client, StepLog notes) {
     try (var endpoint = site.client(client)) {
       var node =
           new ClientNode(
@@ -98,8 +99,9 @@ public final class Daemon {
               endpoint.monitor(),
               step ->
                   notes.add(
-                      new Note.OfClient(step.event(), step.heard(), Wire.digest(step.next()))));
-      var orders = new Orders(endpoint.requests());
+                      new StepLogEntry.OfClient(
+                          step.event(), step.heard(), Wire.digest(step.next()))));
+      var orders = new ControlQueue(endpoint.requests());
       long nextTick = endpoint.millis();
       while (true) {
         endpoint.await(nextTick - endpoint.millis());
@@ -116,11 +118,11 @@ public final class Daemon {
         }
         orders.obey(
             order ->
-                order instanceof Order.Take(Event.AtClient event, _)
+                order instanceof ControlCommand.Take(Event.AtClient event, _)
                     ? node.take(event)
                     : Option.none(),
             _ ->
-                new Status(
+                new ProcessStatus(
                     node.seen(),
                     TreeMap.empty(),
                     TreeMap.empty(),

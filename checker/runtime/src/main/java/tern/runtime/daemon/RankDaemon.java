@@ -24,18 +24,18 @@ final class RankDaemon {
   private static final int BATCH = 32;
 
   private final Setup setup;
-  private final NoteLog notes;
+  private final StepLog notes;
   private final FileStorage storage;
   private final HeldJournal held;
-  private final Orders orders;
+  private final ControlQueue orders;
   private final Server server;
 
-  RankDaemon(Setup setup, Site site, Rank rank, Site.Seat seat, NoteLog notes) {
+  RankDaemon(Setup setup, Site site, Rank rank, Site.Seat seat, StepLog notes) {
     this.setup = setup;
     this.notes = notes;
     storage = new FileStorage(Setup.files(site.home()));
     held = new HeldJournal(seat.journal());
-    orders = new Orders(seat.endpoint().requests());
+    orders = new ControlQueue(seat.endpoint().requests());
     var host = seat.host(storage).with(orders).with(setup.led() ? held : seat.journal());
     server =
         new Server(
@@ -54,7 +54,9 @@ final class RankDaemon {
       server.node().lead();
     }
     if (mds().halted()) {
-      notes.add(new Note.Opened(mds().rank(), server.node().treeVersion(), Note.kept(mds())));
+      notes.add(
+          new StepLogEntry.Opened(
+              mds().rank(), server.node().treeVersion(), StepLogEntry.kept(mds())));
     }
     while (true) {
       server.turn();
@@ -66,22 +68,22 @@ final class RankDaemon {
   private void note(Ready ready) {
     for (var step : ready.steps()) {
       notes.add(
-          new Note.OfRank(
+          new StepLogEntry.OfRank(
               step.event(),
               step.next().map().epoch(),
               setup.isSmall() ? Option.some(Wire.digest(step.next())) : Option.none()));
     }
   }
 
-  private Option<String> act(Order order) {
+  private Option<String> act(ControlCommand order) {
     var node = server.node();
     switch (order) {
-      case Order.Look _ -> {}
-      case Order.Audit _ ->
-          notes.add(new Note.Audited(mds().rank(), node.treeVersion(), Wire.digest(mds())));
-      case Order.WriteBack _ -> storage.writeBack(node::isWritable, BATCH);
-      case Order.Save(var entries) -> held.release(entries);
-      case Order.Take(var event, var epoch) -> {
+      case ControlCommand.Look _ -> {}
+      case ControlCommand.Audit _ ->
+          notes.add(new StepLogEntry.Audited(mds().rank(), node.treeVersion(), Wire.digest(mds())));
+      case ControlCommand.WriteBack _ -> storage.writeBack(node::isWritable, BATCH);
+      case ControlCommand.Save(var entries) -> held.release(entries);
+      case ControlCommand.Take(var event, var epoch) -> {
         var refusal =
             node.take(
                 event instanceof Event.Seeing seen
@@ -95,10 +97,10 @@ final class RankDaemon {
     return Option.none();
   }
 
-  private Status status(Order order) {
+  private ProcessStatus status(ControlCommand order) {
     var m = mds();
-    var dirs = order instanceof Order.Look look ? look.dirs() : TreeSet.<Dir>empty();
-    return new Status(
+    var dirs = order instanceof ControlCommand.Look look ? look.dirs() : TreeSet.<Dir>empty();
+    return new ProcessStatus(
         server.node().seen(),
         m.halted() ? TreeMap.empty() : TreeMap.of(m.rank(), m.state()),
         dirs.foldLeft(TreeMap.empty(), (all, d) -> all.put(d, Access.of(m, d))),

@@ -43,7 +43,7 @@ public record Setup(
     boolean led,
     int slowDisk,
     int port,
-    Option<Fault> fault,
+    Option<InjectedBug> fault,
     boolean unmounts,
     boolean reef) {
   /// Creates the configuration of a run of Nautilus in which no client unmounts.
@@ -54,7 +54,7 @@ public record Setup(
       boolean led,
       int slowDisk,
       int port,
-      Option<Fault> fault) {
+      Option<InjectedBug> fault) {
     this(shape, kills, repairs, led, slowDisk, port, fault, false, false);
   }
 
@@ -97,7 +97,7 @@ public record Setup(
   /// Creates the directories of a run under `home`, and writes this configuration there.
   public void write(Path home) throws IOException {
     FileStorage.create(files(home), Tree.of(shape.parent()));
-    Files.createDirectories(NoteLog.directory(home));
+    Files.createDirectories(StepLog.directory(home));
     Files.write(home.resolve("setup"), Wire.write(Setup.class, this).toArray());
   }
 

@@ -35,7 +35,7 @@ public final class Caller implements AutoCloseable {
 
   Caller(Site site) {
     var name = "user-" + UUID.randomUUID();
-    address = Address.file(site.home(), name);
+    address = ListenAddress.file(site.home(), name);
     sockets = new Sockets(site, name, Frames.LIMIT, this::lost);
     sockets.listen();
   }

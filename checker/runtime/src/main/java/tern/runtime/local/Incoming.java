@@ -81,7 +81,7 @@ final class Incoming {
         received++;
       } else if (packet instanceof Packet.Hello first
           && first.key() == key
-          && Address.isName(first.name())) {
+          && ListenAddress.isName(first.name())) {
         hello = first;
         sockets.greeted(this);
       } else {

@@ -29,7 +29,7 @@ final class Outgoing {
   private final boolean reliable;
   private final Queue<ByteBuffer> unsent = new ArrayDeque<>();
   private ByteBuffer greeting = ByteBuffer.allocate(0);
-  private @Nullable Address address;
+  private @Nullable ListenAddress address;
   private @Nullable SocketChannel channel;
   private boolean connected;
   private boolean reported;

@@ -69,7 +69,7 @@ final class Sockets implements AutoCloseable {
       var listener = ServerSocketChannel.open();
       listener.configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
       listener.bind(at, BACKLOG);
-      new Address(at.getAddress().getHostAddress(), listener.socket().getLocalPort(), key)
+      new ListenAddress(at.getAddress().getHostAddress(), listener.socket().getLocalPort(), key)
           .announce(site.home(), name);
     } catch (IOException e) {
       close();
@@ -147,11 +147,11 @@ final class Sockets implements AutoCloseable {
     return TreeSet.ofAll(links.keySet()).addAll(callers.keySet()).addAll(inbound.keySet()).size();
   }
 
-  @Nullable Address address(String of) {
-    return Address.read(site.home(), of);
+  @Nullable ListenAddress address(String of) {
+    return ListenAddress.read(site.home(), of);
   }
 
-  Packet hello(Address to, long sent) {
+  Packet hello(ListenAddress to, long sent) {
     return new Packet.Hello(name, to.key(), key, sent);
   }
 
@@ -212,7 +212,7 @@ final class Sockets implements AutoCloseable {
             && inbound.remove(in.peer(), in)
             && !isInCluster(in.peer())) {
           // A caller that is killed cannot delete its own address file.
-          Address.deleteIfDead(site.home(), in.peer());
+          ListenAddress.deleteIfDead(site.home(), in.peer());
         }
       }
     } else if (ready.attachment() instanceof Outgoing out) {

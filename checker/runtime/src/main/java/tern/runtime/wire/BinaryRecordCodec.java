@@ -5,21 +5,21 @@ import java.lang.reflect.Method;
 
 /// The codec of a Java record. Each component is written as its field number, its length and its
 /// value.
-final class BinaryRecordCodec implements Codec {
+final class BinaryRecordCodec implements WireCodec {
   private final Constructor<?> constructor;
   private final Method[] accessors;
-  private final Codec[] fields;
+  private final WireCodec[] fields;
 
   BinaryRecordCodec(Class<?> type) {
     var components = type.getRecordComponents();
     var types = new Class<?>[components.length];
     accessors = new Method[types.length];
-    fields = new Codec[types.length];
+    fields = new WireCodec[types.length];
     for (int i = 0; i < types.length; i++) {
       types[i] = components[i].getType();
       accessors[i] = components[i].getAccessor();
       accessors[i].setAccessible(true);
-      fields[i] = Codecs.of(components[i].getGenericType());
+      fields[i] = WireCodecs.of(components[i].getGenericType());
     }
     try {
       constructor = type.getDeclaredConstructor(types);

@@ -5,7 +5,7 @@ import java.util.Map;
 
 /// The codec of a sealed type or an enum. Each case's tag is derived from its name rather than its
 /// position, because new cases are not always declared last.
-final class CaseCodec implements Codec {
+final class CaseCodec implements WireCodec {
   private static final int FOUR_BYTES = (1 << 28) - 1;
 
   private final Class<?> type;
@@ -48,7 +48,7 @@ final class CaseCodec implements Codec {
       out.number(number(constant.name()));
     } else {
       out.number(number(value.getClass().getSimpleName()));
-      Codecs.of(value.getClass()).write(value, out);
+      WireCodecs.of(value.getClass()).write(value, out);
     }
   }
 
@@ -58,6 +58,6 @@ final class CaseCodec implements Codec {
     if (found == null) {
       throw new WireException("unknown case of " + type.getSimpleName());
     }
-    return found instanceof Class<?> kind ? Codecs.of(kind).read(in) : found;
+    return found instanceof Class<?> kind ? WireCodecs.of(kind).read(in) : found;
   }
 }

@@ -33,7 +33,7 @@ public final class Frames {
   public static <T> ByteBuffer of(Class<T> type, T value, int limit) {
     var out = new Sink();
     out.bytes(new byte[HEAD]);
-    Codecs.of(type).write(value, out);
+    WireCodecs.of(type).write(value, out);
     int length = out.size() - HEAD;
     if (length > limit) {
       throw new WireException(

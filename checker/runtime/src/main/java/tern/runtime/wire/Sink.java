@@ -40,7 +40,7 @@ final class Sink {
   }
 
   /// Writes a value, prefixed with its length.
-  void part(Codec codec, Object value) {
+  void part(WireCodec codec, Object value) {
     int start = size;
     number(0);
     codec.write(value, this);

@@ -21,7 +21,7 @@ public final class Wire {
   /// Encodes a value. Equal values give the same bytes in every process.
   public static <T> Bytes write(Class<T> type, T value) {
     var out = new Sink();
-    Codecs.of(type).write(value, out);
+    WireCodecs.of(type).write(value, out);
     return out.done();
   }
 
@@ -29,7 +29,7 @@ public final class Wire {
   ///
   /// @throws WireException if the bytes are not a valid encoding
   public static <T> T read(Class<T> type, Bytes bytes) {
-    var codec = Codecs.of(type);
+    var codec = WireCodecs.of(type);
     try {
       return type.cast(codec.read(new Source(bytes)));
     } catch (ArithmeticException | IllegalArgumentException e) {
@@ -41,7 +41,7 @@ public final class Wire {
   /// can differ between JVMs.
   public static int digest(Record value) {
     var out = new Sink();
-    Codecs.of(value.getClass()).write(value, out);
+    WireCodecs.of(value.getClass()).write(value, out);
     return Frames.checksum(out.done());
   }
 }

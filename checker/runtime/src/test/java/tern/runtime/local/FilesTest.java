@@ -110,11 +110,11 @@ class FilesTest {
   void aSecondInstanceIsRefusedBeforeItTakesTheAddress(@TempDir Path home) {
     var site = new Site(Fixtures.MODEL, home);
     try (var _ = site.rank(R0)) {
-      var address = Address.read(home, "r0");
+      var address = ListenAddress.read(home, "r0");
       assertEquals(
           site.journal("r0") + " is in use by another instance",
           assertThrows(StopException.class, () -> site.rank(R0)).getMessage());
-      assertEquals(address, Address.read(home, "r0"));
+      assertEquals(address, ListenAddress.read(home, "r0"));
     }
   }
 

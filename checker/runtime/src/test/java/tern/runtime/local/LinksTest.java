@@ -105,11 +105,11 @@ class LinksTest {
   void messagesWaitUntilTheReceiverCanBeReached() throws IOException {
     var r0 = start("r0");
     start("r1");
-    var hidden = Files.move(Address.file(home, "r1"), home.resolve("hidden"));
+    var hidden = Files.move(ListenAddress.file(home, "r1"), home.resolve("hidden"));
     r0.send("r1", 1, marker(1));
     r0.send("r1", 1, marker(2));
     assertEquals(List.of("r0 has no connection to r1: its address file is missing"), warnings);
-    Files.move(hidden, Address.file(home, "r1"));
+    Files.move(hidden, ListenAddress.file(home, "r1"));
     pollUntil(() -> arrived.size() == 2);
     assertEquals(List.of(marker(1), marker(2)), arrived);
   }
@@ -193,8 +193,8 @@ class LinksTest {
     r0.hangUp("user-live");
     processes.removeLast().close();
     pollUntil(() -> r0.peers() == 0);
-    assertTrue(Files.exists(Address.file(home, "user-live")));
-    assertTrue(Files.notExists(Address.file(home, "user-killed")));
+    assertTrue(Files.exists(ListenAddress.file(home, "user-live")));
+    assertTrue(Files.notExists(ListenAddress.file(home, "user-killed")));
     assertEquals(List.of(), warnings);
   }
 

@@ -42,7 +42,7 @@ class SocketsTest {
   private String refusal(Path home, int version, String name, int keyError, int cut)
       throws IOException {
     try (var seat = site(home, 0).rank(R0)) {
-      var address = Objects.requireNonNull(Address.read(home, "r0"));
+      var address = Objects.requireNonNull(ListenAddress.read(home, "r0"));
       var bytes =
           ByteBuffer.allocate(200)
               .putInt(RecordFile.MAGIC)
@@ -74,7 +74,7 @@ class SocketsTest {
   @Test
   void aPortInUseIsRefusedAndTheJournalReleased(@TempDir Path home) {
     try (var _ = site(home, 0).rank(R0)) {
-      int port = Objects.requireNonNull(Address.read(home, "r0")).port();
+      int port = Objects.requireNonNull(ListenAddress.read(home, "r0")).port();
       assertTrue(
           assertThrows(StopException.class, () -> site(home, port).rank(R1))
               .toString()

@@ -6,19 +6,19 @@ import tern.checker.bind.Binding;
 import tern.checker.cli.SparkCommands;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.fuzz.Batch;
+import tern.checker.engine.fuzz.RemoteBatch;
 import tern.checker.userclass.ClassBinding;
 import tern.harness.ActorSystem;
 import tern.harness.Fault;
-import tern.tla.Progress;
+import tern.tla.StatusLine;
 import tern.tla.UserError;
 
 /// Provides this module's services to the command line.
 public final class Commands implements SparkCommands {
   @Override
-  public Batch.Workers fuzz(
+  public RemoteBatch.Workers fuzz(
       String master, Binding<?, ?, ?> binding, String situation, List<Fault> faults, int times) {
-    var session = Session.of(master);
+    var session = SparkConnection.of(master);
     return new FuzzJobs(
         session, new FuzzJobs.Target(session.ship(binding), situation, faults, times));
   }
@@ -29,7 +29,7 @@ public final class Commands implements SparkCommands {
       Binding<S, ?, E> binding,
       String directory,
       Limits limits,
-      Progress progress,
+      StatusLine progress,
       Consumer<String> notes) {
     if (binding instanceof ClassBinding own
         && own.symmetry()
@@ -37,6 +37,7 @@ public final class Commands implements SparkCommands {
       throw new UserError(
           "--symmetry for actors does not run on Spark, since every process would hold every state; leave out --symmetry or --spark");
     }
-    return new Search<>(Session.of(master), binding, directory, notes).run(limits, progress);
+    return new DistributedSearch<>(SparkConnection.of(master), binding, directory, notes)
+        .run(limits, progress);
   }
 }

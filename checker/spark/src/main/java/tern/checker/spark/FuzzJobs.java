@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 import tern.checker.bind.Binding;
 import tern.checker.engine.Subject;
-import tern.checker.engine.fuzz.Batch;
+import tern.checker.engine.fuzz.RemoteBatch;
 import tern.harness.Fault;
 
 /// Runs each round of a fuzzing campaign as a Spark job, with a task for each batch.
-record FuzzJobs(Session session, Target target) implements Batch.Workers {
+record FuzzJobs(SparkConnection session, Target target) implements RemoteBatch.Workers {
   /// The subject of a thread's last task. Its cache of steps makes the next task faster.
   private static final ThreadLocal<Map.Entry<Target, Subject>> LAST = new ThreadLocal<>();
 
@@ -25,7 +25,7 @@ record FuzzJobs(Session session, Target target) implements Batch.Workers {
       return last.getValue();
     }
 
-    Batch.Result run(Batch batch, long[] known) {
+    RemoteBatch.Result run(RemoteBatch batch, long[] known) {
       return shipped.apply(binding -> batch.run(subject(binding), known));
     }
   }
@@ -36,7 +36,7 @@ record FuzzJobs(Session session, Target target) implements Batch.Workers {
   }
 
   @Override
-  public List<Batch.Result> run(List<Batch> batches, long[] known) {
+  public List<RemoteBatch.Result> run(List<RemoteBatch> batches, long[] known) {
     var sent = target; // a task must not capture the session
     return session.run(() -> {
       var shared = session.context().broadcast(known);

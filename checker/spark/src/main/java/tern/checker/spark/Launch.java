@@ -17,18 +17,18 @@ public final class Launch {
 
   public static void main(String[] args) {
     int java = Runtime.version().feature();
-    if (java < Session.JAVA) {
+    if (java < SparkConnection.JAVA) {
       fail(
           "the driver runs Java "
               + java
               + "; set JAVA_HOME to a JDK "
-              + Session.JAVA
+              + SparkConnection.JAVA
               + " or later");
     }
     if (List.of(args).stream().noneMatch(COMMANDS::contains)) {
       fail("only explore and fuzz run on Spark; to divide a check, use tern check --shard K/N");
     }
-    System.setProperty(Session.DEBUG, String.valueOf(List.of(args).contains("--debug")));
+    System.setProperty(SparkConnection.DEBUG, String.valueOf(List.of(args).contains("--debug")));
     if (System.getProperty("tern.home") == null) {
       try {
         System.setProperty("tern.home", unpackSpec().toString());

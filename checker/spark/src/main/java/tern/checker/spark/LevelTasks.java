@@ -14,9 +14,9 @@ import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.util.SerializableConfiguration;
 import org.jspecify.annotations.Nullable;
 import scala.Tuple2;
+import tern.checker.engine.DistributedSystem.Value;
+import tern.checker.engine.DistributedWorker;
 import tern.checker.engine.SharedCounts;
-import tern.checker.engine.SharedSystem.Value;
-import tern.checker.engine.SharedWorker;
 import tern.tla.UserError;
 
 /// The two kinds of task that compute one level of a search on the executors. The first sends the
@@ -78,7 +78,7 @@ record LevelTasks(
 
   /// Expands one stored block at a time, so that a level need not fit into memory.
   private final class Expansion implements Iterator<Tuple2<Integer, byte[]>> {
-    private final SharedWorker<?, ?, ?, ?> worker;
+    private final DistributedWorker<?, ?, ?, ?> worker;
     private final Iterator<byte[]> input;
     private final int[] state;
     private final Block successor = new Block();

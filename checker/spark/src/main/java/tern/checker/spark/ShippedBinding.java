@@ -30,7 +30,7 @@ import tern.checker.value.Value;
 import tern.tla.Cleanup;
 import tern.tla.UserError;
 import tern.tla.config.Config;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
 import tern.tla.trace.ValueReader;
 
 /// A model or a user's class in a form that tasks can carry. An executor reads none of the driver's
@@ -86,7 +86,7 @@ record ShippedBinding(UUID id, Recipe recipe) implements Serializable {
       var none = SpecProperties.NONE;
       var config = new Config(none.behaviours(), constants, List.of(), List.of(), false);
       var file = new ModelFile(name, Path.of(name), config, none, Map.of(), "");
-      var head = new TraceHead(model, protocol, repairs, set, null);
+      var head = new TraceHeader(model, protocol, repairs, set, null);
       return new CephBinding(file, config, file.model(config), head);
     };
   }

@@ -9,18 +9,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import tern.checker.bind.Binding;
 import tern.checker.ceph.CephBinding;
+import tern.checker.engine.DistributedSystem;
+import tern.checker.engine.DistributedSystem.Value;
 import tern.checker.engine.Encoding;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.SharedCounts;
 import tern.checker.engine.SharedCounts.Witness;
-import tern.checker.engine.SharedSystem;
-import tern.checker.engine.SharedSystem.Value;
 import tern.checker.explore.ClusterEncoding;
 
 /// One process's view of a search: the finished levels that it has read, and a system that has the
 /// ids of their values.
 final class StoredSearch<S, E> {
-  final SharedSystem<S, ?, ?, E> system;
+  final DistributedSystem<S, ?, ?, E> system;
   final WorkDirectory directory;
   private final List<Level> levels = new CopyOnWriteArrayList<>();
 
@@ -31,7 +31,7 @@ final class StoredSearch<S, E> {
             ? new ClusterEncoding()
             : new SerialEncoding(binding.system().getClass().getClassLoader());
     this.system =
-        new SharedSystem<>(
+        new DistributedSystem<>(
             (NodeSystem<S, N, Object, E>) binding.searched(),
             binding.questions(),
             (Encoding<N, Object, E>) encoding);
@@ -51,7 +51,7 @@ final class StoredSearch<S, E> {
         throw directory.inUse();
       }
       if (!level.values().stream().allMatch(system::add)) {
-        throw SharedSystem.differs();
+        throw DistributedSystem.differs();
       }
       levels.add(level);
     }
@@ -116,6 +116,6 @@ final class StoredSearch<S, E> {
     return found.stream()
         .filter(it -> test.test(it.state))
         .findFirst()
-        .orElseThrow(SharedSystem::differs);
+        .orElseThrow(DistributedSystem::differs);
   }
 }

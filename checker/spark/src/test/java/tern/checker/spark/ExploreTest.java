@@ -260,7 +260,7 @@ final class ExploreTest {
 
   @Test
   void continuesAfterTheDiskWasFull() {
-    var hadoop = Session.of("local[2]").context().hadoopConfiguration();
+    var hadoop = SparkConnection.of("local[2]").context().hadoopConfiguration();
     hadoop.set("fs.small.impl", SmallDisk.class.getName());
     var command = HERE + "Bags --json --work-dir small://" + temporary;
     for (int files : new int[] {0, 1, 1, 4, 3}) {

@@ -18,9 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 import tern.checker.cli.ModelOptions;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Strategy;
-import tern.checker.engine.fuzz.Batch;
 import tern.checker.engine.fuzz.Campaign;
-import tern.checker.engine.fuzz.Plan;
+import tern.checker.engine.fuzz.CampaignSettings;
+import tern.checker.engine.fuzz.RemoteBatch;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -116,14 +116,14 @@ final class FuzzOnSparkTest {
     Set<Long> merged = new TreeSet<>();
     var starts = new ArrayList<Boolean>();
     var watched =
-        new Batch.Workers() {
+        new RemoteBatch.Workers() {
           @Override
           public int count() {
             return 2;
           }
 
           @Override
-          public List<Batch.Result> run(List<Batch> batches, long[] known) {
+          public List<RemoteBatch.Result> run(List<RemoteBatch> batches, long[] known) {
             assertEquals(List.copyOf(merged), Arrays.stream(known).sorted().boxed().toList());
             batches.forEach(batch -> starts.add(!batch.starts().isEmpty()));
             var results = spark.run(batches, known);
@@ -137,7 +137,9 @@ final class FuzzOnSparkTest {
             return results;
           }
         };
-    var plan = new Plan(1, 10_000, Limits.NONE.time(), 2, Plan.STEPS, Strategy.GUIDED);
+    var plan =
+        new CampaignSettings(
+            1, 10_000, Limits.NONE.time(), 2, CampaignSettings.STEPS, Strategy.GUIDED);
     var campaign = new Campaign(binding.fuzz("", List.of(), 1).subject(), plan, null, watched);
     campaign.run(_ -> false);
     assertEquals(List.of(false, false, true, true), starts);

@@ -112,7 +112,7 @@ final class ShippedBindingTest {
 
   @Test
   void everyModelIsRebuiltWithoutItsFile() {
-    var context = Session.of("local[2]").context();
+    var context = SparkConnection.of("local[2]").context();
     for (var file : ModelFile.all(ModelOptions.directory())) {
       var binding = ModelOptions.with(file.name(), new TreeMap<>(Map.of("MaxPins", "2")));
       var rebuilt = (CephBinding) ShippedBinding.of(binding, context).get();

@@ -16,10 +16,10 @@ import tern.checker.engine.diff.Change;
 import tern.checker.tlc.TlcJar;
 import tern.harness.Fault;
 import tern.harness.Paper;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
+import tern.tla.trace.TraceReplay;
+import tern.tla.trace.ValuePath;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -44,7 +44,7 @@ public interface Binding<S, N, E> {
   String implementation();
 
   /// Returns the header that identifies this protocol in a trace file.
-  TraceHead head();
+  TraceHeader head();
 
   /// Returns the arguments that select this protocol on a command line.
   String arguments();
@@ -89,11 +89,11 @@ public interface Binding<S, N, E> {
   /// Explores the protocol and returns its complete state graph, for comparison with the graph of
   /// another variant of the same protocol.
   default StateGraph<S, E> comparableGraph(Limits limits) {
-    return Search.all(name(), system(), List.of(), limits);
+    return GoalSearch.all(name(), system(), List.of(), limits);
   }
 
   /// Translates a path of Java states and events to a sequence of TLA+ states and actions.
-  Behaviour behaviour(Path<S, E> path);
+  ValuePath behaviour(Path<S, E> path);
 
   /// Explains one difference between the state graphs of this protocol and of `other`. The graphs
   /// come from [#comparableGraph].
@@ -106,11 +106,11 @@ public interface Binding<S, N, E> {
   Optional<String> dot();
 
   /// Replays a trace up to the first step that the protocol does not allow.
-  Replay.Outcome replay(Trace trace);
+  TraceReplay.Outcome replay(Trace trace);
 
   /// Returns a readable explanation of the steps of `trace` that were replayed. `outcome` is the
   /// result of [#replay].
-  TraceView view(Trace trace, Replay.Outcome outcome);
+  TraceView view(Trace trace, TraceReplay.Outcome outcome);
 
   /// Returns a readable explanation of a path through the state graph, with `headline` as its
   /// conclusion.

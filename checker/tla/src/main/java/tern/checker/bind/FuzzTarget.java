@@ -6,7 +6,7 @@ import java.util.List;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
 import tern.checker.engine.fuzz.Campaign;
-import tern.checker.engine.fuzz.Found;
+import tern.checker.engine.fuzz.ShrunkViolation;
 import tern.checker.engine.fuzz.Triage;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -64,7 +64,7 @@ public interface FuzzTarget {
 
   /// Returns the comparator that sorts the violations in the fuzzer's report. By default, the
   /// shortest schedule comes first.
-  default Comparator<Found> order() {
+  default Comparator<ShrunkViolation> order() {
     return Comparator.comparingInt(found -> found.schedule().size());
   }
 

@@ -52,7 +52,7 @@ import tern.tla.trace.Fields;
 /// has another field or text.
 public final class ByName<S, E> implements Translation<S, E> {
   private final Map<Class<?>, List<Method>> accessors = new ConcurrentHashMap<>();
-  private final Map<Class<?>, Layout> layouts = new ConcurrentHashMap<>();
+  private final Map<Class<?>, RecordLayout> layouts = new ConcurrentHashMap<>();
   private final boolean total;
   private final boolean infers;
 
@@ -63,7 +63,7 @@ public final class ByName<S, E> implements Translation<S, E> {
 
   /// Creates a translation.
   ///
-  /// @param infers whether the spec's values decide the [Layout] of each record class
+  /// @param infers whether the spec's values decide the [RecordLayout] of each record class
   ByName(boolean total, boolean infers) {
     this.infers = infers;
     this.total = total;
@@ -94,11 +94,11 @@ public final class ByName<S, E> implements Translation<S, E> {
 
   @Override
   public Value state(S state) {
-    return state(state, Samples.NONE);
+    return state(state, SpecSamples.NONE);
   }
 
   /// Translates a state, with the spec's `states` as samples for its variables.
-  Value state(@Nullable Object state, Samples states) {
+  Value state(@Nullable Object state, SpecSamples states) {
     return switch (state) {
       case Record variables -> Value.record(fields(variables, byName(states)));
       case World<?> world -> value(world, states);
@@ -112,7 +112,7 @@ public final class ByName<S, E> implements Translation<S, E> {
     };
   }
 
-  private static BiFunction<String, Integer, Samples> byName(Samples records) {
+  private static BiFunction<String, Integer, SpecSamples> byName(SpecSamples records) {
     return (name, index) ->
         records.parts(it -> Fields.isFunction(it) ? Fields.get(it, name).stream() : Stream.empty());
   }
@@ -127,7 +127,7 @@ public final class ByName<S, E> implements Translation<S, E> {
     return switch (event) {
       case Record call -> {
         var name = call.getClass().getSimpleName();
-        BiFunction<String, Integer, Samples> parameters =
+        BiFunction<String, Integer, SpecSamples> parameters =
             (component, index) ->
                 () ->
                     calls
@@ -147,7 +147,7 @@ public final class ByName<S, E> implements Translation<S, E> {
   /// Returns an example of each layout that has been inferred, sorted.
   List<String> inferred() {
     return layouts.entrySet().stream()
-        .filter(it -> !it.getValue().equals(Layout.standard(it.getKey())))
+        .filter(it -> !it.getValue().equals(RecordLayout.standard(it.getKey())))
         .map(it -> it.getValue().describe(it.getKey()))
         .sorted()
         .toList();
@@ -159,10 +159,10 @@ public final class ByName<S, E> implements Translation<S, E> {
 
   /// Translates a value as the table above describes.
   public Value value(@Nullable Object object) {
-    return value(object, Samples.NONE);
+    return value(object, SpecSamples.NONE);
   }
 
-  private Value value(@Nullable Object object, Samples samples) {
+  private Value value(@Nullable Object object, SpecSamples samples) {
     return switch (object) {
       case Boolean truth -> Value.of(truth.booleanValue());
       case Integer number -> Value.of(number.intValue());
@@ -201,9 +201,9 @@ public final class ByName<S, E> implements Translation<S, E> {
     }
     return switch (object) {
       case null -> Value.record(Map.of("null", Value.of(true)));
-      case Optional<?> optional -> Value.set(values(optional.stream().toList(), Samples.NONE));
-      case Option<?> option -> Value.set(values(option, Samples.NONE));
-      case Tuple tuple -> Value.tuple(values(tuple.toSeq(), Samples.NONE));
+      case Optional<?> optional -> Value.set(values(optional.stream().toList(), SpecSamples.NONE));
+      case Option<?> option -> Value.set(values(option, SpecSamples.NONE));
+      case Tuple tuple -> Value.tuple(values(tuple.toSeq(), SpecSamples.NONE));
       default -> encodable(object.toString());
     };
   }
@@ -213,14 +213,14 @@ public final class ByName<S, E> implements Translation<S, E> {
     return Value.of(new String(text.getBytes(UTF_8), UTF_8));
   }
 
-  private List<Value> values(Iterable<?> elements, Samples collections) {
+  private List<Value> values(Iterable<?> elements, SpecSamples collections) {
     var samples = collections.elements();
     return StreamSupport.stream(elements.spliterator(), false)
         .map(it -> value(it, samples))
         .toList();
   }
 
-  private Value set(Iterable<?> set, Samples samples) {
+  private Value set(Iterable<?> set, SpecSamples samples) {
     var members = values(set, samples);
     var seen = new HashSet<Value>();
     members.forEach(member -> requireNew(seen.add(member), "members of a set", member));
@@ -235,7 +235,7 @@ public final class ByName<S, E> implements Translation<S, E> {
     }
   }
 
-  private Value function(Map<?, ?> map, Samples functions) {
+  private Value function(Map<?, ?> map, SpecSamples functions) {
     var mappings = new HashMap<Value, Value>();
     map.forEach((key, value) -> {
       var argument = value(key, functions.keys());
@@ -245,13 +245,14 @@ public final class ByName<S, E> implements Translation<S, E> {
     return Value.function(mappings);
   }
 
-  private Value record(Record record, Samples samples) {
+  private Value record(Record record, SpecSamples samples) {
     var type = record.getClass();
     var known =
         infers
             ? layouts.get(type)
-            : layouts.computeIfAbsent(type, total ? Layout::ofTraces : Layout::standard);
-    var layout = known == null ? Layout.infer(type, samples, layouts) : known;
+            : layouts.computeIfAbsent(
+                type, total ? RecordLayout::ofTraces : RecordLayout::standard);
+    var layout = known == null ? RecordLayout.infer(type, samples, layouts) : known;
     return layout.value(
         fields(
             record,
@@ -260,10 +261,11 @@ public final class ByName<S, E> implements Translation<S, E> {
 
   /// Returns the components of a record as TLA+ values, by name, in declaration order.
   public Map<String, Value> fields(Record record) {
-    return fields(record, (name, index) -> Samples.NONE);
+    return fields(record, (name, index) -> SpecSamples.NONE);
   }
 
-  private Map<String, Value> fields(Record record, BiFunction<String, Integer, Samples> samples) {
+  private Map<String, Value> fields(
+      Record record, BiFunction<String, Integer, SpecSamples> samples) {
     var fields = new LinkedHashMap<String, Value>();
     for (var accessor : accessors.computeIfAbsent(record.getClass(), ByName::accessors)) {
       var name = accessor.getName();

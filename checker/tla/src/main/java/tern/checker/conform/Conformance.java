@@ -36,12 +36,12 @@ import tern.checker.value.Value;
 /// class can predict which state TLC will report next. It still compares the reported state with
 /// the predicted one in full, which detects a fingerprint collision in TLC.
 public final class Conformance<S, E> implements GraphListener {
-  private final KernelSide<S, E> kernel;
+  private final JavaGraph<S, E> kernel;
   private final StateGraph<S, E> graph;
   private final Translation<S, E> translation;
   private final ConformProgress progress;
   private final IntPredicate expand;
-  private final Leeway leeway;
+  private final AllowedDifferences leeway;
   private final StepMatcher<E> matcher;
   private final BitSet found = new BitSet();
   private final Queue<Integer> waiting = new ArrayDeque<>();
@@ -63,7 +63,7 @@ public final class Conformance<S, E> implements GraphListener {
   /// @param progress a callback that is called after each state, and can cancel the comparison
   public Conformance(
       StateGraph<S, E> graph, Translation<S, E> translation, ConformProgress progress) {
-    this(KernelSide.complete(graph), translation, progress, state -> true, Leeway.NONE);
+    this(JavaGraph.complete(graph), translation, progress, state -> true, AllowedDifferences.NONE);
   }
 
   /// Creates a comparison with a graph that is still being explored.
@@ -74,13 +74,13 @@ public final class Conformance<S, E> implements GraphListener {
       Translation<S, E> translation,
       ConformProgress progress,
       IntPredicate expand,
-      Leeway leeway) {
+      AllowedDifferences leeway) {
     this.expand = expand;
     this.leeway = leeway;
     this.matcher = new StepMatcher<>(leeway);
     this.graph = graph;
     this.translation = translation;
-    this.kernel = new KernelSide<>(graph, translation);
+    this.kernel = new JavaGraph<>(graph, translation);
     this.progress = progress;
   }
 
@@ -229,7 +229,7 @@ public final class Conformance<S, E> implements GraphListener {
 
   /// Compares a twin with the state that the spec has matched, and records any mismatch.
   void compare(TwinSearch.Witness<S, E> witness) {
-    var apart = new KernelSide<>(witness.apart(), translation);
+    var apart = new JavaGraph<>(witness.apart(), translation);
     var state = apart.value(witness.twin());
     var path = apart.path(witness.twin());
     var spec = steps(graph, witness.merged());
@@ -243,7 +243,7 @@ public final class Conformance<S, E> implements GraphListener {
           new Mismatch.Truth(
               path, state, predicates().get(first), !truths.get(first), truths.get(first));
     } else if (!matcher.keys(state, spec).equals(matcher.keys(state, ours))) {
-      mismatch = new Mismatch.Steps(path, state, Comparison.extraSteps(spec, ours));
+      mismatch = new Mismatch.Steps(path, state, StepComparison.extraSteps(spec, ours));
     }
     if (mismatch != null) {
       start = apart.start(witness.twin());

@@ -99,7 +99,7 @@ public final class Constants {
                   other,
                   value,
                   protocol.getClass().getSimpleName(),
-                  Hints.ofCase(List.of(other), List.of(value)).isEmpty()
+                  MismatchHints.ofCase(List.of(other), List.of(value)).isEmpty()
                       ? "give both the same value"
                       : "the case of a name must match too"));
     }

@@ -13,7 +13,7 @@ public record GraphDigest(String graphHash, String truthHash) {
   /// Hashes a complete graph without TLC. The result is empty if `progress` cancels the work.
   public static <S, E> Optional<GraphDigest> of(
       StateGraph<S, E> graph, Translation<S, E> translation, ConformProgress progress) {
-    var kernel = new KernelSide<>(KernelSide.complete(graph), translation);
+    var kernel = new JavaGraph<>(JavaGraph.complete(graph), translation);
     for (int state = 0; state < graph.size(); state++) {
       kernel.addToHash(state);
       if (!progress.at(state + 1, graph.size())) {

@@ -115,9 +115,9 @@ public final class SpecComparison<S, E> {
                 : new UnconstrainedSpec(() ->
                     SpecService.open(
                         tlc, new TlcSpec(apart.module(), used.text(), modules.places()), 1))) {
-      Supplier<ClassSide<S, E>> sides =
+      Supplier<ClassExplorer<S, E>> sides =
           () ->
-              new ClassSide<>(
+              new ClassExplorer<>(
                   protocol, mapping, unconstrained, properties, required, left, progress);
       var side = sides.get();
       var first = run(tlc, apart.module(), modules, used, side, left.get().time());
@@ -148,7 +148,7 @@ public final class SpecComparison<S, E> {
           scope,
           side.approach());
     } catch (TlcException e) {
-      throw Hints.explained(e);
+      throw MismatchHints.explained(e);
     }
   }
 

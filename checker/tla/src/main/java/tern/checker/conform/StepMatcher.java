@@ -22,7 +22,7 @@ import tern.checker.value.Value;
 final class StepMatcher<E> {
   private static final ActionCall UNNAMED = new ActionCall("", List.of());
 
-  private final Leeway leeway;
+  private final AllowedDifferences leeway;
   private final StepNames names = new StepNames();
   private final SortedMap<String, Long> specActions = new TreeMap<>();
   private long repeated;
@@ -33,21 +33,21 @@ final class StepMatcher<E> {
   ///   and successor by which it was compared
   /// @param extra the steps that only one side allows
   record Match<E>(
-      Map<TraceStep, KernelSide.Edge<E>> shared,
+      Map<TraceStep, JavaGraph.Edge<E>> shared,
       Conformance.Unmatched unmatched,
       List<ExtraStep> extra) {}
 
-  StepMatcher(Leeway leeway) {
+  StepMatcher(AllowedDifferences leeway) {
     this.leeway = leeway;
   }
 
-  Match<E> match(Value state, List<TraceStep> theirs, List<KernelSide.Edge<E>> edges) {
-    var ours = new LinkedHashMap<TraceStep, KernelSide.Edge<E>>();
+  Match<E> match(Value state, List<TraceStep> theirs, List<JavaGraph.Edge<E>> edges) {
+    var ours = new LinkedHashMap<TraceStep, JavaGraph.Edge<E>>();
     edges.stream()
         .filter(edge -> counts(state, edge.step()))
         .forEach(edge -> ours.putIfAbsent(key(edge.step()), edge));
     var spec = distinct(named(state, theirs, ours.keySet()));
-    var shared = new LinkedHashMap<TraceStep, KernelSide.Edge<E>>();
+    var shared = new LinkedHashMap<TraceStep, JavaGraph.Edge<E>>();
     var onlySpec = new ArrayList<TraceStep>();
     spec.forEach((key, step) -> {
       var edge = ours.get(key);
@@ -64,7 +64,7 @@ final class StepMatcher<E> {
       named(state, leeway.unconstrainedSteps(state), ours.keySet())
           .forEach(step -> rest.remove(key(step)));
     }
-    var onlyKernel = rest.values().stream().map(KernelSide.Edge::step).toList();
+    var onlyKernel = rest.values().stream().map(JavaGraph.Edge::step).toList();
     boolean outside = onlySpec.stream().map(this::key).anyMatch(ours::containsKey);
     var unmatched = new Conformance.Unmatched(onlySpec, onlyKernel, outside);
     if (onlySpec.isEmpty() && onlyKernel.isEmpty()) {
@@ -74,7 +74,7 @@ final class StepMatcher<E> {
     if (leeway.comparesNames()) {
       var compared = new LinkedHashSet<>(ours.keySet());
       compared.removeIf(step -> !shared.containsKey(step) && !rest.containsKey(step));
-      extra.addAll(Comparison.extraSteps(spec.keySet(), compared));
+      extra.addAll(StepComparison.extraSteps(spec.keySet(), compared));
     } else {
       onlySpec.forEach(step -> extra.add(unnamed(Side.SPEC, state, step)));
       onlyKernel.forEach(step -> extra.add(unnamed(Side.KERNEL, state, step)));

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import tern.checker.tlc.wire.KnownBug;
-import tern.checker.tlc.wire.Suspect;
+import tern.checker.tlc.wire.KnownBugSite;
 import tern.tla.Cleanup;
 
 /// Finds out which known bugs a TLC has, by running it on a tiny spec for each. A version number
@@ -30,7 +30,7 @@ final class BugProbes {
   private BugProbes() {}
 
   /// Returns a warning for each suspect whose bug the TLC in `jar` has. The bundled TLC has all.
-  static List<TlcWarning> warnings(TlcJar jar, List<Suspect> suspects) {
+  static List<TlcWarning> warnings(TlcJar jar, List<KnownBugSite> suspects) {
     return suspects.stream()
         .filter(it ->
             jar.equals(TlcJar.bundled())

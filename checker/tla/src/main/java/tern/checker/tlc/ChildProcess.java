@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tern.checker.tlc.child.ChildMain;
 import tern.checker.tlc.wire.Fault;
-import tern.checker.tlc.wire.Frames;
+import tern.checker.tlc.wire.FrameStream;
 import tern.tla.Cleanup;
 import tern.tla.UserError;
 
@@ -22,7 +22,7 @@ final class ChildProcess implements AutoCloseable {
   private final TlcJar jar;
   private final Process process;
   private final Path directory;
-  private final Frames frames;
+  private final FrameStream frames;
   private final ErrorOutput errors = new ErrorOutput();
   private final Thread stderrReader;
   private boolean closed;
@@ -32,7 +32,7 @@ final class ChildProcess implements AutoCloseable {
     this.process = process;
     this.directory = directory;
     this.frames =
-        new Frames(
+        new FrameStream(
             new BufferedInputStream(process.getInputStream(), 1 << 16),
             new BufferedOutputStream(process.getOutputStream(), 1 << 16));
     this.stderrReader = Thread.ofVirtual().unstarted(() -> errors.read(process.errorReader()));
@@ -106,7 +106,7 @@ final class ChildProcess implements AutoCloseable {
     return jar;
   }
 
-  Frames frames() {
+  FrameStream frames() {
     return frames;
   }
 

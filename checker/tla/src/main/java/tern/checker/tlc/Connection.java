@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.wire.Fault;
-import tern.checker.tlc.wire.Reply;
+import tern.checker.tlc.wire.ReplyKind;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
 import tern.checker.value.Value;
@@ -59,7 +59,7 @@ final class Connection {
         if (question == null) {
           continue;
         }
-        if (kind == Reply.ANSWER) {
+        if (kind == ReplyKind.ANSWER) {
           question.answer().complete(next);
         } else {
           Fault fault = Fault.read(next);

@@ -3,7 +3,7 @@ package tern.checker.tlc;
 import java.util.ArrayList;
 import java.util.List;
 import tern.checker.tlc.wire.Fault;
-import tern.checker.tlc.wire.Reply;
+import tern.checker.tlc.wire.ReplyKind;
 import tern.checker.value.ByteReader;
 import tern.checker.value.Value;
 import tern.checker.value.ValueDecoder;
@@ -14,19 +14,19 @@ final class GraphReader {
 
   private final GraphListener listener;
   private final int predicates;
-  private SpecHeading heading = new SpecHeading(List.of(), List.of());
+  private SpecSignature heading = new SpecSignature(List.of(), List.of());
 
   GraphReader(GraphListener listener) {
     this.listener = listener;
     this.predicates = listener.predicates().size();
   }
 
-  /// Reads one frame of the given [Reply] kind, and returns whether TLC should continue.
+  /// Reads one frame of the given [ReplyKind] kind, and returns whether TLC should continue.
   boolean read(int kind, ByteReader in) {
     return switch (kind) {
-      case Reply.BEGINNING -> begin(in);
-      case Reply.GRAPH -> expand(in);
-      case Reply.UNEVALUATED -> {
+      case ReplyKind.BEGINNING -> begin(in);
+      case ReplyKind.GRAPH -> expand(in);
+      case ReplyKind.UNEVALUATED -> {
         listener.fail(new ValueDecoder(in).read(), Fault.read(in));
         yield false;
       }
@@ -35,7 +35,7 @@ final class GraphReader {
   }
 
   private boolean begin(ByteReader in) {
-    heading = SpecHeading.read(in);
+    heading = SpecSignature.read(in);
     listener.outline(SpecOutline.read(in));
     int count = in.readCount();
     ValueDecoder states = new ValueDecoder(in);

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Queue;
 import tern.checker.engine.Internal;
 import tern.checker.tlc.wire.Fault;
-import tern.checker.tlc.wire.Reply;
-import tern.checker.tlc.wire.Request;
-import tern.checker.tlc.wire.Suspect;
+import tern.checker.tlc.wire.KnownBugSite;
+import tern.checker.tlc.wire.ReplyKind;
+import tern.checker.tlc.wire.RequestKind;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
 import tern.checker.value.Value;
@@ -29,11 +29,11 @@ public final class SpecService implements AutoCloseable {
   private final ChildProcess child;
   private final Connection connection;
   private final int threads;
-  private final SpecHeading heading;
-  private final List<Suspect> suspects;
+  private final SpecSignature heading;
+  private final List<KnownBugSite> suspects;
 
   private SpecService(
-      ChildProcess child, int threads, SpecHeading heading, List<Suspect> suspects) {
+      ChildProcess child, int threads, SpecSignature heading, List<KnownBugSite> suspects) {
     this.suspects = suspects;
     this.child = child;
     this.threads = threads;
@@ -49,7 +49,7 @@ public final class SpecService implements AutoCloseable {
     ChildProcess child = ChildProcess.start(jar, spec, new JvmOptions(threads, 0, false));
     try {
       ByteWriter job = new ByteWriter();
-      job.writeByte(Request.SERVE);
+      job.writeByte(RequestKind.SERVE);
       spec.head().write(job);
       job.writeCount(threads);
       child.frames().send(job);
@@ -57,10 +57,10 @@ public final class SpecService implements AutoCloseable {
       if (reply == null) {
         throw new TlcException(child.exitFault(), null);
       }
-      if (reply.readByte() != Reply.READY) {
+      if (reply.readByte() != ReplyKind.READY) {
         throw new TlcException(Fault.read(reply), null);
       }
-      return new SpecService(child, threads, SpecHeading.read(reply), Suspect.read(reply));
+      return new SpecService(child, threads, SpecSignature.read(reply), KnownBugSite.read(reply));
     } catch (IOException ignored) {
       Fault fault = child.exitFault();
       child.close();
@@ -89,7 +89,7 @@ public final class SpecService implements AutoCloseable {
   /// Returns all initial states.
   public List<Value> initialStates() {
     return new Answer<>(
-            connection.ask(Request.INITIAL, List.of(), new ByteWriter()),
+            connection.ask(RequestKind.INITIAL, List.of(), new ByteWriter()),
             answer -> readValues(answer.readCount(), new ValueDecoder(answer)))
         .await();
   }
@@ -100,7 +100,7 @@ public final class SpecService implements AutoCloseable {
     ByteWriter request = new ByteWriter();
     request.writeString(name);
     return new Answer<>(
-            connection.ask(Request.EVALUATE, List.of(), request),
+            connection.ask(RequestKind.EVALUATE, List.of(), request),
             answer -> new ValueDecoder(answer).read())
         .await();
   }
@@ -125,7 +125,7 @@ public final class SpecService implements AutoCloseable {
     ValueEncoder encoder = new ValueEncoder(request);
     states.forEach(encoder::write);
     return new Answer<>(
-        connection.ask(Request.EXPAND, states, request),
+        connection.ask(RequestKind.EXPAND, states, request),
         answer -> readSteps(states.size(), answer, encoder.answer(answer), nested));
   }
 
@@ -157,7 +157,7 @@ public final class SpecService implements AutoCloseable {
       request.writeCount(length);
       request.writeNumber(seed);
       pending.add(
-          new Answer<>(connection.ask(Request.WALK, List.of(), request), this::readBehaviour));
+          new Answer<>(connection.ask(RequestKind.WALK, List.of(), request), this::readBehaviour));
       if (pending.size() > 3 * threads) {
         behaviours.add(pending.remove().await());
       }

@@ -8,10 +8,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Watchdog;
 import tern.checker.tlc.wire.Fault;
-import tern.checker.tlc.wire.Outcome;
-import tern.checker.tlc.wire.Reply;
-import tern.checker.tlc.wire.Request;
-import tern.checker.tlc.wire.Suspect;
+import tern.checker.tlc.wire.KnownBugSite;
+import tern.checker.tlc.wire.ReplyKind;
+import tern.checker.tlc.wire.RequestKind;
+import tern.checker.tlc.wire.ResultKind;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
 import tern.checker.value.ValueDecoder;
@@ -24,7 +24,7 @@ public final class TlcRun implements AutoCloseable {
   private final @Nullable GraphListener graph;
   private final CompletableFuture<TlcResult> result = new CompletableFuture<>();
   private volatile boolean cancelled;
-  private volatile List<Suspect> suspects = List.of();
+  private volatile List<KnownBugSite> suspects = List.of();
   private boolean released;
   private Progress last = new Progress(0, 0, 0, 0, 0);
 
@@ -146,7 +146,7 @@ public final class TlcRun implements AutoCloseable {
 
   private ByteWriter job(TlcSpec spec, TlcOptions options) {
     ByteWriter job = new ByteWriter();
-    job.writeByte(Request.CHECK);
+    job.writeByte(RequestKind.CHECK);
     spec.head().write(job);
     job.writeCount(options.workers());
     job.writeByte(options.deadlocks() ? 1 : 0);
@@ -168,17 +168,17 @@ public final class TlcRun implements AutoCloseable {
           next != null;
           next = child.frames().receive()) {
         int kind = next.readByte();
-        if (kind == Reply.RESULT) {
+        if (kind == ReplyKind.RESULT) {
           return readResult(next);
         }
-        if (kind == Reply.FAILED) {
+        if (kind == ReplyKind.FAILED) {
           return partialResult(new Verdict.Failed(Fault.read(next), Behaviour.NONE));
         }
-        if (kind == Reply.PROGRESS) {
+        if (kind == ReplyKind.PROGRESS) {
           last = readProgress(next);
           listener.accept(last);
-        } else if (kind == Reply.SUSPECTS) {
-          suspects = Suspect.read(next);
+        } else if (kind == ReplyKind.SUSPECTS) {
+          suspects = KnownBugSite.read(next);
         } else if (reader != null && !reader.read(kind, next)) {
           return partialResult(new Verdict.Cancelled());
         }
@@ -216,7 +216,7 @@ public final class TlcRun implements AutoCloseable {
   }
 
   private static Verdict readVerdict(ByteReader in) {
-    Outcome outcome = Outcome.valueOf(in.readString());
+    ResultKind outcome = ResultKind.valueOf(in.readString());
     return switch (outcome) {
       case OK -> new Verdict.Holds();
       case INVARIANT -> new Verdict.InvariantViolated(in.readString(), readBehaviour(in));

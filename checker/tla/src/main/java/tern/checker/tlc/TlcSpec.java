@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
-import tern.checker.tlc.wire.SpecHead;
+import tern.checker.tlc.wire.SpecLocation;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
 
@@ -61,9 +61,9 @@ public record TlcSpec(Path module, String config, List<Path> library) {
     return library.stream().filter(Files::isRegularFile).toList();
   }
 
-  SpecHead head() {
+  SpecLocation head() {
     String file = module.getFileName().toString();
-    return new SpecHead(
+    return new SpecLocation(
         Stream.concat(Stream.of(directory()), library.stream().filter(Files::isDirectory))
             .map(Path::toString)
             .toList(),

@@ -10,11 +10,11 @@ import java.util.TreeMap;
 /// A TLA+ function whose domain is not 1..n. A record is a function whose domain consists of
 /// strings. A function on 1..n is a [Tuple] instead.
 public final class Fn implements Value {
-  private final Shape shape;
+  private final FunctionDomain shape;
   private final Value[] values;
   private final int hash;
 
-  private Fn(Shape shape, Value[] values) {
+  private Fn(FunctionDomain shape, Value[] values) {
     this.shape = shape;
     this.values = values;
     this.hash = 31 * (31 * shape.hashCode() + Arrays.hashCode(values)) + 5;
@@ -24,7 +24,8 @@ public final class Fn implements Value {
   static Value of(Map<? extends Value, ? extends Value> mappings) {
     TreeMap<Value, Value> sorted = new TreeMap<>(mappings);
     return ofOwned(
-        Shape.of(sorted.keySet().toArray(new Value[0])), sorted.values().toArray(new Value[0]));
+        FunctionDomain.of(sorted.keySet().toArray(new Value[0])),
+        sorted.values().toArray(new Value[0]));
   }
 
   static Value record(Map<String, ? extends Value> fields) {
@@ -35,7 +36,7 @@ public final class Fn implements Value {
 
   /// Returns the function that maps the keys of `shape`, in order, to `values`. Takes ownership of
   /// the array.
-  static Value ofOwned(Shape shape, Value[] values) {
+  static Value ofOwned(FunctionDomain shape, Value[] values) {
     return shape.isSequence() ? Tuple.ofOwned(values) : new Fn(shape, values);
   }
 
@@ -83,7 +84,7 @@ public final class Fn implements Value {
     return shape.isRecord();
   }
 
-  Shape shape() {
+  FunctionDomain shape() {
     return shape;
   }
 

@@ -6,18 +6,19 @@ import java.util.List;
 /// Reads the values that a [ValueEncoder] wrote. Malformed input causes an
 /// [IllegalArgumentException].
 public final class ValueDecoder {
-  private static final Shape EMPTY = Shape.of(new Value[0]);
+  private static final FunctionDomain EMPTY = FunctionDomain.of(new Value[0]);
 
   private final ByteReader in;
   private final List<Str> strings;
-  private final List<Shape> shapes;
+  private final List<FunctionDomain> shapes;
   private final List<Value> composites;
 
   public ValueDecoder(ByteReader in) {
     this(in, List.of(), List.of(), List.of());
   }
 
-  ValueDecoder(ByteReader in, List<Str> strings, List<Shape> shapes, List<Value> composites) {
+  ValueDecoder(
+      ByteReader in, List<Str> strings, List<FunctionDomain> shapes, List<Value> composites) {
     this.in = in;
     this.strings = new ArrayList<>(strings);
     this.shapes = new ArrayList<>(shapes);
@@ -59,12 +60,12 @@ public final class ValueDecoder {
         int size = in.readCount();
         int number = shapes.size();
         shapes.add(EMPTY);
-        Shape shape = Shape.of(readAll(size));
+        FunctionDomain shape = FunctionDomain.of(readAll(size));
         shapes.set(number, shape);
         yield remember(Fn.ofOwned(shape, readAll(size)), size);
       }
       case Tag.OLD_DOMAIN -> {
-        Shape shape = known(shapes);
+        FunctionDomain shape = known(shapes);
         yield remember(Fn.ofOwned(shape, readAll(shape.size())), shape.size());
       }
       case Tag.OLD_VALUE -> known(composites);

@@ -10,10 +10,10 @@ import java.util.Map;
 public final class ValueEncoder {
   private final ByteWriter out;
   private final Map<Str, Integer> strings = new HashMap<>();
-  private final Map<Shape, Integer> shapes = new HashMap<>();
+  private final Map<FunctionDomain, Integer> shapes = new HashMap<>();
   private final Map<Value, Integer> composites = new HashMap<>();
   private final List<Str> stringList = new ArrayList<>();
-  private final List<Shape> shapeList = new ArrayList<>();
+  private final List<FunctionDomain> shapeList = new ArrayList<>();
   private final List<Value> compositeList = new ArrayList<>();
 
   public ValueEncoder(ByteWriter out) {
@@ -78,7 +78,7 @@ public final class ValueEncoder {
     if (writeKnown(function)) {
       return;
     }
-    Shape shape = function.shape();
+    FunctionDomain shape = function.shape();
     Integer known = shapes.putIfAbsent(shape, shapeList.size());
     if (known != null) {
       out.writeByte(Tag.OLD_DOMAIN);

@@ -70,7 +70,7 @@ public record Config(
   public Value constant(String name) {
     Value value = constants.get(name);
     if (value == null) {
-      String near = Nearest.suggestion(name, constants.keySet());
+      String near = Suggestions.suggestion(name, constants.keySet());
       throw new UserError(
           "no constant "
               + Excerpt.of(name)

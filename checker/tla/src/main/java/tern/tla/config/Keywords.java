@@ -58,6 +58,6 @@ final class Keywords {
   static String hint(String word) {
     return word.length() < MIN_HINT_LENGTH
         ? ""
-        : Nearest.suggestion(word.toUpperCase(Locale.ROOT), SUPPORTED);
+        : Suggestions.suggestion(word.toUpperCase(Locale.ROOT), SUPPORTED);
   }
 }

@@ -17,7 +17,7 @@ import tern.checker.value.Value;
 public final class Fields {
 
   /// Thrown if a value does not have the expected form.
-  public static final class Misshapen extends BadTrace {
+  public static final class Misshapen extends TraceFormatException {
     private static final long serialVersionUID = 1;
 
     Misshapen(String message) {

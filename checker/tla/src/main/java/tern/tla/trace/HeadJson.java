@@ -9,8 +9,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Reads and writes a [TraceHead] as a JSON object: the header line of Tern's own format, or a part
-/// of ITF's `#meta`.
+/// Reads and writes a [TraceHeader] as a JSON object: the header line of Tern's own format, or a
+/// part of ITF's `#meta`.
 ///
 /// An unknown key is rejected, because ignoring it could change the meaning of the trace. The
 /// format version, which is the value of the key `tern`, rises if a release changes the meaning of
@@ -28,7 +28,7 @@ final class HeadJson {
 
   private HeadJson() {}
 
-  static TraceHead read(Map<String, JsonMember> members) {
+  static TraceHeader read(Map<String, JsonMember> members) {
     JsonMember format = members.get(FORMAT);
     if (format != null && !(format.value().isInt() && format.value().intValue() == 1)) {
       throw format.error(
@@ -39,7 +39,7 @@ final class HeadJson {
     JsonMember model = members.get("model");
     JsonMember repairs = members.get("repairs");
     JsonMember revision = members.get("revision");
-    return new TraceHead(
+    return new TraceHeader(
         model == null ? null : model.fileName(),
         protocol(members.get("protocol")),
         repairs == null ? List.of() : repairs.texts("a repair", "repairs"),
@@ -88,7 +88,7 @@ final class HeadJson {
     return set;
   }
 
-  static ObjectNode write(TraceHead head) {
+  static ObjectNode write(TraceHeader head) {
     ObjectNode json = JsonNodeFactory.instance.objectNode().put(FORMAT, 1);
     if (head.model() != null) {
       json.put("model", head.model());

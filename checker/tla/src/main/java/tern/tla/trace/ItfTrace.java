@@ -42,9 +42,9 @@ public final class ItfTrace {
   private final TraceSpec spec;
   private final Set<String> constants;
   private final JsonTokens json;
-  private final List<Step> steps = new ArrayList<>();
+  private final List<RecordedStep> steps = new ArrayList<>();
   private int line = 1;
-  private TraceHead head = TraceHead.UNKNOWN;
+  private TraceHeader head = TraceHeader.UNKNOWN;
   private @Nullable JsonMember loop;
 
   private ItfTrace(String file, TraceSpec spec, Set<String> constants, JsonTokens json) {
@@ -99,19 +99,19 @@ public final class ItfTrace {
     }
     requireEnd();
     if (!found) {
-      throw new BadTrace(
+      throw new TraceFormatException(
           file, 1, "this JSON is not a trace: expected an object with \"states\" (ITF)");
     }
-    if (head.equals(TraceHead.UNKNOWN)) {
+    if (head.equals(TraceHeader.UNKNOWN)) {
       steps.replaceAll(it ->
           it.call() == null || spec.isAction(it.call().action())
               ? it
-              : new Step(it.line(), null, it.state()));
+              : new RecordedStep(it.line(), null, it.state()));
     }
     Trace trace = new Trace(file, line, head, steps);
     return loop == null || loop.value().isNull() || steps.isEmpty()
         ? trace
-        : Lasso.close(trace, loop.number(steps.size() - 1), loop.line(), null);
+        : LoopClosing.close(trace, loop.number(steps.size() - 1), loop.line(), null);
   }
 
   private void requireEnd() {
@@ -156,16 +156,17 @@ public final class ItfTrace {
       JsonTree action =
           meta.isEmpty() || steps.isEmpty() ? null : meta.getLast().members().get("action");
       steps.add(
-          new Step(place, action != null && action.isString() ? call(action.text()) : null, state));
+          new RecordedStep(
+              place, action != null && action.isString() ? call(action.text()) : null, state));
     }
   }
 
-  /// Parses the text of a [Call]. Its strings have no quotes, so the parameters are separated only
-  /// if the spec names them.
-  private @Nullable Call call(String text) {
+  /// Parses the text of a [NamedCall]. Its strings have no quotes, so the parameters are separated
+  /// only if the spec names them.
+  private @Nullable NamedCall call(String text) {
     Matcher call = CALL.matcher(text);
     if (!call.matches()) {
-      return text.equals("null") ? null : new Call(text);
+      return text.equals("null") ? null : new NamedCall(text);
     }
     if (spec.parameters().apply(call.group(1)).isEmpty()) {
       return spec.call(call.group(1), List.of(Value.of(call.group(2))));
@@ -193,22 +194,22 @@ public final class ItfTrace {
       } else if (name.startsWith("#") || others.contains(name) || name.equals(TraceSpec.COUNTER)) {
         json.skipChildren();
       } else {
-        variables.put(name, LooseValue.fit(spec.form(name), ValueJson.fromTokens(json)));
+        variables.put(name, ValueCoercion.fit(spec.form(name), ValueJson.fromTokens(json)));
       }
     }
     return Value.record(variables);
   }
 
   /// Returns a behaviour as ITF text, with one line for each state.
-  public static String write(TraceHead head, Behaviour behaviour, Map<String, Form> spec) {
+  public static String write(TraceHeader head, ValuePath behaviour, Map<String, ValueSchema> spec) {
     ObjectNode meta = HeadJson.write(head);
     meta.put("format", "ITF").put("format-description", DESCRIPTION);
     ArrayNode variables = JsonNodeFactory.instance.arrayNode();
-    SortedMap<String, Form> sorted = new TreeMap<>(spec);
+    SortedMap<String, ValueSchema> sorted = new TreeMap<>(spec);
     sorted.keySet().forEach(variables::add);
     List<String> states = new ArrayList<>();
-    states.add(state(0, Call.INIT, behaviour.initial(), sorted).toString());
-    for (Behaviour.Move move : behaviour.moves()) {
+    states.add(state(0, NamedCall.INIT, behaviour.initial(), sorted).toString());
+    for (ValuePath.Move move : behaviour.moves()) {
       states.add(state(states.size(), String.valueOf(move.call()), move.next(), sorted).toString());
     }
     OptionalInt loop = loop(behaviour);
@@ -226,7 +227,7 @@ public final class ItfTrace {
 
   /// Returns the index of the state to which the behaviour loops back after its last state, or an
   /// empty result if it has no loop.
-  private static OptionalInt loop(Behaviour behaviour) {
+  private static OptionalInt loop(ValuePath behaviour) {
     if (behaviour.repeated().isEmpty()) {
       return OptionalInt.empty();
     }
@@ -237,7 +238,7 @@ public final class ItfTrace {
   }
 
   private static ObjectNode state(
-      int index, String action, Value state, SortedMap<String, Form> variables) {
+      int index, String action, Value state, SortedMap<String, ValueSchema> variables) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.putObject(META).put("index", index).put("action", action);
     variables.forEach(

@@ -10,37 +10,38 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Converts values to ITF's JSON, guided by their [Form]: each map, even an empty one, becomes
-/// `#map`, each set `#set`, and each integer `#bigint`. If a value does not match its form, the
-/// form is ignored.
+/// Converts values to ITF's JSON, guided by their [ValueSchema]: each map, even an empty one,
+/// becomes `#map`, each set `#set`, and each integer `#bigint`. If a value does not match its form,
+/// the form is ignored.
 final class ItfValue {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
   private ItfValue() {}
 
-  static JsonNode of(Form form, Value value) {
+  static JsonNode of(ValueSchema form, Value value) {
     return switch (form) {
-      case Form.SetOf(Form elements) when value instanceof SetOf set ->
+      case ValueSchema.SetOf(ValueSchema elements) when value instanceof SetOf set ->
           NODES.objectNode().set("#set", array(elements, set.elements()));
-      case Form.ListOf(Form elements) when value instanceof Tuple list ->
+      case ValueSchema.ListOf(ValueSchema elements) when value instanceof Tuple list ->
           array(elements, list.elements());
-      case Form.MapOf map when Fields.isFunction(value) -> map(map, value);
-      case Form.RecordOf fields when StateForm.isRecord(value) -> object(fields, value);
-      case Form.OneOf union when StateForm.isRecord(value) ->
-          of(StateForm.alternative(union, value), value);
+      case ValueSchema.MapOf map when Fields.isFunction(value) -> map(map, value);
+      case ValueSchema.RecordOf fields when SchemaTraversal.isRecord(value) ->
+          object(fields, value);
+      case ValueSchema.OneOf union when SchemaTraversal.isRecord(value) ->
+          of(SchemaTraversal.alternative(union, value), value);
       default -> bigints(ValueJson.toJson(value));
     };
   }
 
-  private static ArrayNode array(Form form, List<Value> elements) {
+  private static ArrayNode array(ValueSchema form, List<Value> elements) {
     ArrayNode array = NODES.arrayNode();
     elements.forEach(element -> array.add(of(form, element)));
     return array;
   }
 
-  private static ObjectNode map(Form.MapOf form, Value function) {
-    List<Value> keys = StateForm.keys(function);
-    List<Value> values = StateForm.values(function);
+  private static ObjectNode map(ValueSchema.MapOf form, Value function) {
+    List<Value> keys = SchemaTraversal.keys(function);
+    List<Value> values = SchemaTraversal.values(function);
     ArrayNode pairs = NODES.arrayNode();
     for (int i = 0; i < keys.size(); i++) {
       pairs.add(
@@ -54,13 +55,13 @@ final class ItfValue {
     return map;
   }
 
-  private static ObjectNode object(Form.RecordOf form, Value record) {
-    List<Value> names = StateForm.keys(record);
-    List<Value> values = StateForm.values(record);
+  private static ObjectNode object(ValueSchema.RecordOf form, Value record) {
+    List<Value> names = SchemaTraversal.keys(record);
+    List<Value> values = SchemaTraversal.values(record);
     ObjectNode object = NODES.objectNode();
     for (int i = 0; i < names.size(); i++) {
       Value name = names.get(i);
-      object.set(Fields.text(name), of(StateForm.field(form, name), values.get(i)));
+      object.set(Fields.text(name), of(SchemaTraversal.field(form, name), values.get(i)));
     }
     return object;
   }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import tern.tla.config.Nearest;
+import tern.tla.config.Suggestions;
 import tern.tla.json.JsonTokens;
 import tools.jackson.core.JsonToken;
 
@@ -45,7 +45,7 @@ record JsonMember(String file, int line, String name, JsonTree value) {
   /// @param name the unknown key
   /// @param known the valid keys
   static String unknown(String owner, String name, Collection<String> known) {
-    String near = Nearest.suggestion(name, known);
+    String near = Suggestions.suggestion(name, known);
     return "%s has no key %s%s"
         .formatted(
             owner,
@@ -53,8 +53,8 @@ record JsonMember(String file, int line, String name, JsonTree value) {
             near.isEmpty() ? "; valid keys: " + String.join(", ", known) : near);
   }
 
-  BadTrace error(String message) {
-    return new BadTrace(file, line, message);
+  TraceFormatException error(String message) {
+    return new TraceFormatException(file, line, message);
   }
 
   /// Returns the value as a string, or null if it is JSON's null.

@@ -25,8 +25,8 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Parses JSON with Jackson, and converts errors into a [BadTrace] with a readable message. The
-/// build of Tern that runs in a browser replaces this class.
+/// Parses JSON with Jackson, and converts errors into a [TraceFormatException] with a readable
+/// message. The build of Tern that runs in a browser replaces this class.
 ///
 /// Nesting is limited to 500 levels and strings to 10,000 characters, far more than any state
 /// needs.
@@ -91,19 +91,20 @@ record JsonParsing(String file, String text) {
     } catch (IllegalArgumentException e) {
       int line = json.currentTokenLocation().getLineNr();
       requireWhole(file, lines, line);
-      throw new BadTrace(file, line, String.valueOf(e.getMessage()));
+      throw new TraceFormatException(file, line, String.valueOf(e.getMessage()));
     } catch (JacksonException e) {
       TokenStreamLocation place =
           e.getLocation() == null ? json.currentLocation() : e.getLocation();
       int line = Math.min(place.getLineNr(), lastLine.getAsInt());
       requireWhole(file, lines, line);
-      throw new BadTrace(file, line, problem(e, place, json.streamReadContext().inRoot()));
+      throw new TraceFormatException(
+          file, line, problem(e, place, json.streamReadContext().inRoot()));
     }
   }
 
-  /// Throws a [BadTrace] if a parse error was caused by a truncated step on one of the two
-  /// preceding lines. The parser reads the next step as part of the truncated one, so it reports
-  /// the error up to two lines late.
+  /// Throws a [TraceFormatException] if a parse error was caused by a truncated step on one of the
+  /// two preceding lines. The parser reads the next step as part of the truncated one, so it
+  /// reports the error up to two lines late.
   ///
   /// @param found the line on which the parser reported the error
   private static void requireWhole(String file, IntFunction<String> lines, int found) {
@@ -111,7 +112,7 @@ record JsonParsing(String file, String text) {
       if (STEP.matcher(lines.apply(line)).matches()
           && STEP.matcher(lines.apply(line + 1)).matches()
           && !isWhole(lines.apply(line))) {
-        throw new BadTrace(file, line, CUT_OFF);
+        throw new TraceFormatException(file, line, CUT_OFF);
       }
     }
   }

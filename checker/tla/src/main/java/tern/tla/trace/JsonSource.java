@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 import tern.tla.config.Excerpt;
 import tern.tla.json.JsonTokens;
 
-/// The text of a trace in JSON. An error in it is reported as a [BadTrace] with the line number.
+/// The text of a trace in JSON. An error in it is reported as a [TraceFormatException] with the
+/// line number.
 ///
 /// Terminal colour codes, Markdown code fences and trailing commas are ignored.
 final class JsonSource {
@@ -65,7 +66,7 @@ final class JsonSource {
       int line = 1 + (int) lines.stream().takeWhile(String::isBlank).count();
       String first = lines.get(line - 1);
       Matcher trace = TRACE.matcher(first);
-      throw new BadTrace(
+      throw new TraceFormatException(
           file,
           line,
           "expected JSON, found "
@@ -78,8 +79,8 @@ final class JsonSource {
   }
 
   /// Applies `reader` to the tokens of this JSON text, and returns its result. An
-  /// [IllegalArgumentException] from the reader becomes a `BadTrace` that names the line of the
-  /// current token.
+  /// [IllegalArgumentException] from the reader becomes a `TraceFormatException` that names the
+  /// line of the current token.
   <T> T read(Function<JsonTokens, T> reader) {
     return new JsonParsing(file, text).read(reader);
   }

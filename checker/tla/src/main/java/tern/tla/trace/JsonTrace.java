@@ -59,7 +59,7 @@ final class JsonTrace {
       names.add(name);
       json.skipChildren();
     }
-    throw new BadTrace(file, line, problem(names, headless));
+    throw new TraceFormatException(file, line, problem(names, headless));
   }
 
   private static Format format(String name, boolean isArray) {

@@ -31,7 +31,7 @@ public final class LogReader {
   ///
   /// @param number the step's line number
   /// @param state the state after the step, as the log has it
-  public record Line(int number, @Nullable Call call, @Nullable JsonNode state) {}
+  public record Line(int number, @Nullable NamedCall call, @Nullable JsonNode state) {}
 
   /// The header of the log, and the source of its remaining steps.
   private record Contents(Trace header, Supplier<@Nullable Line> lines) {}
@@ -66,18 +66,18 @@ public final class LogReader {
 
   private Contents begin() {
     in.mark(LOOKAHEAD);
-    BadTrace problem = null;
+    TraceFormatException problem = null;
     boolean ndjson = false;
     try {
       var start = new Tokens();
       ndjson = start.read(() -> JsonTrace.isNdjson(file, start.tokens));
-    } catch (BadTrace e) {
+    } catch (TraceFormatException e) {
       problem = e;
     }
     try {
       in.reset();
     } catch (IOException ignored) { // only white space can exhaust the lookahead
-      throw new BadTrace(file, 1, "the file is empty");
+      throw new TraceFormatException(file, 1, "the file is empty");
     }
     in.mark(0); // lets the stream drop what it has read
     return ndjson ? streamed() : whole(problem);
@@ -94,15 +94,15 @@ public final class LogReader {
   /// Reads a log in another format than NDJSON.
   ///
   /// @param problem the reason why the log is not JSON, if it is not
-  private Contents whole(@Nullable BadTrace problem) {
+  private Contents whole(@Nullable TraceFormatException problem) {
     String text;
     try {
       text = TraceReader.text(file, in, Runtime.getRuntime().maxMemory());
-    } catch (BadTrace tooLarge) {
+    } catch (TraceFormatException tooLarge) {
       throw problem == null ? tooLarge : problem;
     }
     var trace = TraceReader.parseSteps(file, text, spec);
-    var form = new Form.RecordOf(new TreeMap<>(spec.variables()));
+    var form = new ValueSchema.RecordOf(new TreeMap<>(spec.variables()));
     var steps = withInit(trace.steps()).iterator();
     return new Contents(
         new Trace(file, trace.line(), trace.head(), List.of()),
@@ -111,16 +111,18 @@ public final class LogReader {
 
   /// Names the first step `Init` if it has no action, because ITF and TLC's text begin with the
   /// initial state.
-  private static List<Step> withInit(List<Step> steps) {
+  private static List<RecordedStep> withInit(List<RecordedStep> steps) {
     var named = new ArrayList<>(steps);
     if (!steps.isEmpty() && steps.getFirst().call() == null) {
       named.set(
-          0, new Step(steps.getFirst().line(), new Call(Call.INIT), steps.getFirst().state()));
+          0,
+          new RecordedStep(
+              steps.getFirst().line(), new NamedCall(NamedCall.INIT), steps.getFirst().state()));
     }
     return named;
   }
 
-  private static Line line(Step step, Form form) {
+  private static Line line(RecordedStep step, ValueSchema form) {
     var state = step.state();
     return new Line(step.line(), step.call(), state == null ? null : ItfValue.of(form, state));
   }

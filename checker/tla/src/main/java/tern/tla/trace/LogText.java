@@ -72,7 +72,7 @@ final class LogText extends Reader {
   private void nextPiece() throws IOException {
     boolean begins = last == '\n' || (last == '\r' && buffer[position] != '\n');
     if (begins && ++line < 0) {
-      throw new BadTrace(file, Integer.MAX_VALUE, "the log has too many lines");
+      throw new TraceFormatException(file, Integer.MAX_VALUE, "the log has too many lines");
     }
     var text = new StringBuilder(64);
     do {
@@ -89,7 +89,7 @@ final class LogText extends Reader {
       stepLength += piece.length();
     }
     if (stepLength > MAX_STEP) {
-      throw new BadTrace(file, line, "this step is longer than 4 million characters");
+      throw new TraceFormatException(file, line, "this step is longer than 4 million characters");
     }
   }
 

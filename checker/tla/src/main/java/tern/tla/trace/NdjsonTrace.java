@@ -46,7 +46,7 @@ public final class NdjsonTrace {
   /// Creates a step from its line number, its action and its state.
   @FunctionalInterface
   interface StepFactory<S, T> {
-    T create(int line, @Nullable Call call, @Nullable S state);
+    T create(int line, @Nullable NamedCall call, @Nullable S state);
   }
 
   /// Creates a reader.
@@ -65,10 +65,12 @@ public final class NdjsonTrace {
 
   private Trace trace() {
     Trace header = header();
-    Form form = new Form.RecordOf(new TreeMap<>(spec.variables()));
-    Supplier<Value> state = () -> LooseValue.fit(form, ValueJson.fromTokens(json));
-    List<Step> steps = new ArrayList<>();
-    for (Step step = next(state, Step::new); step != null; step = next(state, Step::new)) {
+    ValueSchema form = new ValueSchema.RecordOf(new TreeMap<>(spec.variables()));
+    Supplier<Value> state = () -> ValueCoercion.fit(form, ValueJson.fromTokens(json));
+    List<RecordedStep> steps = new ArrayList<>();
+    for (RecordedStep step = next(state, RecordedStep::new);
+        step != null;
+        step = next(state, RecordedStep::new)) {
       steps.add(step);
     }
     if (!steps.isEmpty() && isBareInit(steps.getFirst())) {
@@ -108,13 +110,15 @@ public final class NdjsonTrace {
     return JsonMember.unknown(owner, key, known)
         + (ignored == null
             ? ""
-            : " (to skip it, add --ignore-key " + TraceHead.quoted(JsonSource.brief(key)) + ")");
+            : " (to skip it, add --ignore-key " + TraceHeader.quoted(JsonSource.brief(key)) + ")");
   }
 
   /// Whether a step has the action `Init` but no state. A trace begins with such a step if its
   /// states have been stripped.
-  private static boolean isBareInit(Step step) {
-    return step.state() == null && step.call() != null && step.call().action().equals(Call.INIT);
+  private static boolean isBareInit(RecordedStep step) {
+    return step.state() == null
+        && step.call() != null
+        && step.call().action().equals(NamedCall.INIT);
   }
 
   /// Advances to the next object, skipping array brackets, and returns whether there is one.
@@ -145,7 +149,7 @@ public final class NdjsonTrace {
       String name = json.text();
       if (!STEP.contains(name) && !isIgnored(name)) {
         throw action == null && state == null && HeadJson.KEYS.contains(name)
-            ? new BadTrace(file, line, JsonTrace.SECOND_TRACE)
+            ? new TraceFormatException(file, line, JsonTrace.SECOND_TRACE)
             : new IllegalArgumentException(unknown("a step", name, STEP));
       }
       if (json.nextToken() != JsonToken.VALUE_NULL) {
@@ -161,10 +165,10 @@ public final class NdjsonTrace {
       restoreDeclared(action, skipped, parameters);
     }
     if (action == null && !parameters.isEmpty()) {
-      throw new BadTrace(file, line, "this step has parameters but no action");
+      throw new TraceFormatException(file, line, "this step has parameters but no action");
     }
     return steps.create(
-        line, action == null ? null : new Call(action, ordered(action, parameters)), state);
+        line, action == null ? null : new NamedCall(action, ordered(action, parameters)), state);
   }
 
   /// Adds the skipped parameters that the action declares to `parameters`. The action may follow
@@ -235,17 +239,17 @@ public final class NdjsonTrace {
   }
 
   /// Returns a behaviour as NDJSON text. The states are included if `states` is true.
-  public static String write(TraceHead head, Behaviour behaviour, boolean states) {
+  public static String write(TraceHeader head, ValuePath behaviour, boolean states) {
     StringBuilder text = new StringBuilder();
     ObjectNode first = HeadJson.write(head);
     behaviour.repeated().ifPresent(steps -> first.put(REPEATED, steps));
     text.append(first).append('\n');
     if (states) {
-      ObjectNode initial = JsonNodeFactory.instance.objectNode().put("action", Call.INIT);
+      ObjectNode initial = JsonNodeFactory.instance.objectNode().put("action", NamedCall.INIT);
       text.append(initial.set("state", ValueJson.toJson(behaviour.initial())));
       text.append('\n');
     }
-    for (Behaviour.Move move : behaviour.moves()) {
+    for (ValuePath.Move move : behaviour.moves()) {
       ObjectNode line = step(move);
       if (states) {
         line.set("state", ValueJson.toJson(move.next()));
@@ -256,13 +260,13 @@ public final class NdjsonTrace {
   }
 
   /// Returns the steps of a behaviour as JSON objects, without their states.
-  public static List<ObjectNode> steps(Behaviour behaviour) {
+  public static List<ObjectNode> steps(ValuePath behaviour) {
     return behaviour.moves().stream().map(NdjsonTrace::step).toList();
   }
 
-  private static ObjectNode step(Behaviour.Move move) {
+  private static ObjectNode step(ValuePath.Move move) {
     ObjectNode line = JsonNodeFactory.instance.objectNode();
-    Call call = move.call();
+    NamedCall call = move.call();
     if (call != null) {
       ObjectNode params = line.put("action", call.action()).putObject("params");
       call.parameters().forEach((name, value) -> params.set(name, ValueJson.toJson(value)));

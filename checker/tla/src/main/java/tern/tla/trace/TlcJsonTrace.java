@@ -27,8 +27,8 @@ final class TlcJsonTrace {
   private final String file;
   private final JsonTokens json;
   private final TraceSpec spec;
-  private final TreeMap<Integer, Step> states = new TreeMap<>();
-  private final Map<Integer, Call> calls = new HashMap<>();
+  private final TreeMap<Integer, RecordedStep> states = new TreeMap<>();
+  private final Map<Integer, NamedCall> calls = new HashMap<>();
   private int loopFrom;
   private int loopTo;
   private int loopLine;
@@ -83,7 +83,8 @@ final class TlcJsonTrace {
     int line = json.line();
     int number = number();
     json.nextToken();
-    states.put(number, new Step(line, null, ItfTrace.state(json, spec, Set.of(), unused -> {})));
+    states.put(
+        number, new RecordedStep(line, null, ItfTrace.state(json, spec, Set.of(), unused -> {})));
     json.nextToken();
   }
 
@@ -91,7 +92,7 @@ final class TlcJsonTrace {
   private void action() {
     int line = json.line();
     int from = end();
-    Call call = call();
+    NamedCall call = call();
     int to = end();
     if (to > from) {
       if (call != null) {
@@ -129,7 +130,7 @@ final class TlcJsonTrace {
 
   /// Reads an action. Its parameters are left out unless they are all atoms, since a list may stand
   /// for a set or a sequence.
-  private @Nullable Call call() {
+  private @Nullable NamedCall call() {
     var members = JsonMember.read(file, json, Set.of("name", "parameters", "context")::contains);
     json.nextToken();
     JsonMember name = members.get("name");
@@ -140,13 +141,13 @@ final class TlcJsonTrace {
     JsonMember names = members.get("parameters");
     JsonMember context = members.get("context");
     if (names == null || context == null) {
-      return new Call(action);
+      return new NamedCall(action);
     }
     List<Value> values = new ArrayList<>();
     for (String parameter : names.texts("a parameter", "parameters")) {
       JsonTree value = context.value().members().get(parameter);
       if (value == null || value.isArray() || value.isObject()) {
-        return new Call(action);
+        return new NamedCall(action);
       }
       values.add(
           value.isInt()
@@ -159,17 +160,17 @@ final class TlcJsonTrace {
   }
 
   private Trace trace() {
-    List<Step> steps = new ArrayList<>();
+    List<RecordedStep> steps = new ArrayList<>();
     states.forEach((number, step) -> {
       if (number != steps.size() + 1) {
-        throw new BadTrace(
+        throw new TraceFormatException(
             file, step.line(), "expected state " + (steps.size() + 1) + ", found state " + number);
       }
-      steps.add(new Step(step.line(), calls.get(number), step.state()));
+      steps.add(new RecordedStep(step.line(), calls.get(number), step.state()));
     });
-    Trace trace = new Trace(file, 1, TraceHead.UNKNOWN, steps);
+    Trace trace = new Trace(file, 1, TraceHeader.UNKNOWN, steps);
     return loopTo >= 1 && loopFrom == steps.size()
-        ? Lasso.close(trace, loopTo - 1, loopLine, calls.get(0))
+        ? LoopClosing.close(trace, loopTo - 1, loopLine, calls.get(0))
         : trace;
   }
 }

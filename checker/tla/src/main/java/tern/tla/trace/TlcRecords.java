@@ -37,7 +37,7 @@ final class TlcRecords {
       return Optional.empty();
     }
     ValueReader reader = new ValueReader(lines.text(), begin.end());
-    List<Step> steps = new ArrayList<>();
+    List<RecordedStep> steps = new ArrayList<>();
     try {
       do {
         int line = lines.lineAt(reader.position());
@@ -45,17 +45,18 @@ final class TlcRecords {
       } while (reader.accept(","));
       reader.expect(">>");
     } catch (ValueReader.BadText e) {
-      throw new BadTrace(
+      throw new TraceFormatException(
           file,
           lines.lineAt(e.position()),
           "in state " + (steps.size() + 1) + ": " + e.getMessage());
     }
-    return Optional.of(new Trace(file, 1, TraceHead.UNKNOWN, steps));
+    return Optional.of(new Trace(file, 1, TraceHeader.UNKNOWN, steps));
   }
 
-  private static Step step(String file, int line, Value value, TraceSpec spec) {
+  private static RecordedStep step(String file, int line, Value value, TraceSpec spec) {
     if (!(value instanceof Fn record) || !record.isRecord()) {
-      throw new BadTrace(file, line, "expected a state as a record: [mds |-> ..., ...]");
+      throw new TraceFormatException(
+          file, line, "expected a state as a record: [mds |-> ..., ...]");
     }
     Map<String, Value> variables = new TreeMap<>();
     for (Value name : record.keys()) {
@@ -64,17 +65,17 @@ final class TlcRecords {
         variables.put(text, record.field(text));
       }
     }
-    return new Step(line, call(record, spec), Value.record(variables));
+    return new RecordedStep(line, call(record, spec), Value.record(variables));
   }
 
-  private static @Nullable Call call(Fn record, TraceSpec spec) {
+  private static @Nullable NamedCall call(Fn record, TraceSpec spec) {
     return record
         .get(Value.of(TOOLBOX_PREFIX + "Action"))
         .filter(Fields::isFunction)
         .flatMap(action -> Fields.get(action, "name"))
         .map(name -> name instanceof Str text ? text.text() : "")
         .filter(spec::isAction)
-        .map(Call::new)
+        .map(NamedCall::new)
         .orElse(null);
   }
 }

@@ -39,7 +39,7 @@ final class TlcTrace {
   private final TlcLines lines;
   private final String text;
   private final ValueReader reader;
-  private final List<Step> steps = new ArrayList<>();
+  private final List<RecordedStep> steps = new ArrayList<>();
   private Map<String, Value> state = new TreeMap<>();
   private OptionalInt repeated = OptionalInt.empty();
 
@@ -62,7 +62,7 @@ final class TlcTrace {
     for (int i = 0; i < places.size(); i++) {
       trace.add(places.get(i), i + 1 == places.size() ? null : places.get(i + 1));
     }
-    return Optional.of(new Trace(file, 1, TraceHead.UNKNOWN, trace.steps, trace.repeated));
+    return Optional.of(new Trace(file, 1, TraceHeader.UNKNOWN, trace.steps, trace.repeated));
   }
 
   private void add(TlcLines.Place place, TlcLines.@Nullable Place next) {
@@ -77,10 +77,10 @@ final class TlcTrace {
               place, "expected state " + (steps.size() + 1) + ", found state " + head.number());
         }
         String title = title(place);
-        Call call = head.number() == 1 ? null : call(place, title);
+        NamedCall call = head.number() == 1 ? null : call(place, title);
         int end = read(place, place.end() - head.title().length() + title.length(), next == null);
         refuseStrayVariables(end, next == null ? text.length() : next.end());
-        steps.add(new Step(place.line(), call, Value.record(state)));
+        steps.add(new RecordedStep(place.line(), call, Value.record(state)));
       }
       case STUTTERING -> repeated = OptionalInt.of(0);
       case BACK -> goBack(place);
@@ -97,7 +97,7 @@ final class TlcTrace {
     }
     repeated = OptionalInt.of(steps.size() - number + 1);
     Value state = steps.get(number - 1).state();
-    steps.add(new Step(place.line(), call(place, title(place)), state));
+    steps.add(new RecordedStep(place.line(), call(place, title(place)), state));
   }
 
   /// Returns the title of a heading, including any part that was wrapped onto the next line.
@@ -114,7 +114,7 @@ final class TlcTrace {
         : text.substring(start, close + 1);
   }
 
-  private @Nullable Call call(TlcLines.Place place, String title) {
+  private @Nullable NamedCall call(TlcLines.Place place, String title) {
     Matcher action = ACTION.matcher(title);
     if (!action.find() || !spec.isAction(action.group(1))) {
       return null;
@@ -132,7 +132,7 @@ final class TlcTrace {
     Matcher stray = VARIABLE_LINE.matcher(text).region(Math.min(from, to), to);
     while (stray.find()) {
       if (state.containsKey(stray.group(1))) {
-        throw new BadTrace(
+        throw new TraceFormatException(
             file,
             lines.lineAt(stray.start()),
             "this value of %s belongs to no state: a line above it is damaged"
@@ -156,7 +156,7 @@ final class TlcTrace {
       try {
         variables.put(variable.group(2), reader.read());
       } catch (ValueReader.BadText e) {
-        throw new BadTrace(
+        throw new TraceFormatException(
             file,
             lines.lineAt(e.position()),
             "in the value of " + variable.group(2) + ": " + e.getMessage());
@@ -171,7 +171,7 @@ final class TlcTrace {
     List<String> missing = new ArrayList<>(state.keySet());
     missing.removeAll(variables.keySet());
     if (!missing.isEmpty() && !whole) {
-      throw new BadTrace(
+      throw new TraceFormatException(
           file,
           lines.lineAt(position),
           "the text ends within state %s, before %s: if the remaining variables are unchanged, add an empty line"
@@ -198,7 +198,7 @@ final class TlcTrace {
     return ends > 1;
   }
 
-  private BadTrace bad(TlcLines.Place place, String message) {
-    return new BadTrace(file, place.line(), message);
+  private TraceFormatException bad(TlcLines.Place place, String message) {
+    return new TraceFormatException(file, place.line(), message);
   }
 }

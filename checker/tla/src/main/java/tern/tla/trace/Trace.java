@@ -8,14 +8,15 @@ import java.util.OptionalInt;
 /// @param file the file's name, for error messages
 /// @param line the line number of the header
 /// @param steps the steps; if they have states, the first one holds the initial state
-/// @param repeated the number of final steps that repeat forever, as in a [Behaviour]
-public record Trace(String file, int line, TraceHead head, List<Step> steps, OptionalInt repeated) {
+/// @param repeated the number of final steps that repeat forever, as in a [ValuePath]
+public record Trace(
+    String file, int line, TraceHeader head, List<RecordedStep> steps, OptionalInt repeated) {
   public Trace {
     steps = List.copyOf(steps);
   }
 
   /// Creates a finite trace.
-  public Trace(String file, int line, TraceHead head, List<Step> steps) {
+  public Trace(String file, int line, TraceHeader head, List<RecordedStep> steps) {
     this(file, line, head, steps, OptionalInt.empty());
   }
 

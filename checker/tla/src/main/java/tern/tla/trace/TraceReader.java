@@ -14,8 +14,8 @@ public final class TraceReader {
 
   private TraceReader() {}
 
-  /// Returns the contents of a trace file. Throws [BadTrace] if the trace is too large for the
-  /// heap.
+  /// Returns the contents of a trace file. Throws [TraceFormatException] if the trace is too large
+  /// for the heap.
   public static String text(Path file) {
     long heap = Runtime.getRuntime().maxMemory();
     if (file.toFile().length() > heap / HEAP_PER_BYTE) {
@@ -24,7 +24,8 @@ public final class TraceReader {
     return TextFiles.read(file, in -> text(file.toString(), in, heap));
   }
 
-  /// Returns the text of a trace. Throws [BadTrace] if the trace needs more than `heap` bytes.
+  /// Returns the text of a trace. Throws [TraceFormatException] if the trace needs more than `heap`
+  /// bytes.
   static String text(String file, InputStream in, long heap) {
     int most = Math.clamp(heap / HEAP_PER_BYTE, 0, 1 << 30);
     byte[] bytes = TextFiles.readAtMost(file, in, most + 1);
@@ -42,8 +43,8 @@ public final class TraceReader {
     return text;
   }
 
-  private static BadTrace tooLarge(String file, long heap) {
-    return new BadTrace(
+  private static TraceFormatException tooLarge(String file, long heap) {
+    return new TraceFormatException(
         Text.format(
             "%s is too large to read whole: a heap of %,d MiB holds at most %,d MiB and %,d steps; enlarge it with TERN_OPTS=-Xmx..., or use tern validate, which streams NDJSON",
             file, heap >> 20, Math.min(1024, (heap >> 20) / HEAP_PER_BYTE), heap / HEAP_PER_STEP));
@@ -61,13 +62,13 @@ public final class TraceReader {
   /// only some steps record a state.
   static Trace parseSteps(String file, String text, TraceSpec spec) {
     if (text.isBlank()) {
-      throw new BadTrace(file, 1, "the file is empty");
+      throw new TraceFormatException(file, 1, "the file is empty");
     }
     return JsonSource.looksLikeTrace(text)
         ? JsonTrace.parse(file, text, spec)
         : TlcTrace.parse(file, text, spec)
             .orElseThrow(() ->
-                new BadTrace(
+                new TraceFormatException(
                     file,
                     1,
                     "not a trace: expected Tern's NDJSON (its first line begins with"
@@ -76,11 +77,11 @@ public final class TraceReader {
 
   private static void checkForm(Trace trace) {
     if (trace.steps().isEmpty()) {
-      throw new BadTrace(trace.file(), 1, "the trace has no steps");
+      throw new TraceFormatException(trace.file(), 1, "the trace has no steps");
     }
-    for (Step step : trace.steps()) {
+    for (RecordedStep step : trace.steps()) {
       if (trace.hasStates() == (step.state() == null)) {
-        throw new BadTrace(
+        throw new TraceFormatException(
             trace.file(),
             step.line(),
             trace.hasStates()
@@ -88,7 +89,7 @@ public final class TraceReader {
                 : "this step has a state, but the first step has none");
       }
       if (step.state() == null && step.call() == null) {
-        throw new BadTrace(
+        throw new TraceFormatException(
             trace.file(), step.line(), "this step has neither an action nor a state");
       }
     }

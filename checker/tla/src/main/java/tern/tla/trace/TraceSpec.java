@@ -15,7 +15,7 @@ import tern.checker.value.Value;
 /// @param parameters returns the names of an action's parameters in order, or an empty list if they
 ///   are unknown
 public record TraceSpec(
-    Map<String, Form> variables,
+    Map<String, ValueSchema> variables,
     Predicate<String> actions,
     Function<String, List<String>> parameters) {
   /// The name of the step counter, a variable that Tern adds when it converts a trace to a TLA+
@@ -27,7 +27,7 @@ public record TraceSpec(
   }
 
   /// Creates a description of a spec whose parameter names are unknown.
-  public TraceSpec(Map<String, Form> variables, Predicate<String> actions) {
+  public TraceSpec(Map<String, ValueSchema> variables, Predicate<String> actions) {
     this(variables, actions, unused -> List.of());
   }
 
@@ -40,11 +40,11 @@ public record TraceSpec(
   }
 
   /// Returns the call of an action with these parameters, in order.
-  Call call(String action, List<Value> values) {
-    return Call.of(action, parameters.apply(action), values);
+  NamedCall call(String action, List<Value> values) {
+    return NamedCall.of(action, parameters.apply(action), values);
   }
 
-  Form form(String variable) {
-    return variables.getOrDefault(variable, Form.Atom.OTHER);
+  ValueSchema form(String variable) {
+    return variables.getOrDefault(variable, ValueSchema.Atom.OTHER);
   }
 }

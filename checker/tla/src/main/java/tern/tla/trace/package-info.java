@@ -1,5 +1,5 @@
 /// Reads and writes traces of any spec in Tern's own NDJSON, ITF, TLC's text and TLC's JSON. A
-/// [Trace] holds the contents of a file; a [Behaviour] holds the complete states and actions that
+/// [Trace] holds the contents of a file; a [ValuePath] holds the complete states and actions that
 /// result from replaying it.
 ///
 /// ```text

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.tlc.wire.KnownBug;
-import tern.checker.tlc.wire.Suspect;
+import tern.checker.tlc.wire.KnownBugSite;
 
 final class KnownBugsTest {
   /// The line of the module on which the definitions begin.
@@ -44,7 +44,7 @@ final class KnownBugsTest {
     assertNotEquals(Specs.TLC, copy);
     assertEquals(
         "[Own.tla:9: this TLC can be wrong about a function that is updated with EXCEPT and then used as a sequence (tlaplus issue 1145): use a TLC that has the fix, with --tlc or a TlcJar]",
-        BugProbes.warnings(copy, List.of(new Suspect(KnownBug.LAZY_SEQUENCE, "Own", 9)))
+        BugProbes.warnings(copy, List.of(new KnownBugSite(KnownBug.LAZY_SEQUENCE, "Own", 9)))
             .toString());
   }
 

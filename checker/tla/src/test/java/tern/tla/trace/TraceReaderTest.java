@@ -21,7 +21,7 @@ final class TraceReaderTest {
     for (var text : new String[] {STEP.repeat(1025), " ".repeat((1 << 20) + 1)}) {
       assertEquals(
           "t is too large to read whole: a heap of 8 MiB holds at most 1 MiB and 1,024 steps; enlarge it with TERN_OPTS=-Xmx..., or use tern validate, which streams NDJSON",
-          assertThrows(BadTrace.class, () -> read(text)).getMessage());
+          assertThrows(TraceFormatException.class, () -> read(text)).getMessage());
     }
   }
 }

@@ -15,7 +15,7 @@ final class UnexpandedSetTest {
   private static Value read(String set) {
     var text = "State 1: <Initial predicate>\n/\\ s = %s\n/\\ x = 0\n\n".formatted(set);
     var trace = TraceReader.parse("t", text, new TraceSpec(Map.of(), it -> true));
-    return Behaviour.of(trace).initial();
+    return ValuePath.of(trace).initial();
   }
 
   @Test
@@ -41,7 +41,8 @@ final class UnexpandedSetTest {
         "SUBSET (1..64)",
       })
   void anyOtherSetIsRefused(String set) {
-    var message = String.valueOf(assertThrows(BadTrace.class, () -> read(set)).getMessage());
+    var message =
+        String.valueOf(assertThrows(TraceFormatException.class, () -> read(set)).getMessage());
     assertTrue(message.matches("t:[23]: in the value of s: .*"), message);
   }
 }

@@ -18,27 +18,27 @@ import tern.tla.config.Config;
 /// measurements in sequence, and needs an otherwise idle machine.
 public final class Bench {
   /// The workload on which TLC and the explorer are compared: more than a million states.
-  private static final Workload SHARED_WITH_TLC =
-      new Workload(
+  private static final BenchModel SHARED_WITH_TLC =
+      new BenchModel(
           "bound-all",
           Map.of("MaxExports", 3, "MaxPins", 1, "MaxWaiters", 2, "MaxTrims", 2, "MaxLocks", 1));
 
   /// The workload that measures the explorer's states per second. It has more than twenty million
   /// states, so the JIT compiler's work at the start is negligible.
-  private static final Workload LARGE = new Workload("attempts-large", Map.of("MaxExports", 6));
+  private static final BenchModel LARGE = new BenchModel("attempts-large", Map.of("MaxExports", 6));
 
   /// The workload that measures memory use: more than a hundred million states.
-  private static final Workload HUGE =
-      new Workload(
+  private static final BenchModel HUGE =
+      new BenchModel(
           "attempts-large", Map.of("MaxExports", 6, "MaxPins", 3, "MaxTrims", 3, "MaxLocks", 3));
 
   /// The workload on which spec and kernel are compared state by state.
-  private static final Workload COMPARED = new Workload("attempts-all", Map.of());
+  private static final BenchModel COMPARED = new BenchModel("attempts-all", Map.of());
 
-  private static final Workload SMALL = new Workload("handover", Map.of());
+  private static final BenchModel SMALL = new BenchModel("handover", Map.of());
 
-  private static final Workload LADDER =
-      new Workload("attempts-all", Map.of("MaxPins", 1, "MaxLocks", 1, "MaxTrims", 1));
+  private static final BenchModel LADDER =
+      new BenchModel("attempts-all", Map.of("MaxPins", 1, "MaxLocks", 1, "MaxTrims", 1));
   private static final String GROWING_BOUND = "MaxExports";
   private static final int LOWEST = 1;
   private static final int HIGHEST = 6;
@@ -61,7 +61,7 @@ public final class Bench {
 
   /// Runs all measurements and returns their results.
   public Results run() {
-    var machine = Machine.here();
+    var machine = Hardware.here();
     var small = explore(SMALL, THREADS);
     var kernel = new Results.Rates(explore(SHARED_WITH_TLC, 1), explore(SHARED_WITH_TLC, THREADS));
     var large = new Results.Rates(explore(LARGE, 1), explore(LARGE, THREADS));
@@ -83,12 +83,12 @@ public final class Bench {
         ladder);
   }
 
-  private Sample explore(Workload workload, int threads) {
+  private Sample explore(BenchModel workload, int threads) {
     progress.accept("exploring %s (threads: %s)".formatted(workload, threads));
     return start(workload, threads).explored();
   }
 
-  private static TernProcess start(Workload workload, int threads) {
+  private static TernProcess start(BenchModel workload, int threads) {
     var arguments = new ArrayList<>(List.of("explore"));
     arguments.addAll(workload.arguments());
     arguments.addAll(List.of("--threads", Integer.toString(threads), "--json"));
@@ -97,7 +97,7 @@ public final class Bench {
 
   /// Explores a workload in two concurrent single-threaded processes, and returns both
   /// measurements.
-  private List<Sample> exploreTwice(Workload workload) {
+  private List<Sample> exploreTwice(BenchModel workload) {
     progress.accept("exploring %s in two concurrent processes".formatted(workload));
     var first = start(workload, 1);
     var second = start(workload, 1);
@@ -117,7 +117,7 @@ public final class Bench {
     return new Results.Ladder(LADDER.toString(), GROWING_BOUND, rungs, growth);
   }
 
-  private Sample compare(Workload workload) {
+  private Sample compare(BenchModel workload) {
     progress.accept("comparing %s with the spec".formatted(workload));
     var arguments = new ArrayList<>(List.of("conform"));
     arguments.addAll(workload.arguments());
@@ -136,7 +136,7 @@ public final class Bench {
         0);
   }
 
-  private Sample runTlc(Workload workload) {
+  private Sample runTlc(BenchModel workload) {
     progress.accept("running TLC on %s (workers: %s)".formatted(workload, THREADS));
     return Tlc.run(
         tlc,
@@ -150,7 +150,7 @@ public final class Bench {
                     workload, at.distinct(), at.queue())));
   }
 
-  private Config config(Workload workload) {
+  private Config config(BenchModel workload) {
     var config = ModelFile.find(spec.resolve("models"), workload.model()).config();
     for (var change : workload.set().entrySet()) {
       config = config.set(change.getKey() + "=" + change.getValue());

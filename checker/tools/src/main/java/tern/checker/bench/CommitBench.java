@@ -66,7 +66,7 @@ public final class CommitBench {
 
   /// Runs all measurements, prints each as it finishes, and returns them all as JSON.
   public static String run(Path spec, TlcJar tlc, Consumer<String> print) {
-    var machine = Machine.here();
+    var machine = Hardware.here();
     print.accept("On " + machine);
     var bench = new CommitBench(print);
     var searches = bench.search(SEARCHED);

@@ -15,24 +15,24 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Text;
 import tern.checker.engine.fuzz.Campaign;
-import tern.checker.engine.fuzz.Plan;
+import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.fuzz.ClusterTarget;
 import tern.checker.fuzz.EventLog;
+import tern.checker.large.ClusterSize;
 import tern.checker.large.LargeFuzz;
-import tern.checker.large.Size;
 import tern.checker.model.ModelFile;
 import tern.checker.tlc.TlcJar;
 import tern.checker.validate.Validator;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
 import tern.words.format.TraceFile;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The benchmark of `tern fuzz` and `tern validate`. Each measurement is the processor time of one
 /// thread, so other load on the machine has little effect.
 public final class FuzzBench {
-  private static final Size LARGE = new Size(128, 100_000, 1_000);
+  private static final ClusterSize LARGE = new ClusterSize(128, 100_000, 1_000);
   private static final int LOG = 200_000;
 
   private final Path spec;
@@ -69,7 +69,7 @@ public final class FuzzBench {
 
   /// Runs all measurements, prints each as it finishes, and returns them all as JSON.
   public static String run(Path spec, TlcJar tlc, Consumer<String> print) {
-    var machine = Machine.here();
+    var machine = Hardware.here();
     print.accept("On " + machine);
     var figures = new ArrayList<Figure>();
     var bench =
@@ -105,7 +105,7 @@ public final class FuzzBench {
                 var campaign =
                     new Campaign(
                         new ClusterTarget(model, ClusterTarget.properties(model), null).subject(),
-                        Plan.of(1, events, strategy),
+                        CampaignSettings.of(1, events, strategy),
                         null);
                 campaign.run(_ -> false);
                 return campaign.events();
@@ -113,8 +113,8 @@ public final class FuzzBench {
     }
   }
 
-  private static Model generated(Size size) {
-    return Model.of(size.shape(), Size.budgets(), io.vavr.collection.TreeSet.empty());
+  private static Model generated(ClusterSize size) {
+    return Model.of(size.shape(), ClusterSize.budgets(), io.vavr.collection.TreeSet.empty());
   }
 
   private static LargeFuzz walk(Model model, Cluster initial, long events, int checkEvery) {
@@ -122,7 +122,8 @@ public final class FuzzBench {
         new LargeFuzz(
             model,
             initial,
-            new Plan(1, events, Limits.NONE.time(), 1, LargeFuzz.STEPS, Strategy.GUIDED),
+            new CampaignSettings(
+                1, events, Limits.NONE.time(), 1, LargeFuzz.STEPS, Strategy.GUIDED),
             checkEvery);
     fuzz.run(() -> false);
     return fuzz;
@@ -153,7 +154,7 @@ public final class FuzzBench {
               () -> walk(model, initial, every == 1 ? 10_000 : 500_000, every).events()));
     }
     duration(LARGE + ", whole check", warm::checkWhole);
-    var alone = new Size(LARGE.ranks(), LARGE.directories(), 0);
+    var alone = new ClusterSize(LARGE.ranks(), LARGE.directories(), 0);
     var plain = generated(alone);
     var start = Cluster.initial(plain);
     report.accept(
@@ -161,10 +162,10 @@ public final class FuzzBench {
   }
 
   private void validate() {
-    var size = new Size(3, 10, 3);
+    var size = new ClusterSize(3, 10, 3);
     var model = generated(size);
     var text =
-        EventLog.text(TraceHead.UNKNOWN, walk(model, Cluster.initial(model), LOG, 0).longest())
+        EventLog.text(TraceHeader.UNKNOWN, walk(model, Cluster.initial(model), LOG, 0).longest())
             .getBytes(StandardCharsets.UTF_8);
     report.accept(
         Figure.warm(

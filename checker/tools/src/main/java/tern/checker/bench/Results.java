@@ -7,7 +7,7 @@ import java.util.List;
 /// @param huge the run with more than a hundred million states, which measures memory use
 /// @param small the run on a model so small that JVM start-up dominates
 public record Results(
-    Machine machine,
+    Hardware machine,
     TlcAndExplorer both,
     Large large,
     SingleRun huge,

@@ -15,21 +15,21 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import tern.checker.check.Jobs;
+import tern.checker.check.Futures;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
 import tern.checker.explore.ClusterSystem;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
-import tern.checker.phases.Cell;
+import tern.checker.phases.CoverageCell;
 import tern.checker.phases.Edge;
-import tern.checker.rows.Row;
+import tern.checker.rows.CoverageRule;
 import tern.kernel.cluster.Model;
 
 /// The protocol coverage of a set of models, for both the unrepaired (`seed`) and the repaired
 /// (`sound`) protocol. For each model it records the phase transitions taken, the pairs of phase
-/// and received message ([Cell]), and the protocol rules exercised ([Row]).
+/// and received message ([CoverageCell]), and the protocol rules exercised ([CoverageRule]).
 public record Coverage(Map<Protocol, Map<String, Reached>> reached) {
   public Coverage {
     var copy = new EnumMap<Protocol, Map<String, Reached>>(Protocol.class);
@@ -80,7 +80,7 @@ public record Coverage(Map<Protocol, Map<String, Reached>> reached) {
     var reached = new EnumMap<Protocol, Map<String, Reached>>(Protocol.class);
     pending.forEach((protocol, models) -> {
       var each = new LinkedHashMap<String, Reached>();
-      models.forEach((model, found) -> each.put(model, Jobs.await(found)));
+      models.forEach((model, found) -> each.put(model, Futures.await(found)));
       reached.put(protocol, each);
     });
     return new Coverage(reached);
@@ -88,7 +88,7 @@ public record Coverage(Map<Protocol, Map<String, Reached>> reached) {
 
   /// Returns the name of the smallest model, by number of states, that reaches `cell`. A cell is
   /// the arrival of one type of message in one phase of its receiver.
-  public Optional<String> smallest(Protocol protocol, Cell cell) {
+  public Optional<String> smallest(Protocol protocol, CoverageCell cell) {
     return smallest(protocol, model -> model.cells().contains(cell));
   }
 
@@ -99,12 +99,12 @@ public record Coverage(Map<Protocol, Map<String, Reached>> reached) {
 
   /// Returns the name of the smallest model, by number of states, that exercises the protocol rule
   /// `row`.
-  public Optional<String> smallest(Protocol protocol, Row row) {
+  public Optional<String> smallest(Protocol protocol, CoverageRule row) {
     return smallest(protocol, model -> model.rows().containsKey(row.id()));
   }
 
   /// Returns how many steps of a model exercise the protocol rule `row`.
-  public int steps(Protocol protocol, String model, Row row) {
+  public int steps(Protocol protocol, String model, CoverageRule row) {
     var reached = models(protocol).get(model);
     return reached == null ? 0 : reached.rows().getOrDefault(row.id(), 0);
   }
@@ -119,7 +119,7 @@ public record Coverage(Map<Protocol, Map<String, Reached>> reached) {
   }
 
   /// Returns the pairs of phase and received message that occur in at least one model.
-  public SortedSet<Cell> cells(Protocol protocol) {
+  public SortedSet<CoverageCell> cells(Protocol protocol) {
     return union(protocol, Reached::cells);
   }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import tern.checker.model.Manifest.Protocol;
-import tern.checker.phases.Cell;
+import tern.checker.phases.CoverageCell;
 import tern.checker.phases.Edge;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -99,7 +99,7 @@ public record CoverageReport(Coverage coverage, Matrix matrix) {
     return text.toString();
   }
 
-  private ObjectNode object(Cell cell, Matrix.Entry entry) {
+  private ObjectNode object(CoverageCell cell, Matrix.Entry entry) {
     var object =
         JSON.createObjectNode()
             .put("kind", "cell")

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import tern.checker.phases.Cell;
+import tern.checker.phases.CoverageCell;
 
 /// The coverage matrix. It has a cell for each pair of a phase and a message that could arrive in
 /// that phase, and gives the smallest model that reaches the cell or the reason why none does.
@@ -18,7 +18,7 @@ import tern.checker.phases.Cell;
 ///   from 1
 /// @param problems the disagreements between the reasons and the measured coverage; normally empty
 public record Matrix(
-    SortedMap<Cell, Entry> cells, List<Unreached.Reason> reasons, List<String> problems) {
+    SortedMap<CoverageCell, Entry> cells, List<Unreached.Reason> reasons, List<String> problems) {
   public Matrix {
     cells = Collections.unmodifiableSortedMap(new TreeMap<>(cells));
     reasons = List.copyOf(reasons);
@@ -54,9 +54,9 @@ public record Matrix(
 
   /// Builds the matrix from the measured coverage and the reasons for unreached cells.
   public static Matrix of(Coverage coverage, Unreached unreached) {
-    var cells = new TreeMap<Cell, Entry>();
+    var cells = new TreeMap<CoverageCell, Entry>();
     var problems = new ArrayList<String>();
-    for (var cell : Cell.all()) {
+    for (var cell : CoverageCell.all()) {
       var seed = coverage.smallest(SEED, cell);
       var sound = coverage.smallest(SOUND, cell);
       var numbers = numbers(unreached, cell);
@@ -93,11 +93,11 @@ public record Matrix(
 
   /// Whether `unreached.json` lists `cell` as forbidden, which means that a repair should prevent
   /// the cell's message from arriving in the cell's phase.
-  public boolean forbids(Cell cell) {
+  public boolean forbids(CoverageCell cell) {
     return new Unreached(reasons).forbids(cell);
   }
 
-  private static List<Integer> numbers(Unreached unreached, Cell cell) {
+  private static List<Integer> numbers(Unreached unreached, CoverageCell cell) {
     var numbers = new ArrayList<Integer>();
     for (int i = 0; i < unreached.reasons().size(); i++) {
       if (unreached.reasons().get(i).cells().contains(cell)) {
@@ -109,7 +109,7 @@ public record Matrix(
 
   /// Returns the entry for `cell`, which says whether a model reaches the cell and, if none does,
   /// whether the reason is known.
-  public Entry entry(Cell cell) {
+  public Entry entry(CoverageCell cell) {
     return cells.getOrDefault(cell, new Entry.Empty());
   }
 }

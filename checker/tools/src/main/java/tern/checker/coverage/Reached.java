@@ -8,14 +8,14 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import tern.checker.engine.StateGraph;
-import tern.checker.phases.Cell;
+import tern.checker.phases.CoverageCell;
 import tern.checker.phases.Edge;
-import tern.checker.phases.Machine;
 import tern.checker.phases.MessageKind;
+import tern.checker.phases.PhaseMachine;
 import tern.checker.phases.Pinning;
 import tern.checker.phases.ReplicaCaps;
 import tern.checker.phases.Role;
-import tern.checker.phases.SessionEnd;
+import tern.checker.phases.SessionPhases;
 import tern.checker.rows.RowCounter;
 import tern.kernel.Dir;
 import tern.kernel.Event;
@@ -32,7 +32,10 @@ import tern.kernel.cluster.Cluster;
 /// @param edges the phase transitions that occur
 /// @param rows the number of steps that exercise each protocol rule, by the rule's id
 public record Reached(
-    int states, SortedSet<Cell> cells, SortedSet<Edge> edges, SortedMap<String, Integer> rows) {
+    int states,
+    SortedSet<CoverageCell> cells,
+    SortedSet<Edge> edges,
+    SortedMap<String, Integer> rows) {
   public Reached {
     cells = Collections.unmodifiableSortedSet(new TreeSet<>(cells));
     edges = Collections.unmodifiableSortedSet(new TreeSet<>(edges));
@@ -43,7 +46,7 @@ public record Reached(
   ///
   /// @param rules the constants of the graph's model
   public static Reached in(StateGraph<Cluster, Event> graph, Rules rules) {
-    var cells = new TreeSet<Cell>();
+    var cells = new TreeSet<CoverageCell>();
     var edges = new TreeSet<Edge>();
     var rows = new RowCounter(rules);
     for (int number = 0; number < graph.expanded(); number++) {
@@ -68,7 +71,8 @@ public record Reached(
     return new Reached(graph.size(), cells, edges, rows.counts());
   }
 
-  private static void addCells(Set<Cell> cells, Rules rules, Cluster before, Event.AtRank event) {
+  private static void addCells(
+      Set<CoverageCell> cells, Rules rules, Cluster before, Event.AtRank event) {
     if (event instanceof Event.DropStale) {
       return; // a dropped message reaches no handler
     }
@@ -86,22 +90,24 @@ public record Reached(
                   .map(dir -> Set.of(role.phase(receiver, dir)))
                   .orElseGet(() -> role.allPhases(receiver))
                   .forEach(phase ->
-                      cells.add(new Cell(role.machine(), phase, named.messageKind().toString())));
+                      cells.add(
+                          new CoverageCell(role.machine(), phase, named.messageKind().toString())));
             }
           });
     } else if (event instanceof Event.Hearing hearing
         && before.input(event) instanceof Input.Said(var call)) {
-      cells.add(SessionEnd.atRank(receiver, hearing.c(), call));
+      cells.add(SessionPhases.atRank(receiver, hearing.c(), call));
     }
   }
 
   /// Adds to `cells` the pair of a client's phase and the message that the client receives in
   /// `event`. Messages that are lost, or sent to a dead client, do not count.
-  private static void addCells(SortedSet<Cell> cells, Cluster before, Event.Listening event) {
+  private static void addCells(
+      SortedSet<CoverageCell> cells, Cluster before, Event.Listening event) {
     boolean lost = event instanceof Event.DropCall || event instanceof Event.ResetSession;
     var call = Calls.line(before.calls(), event.c(), event.r()).heard();
     if (!lost && call != null) {
-      cells.add(SessionEnd.atClient(before.clients().get(event.c()).get(), event.r(), call));
+      cells.add(SessionPhases.atClient(before.clients().get(event.c()).get(), event.r(), call));
     }
   }
 
@@ -130,8 +136,8 @@ public record Reached(
       var to = role.phase(is, dir);
       var name = event.getClass().getSimpleName();
       if (role.restartsExport(was, is, dir)) {
-        edges.add(new Edge(role, from, Machine.NONE, name));
-        edges.add(new Edge(role, Machine.NONE, to, name));
+        edges.add(new Edge(role, from, PhaseMachine.NONE, name));
+        edges.add(new Edge(role, PhaseMachine.NONE, to, name));
       } else if (!from.equals(to)) {
         edges.add(new Edge(role, from, to, name));
       }

@@ -7,11 +7,11 @@ import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import tern.checker.model.LocatedJson;
-import tern.checker.phases.Cell;
-import tern.checker.phases.Machine;
+import tern.checker.phases.CoverageCell;
+import tern.checker.phases.PhaseMachine;
 
-/// The hand-written reasons why certain pairs of phase and received message ([Cell]) occur in no
-/// model. They are read from `spec/coverage/unreached.json`.
+/// The hand-written reasons why certain pairs of phase and received message ([CoverageCell]) occur
+/// in no model. They are read from `spec/coverage/unreached.json`.
 public record Unreached(List<Reason> reasons) {
   public Unreached {
     reasons = List.copyOf(reasons);
@@ -21,7 +21,7 @@ public record Unreached(List<Reason> reasons) {
   ///
   /// @param kind the category of the reason
   /// @param why the explanation, in full sentences
-  public record Reason(SortedSet<Cell> cells, Kind kind, String why) {
+  public record Reason(SortedSet<CoverageCell> cells, Kind kind, String why) {
     /// Whether the cells that this reason explains could be reached by a model larger than those in
     /// the coverage report.
     public boolean possible() {
@@ -45,7 +45,7 @@ public record Unreached(List<Reason> reasons) {
 
   /// Whether this pair of phase and message is listed as `forbidden`, which means that a repair is
   /// meant to prevent it.
-  public boolean forbids(Cell cell) {
+  public boolean forbids(CoverageCell cell) {
     return reasons.stream().anyMatch(r -> r.kind() == Kind.FORBIDDEN && r.cells().contains(cell));
   }
 
@@ -66,10 +66,10 @@ public record Unreached(List<Reason> reasons) {
       throw json.error("expected exactly one of the fields cannot, beyond, large and forbidden");
     }
     var machine = machine(fields.get("role"));
-    var cells = new TreeSet<Cell>();
+    var cells = new TreeSet<CoverageCell>();
     for (var phase : phases(machine, fields.get("phases"))) {
       for (var messageKind : fields.get("messages").array()) {
-        cells.add(new Cell(machine, phase, messageKind(machine, messageKind)));
+        cells.add(new CoverageCell(machine, phase, messageKind(machine, messageKind)));
       }
     }
     var kind = kinds.getFirst();
@@ -80,17 +80,17 @@ public record Unreached(List<Reason> reasons) {
     return kind.name().toLowerCase(Locale.ROOT);
   }
 
-  private static Machine machine(LocatedJson json) {
-    for (var machine : Machine.all()) {
+  private static PhaseMachine machine(LocatedJson json) {
+    for (var machine : PhaseMachine.all()) {
       if (machine.toString().equals(json.string())) {
         return machine;
       }
     }
-    throw json.error("no such role; the roles are " + Machine.all());
+    throw json.error("no such role; the roles are " + PhaseMachine.all());
   }
 
   /// Parses a list of phases, in which `FIRST..LAST` stands for an inclusive range.
-  private static List<String> phases(Machine machine, LocatedJson json) {
+  private static List<String> phases(PhaseMachine machine, LocatedJson json) {
     return json.array().stream()
         .flatMap(part -> {
           var ends = part.string().split("\\.\\.", 2);
@@ -105,7 +105,7 @@ public record Unreached(List<Reason> reasons) {
         .toList();
   }
 
-  private static String messageKind(Machine machine, LocatedJson json) {
+  private static String messageKind(PhaseMachine machine, LocatedJson json) {
     if (!machine.messageKinds().contains(json.string())) {
       throw json.error(
           "no such message; the messages are " + String.join("; ", machine.messageKinds()));

@@ -8,7 +8,7 @@ import tern.checker.coverage.Coverage;
 import tern.checker.coverage.Matrix;
 import tern.checker.coverage.Unreached;
 import tern.checker.rows.Reasons;
-import tern.checker.rows.RowReport;
+import tern.checker.rows.RuleReport;
 import tern.tla.OutputFile;
 import tern.tla.TextFiles;
 import tern.tla.UserError;
@@ -39,7 +39,7 @@ public final class CoverageReports {
   public static void write(Path file, Path home, Coverage coverage) {
     var spec = home.resolve("spec");
     var matrix = Matrix.of(coverage, Unreached.read(spec.resolve("coverage/unreached.json")));
-    var rows = RowReport.of(coverage, Reasons.read(spec.resolve("coverage/rows.json")));
+    var rows = RuleReport.of(coverage, Reasons.read(spec.resolve("coverage/rows.json")));
     OutputFile.write(file, text(MatrixTables.of(matrix), RowsTable.of(rows), StateTable.of(spec)));
   }
 

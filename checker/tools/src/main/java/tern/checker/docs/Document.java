@@ -46,7 +46,7 @@ public record Document(Path home, Path file, Map<String, String> contents) {
     OutputFile.renew(home.resolve(file), text);
   }
 
-  private Parts parts() {
-    return new Parts(file.toString(), TextFiles.read(home.resolve(file)));
+  private GeneratedSections parts() {
+    return new GeneratedSections(file.toString(), TextFiles.read(home.resolve(file)));
   }
 }

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import tern.checker.coverage.Coverage;
 import tern.checker.findings.Findings;
-import tern.checker.findings.Witness;
+import tern.checker.findings.ReplayedFinding;
 import tern.checker.model.Manifest;
 import tern.checker.model.Manifest.Size;
 import tern.checker.model.ModelFile;
-import tern.checker.model.Seconds;
+import tern.checker.model.RecordedTimes;
 import tern.checker.phases.Role;
 import tern.words.situation.Situation;
 
@@ -25,7 +25,7 @@ public final class Documents {
     var spec = home.resolve("spec");
     var models = spec.resolve("models");
     var manifest = Manifest.read(models.resolve("manifest.json"));
-    var seconds = Seconds.read(models.resolve("seconds.json"), manifest);
+    var seconds = RecordedTimes.read(models.resolve("seconds.json"), manifest);
     var findings = Findings.of(spec);
     var edges = coverage.edges(SEED);
     var contents =
@@ -36,7 +36,7 @@ public final class Documents {
                     "situations",
                     "```text\n" + Situation.GRAMMAR + "```\n",
                     "corrections",
-                    Lists.corrections())),
+                    ModelTables.corrections())),
             entry(
                 "docs/findings.md",
                 Map.of(
@@ -56,7 +56,7 @@ public final class Documents {
                 "docs/reference/findings.md",
                 Map.of(
                     "components", FindingsParts.components(findings),
-                    "findings", FindingsParts.sections(Witness.all(spec, findings)),
+                    "findings", FindingsParts.sections(ReplayedFinding.all(spec, findings)),
                     "withdrawn", FindingsParts.withdrawn(findings))),
             entry(
                 "docs/reference/kill-points.md",
@@ -66,11 +66,15 @@ public final class Documents {
             entry(
                 "docs/reference/liveness.md",
                 Map.of("liveness", LivenessTable.of(ModelFile.upTo(models, Size.DEFAULT)))),
-            entry("docs/reference/models.md", Map.of("models", Lists.models(manifest, seconds))),
+            entry(
+                "docs/reference/models.md",
+                Map.of("models", ModelTables.models(manifest, seconds))),
             entry(
                 "docs/reference/properties.md",
                 Map.of("properties", PropertyTable.mustHold(), "goals", PropertyTable.goals())),
-            entry("docs/reference/repairs.md", Map.of("repairs", Lists.repairs(findings.needs()))),
+            entry(
+                "docs/reference/repairs.md",
+                Map.of("repairs", ModelTables.repairs(findings.needs()))),
             entry("spec/coverage/COVERAGE.md", Map.of("functions", MigratorTable.of(home))));
     return contents.entrySet().stream()
         .sorted(Map.Entry.comparingByKey())

@@ -13,7 +13,7 @@ import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Likelihood;
 import tern.checker.findings.Release;
-import tern.checker.findings.Witness;
+import tern.checker.findings.ReplayedFinding;
 import tern.checker.lab.evidence.Advice;
 import tern.checker.lab.evidence.FindingsList;
 import tern.checker.lab.plans.Plans;
@@ -109,11 +109,11 @@ final class FindingsParts {
 
   /// Returns a Markdown section for each finding (a defect found in the model), in the order of
   /// `witnesses`.
-  static String sections(List<Witness> witnesses) {
+  static String sections(List<ReplayedFinding> witnesses) {
     return witnesses.stream().map(FindingsParts::section).collect(joining("\n"));
   }
 
-  private static String section(Witness witness) {
+  private static String section(ReplayedFinding witness) {
     var finding = witness.finding();
     var production = finding.production();
     return """

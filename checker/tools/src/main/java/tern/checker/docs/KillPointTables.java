@@ -4,10 +4,10 @@ import static tern.checker.model.Manifest.Protocol.SEED;
 
 import java.nio.file.Path;
 import java.util.List;
+import tern.checker.killpoints.ExpectedKillResults;
 import tern.checker.killpoints.KillMatrix;
-import tern.checker.killpoints.KillPins;
+import tern.checker.killpoints.KillPointPair;
 import tern.checker.killpoints.MatrixText;
-import tern.checker.killpoints.Pair;
 import tern.checker.model.ModelFile;
 import tern.kernel.KillPoint;
 
@@ -25,8 +25,11 @@ final class KillPointTables {
     var model = ModelFile.find(spec.resolve("models"), MODEL).model(SEED);
     var matrix =
         KillMatrix.of(
-            model, Pair.all(), Runtime.getRuntime().availableProcessors(), (_, _, _) -> {});
-    var pins = KillPins.read(spec.resolve("killpoints.json"), SEED.toString());
+            model,
+            KillPointPair.all(),
+            Runtime.getRuntime().availableProcessors(),
+            (_, _, _) -> {});
+    var pins = ExpectedKillResults.read(spec.resolve("killpoints.json"), SEED.toString());
     var rows = new MatrixText(MODEL, SEED.toString(), model, matrix, pins).rows();
     var text = new StringBuilder(Tables.head(rows.getFirst()));
     rows.stream().skip(1).forEach(row -> text.append(Tables.row(row)));

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import tern.checker.check.Deadline;
-import tern.checker.engine.liveness.Rest;
+import tern.checker.engine.liveness.QuiescenceResult;
+import tern.checker.liveness.LivenessProperties;
 import tern.checker.liveness.LivenessReport;
 import tern.checker.liveness.LivenessRun;
-import tern.checker.liveness.Migrations;
 import tern.checker.model.Manifest.Protocol;
 import tern.checker.model.ModelFile;
 
@@ -28,8 +28,8 @@ final class LivenessTable {
   private LivenessTable() {}
 
   static String of(List<ModelFile> models) {
-    var heads = new ArrayList<>(List.of("model", Rest.PROPERTY));
-    for (var property : Migrations.Property.values()) {
+    var heads = new ArrayList<>(List.of("model", QuiescenceResult.PROPERTY));
+    for (var property : LivenessProperties.Property.values()) {
       heads.add(property.toString());
     }
     var text = new StringBuilder(Tables.head(heads));

@@ -3,8 +3,8 @@ package tern.checker.docs;
 import java.util.ArrayList;
 import java.util.stream.Stream;
 import tern.checker.coverage.Matrix;
-import tern.checker.phases.Cell;
-import tern.checker.phases.Machine;
+import tern.checker.phases.CoverageCell;
+import tern.checker.phases.PhaseMachine;
 
 /// Generates the tables of message coverage: which model delivers each type of message in each
 /// phase of its receiver.
@@ -16,7 +16,7 @@ final class MatrixTables {
   /// messages never arrive in some phases.
   static String of(Matrix matrix) {
     var text = new StringBuilder();
-    for (var machine : Machine.all()) {
+    for (var machine : PhaseMachine.all()) {
       text.append("<details>\n<summary>")
           .append(machine.title())
           .append("</summary>\n\n")
@@ -26,14 +26,14 @@ final class MatrixTables {
     return text.append(reasons(matrix)).toString();
   }
 
-  private static String table(Matrix matrix, Machine machine) {
+  private static String table(Matrix matrix, PhaseMachine machine) {
     var titles = Stream.concat(Stream.of(""), machine.messageKinds().stream()).toList();
     var text = new StringBuilder(Tables.head(titles));
     for (var phase : machine.phases()) {
       var cells = new ArrayList<String>();
       cells.add(phase);
       for (var messageKind : machine.messageKinds()) {
-        cells.add(cell(matrix.entry(new Cell(machine, phase, messageKind))));
+        cells.add(cell(matrix.entry(new CoverageCell(machine, phase, messageKind))));
       }
       text.append(Tables.row(cells));
     }

@@ -13,7 +13,7 @@ import java.util.SequencedSet;
 import java.util.SortedSet;
 import tern.checker.model.SpecActions;
 import tern.checker.phases.Edge;
-import tern.checker.phases.Machine;
+import tern.checker.phases.PhaseMachine;
 import tern.checker.phases.Role;
 import tern.words.story.Actions;
 
@@ -58,7 +58,7 @@ final class PhaseTable {
       phases.add(phases.removeFirst());
       for (var phase : phases) {
         var title =
-            phase.equals(Machine.NONE) ? "end of the " + noun(role) : noun(role) + " " + phase;
+            phase.equals(PhaseMachine.NONE) ? "end of the " + noun(role) : noun(role) + " " + phase;
         edges.stream()
             .filter(edge -> edge.role() == role && edge.to().equals(phase))
             .forEach(

@@ -3,7 +3,7 @@ package tern.checker.docs;
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
-import tern.checker.liveness.Migrations;
+import tern.checker.liveness.LivenessProperties;
 import tern.checker.model.PropertySentence;
 import tern.kernel.invariant.Guarantee;
 import tern.kernel.invariant.Invariants;
@@ -21,7 +21,7 @@ final class PropertyTable {
     for (var it : Invariants.mustHold()) {
       text.append(row(it.name(), Guarantee.describe(it.name()), it.sentence(), it.withoutIt()));
     }
-    for (var property : Migrations.Property.values()) {
+    for (var property : LivenessProperties.Property.values()) {
       text.append(
           row(
               property.toString(),

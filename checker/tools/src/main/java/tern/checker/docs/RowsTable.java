@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import tern.checker.rows.Reasons;
-import tern.checker.rows.RowReport;
-import tern.checker.rows.RowReport.Line;
+import tern.checker.rows.RuleReport;
+import tern.checker.rows.RuleReport.Line;
 
 /// Generates the report that shows which model exercises each rule of the protocol, or why none
 /// does. The rules, called rows, are taken from Ceph's source and concern failure, recovery and
@@ -35,11 +35,11 @@ final class RowsTable {
 
   private RowsTable() {}
 
-  static String of(RowReport report) {
+  static String of(RuleReport report) {
     return counts(report) + '\n' + rows(report) + '\n' + reasons(report);
   }
 
-  private static String counts(RowReport report) {
+  private static String counts(RuleReport report) {
     var heads = new ArrayList<>(List.of("section", "subject", "rows", "exercised"));
     for (var kind : Reasons.Kind.values()) {
       heads.add(kind.toString());
@@ -65,7 +65,7 @@ final class RowsTable {
     return cells;
   }
 
-  private static String rows(RowReport report) {
+  private static String rows(RuleReport report) {
     var text =
         new StringBuilder(
             "<details>\n<summary>Every row, with the smallest model that exercises it</summary>\n\n");
@@ -84,7 +84,7 @@ final class RowsTable {
     return text.append("\n</details>\n").toString();
   }
 
-  private static String reasons(RowReport report) {
+  private static String reasons(RuleReport report) {
     var text = new StringBuilder("Rows that no model exercises, and why:\n\n");
     for (var reason : report.reasons()) {
       text.append("- *")

@@ -7,7 +7,7 @@ import static java.util.stream.Collectors.mapping;
 import java.util.Collection;
 import java.util.TreeMap;
 import tern.checker.phases.Edge;
-import tern.checker.phases.Machine;
+import tern.checker.phases.PhaseMachine;
 import tern.checker.phases.Role;
 
 /// Generates a Mermaid state diagram for one role of a rank, such as exporter or importer. The
@@ -34,7 +34,7 @@ final class StateDiagram {
   }
 
   private static String name(String phase) {
-    return phase.equals(Machine.NONE) ? "[*]" : phase;
+    return phase.equals(PhaseMachine.NONE) ? "[*]" : phase;
   }
 
   /// An arrow of the diagram, from one phase to another. Arrows sort in the order of the phases.

@@ -3,9 +3,9 @@ package tern.checker.docs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
-import tern.checker.mutation.Noticed;
+import tern.checker.mutation.DetectedCorruptions;
 import tern.checker.mutation.StateReport;
-import tern.checker.mutation.Unnoticed;
+import tern.checker.mutation.UndetectedCorruptions;
 
 /// Generates the report on state coverage: which properties fail when one component of the state is
 /// given a wrong value, or why none does.
@@ -17,8 +17,9 @@ final class StateTable {
   /// The properties are read from `spec/coverage/noticed.json`, and the reasons from
   /// `spec/coverage/unnoticed.json`.
   static String of(Path spec) {
-    var reasons = Unnoticed.read(spec.resolve("coverage/unnoticed.json"));
-    var report = StateReport.of(Noticed.read(spec.resolve("coverage/noticed.json")), reasons);
+    var reasons = UndetectedCorruptions.read(spec.resolve("coverage/unnoticed.json"));
+    var report =
+        StateReport.of(DetectedCorruptions.read(spec.resolve("coverage/noticed.json")), reasons);
     var text =
         new StringBuilder(
             "<details>\n<summary>Every component, with the properties that detect a wrong value</summary>\n\n");
@@ -32,7 +33,7 @@ final class StateTable {
     return text.append("\n</details>\n\n").append(reasons(reasons)).toString();
   }
 
-  private static String reasons(Unnoticed reasons) {
+  private static String reasons(UndetectedCorruptions reasons) {
     var text =
         new StringBuilder("Components in which no property detects a wrong value, and why:\n\n");
     for (var why : new TreeSet<>(reasons.why().values())) {

@@ -15,7 +15,7 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
-import tern.words.causality.Breach;
+import tern.words.causality.KernelViolation;
 
 /// Finds the properties and assertions that detect a wrong value in a state component. It puts a
 /// wrong value into a reachable state, and looks for a violation in that state and during a random
@@ -69,9 +69,9 @@ public final class Detector {
   private static final int HIGH_ENVIRONMENT_PERCENT = 25;
   private static final int LENGTH = 150;
 
-  private final List<Samples> samples;
+  private final List<StateSamples> samples;
 
-  private Detector(List<Samples> samples) {
+  private Detector(List<StateSamples> samples) {
     this.samples = samples;
   }
 
@@ -79,7 +79,7 @@ public final class Detector {
   /// deterministic.
   public static Detector in(List<ModelFile> models) {
     return new Detector(
-        models.parallelStream().map(file -> Samples.of(file.model(Protocol.SOUND))).toList());
+        models.parallelStream().map(file -> StateSamples.of(file.model(Protocol.SOUND))).toList());
   }
 
   /// Returns, for each of these state components, the properties and assertions that fail when it
@@ -144,6 +144,6 @@ public final class Detector {
     if (cluster.isAlive()) {
       return violated(model, cluster);
     }
-    return Breach.deaths(cluster).stream().map(Assertion::toString).toList();
+    return KernelViolation.deaths(cluster).stream().map(Assertion::toString).toList();
   }
 }

@@ -20,12 +20,12 @@ final class Mutants {
   ///
   /// @param samples the source of replacement values, sampled from the same model
   /// @param cluster the state, which contains the component under test
-  private record Origin(Samples samples, Cluster cluster) {}
+  private record Origin(StateSamples samples, Cluster cluster) {}
 
   /// A state of a model in which one value has been replaced.
   record Mutant(Model model, Cluster cluster) {}
 
-  Mutants(String component, List<Samples> samples) {
+  Mutants(String component, List<StateSamples> samples) {
     this.component = component;
     this.origins =
         samples.stream()
@@ -41,8 +41,8 @@ final class Mutants {
       return null;
     }
     var origin = origins.get(random.nextInt(origins.size()));
-    var places = new ArrayList<Place>();
-    Place.in(
+    var places = new ArrayList<ComponentOccurrence>();
+    ComponentOccurrence.in(
         origin.cluster(),
         place -> {
           if (place.component().equals(component)) {
@@ -65,7 +65,8 @@ final class Mutants {
   /// Returns the wrong values that could replace the current value at `place`. They are all other
   /// values in `known`, plus a variation of the current value: a boolean is negated, a number is
   /// incremented, and a map or set is emptied.
-  private static List<Optional<Object>> others(Place place, List<Optional<Object>> known) {
+  private static List<Optional<Object>> others(
+      ComponentOccurrence place, List<Optional<Object>> known) {
     var others = new ArrayList<>(known);
     place
         .value()

@@ -42,7 +42,8 @@ public record StateReport(List<Line> lines) {
   ///
   /// @param noticed the properties and assertions that detect a wrong value, by state field
   /// @param reasons the hand-written reasons why wrong values of the other fields go undetected
-  public static StateReport of(Map<String, SortedSet<String>> noticed, Unnoticed reasons) {
+  public static StateReport of(
+      Map<String, SortedSet<String>> noticed, UndetectedCorruptions reasons) {
     return new StateReport(
         Structure.components().stream()
             .map(it -> new Line(it, noticed.getOrDefault(it, new TreeSet<>()), reasons.of(it)))

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import tern.checker.model.LocatedJson;
 
-/// The hand-written reasons why no model exercises certain protocol rules ([Row]), from
+/// The hand-written reasons why no model exercises certain protocol rules ([CoverageRule]), from
 /// `spec/coverage/rows.json`.
 public record Reasons(List<Reason> reasons) {
   public Reasons {
@@ -87,7 +87,7 @@ public record Reasons(List<Reason> reasons) {
 
   private static String row(LocatedJson json, TreeSet<String> named) {
     var id = json.string();
-    if (!Rows.byId().containsKey(id)) {
+    if (!CoverageRules.byId().containsKey(id)) {
       throw json.error("no such row");
     }
     if (!named.add(id)) {
@@ -97,7 +97,7 @@ public record Reasons(List<Reason> reasons) {
   }
 
   /// Returns the reason why no model exercises the protocol rule `row`, if one is listed.
-  public Optional<Reason> of(Row row) {
+  public Optional<Reason> of(CoverageRule row) {
     return reasons.stream().filter(reason -> reason.rows().contains(row.id())).findFirst();
   }
 }

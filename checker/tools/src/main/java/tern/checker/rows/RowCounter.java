@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import tern.checker.rows.Row.Proof;
+import tern.checker.rows.CoverageRule.Proof;
 import tern.kernel.Effect;
 import tern.kernel.Event;
 import tern.kernel.Input;
@@ -17,9 +17,9 @@ import tern.kernel.Rules;
 import tern.kernel.Transition;
 import tern.kernel.cluster.Cluster;
 
-/// Counts the steps that exercise each protocol rule ([Row]). Steps that have the same event and
-/// input, and start from the same local state of a rank, count as one even if the rest of the
-/// cluster differs.
+/// Counts the steps that exercise each protocol rule ([CoverageRule]). Steps that have the same
+/// event and input, and start from the same local state of a rank, count as one even if the rest of
+/// the cluster differs.
 public final class RowCounter {
   private final Rules rules;
   private final Set<Seen> seen = new HashSet<>();
@@ -42,7 +42,7 @@ public final class RowCounter {
   ///   state and with the same input, in another cluster state
   public boolean see(Cluster before, Event event) {
     var whole = new ClusterStep(before, event);
-    for (var row : Rows.of(event.getClass())) {
+    for (var row : CoverageRules.of(event.getClass())) {
       if (row.proof() instanceof Proof.OfCluster(_, var taken) && taken.test(whole)) {
         count(row);
       }
@@ -62,7 +62,7 @@ public final class RowCounter {
   private void countRows(Mds before, Event.AtRank event, Input input) {
     var step = step(before, event, input);
     boolean failsAssertion = step.after().assertion() != null;
-    for (var row : Rows.of(event.getClass())) {
+    for (var row : CoverageRules.of(event.getClass())) {
       boolean taken =
           switch (row.proof()) {
             case Proof.OfRank(_, var takes) -> !failsAssertion && takes.test(step);
@@ -87,7 +87,7 @@ public final class RowCounter {
     };
   }
 
-  private void count(Row row) {
+  private void count(CoverageRule row) {
     counts.merge(row.id(), 1, Integer::sum);
   }
 

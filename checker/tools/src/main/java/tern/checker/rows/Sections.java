@@ -7,7 +7,8 @@ import java.util.Comparator;
 final class Sections {
   /// Orders rows by section number. A stable sort keeps the rows of one section in their order of
   /// definition.
-  static final Comparator<Row> ORDER = Comparator.comparingInt(row -> place(row.section()));
+  static final Comparator<CoverageRule> ORDER =
+      Comparator.comparingInt(row -> place(row.section()));
 
   private Sections() {}
 

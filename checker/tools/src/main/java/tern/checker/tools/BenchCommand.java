@@ -19,7 +19,7 @@ import tern.checker.cli.ToolCommand;
 import tern.checker.tlc.TlcPool;
 import tern.tla.FilesInUse;
 import tern.tla.OutputFile;
-import tern.tla.Progress;
+import tern.tla.StatusLine;
 import tern.tla.UserError;
 
 /// The command `tern bench`, which runs the benchmarks.
@@ -86,7 +86,7 @@ public final class BenchCommand implements ToolCommand {
   }
 
   private Results measure() {
-    try (var progress = new Progress();
+    try (var progress = new StatusLine();
         var pool = new TlcPool(tlc.jar())) {
       return new Bench(ModelOptions.spec(), pool, line -> progress.show(() -> line)).run();
     }

@@ -18,13 +18,13 @@ import tern.checker.coverage.Unreached;
 import tern.checker.model.Installation;
 import tern.checker.model.Manifest.Size;
 import tern.checker.model.ModelFile;
+import tern.checker.mutation.DetectedCorruptions;
 import tern.checker.mutation.Detector;
-import tern.checker.mutation.Noticed;
 import tern.checker.mutation.StateReport;
 import tern.checker.mutation.Structure;
-import tern.checker.mutation.Unnoticed;
+import tern.checker.mutation.UndetectedCorruptions;
 import tern.checker.rows.Reasons;
-import tern.checker.rows.RowReport;
+import tern.checker.rows.RuleReport;
 import tern.tla.UserError;
 
 /// The command `tern coverage`, which reports which parts of the protocol the models cover.
@@ -108,7 +108,7 @@ public final class CoverageCommand implements ToolCommand {
     var reasons = Reasons.read(Installation.home().resolve("spec/coverage/rows.json"));
     var coverage = Coverages.explore(models);
     var report =
-        names.isEmpty() ? RowReport.of(coverage, reasons) : RowReport.ofSome(coverage, reasons);
+        names.isEmpty() ? RuleReport.of(coverage, reasons) : RuleReport.ofSome(coverage, reasons);
     return show(json ? report.json() : report.text(), report.problems());
   }
 
@@ -116,11 +116,11 @@ public final class CoverageCommand implements ToolCommand {
     var spec = Installation.home().resolve("spec");
     var chosen = names.isEmpty() ? Detector.MODELS : names;
     var models = chosen.stream().map(name -> ModelFile.find(directory, name)).toList();
-    var unnoticed = Unnoticed.read(spec.resolve("coverage/unnoticed.json"));
+    var unnoticed = UndetectedCorruptions.read(spec.resolve("coverage/unnoticed.json"));
     var noticed = Detector.in(models).of(Structure.components(), Detector.ENOUGH);
     if (write) {
       noticed.values().removeIf(Set::isEmpty);
-      Noticed.write(spec.resolve("coverage/noticed.json"), noticed);
+      DetectedCorruptions.write(spec.resolve("coverage/noticed.json"), noticed);
     }
     var report = StateReport.of(noticed, unnoticed);
     return show(json ? report.json() : report.text(), report.problems());

@@ -6,7 +6,7 @@ import tern.checker.coverage.Coverage;
 import tern.checker.engine.Text;
 import tern.checker.model.Manifest.Size;
 import tern.checker.model.ModelFile;
-import tern.tla.Progress;
+import tern.tla.StatusLine;
 
 /// Computes the coverage of models for the commands, and shows a progress line meanwhile.
 final class Coverages {
@@ -16,7 +16,7 @@ final class Coverages {
   /// coverage.
   static Coverage explore(List<ModelFile> models) {
     int threads = Runtime.getRuntime().availableProcessors();
-    try (var progress = new Progress()) {
+    try (var progress = new StatusLine()) {
       return Coverage.of(
           models,
           threads,

@@ -6,8 +6,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ResultsTextTest {
-  private static final Machine MACHINE =
-      new Machine(2, "Chip", 24_000_000_000L, "25", "Linux", 90, 0);
+  private static final Hardware MACHINE =
+      new Hardware(2, "Chip", 24_000_000_000L, "25", "Linux", 90, 0);
 
   private static Sample sample(long states, double seconds) {
     return new Sample(states, 4 * states, seconds, seconds + 0.4, 21.5, 300L << 20);

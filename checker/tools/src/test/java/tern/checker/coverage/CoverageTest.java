@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.phases.Edge;
-import tern.checker.phases.Machine;
+import tern.checker.phases.PhaseMachine;
 import tern.checker.phases.Role;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
@@ -79,6 +79,6 @@ final class CoverageTest {
   private static Set<String> phasesOf(Class<?> type) {
     var records = Arrays.stream(type.getDeclaredClasses()).filter(Class::isRecord);
     var phases = records.map(record -> record.getSimpleName().toUpperCase(Locale.ROOT));
-    return Set.copyOf(Stream.concat(Stream.of(Machine.NONE), phases).toList());
+    return Set.copyOf(Stream.concat(Stream.of(PhaseMachine.NONE), phases).toList());
   }
 }

@@ -18,16 +18,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.coverage.Matrix.Entry;
-import tern.checker.phases.Cell;
+import tern.checker.phases.CoverageCell;
 import tern.checker.phases.MessageKind;
 import tern.checker.phases.Role;
 import tern.tla.UserError;
 
 final class MatrixTest {
-  private static final Cell DATA =
-      new Cell(Role.IMPORTER.machine(), "PREPPED", MessageKind.DIR.toString());
-  private static final Cell EARLY_DATA =
-      new Cell(Role.IMPORTER.machine(), "PREPPING", MessageKind.DIR.toString());
+  private static final CoverageCell DATA =
+      new CoverageCell(Role.IMPORTER.machine(), "PREPPED", MessageKind.DIR.toString());
+  private static final CoverageCell EARLY_DATA =
+      new CoverageCell(Role.IMPORTER.machine(), "PREPPING", MessageKind.DIR.toString());
 
   @TempDir private Path directory;
 
@@ -40,16 +40,16 @@ final class MatrixTest {
     return Unreached.read(Files.writeString(directory.resolve("unreached.json"), text));
   }
 
-  private static Coverage reaching(Cell cell) {
+  private static Coverage reaching(CoverageCell cell) {
     var models = Map.of("big", reached(9, cell), "small", reached(3, cell));
     return new Coverage(Map.of(SEED, models, SOUND, Map.of()));
   }
 
-  private static Reached reached(int states, Cell cell) {
+  private static Reached reached(int states, CoverageCell cell) {
     return new Reached(states, new TreeSet<>(List.of(cell)), new TreeSet<>(), new TreeMap<>());
   }
 
-  private static boolean names(Matrix matrix, Cell cell) {
+  private static boolean names(Matrix matrix, CoverageCell cell) {
     return matrix.problems().stream().anyMatch(problem -> problem.startsWith(cell + " is "));
   }
 
@@ -66,7 +66,8 @@ final class MatrixTest {
     var matrix = Matrix.of(reaching(DATA), read("PREPPING", "ExportDir", "cannot"));
     assertEquals(new Entry.Explained(1, false), matrix.entry(EARLY_DATA));
     assertTrue(!names(matrix, DATA) && !names(matrix, EARLY_DATA));
-    assertTrue(names(matrix, new Cell(Role.IMPORTER.machine(), "ACKING", DATA.messageKind())));
+    assertTrue(
+        names(matrix, new CoverageCell(Role.IMPORTER.machine(), "ACKING", DATA.messageKind())));
   }
 
   @Test

@@ -18,8 +18,8 @@ import tern.tla.UserError;
 import tern.words.story.Actions;
 
 final class ReadmeTest {
-  private static final Parts TWO =
-      new Parts(
+  private static final GeneratedSections TWO =
+      new GeneratedSections(
           "A.md",
           """
           # A

@@ -18,13 +18,13 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.liveness.Answer;
-import tern.checker.engine.liveness.Ends;
 import tern.checker.engine.liveness.Liveness;
-import tern.checker.engine.liveness.Rest;
+import tern.checker.engine.liveness.LivenessAnswer;
+import tern.checker.engine.liveness.QuiescenceResult;
+import tern.checker.engine.liveness.TerminationResult;
 import tern.checker.explore.ClusterQuestions;
 import tern.checker.explore.Member;
-import tern.checker.liveness.Migrations;
+import tern.checker.liveness.LivenessProperties;
 import tern.checker.model.Manifest;
 import tern.checker.model.ModelFile;
 import tern.checker.mutants.Outcome.Result;
@@ -131,10 +131,13 @@ final class Trial {
   /// Returns the liveness properties that do not hold in this graph.
   private List<String> hangs(StateGraph<Cluster, Event> graph) {
     var liveness =
-        Liveness.check(graph, Migrations.demands(model, Set.of()), _ -> true).orElseThrow();
+        Liveness.check(graph, LivenessProperties.demands(model, Set.of()), _ -> true).orElseThrow();
     return Stream.concat(
-            Stream.of(Rest.PROPERTY).filter(_ -> liveness.rest().answer() != Answer.HOLDS),
-            liveness.ends().stream().filter(it -> it.answer() != Answer.HOLDS).map(Ends::property))
+            Stream.of(QuiescenceResult.PROPERTY)
+                .filter(_ -> liveness.rest().answer() != LivenessAnswer.HOLDS),
+            liveness.ends().stream()
+                .filter(it -> it.answer() != LivenessAnswer.HOLDS)
+                .map(TerminationResult::property))
         .toList();
   }
 

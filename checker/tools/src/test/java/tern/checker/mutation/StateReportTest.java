@@ -21,14 +21,14 @@ import tern.tla.UserError;
 final class StateReportTest {
   private static final int FEW = 8;
   private static final Path SPEC = AllModels.HOME.resolve("spec");
-  private static final Unnoticed UNNOTICED =
-      Unnoticed.read(SPEC.resolve("coverage/unnoticed.json"));
+  private static final UndetectedCorruptions UNNOTICED =
+      UndetectedCorruptions.read(SPEC.resolve("coverage/unnoticed.json"));
 
   /// Reads only the stored results, so that a new state component is reported without running the
   /// analysis.
   @Test
   void everyComponentIsInOneOfTheFiles() {
-    var noticed = Noticed.read(SPEC.resolve("coverage/noticed.json"));
+    var noticed = DetectedCorruptions.read(SPEC.resolve("coverage/noticed.json"));
     var report = StateReport.of(noticed, UNNOTICED);
     assertEquals(List.of(), report.problems(), "run checker/tern coverage --state --write");
     assertTrue(Structure.components().containsAll(noticed.keySet()));
@@ -50,7 +50,8 @@ final class StateReportTest {
   @Test
   void aComponentNeedsEitherAPropertyOrAReason() {
     var noticed = Map.of("Mds.rank", sorted("AInv"), "Mds.map", sorted("BInv"));
-    var report = StateReport.of(noticed, new Unnoticed(Map.of("Mds.rank", "It is so.")));
+    var report =
+        StateReport.of(noticed, new UndetectedCorruptions(Map.of("Mds.rank", "It is so.")));
     assertTrue(
         report
             .problems()
@@ -74,7 +75,7 @@ final class StateReportTest {
         """
         {"reasons": [{"components": ["Mds.rang"], "why": "It is so."}]}
         """);
-    var error = assertThrows(UserError.class, () -> Unnoticed.read(file));
+    var error = assertThrows(UserError.class, () -> UndetectedCorruptions.read(file));
     assertTrue(
         String.valueOf(error.getMessage()).endsWith("components[0]: no such component"),
         error::getMessage);

@@ -23,7 +23,7 @@ final class RowCounterTest {
     var file = ModelFile.find(AllModels.HOME.resolve("spec/models"), model);
     var coverage = Coverage.of(List.of(file), 1, (_, _) -> ExploreProgress.NONE);
     var taken = new TreeSet<String>();
-    for (var row : Rows.byId().values()) {
+    for (var row : CoverageRules.byId().values()) {
       if (coverage.steps(Protocol.SEED, model, row) > 0) {
         taken.add(row.id());
       }

@@ -14,7 +14,7 @@ import tern.kernel.MdsMap;
 import tern.kernel.cluster.Cluster;
 import tern.tla.ReadOnly;
 import tern.words.story.DeliveryLog;
-import tern.words.story.Node;
+import tern.words.story.Participant;
 
 /// The happens-before relation of a trace. A step comes after
 ///
@@ -34,22 +34,22 @@ public final class Causality {
   /// @param at the node that takes the step
   /// @param sentIn the step at another node that this step directly depends on, or 0
   /// @param past the steps that happen before this step, and the step itself
-  private record Link(Node at, int sentIn, BitSet past) {}
+  private record Link(Participant at, int sentIn, BitSet past) {}
 
   private final List<Link> links = new ArrayList<>();
 
   /// The step in which each rank last asked the monitor to change the rank's state in the MDS map.
   /// A rank repeats its request with each map that it takes.
-  private final Map<Node, Integer> asked = new HashMap<>();
+  private final Map<Participant, Integer> asked = new HashMap<>();
 
   /// The step in which each rank's latest incarnation started.
-  private final Map<Node, Integer> begun = new HashMap<>();
+  private final Map<Participant, Integer> begun = new HashMap<>();
 
   /// The step in which each rank's latest incarnation ended, or in which each client went away.
-  private final Map<Node, Integer> ended = new HashMap<>();
+  private final Map<Participant, Integer> ended = new HashMap<>();
 
   /// The step in which each client was blacklisted.
-  private final Map<Node, Integer> blacklisted = new HashMap<>();
+  private final Map<Participant, Integer> blacklisted = new HashMap<>();
 
   /// The latest step in which each client dropped its session with each rank.
   private final Map<Event, Integer> closed = new HashMap<>();
@@ -59,11 +59,11 @@ public final class Causality {
   public static Causality of(Path<Cluster, Event> path) {
     var causality = new Causality();
     var log = new DeliveryLog(path.initial());
-    var lastAt = new HashMap<Node, Integer>();
+    var lastAt = new HashMap<Participant, Integer>();
     var before = path.initial();
     for (var step : path.steps()) {
       int number = causality.links.size() + 1;
-      var at = Node.at(step.event());
+      var at = Participant.at(step.event());
       var taken = log.follow(number, step.event(), step.next()).taken();
       int sentIn = taken != null ? taken.sentIn() : causality.enabling(step.event());
       var past = new BitSet();
@@ -85,13 +85,13 @@ public final class Causality {
     return switch (event) {
       case Event.FindIdleSessions(var r, var c) ->
           ended.getOrDefault(
-              Node.of(c), closed.getOrDefault(new Event.ClientHandleSession(c, r), 0));
-      case Event.ApplyBlacklist it -> blacklisted.getOrDefault(Node.of(it.c()), 0);
-      case Event.PublishStopped it -> asked.getOrDefault(Node.of(it.r()), 0);
-      case Event.PublishWanted it -> asked.getOrDefault(Node.of(it.r()), 0);
-      case Event.PublishFailed it -> begun.getOrDefault(Node.of(it.r()), 0);
-      case Event.PublishReplay it -> ended.getOrDefault(Node.of(it.r()), 0);
-      case Event.PublishStarting it -> ended.getOrDefault(Node.of(it.r()), 0);
+              Participant.of(c), closed.getOrDefault(new Event.ClientHandleSession(c, r), 0));
+      case Event.ApplyBlacklist it -> blacklisted.getOrDefault(Participant.of(it.c()), 0);
+      case Event.PublishStopped it -> asked.getOrDefault(Participant.of(it.r()), 0);
+      case Event.PublishWanted it -> asked.getOrDefault(Participant.of(it.r()), 0);
+      case Event.PublishFailed it -> begun.getOrDefault(Participant.of(it.r()), 0);
+      case Event.PublishReplay it -> ended.getOrDefault(Participant.of(it.r()), 0);
+      case Event.PublishStarting it -> ended.getOrDefault(Participant.of(it.r()), 0);
       default -> 0;
     };
   }
@@ -99,7 +99,7 @@ public final class Causality {
   /// Records the step's number if the step can enable a later event at another node, as a crash or
   /// a request to the monitor can. [#enabling] looks these numbers up.
   private void note(int number, Cluster before, Event event, Cluster after) {
-    var at = Node.at(event);
+    var at = Participant.at(event);
     if (event instanceof Event.BlacklistClient) {
       blacklisted.put(at, number);
     } else if (event instanceof Event.BootStart) {
@@ -115,7 +115,7 @@ public final class Causality {
       closed.put(event, number);
     }
     var requests = after.monitor().asked().reject(before.monitor().asked()::contains);
-    requests.keySet().forEach(rank -> asked.put(Node.of(rank), number));
+    requests.keySet().forEach(rank -> asked.put(Participant.of(rank), number));
     if (event instanceof Event.Seeing it && after.monitor().asked().containsKey(it.r())) {
       asked.put(at, number);
     }
@@ -137,7 +137,7 @@ public final class Causality {
   }
 
   /// Returns the node that takes a step.
-  public Node at(int step) {
+  public Participant at(int step) {
     return link(step).at();
   }
 
@@ -169,7 +169,7 @@ public final class Causality {
   }
 
   /// Returns the last step of `node` in the causal past of `step`, or 0 if there is none.
-  public int lastKnown(Node node, int step) {
+  public int lastKnown(Participant node, int step) {
     var past = link(step).past();
     int last = past.length() - 1;
     while (last > 0 && !at(last).equals(node)) {
@@ -179,8 +179,8 @@ public final class Causality {
   }
 
   /// Returns the vector clock of a step: for each node, the number of its steps in the step's past.
-  public SortedMap<Node, Integer> clock(int step) {
-    var clock = new TreeMap<Node, Integer>();
+  public SortedMap<Participant, Integer> clock(int step) {
+    var clock = new TreeMap<Participant, Integer>();
     link(step).past().stream().forEach(earlier -> clock.merge(at(earlier), 1, Integer::sum));
     return ReadOnly.sorted(clock);
   }

@@ -25,17 +25,17 @@ public final class Reducer {
   ///   violations
   /// @param unneeded the number of other dropped steps
   public record Reduced(
-      Path<Cluster, Event> path, List<Breach> breaches, int outside, int unneeded) {
+      Path<Cluster, Event> path, List<KernelViolation> breaches, int outside, int unneeded) {
     public Reduced {
       breaches = List.copyOf(breaches);
     }
   }
 
   private final Model model;
-  private final List<Breach> breaches;
+  private final List<KernelViolation> breaches;
   private Path<Cluster, Event> path;
 
-  private Reducer(Model model, Path<Cluster, Event> path, List<Breach> breaches) {
+  private Reducer(Model model, Path<Cluster, Event> path, List<KernelViolation> breaches) {
     this.model = model;
     this.path = path;
     this.breaches = breaches;
@@ -48,14 +48,14 @@ public final class Reducer {
     return wrong(model, path).map(breaches -> new Reducer(model, path, breaches).reduced());
   }
 
-  private static Optional<List<Breach>> wrong(Model model, Path<Cluster, Event> path) {
-    var atEnd = Breach.at(model, path);
+  private static Optional<List<KernelViolation>> wrong(Model model, Path<Cluster, Event> path) {
+    var atEnd = KernelViolation.at(model, path);
     if (!atEnd.isEmpty()) {
       return Optional.of(atEnd);
     }
     var before = path.initial();
     for (var step : path.steps()) {
-      var here = Breach.in(model, before, step.next());
+      var here = KernelViolation.in(model, before, step.next());
       if (!here.isEmpty()) {
         return Optional.of(here);
       }

@@ -13,7 +13,7 @@ import tern.kernel.cluster.Enabled;
 import tern.kernel.cluster.Model;
 import tern.words.story.DeliveryLog;
 import tern.words.story.InFlight;
-import tern.words.story.Node;
+import tern.words.story.Participant;
 
 /// Replays a trace on the kernel with some steps left out, to find out whether given violations
 /// still occur. The replay ends as soon as they do.
@@ -25,9 +25,9 @@ final class Rerun {
   private final Model model;
   private final Path<Cluster, Event> path;
   private final Causality causality;
-  private final List<Breach> wanted;
+  private final List<KernelViolation> wanted;
 
-  Rerun(Model model, Path<Cluster, Event> path, List<Breach> wanted) {
+  Rerun(Model model, Path<Cluster, Event> path, List<KernelViolation> wanted) {
     this.model = model;
     this.path = path;
     this.causality = Causality.of(path);
@@ -76,7 +76,9 @@ final class Rerun {
       return Optional.of(event);
     }
     var published =
-        log.inFlight(Node.MONITOR, Node.at(map)).stream().map(InFlight::sentIn).toList();
+        log.inFlight(Participant.MONITOR, Participant.at(map)).stream()
+            .map(InFlight::sentIn)
+            .toList();
     int k = published.indexOf(causality.sentIn(number).orElse(0)) + 1;
     return k == 0 ? Optional.empty() : Optional.of(Enabled.renumbered(map, k));
   }

@@ -3,7 +3,7 @@ package tern.words.codec;
 import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
-import tern.tla.trace.Form;
+import tern.tla.trace.ValueSchema;
 
 /// A codec that caches its encodings by object identity.
 final class CachingCodec implements Codec {
@@ -33,7 +33,7 @@ final class CachingCodec implements Codec {
   }
 
   @Override
-  public Form form() {
+  public ValueSchema form() {
     return codec.form();
   }
 }

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import tern.checker.value.Value;
 import tern.kernel.cluster.Cluster;
-import tern.tla.trace.Form;
+import tern.tla.trace.ValueSchema;
 
 /// Converts a [Cluster] to and from a state of the spec, which is a record of the spec's variables.
 public final class ClusterCodec {
@@ -28,13 +28,13 @@ public final class ClusterCodec {
   }
 
   /// Returns a codec that rejects a state that names a rank, client or dirfrag outside `names`.
-  public static ClusterCodec among(Names names) {
+  public static ClusterCodec among(ModelIdentifiers names) {
     return new ClusterCodec(KernelTypes.clustersAmong(names));
   }
 
   /// Returns the schema of an encoded state: a record with one field for each variable of the spec.
-  public Form.RecordOf form() {
-    return (Form.RecordOf) codec.form();
+  public ValueSchema.RecordOf form() {
+    return (ValueSchema.RecordOf) codec.form();
   }
 
   public Value encode(Cluster cluster) {

@@ -2,7 +2,7 @@ package tern.words.codec;
 
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
-import tern.tla.trace.Form;
+import tern.tla.trace.ValueSchema;
 
 /// Converts objects of one Java type to and from TLA+ values. The interface is untyped; [Codecs]
 /// ensures that each codec receives the right type.
@@ -16,7 +16,7 @@ interface Codec {
   @Nullable Object decode(Value value);
 
   /// Returns a schema of the TLA+ values that this codec produces.
-  default Form form() {
-    return Form.Atom.OTHER;
+  default ValueSchema form() {
+    return ValueSchema.Atom.OTHER;
   }
 }

@@ -72,7 +72,7 @@ final class Codecs {
 
   /// Derives the codec of a record.
   RecordCodec record(Class<?> type, RecordCodec.Tag tag) {
-    var parts = Anatomy.parts(type);
+    var parts = KernelReflection.parts(type);
     var absent = optional.getOrDefault(type, Map.of());
     var fields = new ArrayList<Field>();
     for (var component : parts.components()) {
@@ -93,10 +93,10 @@ final class Codecs {
     if (plain.isEnum()) {
       return new EnumCodec(plain);
     }
-    if (Anatomy.isRecord(plain)) {
+    if (KernelReflection.isRecord(plain)) {
       return record(plain, tag(plain));
     }
-    var alternatives = Anatomy.alternatives(plain);
+    var alternatives = KernelReflection.alternatives(plain);
     if (alternatives.isEmpty()) {
       throw new CodecException("no TLA+ encoding for the type " + type);
     }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import tern.checker.value.Value;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
 import tern.tla.trace.ValueReader;
 
 /// Converts the constants of a model to and from lines of the form `NAME=VALUE`. The browser page
@@ -28,7 +28,7 @@ public final class ConstantLines {
     var texts = new TreeMap<String, String>();
     for (var line : lines.split("\n", -1)) {
       if (!line.isBlank()) {
-        TraceHead.addChange(texts, line);
+        TraceHeader.addChange(texts, line);
       }
     }
     var constants = new TreeMap<String, Value>(ModelCodec.DEFAULTS);

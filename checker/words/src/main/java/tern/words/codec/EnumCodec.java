@@ -6,7 +6,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
-import tern.tla.config.Nearest;
+import tern.tla.config.Suggestions;
 
 /// Encodes an enum constant as the string that its `toString` returns.
 final class EnumCodec implements Codec {
@@ -40,7 +40,7 @@ final class EnumCodec implements Codec {
               + value
               + (valid.size() <= MOST_LISTED
                   ? " (valid values: " + String.join(", ", valid) + ")"
-                  : Nearest.suggestion(value.toString(), valid)));
+                  : Suggestions.suggestion(value.toString(), valid)));
     }
     return constant;
   }

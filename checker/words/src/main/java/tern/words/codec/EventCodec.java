@@ -21,12 +21,12 @@ public final class EventCodec {
   }
 
   /// Returns a codec that rejects an action that names a rank, client or dirfrag outside `names`.
-  public static EventCodec among(Names names) {
+  public static EventCodec among(ModelIdentifiers names) {
     return new EventCodec(KernelTypes.eventsAmong(names));
   }
 
   private EventCodec(Codecs codecs) {
-    for (var type : Anatomy.alternatives(Event.class)) {
+    for (var type : KernelReflection.alternatives(Event.class)) {
       var codec = codecs.record(type, RecordCodec.Tag.NONE);
       byClass.put(type, codec);
       byName.put(type.getSimpleName(), codec);

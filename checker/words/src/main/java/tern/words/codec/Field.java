@@ -4,8 +4,8 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.value.Fn;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
-import tern.tla.trace.Form;
-import tern.words.codec.Anatomy.Component;
+import tern.tla.trace.ValueSchema;
+import tern.words.codec.KernelReflection.Component;
 
 /// One component of a Java record, with the codec for its type.
 ///
@@ -17,7 +17,7 @@ record Field(Component component, Codec codec, @Nullable Value absent) {
     return component.name();
   }
 
-  Form form() {
+  ValueSchema form() {
     return codec.form();
   }
 

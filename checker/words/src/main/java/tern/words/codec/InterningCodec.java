@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
-import tern.tla.trace.Form;
+import tern.tla.trace.ValueSchema;
 
 /// A codec that interns its results, so that equal values decode to the same object.
 final class InterningCodec implements Codec {
@@ -32,7 +32,7 @@ final class InterningCodec implements Codec {
   }
 
   @Override
-  public Form form() {
+  public ValueSchema form() {
     return codec.form();
   }
 }

@@ -68,13 +68,13 @@ final class KernelTypes {
   }
 
   /// Returns codecs for events, which accept only the ranks, dirfrags and clients in `names`.
-  static Codecs eventsAmong(Names names) {
+  static Codecs eventsAmong(ModelIdentifiers names) {
     return codecs(names::known, names::known, names::known);
   }
 
   /// Returns codecs for cluster states that reject any rank, dirfrag or client outside `names`. The
   /// placeholders that mean "no rank" and "no dirfrag" are accepted.
-  static Codecs clustersAmong(Names names) {
+  static Codecs clustersAmong(ModelIdentifiers names) {
     return codecs(
         rank -> rank.isSomebody() ? names.known(rank) : rank,
         dir -> dir.equals(Dir.NONE) ? dir : names.known(dir),

@@ -10,7 +10,7 @@ import tern.checker.value.Fn;
 import tern.checker.value.Int;
 import tern.checker.value.Tuple;
 import tern.checker.value.Value;
-import tern.tla.trace.Form;
+import tern.tla.trace.ValueSchema;
 
 /// Encodes a map as a TLA+ function. An empty map, or one with the keys 1..n, is therefore a
 /// sequence.
@@ -60,8 +60,8 @@ final class MapCodec implements Codec {
   }
 
   @Override
-  public Form form() {
-    return new Form.MapOf(keys.form(), values.form());
+  public ValueSchema form() {
+    return new ValueSchema.MapOf(keys.form(), values.form());
   }
 
   private TreeMap<Object, Object> put(TreeMap<Object, Object> map, Value key, Value value) {

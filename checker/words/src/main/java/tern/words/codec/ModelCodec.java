@@ -27,7 +27,7 @@ import tern.kernel.cluster.Shape;
 import tern.kernel.cluster.Shapes;
 import tern.tla.ReadOnly;
 import tern.tla.config.Excerpt;
-import tern.tla.config.Nearest;
+import tern.tla.config.Suggestions;
 import tern.tla.trace.Fields;
 
 /// Builds a kernel [Model] from the constants of a TLC configuration. Only the constant `Shape` is
@@ -56,7 +56,7 @@ public final class ModelCodec {
     var defaults = new LinkedHashMap<String, Value>();
     defaults.put(KILL_EXPORT_AT, Value.of(0));
     defaults.put(KILL_IMPORT_AT, Value.of(0));
-    for (var component : Anatomy.parts(Budget.class).components()) {
+    for (var component : KernelReflection.parts(Budget.class).components()) {
       defaults.put(bound(component.name()), Value.of(0));
     }
     defaults.put(REEF, Value.of(false));
@@ -77,7 +77,7 @@ public final class ModelCodec {
             .addAll(kills(rest, KILL_IMPORT_AT, Role.IMPORTER));
     var repairs = take(rest, REPAIRS);
     var bounds = new TreeMap<String, Value>();
-    for (var component : Anatomy.parts(Budget.class).components()) {
+    for (var component : KernelReflection.parts(Budget.class).components()) {
       var name = bound(component.name());
       bounds.put(component.name(), count(name, take(rest, name)));
     }
@@ -107,7 +107,7 @@ public final class ModelCodec {
   private static void requireKnown(Set<String> names) {
     for (var name : names) {
       if (!CONSTANTS.contains(name)) {
-        throw new CodecException("no such constant" + Nearest.suggestion(name, CONSTANTS))
+        throw new CodecException("no such constant" + Suggestions.suggestion(name, CONSTANTS))
             .under(name);
       }
     }

@@ -27,9 +27,9 @@ import tern.kernel.MdsMap;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Cluster;
 import tern.tla.config.Excerpt;
-import tern.tla.config.Nearest;
-import tern.tla.trace.Form;
-import tern.tla.trace.LooseValue;
+import tern.tla.config.Suggestions;
+import tern.tla.trace.ValueCoercion;
+import tern.tla.trace.ValueSchema;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -43,7 +43,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 public final class PartialCodec {
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,9}");
 
-  private final Names names;
+  private final ModelIdentifiers names;
   private final Set<String> ignored;
   private final Codec cluster;
   private final Codec mdsMap;
@@ -60,7 +60,7 @@ public final class PartialCodec {
   /// Creates a codec for the logs of one model.
   ///
   /// @param ignored the names of fields to skip in a record that has no such field
-  public PartialCodec(Names names, Set<String> ignored) {
+  public PartialCodec(ModelIdentifiers names, Set<String> ignored) {
     var codecs = KernelTypes.clustersAmong(names);
     this.names = names;
     this.ignored = ignored;
@@ -92,7 +92,7 @@ public final class PartialCodec {
 
   /// Decodes a scalar or a set, which a log must give completely.
   private static PartialState exact(Codec codec, JsonNode json) {
-    var given = codec.encode(codec.decode(LooseValue.fit(codec.form(), value(json))));
+    var given = codec.encode(codec.decode(ValueCoercion.fit(codec.form(), value(json))));
     return actual -> Diff.between(given, codec.encode(actual));
   }
 
@@ -202,7 +202,7 @@ public final class PartialCodec {
   /// Returns the entries of a map that is written as an array. TLA+ and Tern write a map with the
   /// keys 1..n in this way; a state in their notation is recognised by its `#map` tags.
   private List<Entry> positions(MapCodec map, JsonNode array, boolean total) {
-    if (!array.isEmpty() && map.keys().form() != Form.Atom.NUMBER) {
+    if (!array.isEmpty() && map.keys().form() != ValueSchema.Atom.NUMBER) {
       throw expected("an object", array);
     }
     if (!array.isEmpty() && !total && state.findValue("#map") == null) {
@@ -213,7 +213,7 @@ public final class PartialCodec {
   }
 
   private Object key(Codec keys, Value written) {
-    var key = keys.form() == Form.Atom.NUMBER ? number(written) : written;
+    var key = keys.form() == ValueSchema.Atom.NUMBER ? number(written) : written;
     if (keys.equals(rank)
         && !(key instanceof Int r && r.number() >= 0 && r.number() < names.ranks())) {
       var ranks = IntStream.range(0, names.ranks()).mapToObj(String::valueOf);
@@ -361,7 +361,7 @@ public final class PartialCodec {
             .formatted(
                 kind,
                 Excerpt.of(name),
-                Nearest.suggestion(name, valid),
+                Suggestions.suggestion(name, valid),
                 String.join(", ", new TreeSet<>(valid))));
   }
 

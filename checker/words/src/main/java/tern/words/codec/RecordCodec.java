@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.value.Fn;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
-import tern.tla.trace.Form;
+import tern.tla.trace.ValueSchema;
 
 /// Encodes a Java record as a TLA+ record with the same fields. An alternative of a sealed
 /// interface also gets a tag field that names it.
@@ -150,13 +150,13 @@ final class RecordCodec implements Codec {
   }
 
   @Override
-  public Form.RecordOf form() {
-    var forms = new TreeMap<String, Form>();
+  public ValueSchema.RecordOf form() {
+    var forms = new TreeMap<String, ValueSchema>();
     fields.forEach(field -> forms.put(field.name(), field.form()));
     if (!tag.isNone()) {
-      forms.put(tag.field(), Form.Atom.OTHER);
+      forms.put(tag.field(), ValueSchema.Atom.OTHER);
     }
-    return new Form.RecordOf(forms);
+    return new ValueSchema.RecordOf(forms);
   }
 
   static Value get(Fn record, String name) {

@@ -9,7 +9,7 @@ import tern.checker.value.Bool;
 import tern.checker.value.Int;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
-import tern.tla.trace.Form;
+import tern.tla.trace.ValueSchema;
 
 /// Codecs for booleans, integers and strings, and for types with a custom conversion.
 final class Scalars {
@@ -21,16 +21,16 @@ final class Scalars {
 
   /// Returns a codec for `type` that converts with the functions `encode` and `decode`.
   static <T> Codec of(Class<T> type, Function<T, Value> encode, Function<Value, T> decode) {
-    return of(type, Form.Atom.OTHER, encode, decode);
+    return of(type, ValueSchema.Atom.OTHER, encode, decode);
   }
 
   /// Returns a codec for a type that is encoded as an integer.
   static <T> Codec numbers(Class<T> type, ToIntFunction<T> encode, Function<Value, T> decode) {
-    return of(type, Form.Atom.NUMBER, object -> Int.of(encode.applyAsInt(object)), decode);
+    return of(type, ValueSchema.Atom.NUMBER, object -> Int.of(encode.applyAsInt(object)), decode);
   }
 
   private static <T> Codec of(
-      Class<T> type, Form form, Function<T, Value> encode, Function<Value, T> decode) {
+      Class<T> type, ValueSchema form, Function<T, Value> encode, Function<Value, T> decode) {
     return new Codec() {
       @Override
       public Value encode(@Nullable Object object) {
@@ -43,7 +43,7 @@ final class Scalars {
       }
 
       @Override
-      public Form form() {
+      public ValueSchema form() {
         return form;
       }
     };

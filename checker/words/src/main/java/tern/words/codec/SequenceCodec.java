@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Tuple;
 import tern.checker.value.Value;
-import tern.tla.trace.Form;
+import tern.tla.trace.ValueSchema;
 
 /// Encodes a vavr `Vector` as a TLA+ sequence.
 final class SequenceCodec implements Codec {
@@ -47,7 +47,7 @@ final class SequenceCodec implements Codec {
   }
 
   @Override
-  public Form form() {
-    return new Form.ListOf(elements.form());
+  public ValueSchema form() {
+    return new ValueSchema.ListOf(elements.form());
   }
 }

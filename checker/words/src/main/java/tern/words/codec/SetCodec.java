@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.SetOf;
 import tern.checker.value.Value;
-import tern.tla.trace.Form;
+import tern.tla.trace.ValueSchema;
 
 /// Encodes a vavr `TreeSet` as a TLA+ set.
 final class SetCodec implements Codec {
@@ -43,7 +43,7 @@ final class SetCodec implements Codec {
   }
 
   @Override
-  public Form form() {
-    return new Form.SetOf(elements.form());
+  public ValueSchema form() {
+    return new ValueSchema.SetOf(elements.form());
   }
 }

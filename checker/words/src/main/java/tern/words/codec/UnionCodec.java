@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.value.Fn;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
-import tern.tla.trace.Form;
+import tern.tla.trace.ValueSchema;
 
 /// Encodes an instance of a sealed interface as a TLA+ record. The record has the fields of the
 /// instance's class, and a tag field that names that class.
@@ -57,9 +57,9 @@ final class UnionCodec implements Codec {
   }
 
   @Override
-  public Form form() {
-    var forms = new HashMap<String, Form.RecordOf>();
+  public ValueSchema form() {
+    var forms = new HashMap<String, ValueSchema.RecordOf>();
     alternatives.forEach((name, codec) -> forms.put(name, codec.form()));
-    return new Form.OneOf(tagging.field(), forms);
+    return new ValueSchema.OneOf(tagging.field(), forms);
   }
 }

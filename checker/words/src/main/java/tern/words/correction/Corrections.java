@@ -12,10 +12,10 @@ import tern.checker.value.Value;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Call;
+import tern.tla.trace.NamedCall;
+import tern.tla.trace.ValuePath;
 import tern.words.codec.EventCodec;
-import tern.words.codec.Names;
+import tern.words.codec.ModelIdentifiers;
 import tern.words.story.Actions;
 import tern.words.story.KernelMachine;
 
@@ -52,7 +52,7 @@ public final class Corrections {
   }
 
   /// Follows all steps of a behaviour, except for network faults, and returns this object.
-  public Corrections follow(Behaviour behaviour) {
+  public Corrections follow(ValuePath behaviour) {
     var states = KernelMachine.states(behaviour);
     for (int step = 1; step < states.size(); step++) {
       var event =
@@ -90,7 +90,7 @@ public final class Corrections {
     var wanted = title.replace(" ", "");
     return disabled(
             last,
-            events(new Call(wanted.substring(0, (wanted + "(").indexOf('('))))
+            events(new NamedCall(wanted.substring(0, (wanted + "(").indexOf('('))))
                 .filter(it -> title(it).replace(" ", "").equals(wanted)))
         .or(() -> listed(RECOGNISED, title + " is not enabled"));
   }
@@ -100,7 +100,7 @@ public final class Corrections {
   /// @param call the step's action and parameters, as far as the trace has them
   /// @param differences compares a state with the parts that the trace records after the step
   public Optional<Attribution> explain(
-      Cluster state, @Nullable Call call, Function<Cluster, List<Difference>> differences) {
+      Cluster state, @Nullable NamedCall call, Function<Cluster, List<Difference>> differences) {
     if (later.isEmpty()) {
       return Optional.empty();
     }
@@ -113,7 +113,9 @@ public final class Corrections {
       }
     }
     var calls =
-        call == null ? Vector.ofAll(Actions.all()).map(it -> new Call(it.name())) : Vector.of(call);
+        call == null
+            ? Vector.ofAll(Actions.all()).map(it -> new NamedCall(it.name()))
+            : Vector.of(call);
     var events = calls.flatMap(this::events);
     var effects = Vector.ofAll(differences.apply(state)).map(Corrections::path);
     boolean known = call != null && (events.size() == 1 || effects.isEmpty());
@@ -201,8 +203,8 @@ public final class Corrections {
   }
 
   /// Returns the model's events that have the action and the given parameters of `call`.
-  private Vector<Event> events(Call call) {
-    var names = Names.of(model.shape());
+  private Vector<Event> events(NamedCall call) {
+    var names = ModelIdentifiers.of(model.shape());
     var lists = Vector.of(Vector.<Value>empty());
     for (var name : Actions.parameters(call.action())) {
       var given = call.parameters().get(name);

@@ -14,10 +14,10 @@ import tern.checker.value.Value;
 import tern.kernel.Assertion;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.tla.trace.Behaviour;
 import tern.tla.trace.Fields;
-import tern.tla.trace.Replay;
 import tern.tla.trace.Trace;
+import tern.tla.trace.TraceReplay;
+import tern.tla.trace.ValuePath;
 import tern.words.codec.ClusterCodec;
 import tern.words.story.KernelMachine;
 
@@ -55,9 +55,9 @@ public final class StoredTrace {
 
   /// Replays the trace on the kernel. If a correction is the reason for a failure, the result names
   /// it.
-  public Replay.Outcome replay() {
-    var outcome = Replay.run(trace, new Older());
-    if (!(outcome instanceof Replay.Divergence failed) || failed.step() == 0) {
+  public TraceReplay.Outcome replay() {
+    var outcome = TraceReplay.run(trace, new Older());
+    if (!(outcome instanceof TraceReplay.Divergence failed) || failed.step() == 0) {
       return outcome;
     }
     var behaviour = failed.behaviour();
@@ -73,7 +73,7 @@ public final class StoredTrace {
   /// Explains why `behaviour`, the replay of the whole trace, lacks the violation that the trace's
   /// header names. The result is empty unless a correction has changed one of the steps, or has
   /// added a step after the last.
-  public Optional<Replay.Outcome> withoutViolation(Behaviour behaviour) {
+  public Optional<TraceReplay.Outcome> withoutViolation(ValuePath behaviour) {
     var violated = trace.head().violates();
     var failure = "the trace does not end in " + violated;
     var corrections = along(behaviour);
@@ -84,7 +84,7 @@ public final class StoredTrace {
         .or(() -> corrections.explainEnding(failure))
         .map(it ->
             divergence(
-                new Behaviour(behaviour.initial(), behaviour.moves()),
+                new ValuePath(behaviour.initial(), behaviour.moves()),
                 trace.steps().getLast().line(),
                 behaviour.moves().size(),
                 it));
@@ -92,15 +92,15 @@ public final class StoredTrace {
 
   /// Rates how well a model fits a trace: best if it allows every step, and otherwise by the step
   /// at which a correction stops the trace. Any other failure rates 0.
-  public static int fit(Replay.Outcome outcome) {
+  public static int fit(TraceReplay.Outcome outcome) {
     return switch (outcome) {
-      case Replay.Agreement _ -> Integer.MAX_VALUE;
-      case Replay.Divergence failed -> failed.correction() == null ? 0 : failed.step();
+      case TraceReplay.Agreement _ -> Integer.MAX_VALUE;
+      case TraceReplay.Divergence failed -> failed.correction() == null ? 0 : failed.step();
     };
   }
 
   /// Returns the fields that the trace lacks, although the kernel sets them in `behaviour`.
-  public List<String> missingFields(Behaviour behaviour) {
+  public List<String> missingFields(ValuePath behaviour) {
     return newFields
         .filter(name ->
             trace.hasStates()
@@ -111,7 +111,7 @@ public final class StoredTrace {
 
   /// Returns the corrections after the given steps. If the trace has states, they prove that no
   /// correction has changed one of these steps.
-  private Corrections along(Behaviour behaviour) {
+  private Corrections along(ValuePath behaviour) {
     var corrections = new Corrections(model, revision);
     return trace.hasStates() ? corrections : corrections.follow(behaviour);
   }
@@ -122,16 +122,16 @@ public final class StoredTrace {
         : Diff.between(recorded, without(newFields, CLUSTERS.encode(state)));
   }
 
-  private static Replay.Divergence corrected(
-      Replay.Divergence failed, Optional<Attribution> cause) {
+  private static TraceReplay.Divergence corrected(
+      TraceReplay.Divergence failed, Optional<Attribution> cause) {
     return cause
         .map(it -> divergence(failed.behaviour(), failed.line(), failed.step(), it))
         .orElse(failed);
   }
 
-  private static Replay.Divergence divergence(
-      Behaviour behaviour, int line, int step, Attribution cause) {
-    return new Replay.Divergence(
+  private static TraceReplay.Divergence divergence(
+      ValuePath behaviour, int line, int step, Attribution cause) {
+    return new TraceReplay.Divergence(
         behaviour, line, step, cause.toString(), List.of(), cause.correction());
   }
 

@@ -6,14 +6,14 @@ import tern.harness.Lanes;
 import tern.harness.Paper;
 import tern.harness.Paper.Ink;
 import tern.words.story.InFlight;
-import tern.words.story.Node;
-import tern.words.story.Scene;
-import tern.words.story.Story;
-import tern.words.why.Ending;
+import tern.words.story.Participant;
+import tern.words.story.StepDescription;
+import tern.words.story.TraceDescription;
+import tern.words.why.TraceConclusion;
 
-/// Prints a described trace ([Story]) as a sequence diagram for a terminal: the legend, then the
-/// steps, then the outcome. Each node has a vertical line on the left, and each step is explained
-/// on the right.
+/// Prints a described trace ([TraceDescription]) as a sequence diagram for a terminal: the legend,
+/// then the steps, then the outcome. Each node has a vertical line on the left, and each step is
+/// explained on the right.
 public final class Diagram {
 
   /// A line of text with its style.
@@ -27,7 +27,8 @@ public final class Diagram {
   }
 
   /// Returns the text of the diagram.
-  public static String of(Story story, List<String> legend, Ending ending, Paper paper) {
+  public static String of(
+      TraceDescription story, List<String> legend, TraceConclusion ending, Paper paper) {
     Diagram diagram = new Diagram(paper);
     legend.forEach(line -> diagram.paragraph(line, Ink.NORMAL, 2));
     diagram.out.append('\n');
@@ -36,11 +37,11 @@ public final class Diagram {
     return diagram.out.toString();
   }
 
-  private void steps(Story story) {
+  private void steps(TraceDescription story) {
     Lanes lanes = lanes(story);
     print(lanes.names(), new Line("", Ink.NORMAL));
     print(lanes.idle(), new Line("", Ink.NORMAL));
-    for (Scene scene : story.scenes()) {
+    for (StepDescription scene : story.scenes()) {
       forEver(story, scene.number() - 1, lanes);
       List<Line> lines = text(scene, paper.width() - lanes.width());
       print(row(lanes, story, scene), lines.getFirst());
@@ -52,16 +53,17 @@ public final class Diagram {
     forEver(story, story.scenes().size(), lanes);
   }
 
-  private Lanes lanes(Story story) {
+  private Lanes lanes(TraceDescription story) {
     int label =
         story.scenes().stream()
-            .map(Scene::arrival)
+            .map(StepDescription::arrival)
             .mapToInt(arrival -> arrival == null ? 0 : arrival.name().length())
             .max()
             .orElse(0);
-    List<Node> nodes = story.nodes();
-    Lanes lanes = new Lanes(nodes.stream().map(Node::toString).toList(), label, paper.width());
-    for (Scene scene : story.scenes()) {
+    List<Participant> nodes = story.nodes();
+    Lanes lanes =
+        new Lanes(nodes.stream().map(Participant::toString).toList(), label, paper.width());
+    for (StepDescription scene : story.scenes()) {
       InFlight arrival = scene.arrival();
       if (arrival != null) {
         lanes.sent(arrival.sentIn(), nodes.indexOf(arrival.from()), nodes.indexOf(scene.actor()));
@@ -73,7 +75,7 @@ public final class Diagram {
     return lanes;
   }
 
-  private static String row(Lanes lanes, Story story, Scene scene) {
+  private static String row(Lanes lanes, TraceDescription story, StepDescription scene) {
     InFlight arrival = scene.arrival();
     return lanes.row(
         scene.number(),
@@ -87,7 +89,7 @@ public final class Diagram {
         });
   }
 
-  private void forEver(Story story, int scene, Lanes lanes) {
+  private void forEver(TraceDescription story, int scene, Lanes lanes) {
     if (story.forEver().isPresent() && story.forEver().getAsInt() == scene) {
       boolean over = scene == story.scenes().size();
       String what = over ? "nothing more happens." : "these steps repeat forever:";
@@ -96,7 +98,7 @@ public final class Diagram {
     }
   }
 
-  private static List<Line> text(Scene scene, int width) {
+  private static List<Line> text(StepDescription scene, int width) {
     List<Line> lines = new ArrayList<>();
     add(lines, scene.title(), Ink.BOLD, width, 2);
     if (!scene.caption().isEmpty()) {
@@ -128,7 +130,7 @@ public final class Diagram {
     Paper.wrap(text, width, hang).forEach(line -> lines.add(new Line(line, ink)));
   }
 
-  private void end(Story story, Ending ending) {
+  private void end(TraceDescription story, TraceConclusion ending) {
     paragraph(ending.headline(), ending.bad() ? Ink.BAD : Ink.BOLD, 0);
     ending.lines().forEach(line -> paragraph("  " + line, Ink.NORMAL, 4));
     for (InFlight it : story.inFlight()) {

@@ -13,7 +13,7 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Invariants;
 import tern.words.story.Actions;
-import tern.words.story.Side;
+import tern.words.story.MigrationSide;
 
 /// Writes the state graph of a small model for Graphviz: a box for each state, listing its
 /// migrations, and an arrow for each transition.
@@ -83,7 +83,7 @@ public final class Dot {
 
   private static List<String> migrations(Mds mds) {
     List<String> lines = new ArrayList<>();
-    for (var side : Side.values()) {
+    for (var side : MigrationSide.values()) {
       for (var it : side.all(mds)) {
         lines.add(
             "r%s %ss %s %s: %s".formatted(mds.rank(), side, it.dir(), side.peer(it), it.phase()));

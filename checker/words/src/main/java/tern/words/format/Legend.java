@@ -9,10 +9,10 @@ import tern.kernel.cache.Dirfrag;
 import tern.kernel.client.ClientState;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.session.Client;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
+import tern.tla.trace.ValuePath;
 import tern.words.story.KernelMachine;
-import tern.words.story.Words;
+import tern.words.story.Phrases;
 
 /// The lines above a diagram: the model, the participants, and how to read the notation.
 public final class Legend {
@@ -21,7 +21,7 @@ public final class Legend {
   /// Returns the legend of a trace.
   ///
   /// @param purpose the description of the model; may be empty
-  public static List<String> of(TraceHead head, String purpose, Behaviour behaviour) {
+  public static List<String> of(TraceHeader head, String purpose, ValuePath behaviour) {
     var states = Vector.ofAll(KernelMachine.states(behaviour));
     var lines = new ArrayList<>(List.of(model(head, purpose)));
     if (states.isEmpty()) {
@@ -70,18 +70,18 @@ public final class Legend {
             .caps()
             .toVector()
             .flatMap(on -> on._2.map(it -> "a cap on the file in " + on._1 + " from r" + it._1));
-    return client + " starts with " + (caps.isEmpty() ? "no cap" : Words.and(caps)) + ".";
+    return client + " starts with " + (caps.isEmpty() ? "no cap" : Phrases.and(caps)) + ".";
   }
 
-  private static String model(TraceHead head, String purpose) {
-    if (Account.hasOwnTree(head)) {
-      return "A trace with its own directory tree, " + Account.inForce(head).words() + ".";
+  private static String model(TraceHeader head, String purpose) {
+    if (ExplainedTrace.hasOwnTree(head)) {
+      return "A trace with its own directory tree, " + ExplainedTrace.inForce(head).words() + ".";
     }
     var line =
         new StringBuilder(
             head.model() == null ? "A trace of the migration protocol" : "Model " + head.model());
     if (head.protocol() != null) {
-      line.append(", ").append(Account.inForce(head).words());
+      line.append(", ").append(ExplainedTrace.inForce(head).words());
     }
     head.set().forEach((name, value) -> line.append(", ").append(name).append(" = ").append(value));
     return purpose.isEmpty() ? line.toString() : line + ": " + purpose;

@@ -4,29 +4,29 @@ import java.util.ArrayList;
 import java.util.List;
 import tern.harness.Plain;
 import tern.words.story.InFlight;
-import tern.words.story.Node;
-import tern.words.story.Scene;
-import tern.words.story.Story;
-import tern.words.why.Ending;
+import tern.words.story.Participant;
+import tern.words.story.StepDescription;
+import tern.words.story.TraceDescription;
+import tern.words.why.TraceConclusion;
 
-/// Writes a described trace ([Story]) as a Mermaid `sequenceDiagram`, for Markdown. A message is
-/// drawn at the step that receives it.
+/// Writes a described trace ([TraceDescription]) as a Mermaid `sequenceDiagram`, for Markdown. A
+/// message is drawn at the step that receives it.
 public final class Mermaid {
   private static final String SPECIAL = ";#%<&";
 
   private Mermaid() {}
 
-  public static String of(Story story, Ending ending) {
+  public static String of(TraceDescription story, TraceConclusion ending) {
     StringBuilder out = new StringBuilder("sequenceDiagram\n");
     story.nodes().forEach(node -> line(out, "participant " + named(node)));
     boolean loops = story.forEver().orElse(story.scenes().size()) < story.scenes().size();
-    for (Scene scene : story.scenes()) {
+    for (StepDescription scene : story.scenes()) {
       if (loops && scene.number() - 1 == story.forEver().getAsInt()) {
         line(out, "loop forever");
       }
       InFlight arrival = scene.arrival();
       if (arrival != null) {
-        String arrow = scene.fate() == Scene.Fate.DIED ? "-x" : "->>";
+        String arrow = scene.fate() == StepDescription.Fate.DIED ? "-x" : "->>";
         line(
             out, word(arrival.from()) + arrow + word(scene.actor()) + ": " + text(arrival.title()));
       }
@@ -57,9 +57,9 @@ public final class Mermaid {
   }
 
   /// Appends a note that spans all nodes.
-  private static void note(StringBuilder out, Story story, String text) {
-    Node first = story.nodes().getFirst();
-    Node last = story.nodes().getLast();
+  private static void note(StringBuilder out, TraceDescription story, String text) {
+    Participant first = story.nodes().getFirst();
+    Participant last = story.nodes().getLast();
     String over = first.equals(last) ? word(first) : word(first) + "," + word(last);
     line(out, "Note over " + over + ": " + text(text));
   }
@@ -84,13 +84,13 @@ public final class Mermaid {
   }
 
   /// Returns the declaration of a participant, with an alias if its name is not a single word.
-  private static String named(Node node) {
+  private static String named(Participant node) {
     String name = node.toString();
     return word(node).equals(name) ? name : word(node) + " as " + text(name);
   }
 
   /// Returns the node's name as a Mermaid identifier.
-  private static String word(Node node) {
+  private static String word(Participant node) {
     return node.toString().replaceAll("\\W", "_");
   }
 }

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import tern.harness.Plain;
-import tern.tla.trace.Behaviour;
+import tern.tla.trace.ValuePath;
 import tern.words.causality.Causality;
 import tern.words.story.KernelMachine;
-import tern.words.story.Node;
-import tern.words.story.Scene;
-import tern.words.story.Story;
+import tern.words.story.Participant;
+import tern.words.story.StepDescription;
+import tern.words.story.TraceDescription;
 
 /// Writes a trace as a log for ShiViz, a tool that draws the causal order of events.
 ///
@@ -24,11 +24,11 @@ final class ShiViz {
 
   private ShiViz() {}
 
-  static String of(Behaviour behaviour) {
-    Story story = Story.of(behaviour);
+  static String of(ValuePath behaviour) {
+    TraceDescription story = TraceDescription.of(behaviour);
     Causality causality = Causality.of(KernelMachine.path(behaviour));
     StringBuilder log = new StringBuilder(PARSER).append("\n\n");
-    for (Scene scene : story.scenes()) {
+    for (StepDescription scene : story.scenes()) {
       List<String> changes = new ArrayList<>(scene.changes());
       changes.addAll(scene.sent());
       forEver(story, scene.number()).ifPresent(changes::add);
@@ -43,7 +43,7 @@ final class ShiViz {
   /// Returns the note that follows the last step of an infinite trace: either which steps repeat
   /// forever, or that nothing more happens. The result is empty for any other step, and for a
   /// finite trace.
-  private static Optional<String> forEver(Story story, int step) {
+  private static Optional<String> forEver(TraceDescription story, int step) {
     if (story.forEver().isEmpty() || step < story.scenes().size()) {
       return Optional.empty();
     }
@@ -55,7 +55,7 @@ final class ShiViz {
   }
 
   private static String clock(Causality causality, int step) {
-    var order = Comparator.comparing(Node::client).thenComparingInt(Node::rank);
+    var order = Comparator.comparing(Participant::client).thenComparingInt(Participant::rank);
     return causality.clock(step).entrySet().stream()
         .sorted((a, b) -> order.compare(a.getKey(), b.getKey()))
         .map(entry -> "\"%s\":%s".formatted(entry.getKey(), entry.getValue()))

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import tern.checker.value.Value;
-import tern.tla.trace.BadTrace;
-import tern.tla.trace.Call;
 import tern.tla.trace.Fields;
 import tern.tla.trace.LogReader;
-import tern.tla.trace.Step;
+import tern.tla.trace.NamedCall;
+import tern.tla.trace.RecordedStep;
 import tern.tla.trace.Trace;
+import tern.tla.trace.TraceFormatException;
 import tern.tla.trace.TraceReader;
 import tern.tla.trace.TraceSpec;
 import tern.words.codec.ClusterCodec;
@@ -34,7 +34,7 @@ public final class TraceFile {
 
   private TraceFile() {}
 
-  /// Reads a trace file. Throws [BadTrace] if the file is not a valid trace.
+  /// Reads a trace file. Throws [TraceFormatException] if the file is not a valid trace.
   public static Trace read(Path file) {
     return parse(file.toString(), TraceReader.text(file));
   }
@@ -42,7 +42,7 @@ public final class TraceFile {
   /// Parses the text of a trace. `file` is used only in error messages.
   public static Trace parse(String file, String text) {
     Trace trace = TraceReader.parse(file, text, SPEC);
-    for (Step step : trace.steps()) {
+    for (RecordedStep step : trace.steps()) {
       if (step.call() != null) {
         requireAction(file, step.line(), step.call());
       }
@@ -60,15 +60,16 @@ public final class TraceFile {
     return new LogReader(file, in, SPEC, ignored);
   }
 
-  /// Throws [BadTrace] unless the spec has the action and the parameters that `call` names.
-  public static void requireAction(String file, int line, Call call) {
-    if (!call.action().equals(Call.INIT) && Actions.find(call.action()).isEmpty()) {
-      throw new BadTrace(file, line, Actions.unknown(call.action()));
+  /// Throws [TraceFormatException] unless the spec has the action and the parameters that `call`
+  /// names.
+  public static void requireAction(String file, int line, NamedCall call) {
+    if (!call.action().equals(NamedCall.INIT) && Actions.find(call.action()).isEmpty()) {
+      throw new TraceFormatException(file, line, Actions.unknown(call.action()));
     }
     List<String> known = Actions.parameters(call.action());
     for (String name : call.parameters().keySet()) {
       if (!known.contains(name)) {
-        throw new BadTrace(
+        throw new TraceFormatException(
             file,
             line,
             call.action()
@@ -81,14 +82,14 @@ public final class TraceFile {
     }
   }
 
-  private static void checkState(Trace trace, Step step, Value state) {
+  private static void checkState(Trace trace, RecordedStep step, Value state) {
     try {
       Set<String> missing = new TreeSet<>(VARIABLES);
       missing.removeAll(Fields.names(state));
       Set<String> foreign = Fields.names(state);
       VARIABLES.forEach(foreign::remove);
       if (!missing.isEmpty() || !foreign.isEmpty()) {
-        throw new BadTrace(
+        throw new TraceFormatException(
             trace.file(),
             step.line(),
             "not a state of Migration: "
@@ -97,20 +98,20 @@ public final class TraceFile {
                     : "missing variables: " + String.join(", ", missing)));
       }
     } catch (Fields.Misshapen e) {
-      throw new BadTrace(trace.file(), step.line(), String.valueOf(e.getMessage()));
+      throw new TraceFormatException(trace.file(), step.line(), String.valueOf(e.getMessage()));
     }
   }
 
-  /// Throws [BadTrace] at the first state whose variable `mds` does not map ranks to their states.
-  /// Such a trace cannot come from any version of the spec, even an edited one.
+  /// Throws [TraceFormatException] at the first state whose variable `mds` does not map ranks to
+  /// their states. Such a trace cannot come from any version of the spec, even an edited one.
   public static void requireRanks(Trace trace) {
-    for (Step step : trace.steps()) {
+    for (RecordedStep step : trace.steps()) {
       try {
         if (step.state() != null) {
           var _ = Fields.mappings(Fields.field(step.state(), "mds"));
         }
       } catch (Fields.Misshapen e) {
-        throw new BadTrace(trace.file(), step.line(), String.valueOf(e.getMessage()));
+        throw new TraceFormatException(trace.file(), step.line(), String.valueOf(e.getMessage()));
       }
     }
   }

@@ -4,7 +4,7 @@ import java.util.Locale;
 import tern.harness.Paper;
 import tern.tla.trace.ItfTrace;
 import tern.tla.trace.NdjsonTrace;
-import tern.words.story.Story;
+import tern.words.story.TraceDescription;
 
 /// The output formats for a trace.
 public enum TraceFormat {
@@ -37,11 +37,12 @@ public enum TraceFormat {
   ///
   /// @param name the module name; used only by [#TLA]
   /// @param paper the width and colours; used only by [#TERMINAL]
-  public String text(Account account, String name, Paper paper) {
+  public String text(ExplainedTrace account, String name, Paper paper) {
     return switch (this) {
       case TERMINAL ->
-          Diagram.of(Story.of(account.behaviour()), account.legend(), account.ending(), paper);
-      case MERMAID -> Mermaid.of(Story.of(account.behaviour()), account.ending());
+          Diagram.of(
+              TraceDescription.of(account.behaviour()), account.legend(), account.ending(), paper);
+      case MERMAID -> Mermaid.of(TraceDescription.of(account.behaviour()), account.ending());
       case NDJSON ->
           NdjsonTrace.write(
               account.head(), account.behaviour(), account.behaviour().moves().isEmpty());
@@ -52,7 +53,7 @@ public enum TraceFormat {
     };
   }
 
-  static String itf(Account account) {
+  static String itf(ExplainedTrace account) {
     return ItfTrace.write(account.head(), account.behaviour(), TraceFile.SPEC.variables());
   }
 

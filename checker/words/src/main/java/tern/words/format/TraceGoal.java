@@ -4,8 +4,8 @@ import java.util.List;
 import tern.kernel.Assertion;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
-import tern.tla.trace.Behaviour;
-import tern.words.why.Ending;
+import tern.tla.trace.ValuePath;
+import tern.words.why.TraceConclusion;
 
 /// The violation that TLC must report when it replays a trace.
 ///
@@ -47,8 +47,8 @@ record TraceGoal(
 
   /// Returns the check with which TLC confirms the violation at the end of a trace. If the trace
   /// has no violation, TLC only confirms that the end of the trace is reachable.
-  static TraceGoal of(Account account) {
-    Ending ending = account.ending();
+  static TraceGoal of(ExplainedTrace account) {
+    TraceConclusion ending = account.ending();
     if (ending.violated().isEmpty()) {
       return end(account.behaviour());
     }
@@ -79,7 +79,7 @@ record TraceGoal(
             .formatted(ofSteps ? "Action property" : "Invariant", property.name(), NOT_ALLOWED));
   }
 
-  private static TraceGoal end(Behaviour behaviour) {
+  private static TraceGoal end(ValuePath behaviour) {
     return new TraceGoal(
         "Reachability",
         Continuation.ENDS,
@@ -96,7 +96,7 @@ record TraceGoal(
 
   /// Returns the check with which TLC confirms that the loop of a trace violates a liveness
   /// property.
-  private static TraceGoal lasso(Behaviour behaviour, String property, List<String> fair) {
+  private static TraceGoal lasso(ValuePath behaviour, String property, List<String> fair) {
     int steps = behaviour.moves().size();
     String whole =
         behaviour.stem() == steps
@@ -135,7 +135,7 @@ record TraceGoal(
 
   /// Returns the check with which TLC confirms that the system can never become quiescent after the
   /// trace.
-  private static TraceGoal neverAtRest(Behaviour behaviour) {
+  private static TraceGoal neverAtRest(ValuePath behaviour) {
     int steps = behaviour.moves().size();
     return new TraceGoal(
         "Reachability",

@@ -5,9 +5,9 @@ import java.util.stream.Collectors;
 import tern.checker.value.Value;
 import tern.tla.config.Config;
 import tern.tla.config.Config.Behaviours.Specification;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Call;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.NamedCall;
+import tern.tla.trace.TraceHeader;
+import tern.tla.trace.ValuePath;
 import tern.words.codec.ModelCodec;
 
 /// Writes a TLA+ module that allows the spec to take only the steps of one trace. With that module,
@@ -18,7 +18,7 @@ public final class TraceModule {
   private TraceModule() {}
 
   /// Returns the text of the module. The file must be named after the module.
-  static String module(String name, Account account) {
+  static String module(String name, ExplainedTrace account) {
     TraceGoal goal = TraceGoal.of(account);
     StringBuilder text = new StringBuilder();
     text.append(rule(name)).append('\n').append(header(name, account, goal));
@@ -37,11 +37,11 @@ public final class TraceModule {
   }
 
   private static void steps(
-      StringBuilder text, Behaviour behaviour, TraceGoal.Continuation continuation) {
-    List<Behaviour.Move> moves = behaviour.moves();
+      StringBuilder text, ValuePath behaviour, TraceGoal.Continuation continuation) {
+    List<ValuePath.Move> moves = behaviour.moves();
     for (int i = 0; i < moves.size(); i++) {
       boolean closes = continuation == TraceGoal.Continuation.REPEATS && i == moves.size() - 1;
-      Call call = moves.get(i).call();
+      NamedCall call = moves.get(i).call();
       step(text, i, closes ? behaviour.stem() : i + 1, call == null ? "TRUE" : tla(call));
     }
     if (continuation == TraceGoal.Continuation.FREELY) {
@@ -56,7 +56,7 @@ public final class TraceModule {
   }
 
   /// Returns the TLC configuration for the generated module that replays the trace.
-  public static String configuration(Config config, Account account) {
+  public static String configuration(Config config, ExplainedTrace account) {
     TraceGoal goal = TraceGoal.of(account);
     return config
         .over(new Specification("TraceSpec"))
@@ -71,7 +71,7 @@ public final class TraceModule {
     return "-".repeat(left) + title + "-".repeat(Math.max(4, WIDTH - title.length() - left));
   }
 
-  private static String header(String name, Account account, TraceGoal goal) {
+  private static String header(String name, ExplainedTrace account, TraceGoal goal) {
     return """
     (* %s: %s steps, %s. To replay them with TLC, run
 
@@ -86,8 +86,8 @@ public final class TraceModule {
                 ? "followed by any steps of the spec"
                 : "and no others",
             goal.options(),
-            TraceHead.quoted(name + ".cfg"),
-            TraceHead.quoted(name + ".tla"),
+            TraceHeader.quoted(name + ".cfg"),
+            TraceHeader.quoted(name + ".tla"),
             goal.report().replace("\n", "\n   "));
   }
 
@@ -97,7 +97,7 @@ public final class TraceModule {
   }
 
   /// Formats a call in TLA+ syntax, such as `HandleMdsMap(0, 1)`.
-  private static String tla(Call call) {
+  private static String tla(NamedCall call) {
     return call.parameters().isEmpty()
         ? call.action()
         : call.parameters().values().stream()

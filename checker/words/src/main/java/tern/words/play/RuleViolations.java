@@ -17,26 +17,27 @@ import tern.kernel.cluster.Model;
 /// Generates the steps in which a rank breaks a switched-off rule of the protocol. The kernel
 /// always keeps the rules, so each such step is a normal step with the rank's state edited before
 /// or after it.
-record RuleViolations(Set<Rule> broken) {
+record RuleViolations(Set<Assumption> broken) {
   /// Returns the steps that are possible only because a rule is switched off. `proper` holds the
   /// normal steps from `cluster`.
-  List<Move> moves(Model model, Cluster cluster, List<Move> proper) {
-    var moves = new ArrayList<Move>();
+  List<PlayStep> moves(Model model, Cluster cluster, List<PlayStep> proper) {
+    var moves = new ArrayList<PlayStep>();
     for (var move : proper) {
-      if (broken.contains(Rule.WARNING)
+      if (broken.contains(Assumption.WARNING)
           && move.event() instanceof Event.HandleExportNotify event
           && isWarning(cluster.input(event))) {
-        moves.add(changed(move, RuleBreach.Kind.IGNORED, rank(cluster, event.r())));
+        moves.add(changed(move, BrokenAssumption.Kind.IGNORED, rank(cluster, event.r())));
       }
-      if (broken.contains(Rule.JOURNAL) && move.event() instanceof Event.ImportLoggedStart(var r)) {
+      if (broken.contains(Assumption.JOURNAL)
+          && move.event() instanceof Event.ImportLoggedStart(var r)) {
         moves.add(
             changed(
                 move,
-                RuleBreach.Kind.UNSAVED,
+                BrokenAssumption.Kind.UNSAVED,
                 rank(move.next(), r).withDurably(rank(cluster, r).durably())));
       }
     }
-    if (broken.contains(Rule.FREEZE)) {
+    if (broken.contains(Assumption.FREEZE)) {
       for (var mds : cluster.mds().values()) {
         mds.cache()
             .keySet()
@@ -54,7 +55,7 @@ record RuleViolations(Set<Rule> broken) {
   /// Returns the step in which a request takes an auth pin on the frozen directory `dir`, which the
   /// protocol normally forbids. Returns empty if `dir` is not frozen, or if the pin is impossible
   /// for another reason.
-  private static Optional<Move> pinWhileFrozen(Model model, Cluster cluster, Mds mds, Dir dir) {
+  private static Optional<PlayStep> pinWhileFrozen(Model model, Cluster cluster, Mds mds, Dir dir) {
     var frozen = mds.dirfrag(dir);
     if (!frozen.frozen()) {
       return Optional.empty();
@@ -67,11 +68,16 @@ record RuleViolations(Set<Rule> broken) {
     var pinned =
         rank(next, mds.rank()).withDirfrag(dir, it -> it.withFreeze(frozen.freeze(), true));
     return Optional.of(
-        new Move(event, new RuleBreach(RuleBreach.Kind.FROZEN, 1), cluster, with(next, pinned)));
+        new PlayStep(
+            event,
+            new BrokenAssumption(BrokenAssumption.Kind.FROZEN, 1),
+            cluster,
+            with(next, pinned)));
   }
 
-  private static Move changed(Move move, RuleBreach.Kind kind, Mds after) {
-    return new Move(move.event(), new RuleBreach(kind, 1), move.from(), with(move.next(), after));
+  private static PlayStep changed(PlayStep move, BrokenAssumption.Kind kind, Mds after) {
+    return new PlayStep(
+        move.event(), new BrokenAssumption(kind, 1), move.from(), with(move.next(), after));
   }
 
   private static Mds rank(Cluster cluster, Rank rank) {

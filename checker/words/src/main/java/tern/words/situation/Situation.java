@@ -8,7 +8,7 @@ import tern.kernel.cluster.Model;
 ///
 /// @param text the source text
 /// @param test the compiled predicate
-public record Situation(String text, Predicate<View> test) {
+public record Situation(String text, Predicate<PredicateInput> test) {
 
   /// The grammar of the language, for `--help`.
   public static final String GRAMMAR =
@@ -49,7 +49,8 @@ public record Situation(String text, Predicate<View> test) {
   /// Returns a thread-safe test that evaluates this predicate on a state of `model`.
   public Predicate<Cluster> in(Model model) {
     return cluster ->
-        test.test(new View(cluster, name -> Vocabulary.property(name).holds(model, cluster)));
+        test.test(
+            new PredicateInput(cluster, name -> Vocabulary.property(name).holds(model, cluster)));
   }
 
   /// Thrown if a text is not a valid predicate.

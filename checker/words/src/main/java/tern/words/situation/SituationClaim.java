@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import tern.harness.OneLine;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
-import tern.words.story.Node;
+import tern.words.story.MigrationSide;
+import tern.words.story.Participant;
+import tern.words.story.Phrases;
 import tern.words.story.RankQueries;
-import tern.words.story.Side;
-import tern.words.story.Words;
 
 /// Parses one atomic condition, called a claim, of a state predicate ([Situation]). A predicate
 /// combines claims with `and`, `or` and `not`.
@@ -44,7 +44,7 @@ final class SituationClaim {
     this.vocabulary = vocabulary;
   }
 
-  Predicate<View> parse() {
+  Predicate<PredicateInput> parse() {
     String first = words.peek().text();
     names.offerRanks();
     names.offerDirs();
@@ -61,7 +61,7 @@ final class SituationClaim {
     }
     if (names.isRank()) {
       // In "any aborted", "any" also matches the clients.
-      List<Node> more = names.isAny() ? names.clients() : List.of();
+      List<Participant> more = names.isAny() ? names.clients() : List.of();
       return ofRank(names.ranks(), more);
     }
     if (names.isClient()) {
@@ -78,7 +78,7 @@ final class SituationClaim {
         words.suggestion(vocabulary.properties()));
   }
 
-  private Predicate<View> ofClient(Node client) {
+  private Predicate<PredicateInput> ofClient(Participant client) {
     if (words.accept(DIED) || words.oneOf(List.of("is", "aborted"), "").equals("aborted")) {
       return aborted(List.of(client));
     }
@@ -86,14 +86,14 @@ final class SituationClaim {
     return view -> client.isHalted(view.state());
   }
 
-  private Predicate<View> property(String name) {
-    Predicate<View> holds = view -> view.holds().test(name);
+  private Predicate<PredicateInput> property(String name) {
+    Predicate<PredicateInput> holds = view -> view.holds().test(name);
     return words.oneOf(List.of("fails", "holds"), name + " to be followed by").equals("fails")
         ? holds.negate()
         : holds;
   }
 
-  private Predicate<View> ofRank(List<Node> ranks, List<Node> more) {
+  private Predicate<PredicateInput> ofRank(List<Participant> ranks, List<Participant> more) {
     String verb = words.accept(DIED) ? DIED : words.oneOf(VERBS, "");
     return switch (verb) {
       case "not" -> migration(ranks, words.oneOf(List.of("exporting", "importing"), "")).negate();
@@ -117,37 +117,37 @@ final class SituationClaim {
 
   /// Parses a directory name. Returns a predicate that is true if `test` holds for that directory
   /// at one or more of `ranks`.
-  private Predicate<View> ofDir(List<Node> ranks, BiPredicate<Mds, Dir> test) {
+  private Predicate<PredicateInput> ofDir(List<Participant> ranks, BiPredicate<Mds, Dir> test) {
     Dir dir = names.dir();
     return any(ranks, mds -> test.test(mds, dir));
   }
 
-  private Predicate<View> migration(List<Node> ranks, String verb) {
+  private Predicate<PredicateInput> migration(List<Participant> ranks, String verb) {
     boolean export = verb.equals("exporting");
     Dir dir = names.dir();
-    List<Node> peers = words.accept(export ? "to" : "from") ? names.ranks() : List.of();
+    List<Participant> peers = words.accept(export ? "to" : "from") ? names.ranks() : List.of();
     String phase =
         words.accept("is")
             ? words.oneOf(
                 export ? Vocabulary.EXPORT_PHASES : Vocabulary.IMPORT_PHASES,
                 "a phase of an " + (export ? "export" : "import") + ":")
             : "";
-    Side side = export ? Side.EXPORT : Side.IMPORT;
+    MigrationSide side = export ? MigrationSide.EXPORT : MigrationSide.IMPORT;
     return any(
         ranks,
         mds ->
             side.of(mds, dir)
-                .filter(it -> peers.isEmpty() || peers.contains(Node.of(it.peer())))
+                .filter(it -> peers.isEmpty() || peers.contains(Participant.of(it.peer())))
                 .filter(it -> phase.isEmpty() || it.phase().equals(phase))
                 .isPresent());
   }
 
-  private Predicate<View> sees(List<Node> ranks) {
+  private Predicate<PredicateInput> sees(List<Participant> ranks) {
     Dir dir = names.dir();
     words.expect("as");
     String auth;
     if (words.accept("inherited")) {
-      auth = Words.INHERITED;
+      auth = Phrases.INHERITED;
     } else if (words.accept("(")) {
       StringBuilder pair = new StringBuilder("(");
       if (words.accept("?")) {
@@ -170,7 +170,7 @@ final class SituationClaim {
                 || RankQueries.authority(mds, dir).equals(auth));
   }
 
-  private Predicate<View> aborted(List<Node> nodes) {
+  private Predicate<PredicateInput> aborted(List<Participant> nodes) {
     if (!words.accept("on") && !words.accept("of")) {
       return aborted(nodes, assertion -> !assertion.isEmpty());
     }
@@ -192,20 +192,21 @@ final class SituationClaim {
     return aborted(nodes, assertion::equals);
   }
 
-  private static Predicate<View> aborted(List<Node> nodes, Predicate<String> assertion) {
+  private static Predicate<PredicateInput> aborted(
+      List<Participant> nodes, Predicate<String> assertion) {
     return view ->
         nodes.stream()
             .anyMatch(node -> assertion.test(Objects.toString(node.assertion(view.state()), "")));
   }
 
-  private Predicate<View> freeze(Dir dir) {
+  private Predicate<PredicateInput> freeze(Dir dir) {
     words.expect("is");
     String freeze = words.oneOf(List.of("frozen", "freezing"), "");
     words.expect("at");
     return any(names.ranks(), mds -> RankQueries.freeze(mds, dir).equals(freeze));
   }
 
-  private Predicate<View> message() {
+  private Predicate<PredicateInput> message() {
     SituationLexer.Word first = words.peek();
     SituationMessage type = SituationMessage.named(words.oneOf(Vocabulary.MESSAGES, "a message:"));
     if (type.isOfClients() && names.clients().isEmpty()) {
@@ -221,9 +222,9 @@ final class SituationClaim {
     if (dir != null && type.subjects().isEmpty()) {
       throw words.wrong(about, type.name() + " names no directory; remove \"about\"");
     }
-    List<Node> from = ends("from", type, type.fromClient());
+    List<Participant> from = ends("from", type, type.fromClient());
     SituationLexer.Word to = words.peek();
-    List<Node> receivers = ends("to", type, type.toClient());
+    List<Participant> receivers = ends("to", type, type.toClient());
     if (from.size() == 1 && from.equals(receivers) && names.allRanks().size() > 1) {
       throw words.wrong(to, "no rank sends a message to itself");
     }
@@ -237,19 +238,19 @@ final class SituationClaim {
 
   /// Parses an optional `from` or `to` clause, and returns the nodes that it names. Without the
   /// clause, returns all nodes that can send or receive this type of message.
-  private List<Node> ends(String word, SituationMessage type, boolean client) {
+  private List<Participant> ends(String word, SituationMessage type, boolean client) {
     if (!words.accept(word)) {
       return client ? names.clients() : names.allRanks();
     }
     SituationLexer.Word named = words.peek();
-    List<Node> nodes = names.nodes();
+    List<Participant> nodes = names.nodes();
     if (nodes.getFirst().isClient() != client) {
       throw words.wrong(named, type.name() + " is only sent " + type.way());
     }
     return nodes;
   }
 
-  private static Predicate<View> any(List<Node> ranks, Predicate<Mds> claim) {
+  private static Predicate<PredicateInput> any(List<Participant> ranks, Predicate<Mds> claim) {
     return view -> ranks.stream().anyMatch(rank -> claim.test(rank.mds(view.state())));
   }
 }

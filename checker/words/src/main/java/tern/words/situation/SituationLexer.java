@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import tern.harness.OneLine;
-import tern.tla.config.Nearest;
+import tern.tla.config.Suggestions;
 import tern.words.situation.Situation.BadSituation;
 
 /// Splits a predicate into words. Case is ignored, and so are quotation marks, which often come
@@ -131,7 +131,7 @@ final class SituationLexer {
 
   /// Returns a "did you mean" suggestion for the next word, or an empty string.
   String suggestion(Collection<String> known) {
-    return Nearest.suggestion(OneLine.name(next.text()), List.copyOf(known));
+    return Suggestions.suggestion(OneLine.name(next.text()), List.copyOf(known));
   }
 
   /// Returns an error at the position of a word.

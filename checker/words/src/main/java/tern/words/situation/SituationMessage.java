@@ -19,10 +19,10 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Network;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
-import tern.words.codec.Anatomy;
-import tern.words.codec.Anatomy.Component;
 import tern.words.codec.JavaType;
-import tern.words.story.Node;
+import tern.words.codec.KernelReflection;
+import tern.words.codec.KernelReflection.Component;
+import tern.words.story.Participant;
 
 /// A message type, as the predicates of `tern find` can refer to it. Everything here is derived
 /// from the kernel's record type, so this class needs no change for a new message.
@@ -51,14 +51,14 @@ public record SituationMessage(
   private static Map<String, SituationMessage> all() {
     Map<String, SituationMessage> all = new LinkedHashMap<>();
     Stream.of(Message.class, Call.class)
-        .flatMap(type -> Anatomy.alternatives(type).stream())
+        .flatMap(type -> KernelReflection.alternatives(type).stream())
         .map(SituationMessage::of)
         .forEach(type -> all.put(type.name(), type));
     return all;
   }
 
   private static SituationMessage of(Class<?> type) {
-    List<Component> fields = Anatomy.parts(type).components();
+    List<Component> fields = KernelReflection.parts(type).components();
     List<String> names = fields.stream().map(Component::name).toList();
     boolean fromClient = Call.FromClient.class.isAssignableFrom(type);
     return new SituationMessage(
@@ -103,7 +103,7 @@ public record SituationMessage(
   }
 
   /// Returns the messages of this type that are in flight on the channel between two nodes.
-  Vector<?> inFlight(Cluster state, Node from, Node to) {
+  Vector<?> inFlight(Cluster state, Participant from, Participant to) {
     Vector<?> channel;
     if (isOfClients()) {
       var client = new Client(from.client() + to.client());

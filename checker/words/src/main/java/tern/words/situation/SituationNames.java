@@ -5,8 +5,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import tern.harness.OneLine;
 import tern.kernel.Dir;
-import tern.words.codec.Names;
-import tern.words.story.Node;
+import tern.words.codec.ModelIdentifiers;
+import tern.words.story.Participant;
 
 /// Parses the names of ranks, clients and directories in a [Situation], and checks that the model
 /// has them.
@@ -16,22 +16,22 @@ final class SituationNames {
   private static final Pattern NUMBER = Pattern.compile("\\d{1,4}");
 
   private final SituationLexer words;
-  private final Names names;
-  private final List<Node> ranks;
-  private final List<Node> clients;
+  private final ModelIdentifiers names;
+  private final List<Participant> ranks;
+  private final List<Participant> clients;
 
-  SituationNames(SituationLexer words, Names names) {
+  SituationNames(SituationLexer words, ModelIdentifiers names) {
     this.words = words;
     this.names = names;
-    this.ranks = IntStream.range(0, names.ranks()).mapToObj(Node::new).toList();
-    this.clients = names.clients().stream().map(Node::ofClient).toList();
+    this.ranks = IntStream.range(0, names.ranks()).mapToObj(Participant::new).toList();
+    this.clients = names.clients().stream().map(Participant::ofClient).toList();
   }
 
-  List<Node> allRanks() {
+  List<Participant> allRanks() {
     return ranks;
   }
 
-  List<Node> clients() {
+  List<Participant> clients() {
     return clients;
   }
 
@@ -47,7 +47,7 @@ final class SituationNames {
   /// Suggests the names of the ranks, and `any`, for auto-completing the next word of the
   /// predicate.
   void offerRanks() {
-    words.offer(ranks.stream().map(Node::toString).toList());
+    words.offer(ranks.stream().map(Participant::toString).toList());
     words.offer(List.of(ANY));
   }
 
@@ -79,7 +79,7 @@ final class SituationNames {
   }
 
   /// Parses a rank. Returns all ranks for `any`.
-  List<Node> ranks() {
+  List<Participant> ranks() {
     if (!isRank()) {
       throw words.expected("a rank: " + names.allRanks() + ", any");
     }
@@ -90,13 +90,13 @@ final class SituationNames {
     return words.among(names.clients()).isPresent();
   }
 
-  Node client() {
-    return Node.ofClient(words.oneOf(names.clients(), "a client:"));
+  Participant client() {
+    return Participant.ofClient(words.oneOf(names.clients(), "a client:"));
   }
 
   /// Parses the name of a rank or a client, and returns that node. Returns all ranks for the word
   /// `any`.
-  List<Node> nodes() {
+  List<Participant> nodes() {
     if (isClient()) {
       return List.of(client());
     }

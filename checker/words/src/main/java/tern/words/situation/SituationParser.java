@@ -20,16 +20,16 @@ final class SituationParser {
     this.claim = new SituationClaim(words, vocabulary);
   }
 
-  Predicate<View> parse() {
-    Predicate<View> situation = disjunction();
+  Predicate<PredicateInput> parse() {
+    Predicate<PredicateInput> situation = disjunction();
     if (!words.peek().text().isEmpty()) {
       throw words.expected("\"and\", \"or\" or the end of the predicate");
     }
     return situation;
   }
 
-  private Predicate<View> disjunction() {
-    List<Predicate<View>> parts = new ArrayList<>();
+  private Predicate<PredicateInput> disjunction() {
+    List<Predicate<PredicateInput>> parts = new ArrayList<>();
     do {
       parts.add(conjunction());
     } while (words.accept("or"));
@@ -38,8 +38,8 @@ final class SituationParser {
         : view -> parts.stream().anyMatch(part -> part.test(view));
   }
 
-  private Predicate<View> conjunction() {
-    List<Predicate<View>> parts = new ArrayList<>();
+  private Predicate<PredicateInput> conjunction() {
+    List<Predicate<PredicateInput>> parts = new ArrayList<>();
     do {
       parts.add(negation());
     } while (words.accept("and"));
@@ -48,11 +48,11 @@ final class SituationParser {
         : view -> parts.stream().allMatch(part -> part.test(view));
   }
 
-  private Predicate<View> negation() {
+  private Predicate<PredicateInput> negation() {
     if (++depth > MAX_DEPTH) {
       throw words.wrong(words.peek(), "nested more than " + MAX_DEPTH + " levels deep");
     }
-    Predicate<View> situation;
+    Predicate<PredicateInput> situation;
     if (words.accept("not")) {
       situation = negation().negate();
     } else if (words.accept("(")) {

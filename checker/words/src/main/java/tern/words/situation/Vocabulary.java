@@ -12,14 +12,14 @@ import tern.kernel.MdsMap;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
-import tern.words.codec.Names;
+import tern.words.codec.ModelIdentifiers;
 
 /// The names that a predicate may use.
 ///
 /// @param names the ranks, clients and directories of the model
 /// @param assertions the names of the assertions that can fail
 /// @param properties the names of the properties of single states
-public record Vocabulary(Names names, Set<String> assertions, Set<String> properties) {
+public record Vocabulary(ModelIdentifiers names, Set<String> assertions, Set<String> properties) {
   /// The phases of an export in their normal order, followed by the phase of a cancelled export.
   static final List<String> EXPORT_PHASES =
       List.of(
@@ -70,7 +70,7 @@ public record Vocabulary(Names names, Set<String> assertions, Set<String> proper
   /// Returns the vocabulary of a model of the kernel.
   public static Vocabulary of(Model model) {
     return new Vocabulary(
-        Names.of(model.shape()),
+        ModelIdentifiers.of(model.shape()),
         Arrays.stream(Assertion.values()).map(Assertion::toString).collect(toSet()),
         PROPERTIES.keySet().toJavaSet());
   }

@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
 import tern.kernel.Event;
-import tern.tla.config.Nearest;
-import tern.tla.trace.Call;
-import tern.words.codec.Anatomy;
+import tern.tla.config.Suggestions;
+import tern.tla.trace.NamedCall;
 import tern.words.codec.CodecException;
 import tern.words.codec.EventCodec;
+import tern.words.codec.KernelReflection;
 
 /// The catalogue of the spec's actions, indexed by name. It serves traces that record only an
 /// action's name and parameters, and no [Event] object.
@@ -29,7 +29,7 @@ public final class Actions {
     private final Labels.ActionLabel texts;
 
     private Action(Class<?> type) {
-      var parts = Anatomy.parts(type);
+      var parts = KernelReflection.parts(type);
       var blanks = parts.components().stream().map(it -> it.type().raw() == int.class ? 0 : null);
       name = type.getSimpleName();
       parameters = EVENTS.parameters(name);
@@ -57,7 +57,7 @@ public final class Actions {
   private static final Map<String, Action> ACTIONS = new TreeMap<>();
 
   static {
-    Anatomy.alternatives(Event.class)
+    KernelReflection.alternatives(Event.class)
         .forEach(it -> ACTIONS.put(it.getSimpleName(), new Action(it)));
   }
 
@@ -79,23 +79,23 @@ public final class Actions {
 
   /// Returns the error message for an unknown action name.
   public static String unknown(String name) {
-    return "unknown action " + name + Nearest.suggestion(name, ACTIONS.keySet());
+    return "unknown action " + name + Suggestions.suggestion(name, ACTIONS.keySet());
   }
 
-  /// Returns a [Call] of the named action. `parameters` holds the values in the order in which the
-  /// spec declares them.
-  public static Call call(String action, List<Value> parameters) {
-    return Call.of(action, parameters(action), parameters);
+  /// Returns a [NamedCall] of the named action. `parameters` holds the values in the order in which
+  /// the spec declares them.
+  public static NamedCall call(String action, List<Value> parameters) {
+    return NamedCall.of(action, parameters(action), parameters);
   }
 
   /// Returns the action name and parameters with which a trace records `event`.
-  public static Call call(Event event) {
+  public static NamedCall call(Event event) {
     return KernelMachine.call(EVENTS, event);
   }
 
   /// Converts an action name with its parameters to the kernel's event. The result is empty if a
   /// parameter is missing, or if the kernel has no such event.
-  public static Optional<Event> event(Call call) {
+  public static Optional<Event> event(NamedCall call) {
     var values =
         parameters(call.action()).stream().map(call.parameters()::get).filter(Objects::nonNull);
     try {
@@ -113,7 +113,7 @@ public final class Actions {
   /// Describes an action and its parameters in a few everyday words, such as `Hand /a over to r1`.
   /// The result is empty if the action is unknown, or if `call` lacks a parameter that the text
   /// needs.
-  public static String label(Call call) {
+  public static String label(NamedCall call) {
     return find(call.action()).map(action -> filled(action.texts.label(), call)).orElse("");
   }
 
@@ -121,7 +121,7 @@ public final class Actions {
   /// that avoids Ceph's terms, returns that sentence.
   ///
   /// @param refused whether the step sends or receives a message that declines or cancels
-  public static String plainly(Call call, boolean refused) {
+  public static String plainly(NamedCall call, boolean refused) {
     var action = ACTIONS.get(call.action());
     if (action == null) {
       return "";
@@ -132,7 +132,7 @@ public final class Actions {
 
   /// Replaces each placeholder `{name}` in `text` with the value of the call's parameter `name`.
   /// Returns an empty string if the call lacks one of these parameters.
-  private static String filled(String text, Call call) {
+  private static String filled(String text, NamedCall call) {
     var filled = new StringBuilder();
     int end = 0;
     for (int open = text.indexOf('{'); open >= 0; open = text.indexOf('{', end)) {
@@ -143,7 +143,7 @@ public final class Actions {
       if (value == null) {
         return "";
       }
-      filled.append(Call.show(name, value));
+      filled.append(NamedCall.show(name, value));
     }
     return filled.append(text.substring(end)).toString();
   }

@@ -30,7 +30,7 @@ public final class DeliveryLog {
       List<InFlight> lost,
       List<InFlight> sent) {}
 
-  private record Channel(Node from, Node to) {}
+  private record Channel(Participant from, Participant to) {}
 
   private static final Comparator<Channel> ORDER =
       Comparator.comparing(Channel::from).thenComparing(Channel::to);
@@ -84,12 +84,13 @@ public final class DeliveryLog {
       return crash ? 0 : Integer.MAX_VALUE;
     }
     int count = event instanceof Event.Seeing map ? map.k() : 1;
-    return channel.to().equals(Node.at(event)) && channel.from().equals(Node.sender(event))
+    return channel.to().equals(Participant.at(event))
+            && channel.from().equals(Participant.sender(event))
         ? count
         : 0;
   }
 
-  private boolean halts(Node node, Cluster next) {
+  private boolean halts(Participant node, Cluster next) {
     return node.isHalted(next) && !node.isHalted(state);
   }
 
@@ -120,14 +121,18 @@ public final class DeliveryLog {
     var contents = new TreeMap<Channel, Vector<?>>(ORDER);
     for (var row : next.net()) {
       if (all || row._2 != state.net().get(row._1).getOrNull()) {
-        row._2.forEach((to, it) -> contents.put(new Channel(Node.of(row._1), Node.of(to)), it));
+        row._2.forEach(
+            (to, it) -> contents.put(new Channel(Participant.of(row._1), Participant.of(to)), it));
       }
     }
-    next.maps().forEach((to, maps) -> contents.put(new Channel(Node.MONITOR, Node.of(to)), maps));
+    next.maps()
+        .forEach(
+            (to, maps) -> contents.put(new Channel(Participant.MONITOR, Participant.of(to)), maps));
     for (var lines : next.calls()) {
       for (var line : lines._2) {
-        contents.put(new Channel(Node.of(lines._1), Node.of(line._1)), line._2.up());
-        contents.put(new Channel(Node.of(line._1), Node.of(lines._1)), line._2.down());
+        contents.put(new Channel(Participant.of(lines._1), Participant.of(line._1)), line._2.up());
+        contents.put(
+            new Channel(Participant.of(line._1), Participant.of(lines._1)), line._2.down());
       }
     }
     return contents;
@@ -139,12 +144,12 @@ public final class DeliveryLog {
 
   /// Returns the modifiable contents of a channel, for faults that reorder, repeat or lose
   /// messages.
-  List<InFlight> queue(Node from, Node to) {
+  List<InFlight> queue(Participant from, Participant to) {
     return queue(new Channel(from, to));
   }
 
   /// Returns the messages in flight on one channel, oldest first.
-  public List<InFlight> inFlight(Node from, Node to) {
+  public List<InFlight> inFlight(Participant from, Participant to) {
     return List.copyOf(queue(from, to));
   }
 
@@ -161,8 +166,8 @@ public final class DeliveryLog {
       var removed = new ArrayList<>(delivery.lost().reversed());
       Optional.ofNullable(delivery.taken()).ifPresent(removed::add);
       for (var it : removed) {
-        if (it.from().equals(Node.of(from))
-            && it.to().equals(Node.of(to))
+        if (it.from().equals(Participant.of(from))
+            && it.to().equals(Participant.of(to))
             && it.message() instanceof Message message
             && wanted.test(message)) {
           var received = delivery.event() instanceof Event.DropStale ? "dropped" : "taken";

@@ -21,9 +21,9 @@ final class DirfragChanges extends Changes<Dirfrag> {
         "authority of "
             + dir
             + ": "
-            + Words.auth(before.dirAuth())
+            + Phrases.auth(before.dirAuth())
             + " → "
-            + Words.auth(after.dirAuth()));
+            + Phrases.auth(after.dirAuth()));
     sayIf(differs(Dirfrag::auth), (after.auth() ? "sets" : "clears") + " its auth bit for " + dir);
     var root =
         !after.inFreeze() || after.freeze().equals(dir) ? "" : " as part of " + after.freeze();

@@ -8,7 +8,7 @@ import tern.kernel.session.Call;
 ///
 /// @param message a [Message] between ranks, a [Call] to or from a client, or an [MdsMap]
 /// @param sentIn the step that sent the message; 0 if it was in flight in the initial state
-public record InFlight(Node from, Node to, Object message, int sentIn) {
+public record InFlight(Participant from, Participant to, Object message, int sentIn) {
   public Labels.MessageLabel label() {
     return switch (message) {
       case Message it -> Labels.of(it);

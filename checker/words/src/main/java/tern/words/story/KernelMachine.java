@@ -18,18 +18,18 @@ import tern.kernel.Mds;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.tla.trace.BadTrace;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Call;
-import tern.tla.trace.Machine;
+import tern.tla.trace.NamedCall;
+import tern.tla.trace.ReplayTarget;
+import tern.tla.trace.TraceFormatException;
+import tern.tla.trace.ValuePath;
 import tern.words.codec.ClusterCodec;
 import tern.words.codec.CodecException;
 import tern.words.codec.EventCodec;
 
-/// An adapter that lets traces be replayed on a kernel model, through the interface [Machine]. It
-/// also converts between a `Path`, whose states are Java objects, and a `Behaviour`, whose states
-/// are TLA+ values.
-public class KernelMachine implements Machine {
+/// An adapter that lets traces be replayed on a kernel model, through the interface [ReplayTarget].
+/// It also converts between a `Path`, whose states are Java objects, and a `ValuePath`, whose
+/// states are TLA+ values.
+public class KernelMachine implements ReplayTarget {
   private static final ClusterCodec CLUSTERS = new ClusterCodec();
 
   private final Model model;
@@ -44,14 +44,14 @@ public class KernelMachine implements Machine {
   }
 
   @Override
-  public List<Behaviour.Move> moves(Value state) {
+  public List<ValuePath.Move> moves(Value state) {
     return moves(state, null);
   }
 
   /// Returns the enabled steps that match `call`, or all enabled steps if `call` is null. Steps
   /// that do not match are discarded before their states are encoded as TLA+ values.
   @Override
-  public List<Behaviour.Move> moves(Value state, @Nullable Call call) {
+  public List<ValuePath.Move> moves(Value state, @Nullable NamedCall call) {
     return CLUSTERS
         .decode(state)
         .steps(model)
@@ -62,47 +62,47 @@ public class KernelMachine implements Machine {
 
   /// Whether the named action really has a step that changes nothing.
   @Override
-  public boolean mayStutter(Value state, Call call) {
+  public boolean mayStutter(Value state, NamedCall call) {
     return moves(state, call).stream().anyMatch(move -> move.next().equals(state));
   }
 
   @Override
-  public Optional<String> whyDisabled(Value state, Call call) {
+  public Optional<String> whyDisabled(Value state, NamedCall call) {
     return SpentBudget.of(
             model, CLUSTERS.decode(state), it -> call.matches(Actions.call(it.event())))
         .map(budget -> "it exceeds " + budget);
   }
 
   /// Converts a finite path to a behaviour, whose states are TLA+ values.
-  public Behaviour behaviour(Path<Cluster, Event> path) {
-    return new Behaviour(CLUSTERS.encode(path.initial()), moves(path.steps().stream()));
+  public ValuePath behaviour(Path<Cluster, Event> path) {
+    return new ValuePath(CLUSTERS.encode(path.initial()), moves(path.steps().stream()));
   }
 
   /// Converts an infinite trace to a behaviour: first the steps of `path`, then the steps of
   /// `repeated` in an endless loop. If `repeated` is empty, the behaviour stays in its last state
   /// forever.
-  public Behaviour behaviour(Path<Cluster, Event> path, List<Step<Cluster, Event>> repeated) {
+  public ValuePath behaviour(Path<Cluster, Event> path, List<Step<Cluster, Event>> repeated) {
     var moves = moves(Stream.concat(path.steps().stream(), repeated.stream()));
-    return new Behaviour(CLUSTERS.encode(path.initial()), moves, OptionalInt.of(repeated.size()));
+    return new ValuePath(CLUSTERS.encode(path.initial()), moves, OptionalInt.of(repeated.size()));
   }
 
-  private static List<Behaviour.Move> moves(Stream<Step<Cluster, Event>> steps) {
+  private static List<ValuePath.Move> moves(Stream<Step<Cluster, Event>> steps) {
     return steps.map(step -> move(step.event(), step.next())).toList();
   }
 
-  private static Behaviour.Move move(Event event, Cluster next) {
-    return new Behaviour.Move(Actions.call(event), CLUSTERS.encode(next));
+  private static ValuePath.Move move(Event event, Cluster next) {
+    return new ValuePath.Move(Actions.call(event), CLUSTERS.encode(next));
   }
 
   /// Decodes a behaviour in which every step names its action with all parameters.
-  public static Path<Cluster, Event> path(Behaviour behaviour) {
+  public static Path<Cluster, Event> path(ValuePath behaviour) {
     var steps = new ArrayList<Step<Cluster, Event>>();
     for (var move : behaviour.moves()) {
       var event =
           Optional.ofNullable(move.call())
               .flatMap(Actions::event)
               .orElseThrow(() ->
-                  new BadTrace(
+                  new TraceFormatException(
                       "a step of the trace does not name an action with all its parameters"));
       steps.add(new Step<>(event, CLUSTERS.decode(move.next())));
     }
@@ -111,7 +111,7 @@ public class KernelMachine implements Machine {
 
   /// Decodes all states of a behaviour, the initial one first. Returns an empty list if some state
   /// is not a state of the kernel, or the states disagree on which ranks and clients exist.
-  public static List<Cluster> states(Behaviour behaviour) {
+  public static List<Cluster> states(ValuePath behaviour) {
     try {
       var states =
           IntStream.rangeClosed(0, behaviour.moves().size())
@@ -146,7 +146,7 @@ public class KernelMachine implements Machine {
   }
 
   /// Returns the action name and parameters with which a trace records `event`.
-  public static Call call(EventCodec events, Event event) {
+  public static NamedCall call(EventCodec events, Event event) {
     ActionCall call = events.encode(event);
     return Actions.call(call.name(), call.parameters());
   }

@@ -675,7 +675,7 @@ public final class Labels {
       case Message.MMDSSlaveAuthPinAck m -> pin(m, m.dir(), m.want(), "You have a pin on @");
       case Message.MMDSExportAuthPin m ->
           label(m, m.tid(), m.dir(), "Pins for moving @, please")
-              .detailed(m.dir() + ": pins for " + Words.list(m.wants(), "none"));
+              .detailed(m.dir() + ": pins for " + Phrases.list(m.wants(), "none"));
       case Message.MMDSExportAuthPinAck m -> pins(m);
       case Message.MMDSExportRequestFinish m ->
           label(m, m.tid(), m.dir(), "Drop my pins for moving @");
@@ -734,7 +734,7 @@ public final class Labels {
   public static MessageLabel of(MdsMap map) {
     var others = map.state().rejectValues(MdsMap.State.ACTIVE::equals).toVector();
     var says = others.map(rank -> "r" + rank._1 + " " + plainly(rank._2));
-    return numbered(map, map.epoch(), Words.list(says, "All servers are at work"));
+    return numbered(map, map.epoch(), Phrases.list(says, "All servers are at work"));
   }
 
   private static String plainly(MdsMap.State state) {
@@ -774,7 +774,7 @@ public final class Labels {
     var second = m.newAuth().second();
     var owners = "r" + m.newAuth().first() + (second.isSomebody() ? " or r" + second : "");
     return label(m, m.tid(), m.dir(), owners + " owns @")
-        .detailed(m.dir() + ": " + Words.auth(m.oldAuth()) + " → " + Words.auth(m.newAuth()));
+        .detailed(m.dir() + ": " + Phrases.auth(m.oldAuth()) + " → " + Phrases.auth(m.newAuth()));
   }
 
   private static MessageLabel discovery(Message m, Dir base, Dir want, String says) {
@@ -893,7 +893,7 @@ public final class Labels {
 
   /// Describes the condition that a parked callback waits for, such as `/a is frozen`.
   static String condition(Waiter waiter) {
-    var dirs = Words.list(waiter.dirs(), "none");
+    var dirs = Phrases.list(waiter.dirs(), "none");
     return switch (waiter.on()) {
       case Frozen -> dirs + " is frozen";
       case Unfreeze -> dirs + " unfreezes";
@@ -941,7 +941,7 @@ public final class Labels {
   /// @param log the deliveries of a trace that ends in `state`
   /// @throws IllegalArgumentException if the event is one that never has to happen
   public static String pending(Event event, Cluster state, DeliveryLog log) {
-    var at = Node.at(event);
+    var at = Participant.at(event);
     return switch (event) {
       case Event.DropStale it -> at + " drops " + next(it, log);
       case Event.Delivery it -> at + " receives " + next(it, log);
@@ -978,10 +978,10 @@ public final class Labels {
       case Event.ClientReconnect it -> at + " learns that r" + it.r() + " waits for reconnects";
       case Event.DropCall it ->
           "the message from r" + it.r() + " to " + at + ", which is gone, is lost";
-      case Event.ReconnectTick it when Node.of(it.c()).isHalted(state) ->
+      case Event.ReconnectTick it when Participant.of(it.c()).isHalted(state) ->
           at + " stops waiting for " + it.c() + " to reconnect";
-      case Event.Hearing it -> received(log.inFlight(Node.of(it.c()), at).getFirst());
-      case Event.Listening it -> received(log.inFlight(Node.of(it.r()), at).getFirst());
+      case Event.Hearing it -> received(log.inFlight(Participant.of(it.c()), at).getFirst());
+      case Event.Listening it -> received(log.inFlight(Participant.of(it.r()), at).getFirst());
       case Event.Halt _ -> at + " crashes";
       case Event.PublishStopped it -> "the monitor marks r" + it.r() + " stopped";
       case Event.PublishFailed it -> "the monitor marks r" + it.r() + " failed";
@@ -994,12 +994,12 @@ public final class Labels {
   }
 
   private static String next(Event.Delivery event, DeliveryLog log) {
-    var head = log.inFlight(Node.of(event.p()), Node.of(event.r())).getFirst();
+    var head = log.inFlight(Participant.of(event.p()), Participant.of(event.r())).getFirst();
     return brief((Message) head.message()) + ofStep(head) + " from " + head.from();
   }
 
   private static String next(Event.Seeing event, DeliveryLog log) {
-    var map = log.inFlight(Node.MONITOR, Node.of(event.r())).get(event.k() - 1);
+    var map = log.inFlight(Participant.MONITOR, Participant.of(event.r())).get(event.k() - 1);
     return "map " + ((MdsMap) map.message()).epoch() + ofStep(map);
   }
 
@@ -1026,6 +1026,6 @@ public final class Labels {
   }
 
   private static String keys(TreeMap<?, ?> map) {
-    return Words.list(map.keySet(), "nothing");
+    return Phrases.list(map.keySet(), "nothing");
   }
 }

@@ -24,20 +24,22 @@ final class MigrationChanges extends Changes<Mds> {
     var changes = new MigrationChanges(before, after);
     changes.each(
         Mds::exports,
-        (dir, was, is) -> changes.export(changes.phase(Side.EXPORT, dir) ? was : null, is));
+        (dir, was, is) ->
+            changes.export(changes.phase(MigrationSide.EXPORT, dir) ? was : null, is));
     changes.each(
         Mds::imports,
-        (dir, was, is) -> changes.imported(changes.phase(Side.IMPORT, dir) ? was : null, is));
+        (dir, was, is) ->
+            changes.imported(changes.phase(MigrationSide.IMPORT, dir) ? was : null, is));
     return changes.lines;
   }
 
   /// Describes how the step has changed the phase and the peer of the migration of `dir`. Returns
   /// whether the same migration exists both before and after the step.
-  private boolean phase(Side side, Dir dir) {
+  private boolean phase(MigrationSide side, Dir dir) {
     var was = side.of(before, dir).orElse(null);
     var is = side.of(after, dir).orElse(null);
     var name = side + " " + dir;
-    if (was != null && is != null && (side == Side.IMPORT || was.tid() == is.tid())) {
+    if (was != null && is != null && (side == MigrationSide.IMPORT || was.tid() == is.tid())) {
       sayChange(name, was.phase(), is.phase());
       sayIf(!was.peer().equals(is.peer()), name + ": now " + side.peer(is));
       return true;
@@ -59,13 +61,13 @@ final class MigrationChanges extends Changes<Mds> {
           flushing ? "asks the clients to acknowledge a session flush" : FLUSHED);
       sayIf(
           !ranks.equals(old.remove(Rank.NONE)),
-          "bystanders yet to acknowledge the warning: " + Words.ranks(ranks));
+          "bystanders yet to acknowledge the warning: " + Phrases.ranks(ranks));
     }
     if (was instanceof Export.Notified old
         && !(was instanceof Export.Prepping)
         && is instanceof Export.Notified now
         && !old.notifyAckWaiting().equals(now.notifyAckWaiting())) {
-      say("bystanders yet to acknowledge the outcome: " + Words.ranks(now.notifyAckWaiting()));
+      say("bystanders yet to acknowledge the outcome: " + Phrases.ranks(now.notifyAckWaiting()));
     }
     sayIf(blocksOthers(is) && !blocksOthers(was), "another rank waits because of the freeze");
     if (is instanceof Export.Requested now) {
@@ -75,7 +77,7 @@ final class MigrationChanges extends Changes<Mds> {
           !awaited.equals(old.waitingOnSlave()),
           awaited.isEmpty()
               ? "all requests for auth pins are answered"
-              : "waits for auth pins from " + Words.ranks(awaited));
+              : "waits for auth pins from " + Phrases.ranks(awaited));
       sayIf(now.remote().aborted() && !old.aborted(), "the export is marked for cancellation");
     }
   }
@@ -91,7 +93,7 @@ final class MigrationChanges extends Changes<Mds> {
       sayIf(
           !now.bounds().isEmpty() && !now.bounds().equals(bounds),
           "bounds: " + now.bounds().mkString(", "));
-      sayIf(!now.bystanders().equals(others), "bystanders: " + Words.ranks(now.bystanders()));
+      sayIf(!now.bystanders().equals(others), "bystanders: " + Phrases.ranks(now.bystanders()));
     }
   }
 }

@@ -45,7 +45,7 @@ public final class RankChanges extends Changes<Mds> {
     super(before, after);
   }
 
-  static List<String> between(Cluster before, Cluster after, Node rank) {
+  static List<String> between(Cluster before, Cluster after, Participant rank) {
     var changes = new RankChanges(rank.mds(before), rank.mds(after));
     if (changes.after.halted() && !changes.before.halted()) {
       changes.halt();
@@ -63,7 +63,7 @@ public final class RankChanges extends Changes<Mds> {
 
   /// Describes only the changes that an operator could follow in Ceph: to the rank's state, its
   /// migrations, its journal and its sessions.
-  public static List<String> outline(Cluster before, Cluster after, Node rank) {
+  public static List<String> outline(Cluster before, Cluster after, Participant rank) {
     var changes = new RankChanges(rank.mds(before), rank.mds(after));
     if (!changes.after.halted()) {
       changes.outline();
@@ -96,7 +96,7 @@ public final class RankChanges extends Changes<Mds> {
 
   /// Returns a rank's state as a TLA+ value. Changes that have no hand-written description are
   /// printed by comparing two such values field by field.
-  private static Value encode(Cluster state, Node rank) {
+  private static Value encode(Cluster state, Participant rank) {
     return Fields.at(Fields.field(CLUSTERS.encode(state), "mds"), rank.rank());
   }
 
@@ -110,7 +110,7 @@ public final class RankChanges extends Changes<Mds> {
 
   private void all() {
     sayIf(differs(Mds::incarnation), "incarnation " + after.incarnation() + " starts");
-    sayIf(differs(Mds::map), Words.map(after.map()));
+    sayIf(differs(Mds::map), Phrases.map(after.map()));
     after
         .map()
         .targets()
@@ -158,7 +158,7 @@ public final class RankChanges extends Changes<Mds> {
       say("all parts of " + split._2.dir() + " have ended");
     }
     var entries = now.entries().map(it -> it.dir() + " to r" + it.dest());
-    sayIf(!old.entries().equals(now.entries()), "export queue: " + Words.list(entries, "empty"));
+    sayIf(!old.entries().equals(now.entries()), "export queue: " + Phrases.list(entries, "empty"));
     sayIf(
         old.gen() != now.gen(),
         old.splits().isEmpty()
@@ -171,7 +171,7 @@ public final class RankChanges extends Changes<Mds> {
       say(dir + " leaves the cache");
     } else if (was == null) {
       var frozen = is.frozen() ? ", frozen" : "";
-      say(dir + " enters the cache" + frozen + ", authority " + Words.auth(is.dirAuth()));
+      say(dir + " enters the cache" + frozen + ", authority " + Phrases.auth(is.dirAuth()));
     } else {
       lines.addAll(DirfragChanges.between(dir, was, is));
     }
@@ -308,7 +308,7 @@ public final class RankChanges extends Changes<Mds> {
       say(
           now.isEmpty()
               ? "waits for no more " + messages
-              : "waits for " + messages + " from " + Words.ranks(now));
+              : "waits for " + messages + " from " + Phrases.ranks(now));
     }
   }
 

@@ -17,16 +17,16 @@ public final class RankQueries {
     return mds.halted() ? "halted" : mds.state().toString();
   }
 
-  /// Returns the `dir_auth` pair of a dirfrag, as [Words#auth] formats it; empty if not cached.
+  /// Returns the `dir_auth` pair of a dirfrag, as [Phrases#auth] formats it; empty if not cached.
   public static Optional<String> dirAuth(Mds mds, Dir dir) {
-    return mds.cache().get(dir).map(it -> Words.auth(it.dirAuth())).toJavaOptional();
+    return mds.cache().get(dir).map(it -> Phrases.auth(it.dirAuth())).toJavaOptional();
   }
 
   /// Returns the `dir_auth` pair of the subtree that contains a dirfrag, or `?` if the rank has not
   /// cached the path up to the subtree's root.
   public static String authority(Mds mds, Dir dir) {
     var pair = dirAuth(mds, dir).orElse("?");
-    if (!pair.equals(Words.INHERITED) || dir.equals(Dir.ROOT)) {
+    if (!pair.equals(Phrases.INHERITED) || dir.equals(Dir.ROOT)) {
       return pair;
     }
     int slash = dir.path().lastIndexOf('/');

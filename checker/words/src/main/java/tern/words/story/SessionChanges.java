@@ -97,6 +97,6 @@ final class SessionChanges extends Changes<SessionMap> {
 
   /// Formats a cap, such as `number 1, sent once, migrated 0 times`.
   static String cap(int capId, int seq, int mseq) {
-    return "id " + capId + ", issued " + Words.times(seq) + ", migrated " + Words.times(mseq);
+    return "id " + capId + ", issued " + Phrases.times(seq) + ", migrated " + Phrases.times(mseq);
   }
 }

@@ -26,10 +26,10 @@ import tern.words.story.Labels;
 /// assertion has failed in the state.
 ///
 /// @param history the steps that led to the state, as far as they are known
-record ClusterView(Model model, Cluster cluster, History history) {
+record ClusterView(Model model, Cluster cluster, TracePrefix history) {
   /// Wraps a state of the cluster without any record of the steps that led to it.
   static ClusterView of(Model model, Cluster cluster) {
-    return new ClusterView(model, cluster, History.of(cluster));
+    return new ClusterView(model, cluster, TracePrefix.of(cluster));
   }
 
   Mds mds(Rank r) {
@@ -184,7 +184,7 @@ record ClusterView(Model model, Cluster cluster, History history) {
     int place = channel.indexWhere(wanted);
     if (place < 0) {
       return mds(from).recovery().deferred().get(to).exists(held -> held.exists(wanted))
-          ? outdatedMap(from, to).or(() -> new Recoveries(this).blocker(to))
+          ? outdatedMap(from, to).or(() -> new RecoveryWaits(this).blocker(to))
           : Optional.empty();
     }
     var fact =

@@ -56,7 +56,7 @@ record ContextWaits(ClusterView view) {
       for (var d : waiter.dirs()) {
         waits.addAll(
             waiter.on() == On.Frozen
-                ? new Freezes(view, activity, d).waits()
+                ? new FreezeWaits(view, activity, d).waits()
                 : List.of(condition(activity, waiter.on(), d)));
       }
     }
@@ -68,7 +68,7 @@ record ContextWaits(ClusterView view) {
   Wait condition(Activity activity, On on, Dir d) {
     var r = activity.at();
     return switch (on) {
-      case Frozen -> new Freezes(view, activity, d).waits().getFirst();
+      case Frozen -> new FreezeWaits(view, activity, d).waits().getFirst();
       case Unfreeze ->
           new Wait(
               activity,
@@ -114,7 +114,7 @@ record ContextWaits(ClusterView view) {
           new Wait(
               activity,
               "its rank to be active",
-              () -> new Recoveries(view).blocker(r),
+              () -> new RecoveryWaits(view).blocker(r),
               "the rank is not recovering");
       case Connection ->
           new Wait(
@@ -135,10 +135,10 @@ record ContextWaits(ClusterView view) {
   /// neither.
   Optional<Blocker> migration(Rank r, Dir root) {
     if (view.mds(r).exports().containsKey(root)) {
-      return Exports.of(view, r, root).task().blocker();
+      return ExportWaits.of(view, r, root).task().blocker();
     }
     return view.mds(r).imports().containsKey(root)
-        ? Imports.of(view, r, root).task().blocker()
+        ? ImportWaits.of(view, r, root).task().blocker()
         : Optional.empty();
   }
 
@@ -162,6 +162,6 @@ record ContextWaits(ClusterView view) {
     return migration(r, root)
         .or(() -> Blocker.first(view.others(r), q -> view.inFlight(q, r, decides)))
         .or(() -> Blocker.first(both, q -> migration(q, root)))
-        .or(() -> Blocker.first(both, new Recoveries(view)::blocker));
+        .or(() -> Blocker.first(both, new RecoveryWaits(view)::blocker));
   }
 }

@@ -29,7 +29,7 @@ record DiscoverWaits(ClusterView view) {
         () ->
             discover(r, request, reply)
                 .or(() -> new ContextWaits(view).blocker(asking, deferred))
-                .or(() -> new Recoveries(view).beforeRejoin(r)),
+                .or(() -> new RecoveryWaits(view).beforeRejoin(r)),
         "no discover request or reply is in flight");
   }
 
@@ -47,7 +47,7 @@ record DiscoverWaits(ClusterView view) {
     return new Wait(
         activity,
         "a replica of " + d,
-        () -> discover(r, request, reply).or(() -> new Recoveries(view).beforeRejoin(r)),
+        () -> discover(r, request, reply).or(() -> new RecoveryWaits(view).beforeRejoin(r)),
         "no discover request or reply is in flight");
   }
 
@@ -60,7 +60,7 @@ record DiscoverWaits(ClusterView view) {
         "r" + from + "'s reply to a discover that starts at " + pending.base(),
         () ->
             discover(r, request, pending::isAnsweredBy)
-                .or(() -> new Recoveries(view).beforeRejoin(r)),
+                .or(() -> new RecoveryWaits(view).beforeRejoin(r)),
         "no discover request or reply is in flight");
   }
 

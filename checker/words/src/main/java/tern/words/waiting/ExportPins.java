@@ -22,7 +22,7 @@ record ExportPins(ClusterView view) {
         .waitingOnSlave()
         .toJavaStream()
         .map(q ->
-            new Migration(view, activity)
+            new MigrationWaits(view, activity)
                 .reply(
                     q,
                     "MMDSExportAuthPinAck for attempt t" + tid,
@@ -32,41 +32,42 @@ record ExportPins(ClusterView view) {
         .toList();
   }
 
-  /// Returns the [Task] of a request that has outlived its export, with everything that the request
-  /// waits for. An export starts such an internal request to take its auth pins.
-  Task request(Rank r, int tid, AbortedRequest request) {
+  /// Returns the [PendingActivity] of a request that has outlived its export, with everything that
+  /// the request waits for. An export starts such an internal request to take its auth pins.
+  PendingActivity request(Rank r, int tid, AbortedRequest request) {
     int incarnation = view.mds(r).incarnation();
     var activity =
         new Activity(Activity.Kind.REQUEST, r, incarnation, request.dir(), Rank.NONE, tid, "");
     var q = request.awaited();
     if (!q.equals(Rank.NONE)) {
-      return Task.of(
+      return PendingActivity.of(
           activity,
           "r" + q + " to be active again",
-          () -> view.outdatedMap(r, q).or(() -> new Recoveries(view).blocker(q)),
+          () -> view.outdatedMap(r, q).or(() -> new RecoveryWaits(view).blocker(q)),
           "r" + q + " never becomes active again");
     }
     var answers = answers(activity, request.remote());
     Predicate<Context> mine = c -> c instanceof Context.DispatchExportDir it && it.tid() == tid;
-    return new Task(
+    return new PendingActivity(
         activity,
         answers.isEmpty() ? new ContextWaits(view).waits(activity, mine, "its cleanup") : answers);
   }
 
-  /// Returns one [Task] for each remote request on whose behalf rank `at` holds auth pins.
-  List<Task> grants(Rank at) {
+  /// Returns one [PendingActivity] for each remote request on whose behalf rank `at` holds auth
+  /// pins.
+  List<PendingActivity> grants(Rank at) {
     return view.mds(at)
         .remoteRequests()
         .granted()
         .toVector()
         .map(grant -> grant(at, grant))
-        .distinctBy(Task::activity)
+        .distinctBy(PendingActivity::activity)
         .toJavaList();
   }
 
-  /// Returns the [Task] in which rank `at` holds an auth pin for another rank's request, and waits
-  /// for that request to end.
-  Task grant(Rank at, Grant grant) {
+  /// Returns the [PendingActivity] in which rank `at` holds an auth pin for another rank's request,
+  /// and waits for that request to end.
+  PendingActivity grant(Rank at, Grant grant) {
     var r = grant.rank();
     int tid = grant.tid();
     var activity =
@@ -80,11 +81,11 @@ record ExportPins(ClusterView view) {
             () ->
                 view.inFlight(r, at, finish)
                     .or(() -> view.isKnown(r, at) ? requester(r, tid) : Optional.empty())
-                    .or(() -> new Recoveries(view).loss(at, r)),
+                    .or(() -> new RecoveryWaits(view).loss(at, r)),
             () ->
                 "r%s never learns that the request has ended".formatted(at)
                     + view.history().fate(r, at, finish).map(fate -> "; " + fate).orElse(""));
-    return new Task(activity, List.of(end));
+    return new PendingActivity(activity, List.of(end));
   }
 
   /// Returns a dependency on rank `r`'s export with the attempt number `tid`. If that export has
@@ -93,9 +94,9 @@ record ExportPins(ClusterView view) {
     var m = view.mds(r);
     return m.exports()
         .find(e -> e._2.tid() == tid && e._2 instanceof Export.Requested)
-        .map(e -> Exports.of(view, r, e._1).task())
+        .map(e -> ExportWaits.of(view, r, e._1).task())
         .orElse(() -> m.remoteRequests().aborted().get(tid).map(it -> request(r, tid, it)))
         .toJavaOptional()
-        .flatMap(Task::blocker);
+        .flatMap(PendingActivity::blocker);
   }
 }

@@ -107,8 +107,8 @@ record RecoveryMessages(ClusterView view) {
         .or(() -> recoveries().loss(at, q));
   }
 
-  private Recoveries recoveries() {
-    return new Recoveries(view);
+  private RecoveryWaits recoveries() {
+    return new RecoveryWaits(view);
   }
 
   /// Explains why rank `q` never sends rank `at` a message of the given type.
@@ -145,39 +145,40 @@ record RecoveryMessages(ClusterView view) {
         "r0 does not recover");
   }
 
-  /// Returns the [Task] in which rank `q` waits for the snapshot table, or for its migrations to
-  /// end, before it sends its resolve messages.
-  Task deferredResolves(Rank q) {
+  /// Returns the [PendingActivity] in which rank `q` waits for the snapshot table, or for its
+  /// migrations to end, before it sends its resolve messages.
+  PendingActivity deferredResolves(Rank q) {
     var m = view.mds(q);
     var activity = Activity.of(Activity.Kind.RESOLVES, m, "");
     if (m.recovery().snapTable().resolves()) {
-      return new Task(activity, List.of(snapTable(activity)));
+      return new PendingActivity(activity, List.of(snapTable(activity)));
     }
     var waits =
-        Tasks.migrations(view, q).stream()
+        PendingActivities.migrations(view, q).stream()
             .map(it -> Wait.forEnd(activity, it.activity().title(), it))
             .toList();
     return waits.isEmpty()
-        ? Task.of(
+        ? PendingActivity.of(
             activity,
             "the end of its last migration",
             Optional::empty,
             "the last migration has ended without sending the deferred resolves")
-        : new Task(activity, waits);
+        : new PendingActivity(activity, waits);
   }
 
-  /// Returns the [Task] in which rank `q` waits to send its rejoin messages. All resolve messages
-  /// must arrive first, and all lookups by inode number must finish.
-  Task deferredRejoins(Rank q) {
+  /// Returns the [PendingActivity] in which rank `q` waits to send its rejoin messages. All resolve
+  /// messages must arrive first, and all lookups by inode number must finish.
+  PendingActivity deferredRejoins(Rank q) {
     var activity = Activity.of(Activity.Kind.REJOINS, view.mds(q), "");
     var waits = new ArrayList<>(resolves(activity));
     waits.addAll(recoveries().lookups(activity));
-    return new Task(activity, waits);
+    return new PendingActivity(activity, waits);
   }
 
-  /// Returns the [Task] in which surviving rank `r` waits for the acks of its rejoin messages.
-  Task unacked(Rank r) {
+  /// Returns the [PendingActivity] in which surviving rank `r` waits for the acks of its rejoin
+  /// messages.
+  PendingActivity unacked(Rank r) {
     var activity = Activity.of(Activity.Kind.UNANSWERED, view.mds(r), "");
-    return new Task(activity, acks(activity));
+    return new PendingActivity(activity, acks(activity));
   }
 }

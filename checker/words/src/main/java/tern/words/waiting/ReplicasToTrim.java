@@ -16,7 +16,7 @@ import tern.kernel.importing.Import;
 
 /// Describes the replicas that a stopping rank has yet to trim from its cache. A rank trims a
 /// replica when nothing in its cache needs it.
-record ReplicasToTrim(Stops stop) {
+record ReplicasToTrim(StopWaits stop) {
   /// Returns one wait for each dirfrag of which the rank has a replica.
   List<Wait> waits() {
     var cache = stop.m().cache();

@@ -35,15 +35,15 @@ import tern.words.waiting.WaitingReport.Verdict;
 /// Builds the [WaitingReport] for the last state of a history.
 final class Reporter {
   private final Model model;
-  private final History history;
+  private final TracePrefix history;
   private final ClusterView view;
-  private final Search search;
+  private final WaitSearch search;
 
   /// A cache of the tasks that each rank had after each earlier step. The report searches these
   /// tasks to find the step in which a wait began.
-  private final Map<Rank, Map<Integer, List<Task>>> earlier = new HashMap<>();
+  private final Map<Rank, Map<Integer, List<PendingActivity>>> earlier = new HashMap<>();
 
-  Reporter(Model model, History history, Search search) {
+  Reporter(Model model, TracePrefix history, WaitSearch search) {
     this.model = model;
     this.history = history;
     this.view = new ClusterView(model, withoutDead(history.state(history.steps())), history);
@@ -113,7 +113,7 @@ final class Reporter {
   }
 
   private OfRank rank(Rank r) {
-    var tasks = Tasks.tasks(view, r).stream().map(this::task).toList();
+    var tasks = PendingActivities.tasks(view, r).stream().map(this::task).toList();
     return new OfRank(r.number(), standing(r), tasks);
   }
 
@@ -133,7 +133,7 @@ final class Reporter {
     };
   }
 
-  private OfTask task(Task task) {
+  private OfTask task(PendingActivity task) {
     var activity = task.activity();
     return new OfTask(
         activity.kind().name().toLowerCase(Locale.ROOT),
@@ -211,7 +211,8 @@ final class Reporter {
   /// Returns the wait identified by `key` as it will be after the steps of `path`. The path starts
   /// in the state that the report describes.
   private Wait later(Path<Cluster, Event> path, Wait.Key key) {
-    return Tasks.waits(new ClusterView(model, path.last(), history.then(path)), key.activity().at())
+    return PendingActivities.waits(
+            new ClusterView(model, path.last(), history.then(path)), key.activity().at())
         .stream()
         .filter(it -> it.key().equals(key))
         .findFirst()
@@ -291,13 +292,14 @@ final class Reporter {
 
   /// Finds the step in which rank `r` began a task that matches `wanted`. Only the latest
   /// uninterrupted period with such a task counts.
-  private Since since(Rank r, Predicate<Task> wanted) {
+  private Since since(Rank r, Predicate<PendingActivity> wanted) {
     var tasks = earlier.computeIfAbsent(r, _ -> new HashMap<>());
     int since =
         history.since(step ->
             tasks
                 .computeIfAbsent(
-                    step, _ -> Tasks.tasks(ClusterView.of(model, history.state(step)), r))
+                    step,
+                    _ -> PendingActivities.tasks(ClusterView.of(model, history.state(step)), r))
                 .stream()
                 .anyMatch(wanted));
     return new Since(since, history.cite(since));

@@ -9,7 +9,7 @@ import tern.kernel.Event;
 import tern.kernel.stopping.Shutdown;
 
 /// Describes the dirfrags that a stopping rank still has authority for, and so has yet to export.
-record SubtreesToDrain(Stops stop) {
+record SubtreesToDrain(StopWaits stop) {
   /// Returns one [Wait] for each dirfrag that the rank still has authority for, except the roots of
   /// exports in progress.
   List<Wait> waits() {
@@ -59,7 +59,7 @@ record SubtreesToDrain(Stops stop) {
   /// Finds what has to happen before the rank's MDS map stops being degraded: another rank's
   /// recovery, or the delivery of a newer map. The rank starts no export while its map is degraded.
   private Optional<Blocker> degraded() {
-    return Blocker.first(stop.view().ranks(), new Recoveries(stop.view())::blocker)
+    return Blocker.first(stop.view().ranks(), new RecoveryWaits(stop.view())::blocker)
         .or(() -> stop.view().nextMap(stop.r(), ""));
   }
 }

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 /// @param what the missing thing, phrased so that it can follow the words "waits for"
 /// @param blocker finds the step or other wait that this wait depends on, if there is one
 /// @param reason explains why the wait can never end. The text is valid only if there is no blocker
-///   and [Search] has found that the wait cannot end
+///   and [WaitSearch] has found that the wait cannot end
 record Wait(
     Activity activity, String what, Supplier<Optional<Blocker>> blocker, Supplier<String> reason) {
   /// The identity of a wait across states. A wait has ended when its key has disappeared.
@@ -22,7 +22,7 @@ record Wait(
   /// Returns a [Wait] in which `activity` waits for a migration at the same rank to end.
   ///
   /// @param name the name of the migration in the report
-  static Wait forEnd(Activity activity, String name, Task migration) {
+  static Wait forEnd(Activity activity, String name, PendingActivity migration) {
     return new Wait(
         activity, "the end of its " + name, migration::blocker, "the migration never ends");
   }

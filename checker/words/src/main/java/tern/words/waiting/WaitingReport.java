@@ -117,6 +117,7 @@ public record WaitingReport(int step, String after, List<Death> died, List<OfRan
 
   /// Returns the report on the state after the first `steps` steps of a trace.
   public static WaitingReport of(Model model, Path<Cluster, Event> path, int steps) {
-    return new Reporter(model, History.of(path, steps), new Search(model, Search.LIMIT)).report();
+    return new Reporter(model, TracePrefix.of(path, steps), new WaitSearch(model, WaitSearch.LIMIT))
+        .report();
   }
 }

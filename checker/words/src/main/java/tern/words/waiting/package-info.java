@@ -8,9 +8,9 @@
 ///         | Behind Wait       another wait
 /// ```
 ///
-/// [Tasks] and the classes that it calls describe only the given state, and predict nothing.
-/// [Chain] follows the blockers of a wait. [Search] runs the kernel forward to decide whether the
-/// wait can end, and [Reporter] combines the chain and the verdict.
+/// [PendingActivities] and the classes that it calls describe only the given state, and predict
+/// nothing. [Chain] follows the blockers of a wait. [WaitSearch] runs the kernel forward to decide
+/// whether the wait can end, and [Reporter] combines the chain and the verdict.
 @Internal
 @NullMarked
 package tern.words.waiting;

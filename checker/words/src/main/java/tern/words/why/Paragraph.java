@@ -7,7 +7,7 @@ import tern.kernel.Mds;
 import tern.kernel.client.ClientState;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.session.Client;
-import tern.words.story.Node;
+import tern.words.story.Participant;
 
 /// Collects the sentences that explain the last state of a trace.
 
@@ -42,12 +42,12 @@ abstract class Paragraph {
   /// Returns a function that finds this rank in a state of the cluster, and applies `reading` to
   /// the rank's state.
   static <T> Function<Cluster, T> at(Mds rank, Function<Mds, T> reading) {
-    return state -> reading.apply(Node.of(rank.rank()).mds(state));
+    return state -> reading.apply(Participant.of(rank.rank()).mds(state));
   }
 
   /// Returns a function that finds this client in a state of the cluster, and applies `reading` to
   /// the client's state.
   static <T> Function<Cluster, T> at(Client client, Function<ClientState, T> reading) {
-    return state -> reading.apply(Node.of(client).clientState(state));
+    return state -> reading.apply(Participant.of(client).clientState(state));
   }
 }

@@ -9,9 +9,9 @@ import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.Rank;
 import tern.kernel.session.Session;
-import tern.words.story.Node;
-import tern.words.story.Side;
-import tern.words.story.Words;
+import tern.words.story.MigrationSide;
+import tern.words.story.Participant;
+import tern.words.story.Phrases;
 
 /// Describes the state of a rank at one point of a trace, and since which step each detail has been
 /// true. Each description is a phrase that can follow the rank's name, such as "has been in resolve
@@ -19,7 +19,7 @@ import tern.words.story.Words;
 ///
 /// @param step the number of steps taken so far
 
-record RankHistory(TraceIndex trace, Node node, int step) {
+record RankHistory(TraceIndex trace, Participant node, int step) {
   Mds mds() {
     return node.mds(trace.state(step));
   }
@@ -29,19 +29,19 @@ record RankHistory(TraceIndex trace, Node node, int step) {
   }
 
   /// Whether the rank has an export or an import of `dir`, as `side` selects.
-  boolean has(Side side, Dir dir) {
+  boolean has(MigrationSide side, Dir dir) {
     return side.of(mds(), dir).isPresent();
   }
 
   /// Whether the rank has or has had an export or an import of `dir`, as `side` selects.
-  boolean everHad(Side side, Dir dir) {
+  boolean everHad(MigrationSide side, Dir dir) {
     return has(side, dir) || since(mds -> side.of(mds, dir).isPresent()) > 0;
   }
 
   /// Describes the rank's export or import of `dir`, or says that there is none. An example is `has
   /// an import of /a from r0 (t1) that has been in DISCOVERED since step 4 (HandleExportDiscover)`.
-  String migration(Side side, Dir dir) {
-    int since = since(mds -> side.of(mds, dir).map(Side.Migration::phase));
+  String migration(MigrationSide side, Dir dir) {
+    int since = since(mds -> side.of(mds, dir).map(MigrationSide.Migration::phase));
     var now = side.of(mds(), dir).orElse(null);
     if (now != null) {
       return "has an %s of %s %s (t%s) that has been in %s since %s"
@@ -77,7 +77,7 @@ record RankHistory(TraceIndex trace, Node node, int step) {
 
   /// Describes the rank's own state: `has been in resolve since step 27 (HandleMdsMap)`.
   String own() {
-    return "has been " + Words.state(mds().state()) + " since " + trace.cite(since(Mds::state));
+    return "has been " + Phrases.state(mds().state()) + " since " + trace.cite(since(Mds::state));
   }
 
   /// Describes what this rank's MDS map says about the rank `other`, such as `has known since step
@@ -85,9 +85,10 @@ record RankHistory(TraceIndex trace, Node node, int step) {
   Optional<String> view(Rank other) {
     var state = mds().map().stateOf(other);
     var since = trace.cite(since(mds -> mds.map().stateOf(other)));
-    var who = Node.of(other).equals(node) ? "it" : "r" + other;
+    var who = Participant.of(other).equals(node) ? "it" : "r" + other;
     return state == MdsMap.State.ACTIVE
         ? Optional.empty()
-        : Optional.of("has known since %s that %s is %s".formatted(since, who, Words.state(state)));
+        : Optional.of(
+            "has known since %s that %s is %s".formatted(since, who, Phrases.state(state)));
   }
 }

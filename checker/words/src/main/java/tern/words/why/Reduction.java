@@ -1,8 +1,8 @@
 package tern.words.why;
 
 import tern.kernel.cluster.Model;
-import tern.tla.trace.BadTrace;
-import tern.tla.trace.Behaviour;
+import tern.tla.trace.TraceFormatException;
+import tern.tla.trace.ValuePath;
 import tern.words.causality.Reducer;
 import tern.words.story.KernelMachine;
 
@@ -11,7 +11,7 @@ import tern.words.story.KernelMachine;
 ///
 /// @param behaviour the remaining steps
 /// @param sentence a summary of the dropped steps, for the user
-public record Reduction(Behaviour behaviour, String sentence) {
+public record Reduction(ValuePath behaviour, String sentence) {
   private static final String WHOLE =
       "Not reduced: only a trace that violates a safety property can be reduced, and this one does not.";
 
@@ -19,18 +19,19 @@ public record Reduction(Behaviour behaviour, String sentence) {
   /// after the violation. A trace that has a loop but no safety violation is returned unchanged.
   ///
   /// @throws BadTrace if the trace has neither a violation nor a loop
-  public static Reduction of(Model model, Behaviour behaviour) {
+  public static Reduction of(Model model, ValuePath behaviour) {
     return Reducer.reduce(model, KernelMachine.path(behaviour))
         .map(reduced -> of(model, behaviour, reduced))
         .orElseGet(() -> {
           if (behaviour.repeated().isEmpty()) {
-            throw new BadTrace("cannot reduce the trace: it violates no property and no assertion");
+            throw new TraceFormatException(
+                "cannot reduce the trace: it violates no property and no assertion");
           }
           return new Reduction(behaviour, WHOLE);
         });
   }
 
-  private static Reduction of(Model model, Behaviour behaviour, Reducer.Reduced reduced) {
+  private static Reduction of(Model model, ValuePath behaviour, Reducer.Reduced reduced) {
     int before = behaviour.moves().size();
     int after = reduced.path().length();
     String sentence =
@@ -39,7 +40,7 @@ public record Reduction(Behaviour behaviour, String sentence) {
             : "Reduced from %s steps to %s: %s could not have influenced the violation, and %s more are not needed. "
                     .formatted(before, after, reduced.outside(), reduced.unneeded())
                 + "The remaining steps were replayed on the kernel.";
-    Behaviour left = new KernelMachine(model).behaviour(reduced.path());
+    ValuePath left = new KernelMachine(model).behaviour(reduced.path());
     return behaviour.repeated().isEmpty()
         ? new Reduction(left, sentence)
         : new Reduction(left, sentence + " The loop at the end of the trace is omitted.");

@@ -17,12 +17,12 @@ import tern.kernel.journal.Entry;
 import tern.tla.trace.Fields;
 import tern.words.codec.EventCodec;
 import tern.words.story.Actions;
-import tern.words.story.Commentary;
 import tern.words.story.InFlight;
 import tern.words.story.Labels;
-import tern.words.story.Node;
-import tern.words.story.Scene;
-import tern.words.story.Words;
+import tern.words.story.Participant;
+import tern.words.story.Phrases;
+import tern.words.story.StepDescriber;
+import tern.words.story.StepDescription;
 
 /// A trace with the queries that explanations need, such as which directory a step concerned, or in
 /// which step a value last changed.
@@ -31,10 +31,11 @@ import tern.words.story.Words;
 ///
 /// @param inFlight the messages in flight in the last state
 
-record TraceIndex(Path<Cluster, Event> path, List<Scene> scenes, List<InFlight> inFlight) {
+record TraceIndex(
+    Path<Cluster, Event> path, List<StepDescription> scenes, List<InFlight> inFlight) {
   static TraceIndex of(Path<Cluster, Event> path) {
-    var commentary = new Commentary(path.initial());
-    var scenes = new ArrayList<Scene>();
+    var commentary = new StepDescriber(path.initial());
+    var scenes = new ArrayList<StepDescription>();
     var before = path.initial();
     for (var step : path.steps()) {
       scenes.add(commentary.follow(before, Actions.call(step.event()), step.next()));
@@ -43,7 +44,7 @@ record TraceIndex(Path<Cluster, Event> path, List<Scene> scenes, List<InFlight> 
     return new TraceIndex(path, scenes, commentary.inFlight());
   }
 
-  Scene scene(int step) {
+  StepDescription scene(int step) {
     return scenes.get(step - 1);
   }
 
@@ -68,13 +69,13 @@ record TraceIndex(Path<Cluster, Event> path, List<Scene> scenes, List<InFlight> 
   }
 
   /// Returns the steps up to `last` that `actor` took, in order.
-  Vector<Integer> stepsOf(Node actor, int last) {
+  Vector<Integer> stepsOf(Participant actor, int last) {
     return Vector.rangeClosed(1, last).filter(step -> scene(step).actor().equals(actor));
   }
 
   /// Returns the messages that node `to` received from node `from`, keyed by the number of the
   /// receiving step.
-  TreeMap<Integer, InFlight> received(Node to, Node from) {
+  TreeMap<Integer, InFlight> received(Participant to, Participant from) {
     var received = TreeMap.<Integer, InFlight>empty();
     for (int step : stepsOf(to, path.length())) {
       var arrival = scene(step).arrival();
@@ -93,7 +94,7 @@ record TraceIndex(Path<Cluster, Event> path, List<Scene> scenes, List<InFlight> 
   /// Formats a reference to several steps, such as `steps 1 (ExportDir) and 2 (RemoteWaiter)`.
   String cite(Vector<Integer> steps) {
     var cited = steps.map(step -> step + " (" + EventCodec.name(event(step)) + ")");
-    return (steps.size() == 1 ? "step " : "steps ") + Words.and(cited);
+    return (steps.size() == 1 ? "step " : "steps ") + Phrases.and(cited);
   }
 
   /// Formats a reference to a step and to the message that it received, such as `step 42
@@ -133,7 +134,7 @@ record TraceIndex(Path<Cluster, Event> path, List<Scene> scenes, List<InFlight> 
   }
 
   private Mds before(Event.AtRank event, int step) {
-    return Node.of(event.r()).mds(state(step - 1));
+    return Participant.of(event.r()).mds(state(step - 1));
   }
 
   /// A journal entry and the step that submitted it.

@@ -6,8 +6,8 @@ import tern.checker.engine.Path;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.words.causality.Breach;
-import tern.words.story.Story;
+import tern.words.causality.KernelViolation;
+import tern.words.story.TraceDescription;
 
 /// Explains in one paragraph why a trace ends in a violation. No text is written for a particular
 /// known bug: every sentence is derived from the steps, their causal order and the states between
@@ -18,19 +18,20 @@ final class Why {
 
   /// Returns a paragraph that explains the violations at the end of `path`. The first element of
   /// `breaches` determines which kind of explanation is given.
-  static String of(Model model, Path<Cluster, Event> path, List<Breach> breaches) {
+  static String of(Model model, Path<Cluster, Event> path, List<KernelViolation> breaches) {
     var trace = TraceIndex.of(path);
     var sentences =
         switch (breaches.getFirst()) {
-          case Breach.Death(var assertion) -> new WhyAborted(trace).explain(assertion);
-          case Breach.Broken it when it.name().equals("RestInv") -> new WhyStuck(trace).explain();
-          case Breach.Broken(var property) ->
+          case KernelViolation.Death(var assertion) -> new WhyAborted(trace).explain(assertion);
+          case KernelViolation.Broken it when it.name().equals("RestInv") ->
+              new WhyStuck(trace).explain();
+          case KernelViolation.Broken(var property) ->
               broken(
                   model,
                   trace,
                   breaches,
                   trace.since(path.length(), it -> property.holds(model, it)));
-          case Breach.Forbidden _ -> broken(model, trace, breaches, path.length());
+          case KernelViolation.Forbidden _ -> broken(model, trace, breaches, path.length());
         };
     return String.join(" ", sentences);
   }
@@ -40,7 +41,7 @@ final class Why {
   ///
   /// @param begin the number of the step in which the violation began, or 0 for the initial state
   private static List<String> broken(
-      Model model, TraceIndex trace, List<Breach> breaches, int begin) {
+      Model model, TraceIndex trace, List<KernelViolation> breaches, int begin) {
     var facts = new ArrayList<String>();
     breaches.forEach(breach -> facts.addAll(new WhyViolated(trace).explain(model, breach.name())));
     if (begin == 0) {
@@ -49,7 +50,7 @@ final class Why {
     }
     var scene = trace.scene(begin);
     var changes = String.join("; ", scene.changes());
-    if (!facts.isEmpty() && changes.equals(Story.NOTHING)) {
+    if (!facts.isEmpty() && changes.equals(TraceDescription.NOTHING)) {
       facts.add(
           "The last chance to correct this was %s at %s, which changed nothing."
               .formatted(trace.cite(begin), scene.actor()));

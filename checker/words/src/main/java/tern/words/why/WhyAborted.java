@@ -12,9 +12,9 @@ import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.words.causality.Causality;
 import tern.words.story.InFlight;
-import tern.words.story.Node;
-import tern.words.story.Side;
-import tern.words.story.Words;
+import tern.words.story.MigrationSide;
+import tern.words.story.Participant;
+import tern.words.story.Phrases;
 
 /// An explanation of a failed assertion. It describes the message that triggered the assertion, why
 /// and when that message was sent, and the state of the failing node (a rank or a client). It also
@@ -25,7 +25,7 @@ final class WhyAborted extends Paragraph {
   private static final int MOST = 3;
 
   /// The rank or client at which the assertion fails.
-  private final Node node;
+  private final Participant node;
 
   /// The message that the failing node receives in the trace's last step, or null.
   private final @Nullable InFlight fatal;
@@ -80,7 +80,7 @@ final class WhyAborted extends Paragraph {
   }
 
   private Vector<Dir> migrating() {
-    return Side.both(history.mds()).map(Side.Migration::dir).distinct().sorted();
+    return MigrationSide.both(history.mds()).map(MigrationSide.Migration::dir).distinct().sorted();
   }
 
   /// Describes the failing rank's migrations, MDS map and client sessions as they were just before
@@ -89,7 +89,7 @@ final class WhyAborted extends Paragraph {
     var mds = history.mds();
     var facts = new ArrayList<String>();
     for (var about : dirs()) {
-      for (var side : Side.values()) {
+      for (var side : MigrationSide.values()) {
         if (history.has(side, about) || (about.equals(dir) && absenceMatters(side))) {
           facts.add(history.migration(side, about));
         }
@@ -98,21 +98,22 @@ final class WhyAborted extends Paragraph {
     }
     var own = mds.state().isRecovering() ? Optional.of(history.own()) : history.view(mds.rank());
     own.ifPresent(facts::add);
-    for (var peer : Side.both(mds).map(Side.Migration::peer).distinct().sorted()) {
+    for (var peer :
+        MigrationSide.both(mds).map(MigrationSide.Migration::peer).distinct().sorted()) {
       history.view(peer).ifPresent(facts::add);
     }
     facts.addAll(history.sessions());
     if (!facts.isEmpty()) {
-      say("%s %s.", node, Words.and(facts));
+      say("%s %s.", node, Phrases.and(facts));
     }
   }
 
   /// Whether the explanation should mention that the failing rank is not exporting, or not
   /// importing, `dir`. `side` selects which of the two. It is mentioned if the rank had such a
   /// migration earlier. A missing import is also mentioned if the rank never exported `dir`.
-  private boolean absenceMatters(Side side) {
+  private boolean absenceMatters(MigrationSide side) {
     return history.everHad(side, dir)
-        || (side == Side.IMPORT && !history.everHad(Side.EXPORT, dir));
+        || (side == MigrationSide.IMPORT && !history.everHad(MigrationSide.EXPORT, dir));
   }
 
   /// Describes one earlier step of the rank that fails the assertion. If a message triggered the
@@ -164,7 +165,7 @@ final class WhyAborted extends Paragraph {
               .map(step -> ", as it had requested in " + trace.cite(step));
       say(
           "It was %s at that time, but %s%s.",
-          Words.state(then), history.own(), asked.getOrElse(""));
+          Phrases.state(then), history.own(), asked.getOrElse(""));
     }
   }
 
@@ -191,11 +192,11 @@ final class WhyAborted extends Paragraph {
       }
       say(
           "The effects of that step at %s: %s. As of step %s, %s %s.",
-          sender, String.join("; ", scene.changes()), sentIn, sender, Words.and(facts));
+          sender, String.join("; ", scene.changes()), sentIn, sender, Phrases.and(facts));
     }
   }
 
-  private static String subject(Node sender) {
+  private static String subject(Participant sender) {
     return sender.isMonitor() ? "The monitor" : sender.toString();
   }
 
@@ -250,7 +251,7 @@ final class WhyAborted extends Paragraph {
                     + it.sentIn()
                     + ")");
     if (!messages.isEmpty()) {
-      say("Still in flight: %s.", Words.and(messages));
+      say("Still in flight: %s.", Phrases.and(messages));
     }
   }
 }

@@ -13,9 +13,9 @@ import tern.kernel.cluster.Model;
 import tern.kernel.session.Client;
 import tern.kernel.session.Session;
 import tern.words.story.InFlight;
-import tern.words.story.Node;
+import tern.words.story.Participant;
+import tern.words.story.Phrases;
 import tern.words.story.RankQueries;
-import tern.words.story.Words;
 
 /// Describes where a client and the ranks disagree on a cap, or where the client has lost a cap,
 /// and which steps brought each side into its state.
@@ -33,20 +33,20 @@ final class WhyCaps extends Paragraph {
     /// Formats this cap, such as `cap 1` or `no cap`. `other` is the same cap as recorded at the
     /// other end of the session. If both exist, the text adds how often this cap has migrated.
     String name(Copy other) {
-      var migrated = other.exists() ? " (migrated " + Words.times(mseq) + ")" : "";
+      var migrated = other.exists() ? " (migrated " + Phrases.times(mseq) + ")" : "";
       return exists() ? "cap " + capId + migrated : "no cap";
     }
   }
 
   /// The cap of one client on the file in `dir`, issued by one rank.
-  private record Issue(Node rank, Client client, Dir dir) {
+  private record Issue(Participant rank, Client client, Dir dir) {
     Copy atRank(Cluster state) {
       var cap = rank.mds(state).sessionMap().capsOn(dir).get(client);
       return cap.map(it -> new Copy(it.capId(), it.mseq(), it.importing())).getOrElse(Copy.NONE);
     }
 
     Copy atClient(Cluster state) {
-      var caps = Node.of(client).clientState(state).caps().get(dir);
+      var caps = Participant.of(client).clientState(state).caps().get(dir);
       var cap = caps.flatMap(it -> it.get(new Rank(rank.rank())));
       return cap.map(it -> new Copy(it.capId(), it.mseq(), false)).getOrElse(Copy.NONE);
     }
@@ -76,21 +76,21 @@ final class WhyCaps extends Paragraph {
   }
 
   private void file(Model model, Client client, Dir dir) {
-    var all = serving.map(mds -> new Issue(Node.of(mds.rank()), client, dir));
+    var all = serving.map(mds -> new Issue(Participant.of(mds.rank()), client, dir));
     var issued = all.filter(it -> it.atRank(end).exists());
-    var onReplica = Vector.ofAll(model.shape().onReplica(dir)).map(Node::of);
+    var onReplica = Vector.ofAll(model.shape().onReplica(dir)).map(Participant::of);
     var owners = issued.map(Issue::rank).removeAll(onReplica);
     if (owners.size() > 1) {
       say(
           "More than one rank has issued a cap on the file in %s to %s: %s.",
-          dir, client, Words.and(owners));
+          dir, client, Phrases.and(owners));
     }
     var wrong =
         all.filter(it -> !it.agrees(end) || (owners.size() > 1 && owners.contains(it.rank())));
     wrong.forEach(this::disagreement);
     if (wrong.isEmpty()
         && issued.isEmpty()
-        && !Node.of(client).clientState(end).unheard().contains(dir)) {
+        && !Participant.of(client).clientState(end).unheard().contains(dir)) {
       say("No rank has a cap on the file in %s for %s, and %s has none.", dir, client, client);
       all.forEach(this::loss);
     }
@@ -111,7 +111,7 @@ final class WhyCaps extends Paragraph {
           it.rank());
     }
     history(it.rank(), it::atRank, "for " + it.client());
-    history(Node.of(it.client()), it::atClient, "from " + it.rank());
+    history(Participant.of(it.client()), it::atClient, "from " + it.rank());
   }
 
   /// Explains why a client no longer has a cap from a rank. Says when each of the two dropped its
@@ -135,13 +135,13 @@ final class WhyCaps extends Paragraph {
       history(it.rank(), it::atRank, "for " + it.client());
     }
     if (trace.since(last, it::atClient) > 0) {
-      history(Node.of(it.client()), it::atClient, "from " + it.rank());
+      history(Participant.of(it.client()), it::atClient, "from " + it.rank());
     }
   }
 
   /// Describes the last change to one node's record of a cap: the step that changed it, and the cap
   /// that the node had before. The node is a rank or a client.
-  private void history(Node node, Function<Cluster, Copy> cap, String whose) {
+  private void history(Participant node, Function<Cluster, Copy> cap, String whose) {
     Function<Cluster, Integer> id = state -> cap.apply(state).capId();
     int step = trace.since(last, id);
     boolean has = cap.apply(end).exists();

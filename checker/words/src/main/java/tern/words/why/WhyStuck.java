@@ -16,9 +16,9 @@ import tern.kernel.exporting.Export;
 import tern.kernel.pinning.Grant;
 import tern.kernel.session.Client;
 import tern.kernel.session.Session;
-import tern.words.story.Node;
-import tern.words.story.Side;
-import tern.words.story.Words;
+import tern.words.story.MigrationSide;
+import tern.words.story.Participant;
+import tern.words.story.Phrases;
 
 /// Explains why a migration or a recovery never ends: its phase, the node that it waits for, and
 /// what happened to that node and its messages.
@@ -30,7 +30,7 @@ final class WhyStuck extends Paragraph {
   List<String> explain() {
     var ranks = end.mds().values();
     boolean recovers = ranks.exists(mds -> mds.state().isRecovering());
-    boolean migrates = ranks.exists(mds -> !Side.both(mds).isEmpty());
+    boolean migrates = ranks.exists(mds -> !MigrationSide.both(mds).isEmpty());
     say(
         "No weakly fair action is enabled, but a %s.",
         recovers
@@ -44,7 +44,7 @@ final class WhyStuck extends Paragraph {
             "r%s has held an auth pin on %s since %s, for export t%s of r%s.",
             rank.rank(), pin.dir(), since, pin.tid(), pin.rank());
       }
-      for (var side : Side.values()) {
+      for (var side : MigrationSide.values()) {
         side.all(rank).forEach(migration -> migration(rank, side, migration));
       }
     }
@@ -52,7 +52,7 @@ final class WhyStuck extends Paragraph {
   }
 
   private RankHistory history(Rank rank) {
-    return new RankHistory(trace, Node.of(rank), last);
+    return new RankHistory(trace, Participant.of(rank), last);
   }
 
   /// Describes what a recovering rank is waiting for. For any rank, also reports if it is delaying
@@ -83,11 +83,11 @@ final class WhyStuck extends Paragraph {
 
   private void gather(Rank rank, TreeSet<Rank> gather, String messages) {
     if (!gather.remove(rank).isEmpty()) {
-      say("r%s waits for %s from %s.", rank, messages, Words.ranks(gather.remove(rank)));
+      say("r%s waits for %s from %s.", rank, messages, Phrases.ranks(gather.remove(rank)));
     }
   }
 
-  private void migration(Mds rank, Side side, Side.Migration migration) {
+  private void migration(Mds rank, MigrationSide side, MigrationSide.Migration migration) {
     var dir = migration.dir();
     say("r%s %s.", rank.rank(), history(rank.rank()).migration(side, dir));
     var export = export(rank, side, dir);
@@ -96,7 +96,7 @@ final class WhyStuck extends Paragraph {
       // In a final state, only an unanswered cap revocation can still hold a lock.
       say(
           "It waits for the lock of %s, which waits for a client that does not return its cap.",
-          Words.and(locks));
+          Phrases.and(locks));
       return;
     }
     var clients = flushing(rank, side, dir);
@@ -106,8 +106,8 @@ final class WhyStuck extends Paragraph {
     }
   }
 
-  private static @Nullable Export export(Mds mds, Side side, Dir dir) {
-    return side == Side.EXPORT ? mds.exports().get(dir).getOrNull() : null;
+  private static @Nullable Export export(Mds mds, MigrationSide side, Dir dir) {
+    return side == MigrationSide.EXPORT ? mds.exports().get(dir).getOrNull() : null;
   }
 
   /// Whether a locked inode blocks an export in the export's current phase.
@@ -123,7 +123,7 @@ final class WhyStuck extends Paragraph {
 
   /// Returns the clients that have yet to acknowledge the session flush of the export of `dir`. The
   /// result is empty for an import.
-  private static TreeSet<Client> flushing(Mds mds, Side side, Dir dir) {
+  private static TreeSet<Client> flushing(Mds mds, MigrationSide side, Dir dir) {
     if (!(export(mds, side, dir) instanceof Export.Warned export
         && export.warningAckWaiting().contains(Rank.NONE))) {
       return TreeSet.empty();
@@ -136,11 +136,11 @@ final class WhyStuck extends Paragraph {
   /// Says how long the export of `dir` has waited for `client` to acknowledge a session flush. Also
   /// describes the exporter's last message to that client.
   private void flush(Mds rank, Dir dir, Client client) {
-    int since = since(rank, mds -> flushing(mds, Side.EXPORT, dir).contains(client));
+    int since = since(rank, mds -> flushing(mds, MigrationSide.EXPORT, dir).contains(client));
     say(
         "It has been waiting for %s to acknowledge a session flush since %s.",
         client, trace.cite(since));
-    var received = trace.received(Node.of(client), Node.of(rank.rank()));
+    var received = trace.received(Participant.of(client), Participant.of(rank.rank()));
     if (received.isEmpty()) {
       say("%s has received nothing from r%s.", client, rank.rank());
       return;
@@ -160,7 +160,7 @@ final class WhyStuck extends Paragraph {
 
   /// Returns the ranks that a migration waits for: the bystanders that have yet to acknowledge a
   /// notification or, if there are none, the migration's peer.
-  private static TreeSet<Rank> awaited(Mds mds, Side side, Dir dir) {
+  private static TreeSet<Rank> awaited(Mds mds, MigrationSide side, Dir dir) {
     var bystanders = unacknowledged(export(mds, side, dir));
     return bystanders.isEmpty()
         ? side.of(mds, dir).map(it -> bystanders.add(it.peer())).orElse(bystanders)
@@ -174,7 +174,8 @@ final class WhyStuck extends Paragraph {
         .filter(Rank::isSomebody);
   }
 
-  private void waitsFor(Mds rank, Side side, Side.Migration migration, Rank other) {
+  private void waitsFor(
+      Mds rank, MigrationSide side, MigrationSide.Migration migration, Rank other) {
     var dir = migration.dir();
     var theirs = history(other);
     boolean isPeer = migration.peer().equals(other);
@@ -191,16 +192,16 @@ final class WhyStuck extends Paragraph {
     }
     theirs.view(other).ifPresent(facts::add);
     if (!facts.isEmpty()) {
-      say("r%s %s.", other, Words.and(facts));
+      say("r%s %s.", other, Phrases.and(facts));
     }
-    messages(Node.of(rank.rank()), Node.of(other), dir);
-    messages(Node.of(other), Node.of(rank.rank()), dir);
+    messages(Participant.of(rank.rank()), Participant.of(other), dir);
+    messages(Participant.of(other), Participant.of(rank.rank()), dir);
   }
 
   /// Describes what became of the messages from node `from` to node `to` about the migration of
   /// `dir`. Lists the messages that `to` dropped as stale or, if there are none, the last message
   /// that it received.
-  private void messages(Node to, Node from, Dir dir) {
+  private void messages(Participant to, Participant from, Dir dir) {
     var received =
         trace
             .received(to, from)
@@ -209,7 +210,7 @@ final class WhyStuck extends Paragraph {
                 Tuple.of(step, it.name() + " (sent in step " + it.sentIn() + ") in step " + step));
     var dropped = received.filterKeys(step -> trace.event(step) instanceof Event.DropStale);
     if (!dropped.isEmpty()) {
-      say("%s dropped messages from %s as stale: %s.", to, from, Words.and(dropped.values()));
+      say("%s dropped messages from %s as stale: %s.", to, from, Phrases.and(dropped.values()));
     } else if (received.isEmpty()) {
       say("%s has received nothing from %s about %s.", to, from, dir);
     } else {

@@ -15,9 +15,9 @@ import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Client;
 import tern.kernel.session.Session;
-import tern.words.story.Node;
+import tern.words.story.Participant;
+import tern.words.story.Phrases;
 import tern.words.story.RankQueries;
-import tern.words.story.Words;
 
 /// Describes how the last state of a trace violates an invariant, and which steps caused the
 /// violation.
@@ -186,7 +186,7 @@ final class WhyViolated extends Paragraph {
 
   /// Describes the session that an unmounting client still has with a rank, if any.
   private void unmount(Client client, Mds rank) {
-    var state = Node.of(client).clientState(end);
+    var state = Participant.of(client).clientState(end);
     int marks = marked(rank, client);
     if (state.unmounting() && state.sessions().containsKey(rank.rank())) {
       say(
@@ -207,7 +207,7 @@ final class WhyViolated extends Paragraph {
       say(
           "The export queue of r%s has held %s %s, although r%s has had no export in progress %s.",
           rank.rank(),
-          Words.and(queued),
+          Phrases.and(queued),
           since(at(rank, mds -> mds.exportQueue().entries())),
           rank.rank(),
           since(at(rank, mds -> mds.exports().isEmpty()), "at any time"));
@@ -221,7 +221,7 @@ final class WhyViolated extends Paragraph {
       if (!dirs.isEmpty()) {
         say(
             "r%s has known that r%s has stopped %s, but still lists it in the replica map of %s.",
-            rank.rank(), q, downSince(rank, q), Words.and(dirs.toVector().map(Dir::toString)));
+            rank.rank(), q, downSince(rank, q), Phrases.and(dirs.toVector().map(Dir::toString)));
       }
     }
   }
@@ -266,7 +266,7 @@ final class WhyViolated extends Paragraph {
         say(
             "r%s has seen its authority as %s, which is ambiguous, %s.",
             rank.rank(),
-            Words.auth(dirfrag.dirAuth()),
+            Phrases.auth(dirfrag.dirAuth()),
             since(at(rank, mds -> RankQueries.dirAuth(mds, dir))));
       }
     }

@@ -18,7 +18,7 @@ import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Cluster.Outcome;
 import tern.kernel.cluster.Model;
-import tern.words.story.Node;
+import tern.words.story.Participant;
 
 /// Properties of happens-before and of reduction, checked on random walks.
 final class CausalityProperties {
@@ -47,7 +47,7 @@ final class CausalityProperties {
   }
 
   /// Returns the state of a rank or a client, or a constant for the monitor.
-  private static Object known(Cluster cluster, Node at) {
+  private static Object known(Cluster cluster, Participant at) {
     return at.isMonitor() ? "" : at.isClient() ? at.clientState(cluster) : at.mds(cluster);
   }
 
@@ -83,7 +83,8 @@ final class CausalityProperties {
       return;
     }
     var path = reduced.get().path();
-    assertTrue(names(Breach.at(walk.model(), path)).containsAll(names(reduced.get().breaches())));
+    assertTrue(
+        names(KernelViolation.at(walk.model(), path)).containsAll(names(reduced.get().breaches())));
     var cluster = path.initial();
     for (var step : path.steps()) {
       cluster = take(walk.model(), cluster, step.event());
@@ -97,7 +98,7 @@ final class CausalityProperties {
     }
   }
 
-  private static Set<String> names(List<Breach> breaches) {
-    return breaches.stream().map(Breach::name).collect(Collectors.toSet());
+  private static Set<String> names(List<KernelViolation> breaches) {
+    return breaches.stream().map(KernelViolation::name).collect(Collectors.toSet());
   }
 }

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.session.Client;
-import tern.tla.trace.Replay;
+import tern.tla.trace.TraceReplay;
 import tern.words.codec.SmallModel;
 import tern.words.format.TraceFile;
 import tern.words.story.KernelMachine;
-import tern.words.story.Node;
+import tern.words.story.Participant;
 
 final class CausalityTest {
   private static final Causality CANCEL = Causality.of(Schedules.path(Schedules.UNKNOWN_CANCEL));
@@ -44,15 +44,17 @@ final class CausalityTest {
 
   @Test
   void theLastKnownStepOfANodeIsItsLatestInTheCausalPast() {
-    assertEquals(0, CANCEL.lastKnown(Node.of(R1), 3));
-    assertEquals(1, CANCEL.lastKnown(Node.of(R0), 6));
-    assertEquals(3, CANCEL.lastKnown(Node.of(R0), 7));
+    assertEquals(0, CANCEL.lastKnown(Participant.of(R1), 3));
+    assertEquals(1, CANCEL.lastKnown(Participant.of(R0), 6));
+    assertEquals(3, CANCEL.lastKnown(Participant.of(R0), 7));
   }
 
   @Test
   void aVectorClockCountsThePastNodeByNode() {
-    assertEquals(Map.of(Node.of(R0), 3, Node.of(R1), 3, Node.MONITOR, 1), CANCEL.clock(7));
-    assertEquals(Map.of(Node.of(R0), 3), CANCEL.clock(3));
+    assertEquals(
+        Map.of(Participant.of(R0), 3, Participant.of(R1), 3, Participant.MONITOR, 1),
+        CANCEL.clock(7));
+    assertEquals(Map.of(Participant.of(R0), 3), CANCEL.clock(3));
   }
 
   @Test
@@ -73,7 +75,7 @@ final class CausalityTest {
             .with("Standbys", 1)
             .model();
     var trace = TraceFile.read(SmallModel.SPEC.resolve("findings/denied-flush.ndjson"));
-    var path = KernelMachine.path(Replay.run(trace, new KernelMachine(model)).behaviour());
+    var path = KernelMachine.path(TraceReplay.run(trace, new KernelMachine(model)).behaviour());
     var steps = path.steps().stream().map(it -> it.event()).toList();
     var c1 = new Client("c1");
     int closed =

@@ -16,8 +16,8 @@ import tern.kernel.Event;
 import tern.words.causality.Reducer.Reduced;
 
 final class ReducerTest {
-  private static final List<Breach> DIES =
-      List.of(new Breach.Death(Assertion.HandleExportCancelUnknown));
+  private static final List<KernelViolation> DIES =
+      List.of(new KernelViolation.Death(Assertion.HandleExportCancelUnknown));
 
   private static Optional<Reduced> reduce(List<Event> events) {
     return Reducer.reduce(MODEL, Schedules.path(events));

@@ -13,7 +13,7 @@ import tern.kernel.Rank;
 import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Shape;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
 
 final class CorrectionsTest {
   private static final Model MODEL =
@@ -36,6 +36,6 @@ final class CorrectionsTest {
 
   @Test
   void aCurrentTracePredatesNoCorrection() {
-    assertEquals(Optional.empty(), new Corrections(MODEL, TraceHead.REVISION).listed(0, ""));
+    assertEquals(Optional.empty(), new Corrections(MODEL, TraceHeader.REVISION).listed(0, ""));
   }
 }

@@ -9,30 +9,30 @@ import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import tern.harness.Paper;
-import tern.tla.trace.Behaviour;
+import tern.tla.trace.ValuePath;
 import tern.words.codec.SmallModel;
 import tern.words.story.KernelMachine;
-import tern.words.story.Story;
-import tern.words.why.Ending;
+import tern.words.story.TraceDescription;
+import tern.words.why.TraceConclusion;
 
 /// Checks that each format marks the loop of an infinite trace.
 final class ForEverTest {
-  private static final Ending BAD = new Ending(true, "✗ It never ends.");
+  private static final TraceConclusion BAD = new TraceConclusion(true, "✗ It never ends.");
 
   /// Returns three steps, of which the last `repeated` are declared to be a loop.
-  private static Behaviour behaviour(OptionalInt repeated) {
+  private static ValuePath behaviour(OptionalInt repeated) {
     var machine = new KernelMachine(SmallModel.of("one").with("Exports", 1).model());
-    var moves = new ArrayList<Behaviour.Move>();
+    var moves = new ArrayList<ValuePath.Move>();
     var state = machine.initial();
     for (int step = 0; step < 3; step++) {
       moves.add(machine.moves(state).getFirst());
       state = moves.getLast().next();
     }
-    return new Behaviour(machine.initial(), moves, repeated);
+    return new ValuePath(machine.initial(), moves, repeated);
   }
 
-  private static Story story(OptionalInt repeated) {
-    return Story.of(behaviour(repeated));
+  private static TraceDescription story(OptionalInt repeated) {
+    return TraceDescription.of(behaviour(repeated));
   }
 
   private static int line(String part, String text) {

@@ -21,17 +21,17 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import tern.checker.value.Value;
-import tern.tla.trace.BadTrace;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Call;
+import tern.tla.trace.NamedCall;
 import tern.tla.trace.NdjsonTrace;
-import tern.tla.trace.Step;
+import tern.tla.trace.RecordedStep;
 import tern.tla.trace.Trace;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceFormatException;
+import tern.tla.trace.TraceHeader;
+import tern.tla.trace.ValuePath;
 import tern.words.Walk;
 import tern.words.codec.SmallModel;
 import tern.words.story.KernelMachine;
-import tern.words.why.Ending;
+import tern.words.why.TraceConclusion;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -39,7 +39,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// Reads JSON traces that Tern wrote, after the kinds of edit that users make to such files.
 final class JsonTraceProperties {
   private static final JsonMapper JSON = JsonMapper.shared();
-  private static final TraceHead HEAD = TraceHead.of("seed", "MatchCancel");
+  private static final TraceHeader HEAD = TraceHeader.of("seed", "MatchCancel");
   private static final KernelMachine MACHINE =
       new KernelMachine(
           SmallModel.of("oneCaps").with("Exports", 1).with("Pins", 1).with("Stops", 1).model());
@@ -80,7 +80,7 @@ final class JsonTraceProperties {
   /// Generates walks of the kernel: finite ones, ones whose last state is final, and ones with a
   /// loop.
   @Provide
-  Arbitrary<Behaviour> behaviours() {
+  Arbitrary<ValuePath> behaviours() {
     return Combinators.combine(
             Arbitraries.integers().between(1, 12),
             Arbitraries.longs(),
@@ -88,44 +88,45 @@ final class JsonTraceProperties {
         .as((length, seed, back) -> behaviour(length, new Random(seed), back));
   }
 
-  private static Behaviour behaviour(int length, Random random, int back) {
-    Behaviour walk = Walk.of(MACHINE, length, random).behaviour();
+  private static ValuePath behaviour(int length, Random random, int back) {
+    ValuePath walk = Walk.of(MACHINE, length, random).behaviour();
     int steps = walk.moves().size();
     if (back < 0 || back >= steps || walk.state(back).equals(walk.last())) {
-      return new Behaviour(
+      return new ValuePath(
           walk.initial(), walk.moves(), back == -1 ? OptionalInt.of(0) : OptionalInt.empty());
     }
-    List<Behaviour.Move> moves = new ArrayList<>(walk.moves());
-    moves.add(new Behaviour.Move(new Call("PublishEpoch"), walk.state(back)));
-    return new Behaviour(walk.initial(), moves, OptionalInt.of(steps + 1 - back));
+    List<ValuePath.Move> moves = new ArrayList<>(walk.moves());
+    moves.add(new ValuePath.Move(new NamedCall("PublishEpoch"), walk.state(back)));
+    return new ValuePath(walk.initial(), moves, OptionalInt.of(steps + 1 - back));
   }
 
-  private static String itf(Behaviour behaviour) {
+  private static String itf(ValuePath behaviour) {
     return TraceFormat.itf(
-        new Account(HEAD, null, behaviour, List.of(), new Ending(false, "The end.")));
+        new ExplainedTrace(
+            HEAD, null, behaviour, List.of(), new TraceConclusion(false, "The end.")));
   }
 
-  private static List<Value> states(Behaviour behaviour) {
+  private static List<Value> states(ValuePath behaviour) {
     List<Value> states = new ArrayList<>(List.of(behaviour.initial()));
     behaviour.moves().forEach(move -> states.add(move.next()));
     return states;
   }
 
   @Property(tries = 25, seed = "1")
-  void aWrittenTraceIsReadBack(@ForAll("behaviours") Behaviour behaviour) {
+  void aWrittenTraceIsReadBack(@ForAll("behaviours") ValuePath behaviour) {
     Trace trace = TraceFile.parse("t", NdjsonTrace.write(HEAD, behaviour, true));
     assertEquals(HEAD, trace.head());
-    assertEquals(behaviour, Behaviour.of(trace));
+    assertEquals(behaviour, ValuePath.of(trace));
     Trace itf = TraceFile.parse("t", itf(behaviour));
     assertEquals(HEAD, itf.head());
-    assertEquals(states(behaviour), states(Behaviour.of(itf)));
+    assertEquals(states(behaviour), states(ValuePath.of(itf)));
     assertEquals(behaviour.repeated(), itf.repeated());
   }
 
   @Property(tries = 30, seed = "1")
   @Tag("exhaustive")
   void aChangeOfLayoutChangesNothing(
-      @ForAll("behaviours") Behaviour behaviour, @ForAll Change change, @ForAll boolean states) {
+      @ForAll("behaviours") ValuePath behaviour, @ForAll Change change, @ForAll boolean states) {
     String text = NdjsonTrace.write(HEAD, behaviour, states);
     Trace plain = TraceFile.parse("t", text);
     Trace changed = TraceFile.parse("t", change.of(text));
@@ -146,13 +147,13 @@ final class JsonTraceProperties {
         trace.file(),
         1,
         trace.head(),
-        trace.steps().stream().map(step -> new Step(1, step.call(), step.state())).toList(),
+        trace.steps().stream().map(step -> new RecordedStep(1, step.call(), step.state())).toList(),
         trace.repeated());
   }
 
   @Property(tries = 30, seed = "1")
   void aKeyThatIsMisspeltIsReportedWithItsLine(
-      @ForAll("behaviours") Behaviour behaviour, @ForAll @IntRange(max = 1000) int which) {
+      @ForAll("behaviours") ValuePath behaviour, @ForAll @IntRange(max = 1000) int which) {
     String text = NdjsonTrace.write(HEAD, behaviour, false);
     Matcher key = Pattern.compile("\"\\w+\":").matcher(text);
     List<Integer> ends = new ArrayList<>();
@@ -166,14 +167,16 @@ final class JsonTraceProperties {
 
   private static void assertRefused(String text, int line) {
     String message =
-        String.valueOf(assertThrows(BadTrace.class, () -> TraceFile.parse("t", text)).getMessage());
+        String.valueOf(
+            assertThrows(TraceFormatException.class, () -> TraceFile.parse("t", text))
+                .getMessage());
     assertTrue(message.matches("t:" + line + ": [^\n]{1,200}"), message);
   }
 
   @Property(tries = 60, seed = "1")
   @Tag("exhaustive")
   void aTruncatedTraceIsReadAsAPrefixOrReportedWithItsLastLine(
-      @ForAll("behaviours") Behaviour behaviour, @ForAll @IntRange(max = 999) int where) {
+      @ForAll("behaviours") ValuePath behaviour, @ForAll @IntRange(max = 999) int where) {
     String text = NdjsonTrace.write(HEAD, behaviour, false);
     String cut = text.substring(0, 1 + text.length() * where / 1000);
     int lines = (int) cut.lines().count();

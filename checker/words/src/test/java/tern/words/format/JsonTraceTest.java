@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import tern.tla.trace.BadTrace;
-import tern.tla.trace.Step;
+import tern.tla.trace.RecordedStep;
 import tern.tla.trace.Trace;
+import tern.tla.trace.TraceFormatException;
 
 /// Reads Tern's own trace format as users save it, including their mistakes.
 final class JsonTraceTest {
@@ -30,7 +30,7 @@ final class JsonTraceTest {
 
   private static String refusal(String text) {
     return String.valueOf(
-        assertThrows(BadTrace.class, () -> TraceFile.parse("t", text)).getMessage());
+        assertThrows(TraceFormatException.class, () -> TraceFile.parse("t", text)).getMessage());
   }
 
   private static void assertSame(String text) {
@@ -38,8 +38,8 @@ final class JsonTraceTest {
     Trace trace = TraceFile.parse("t", text);
     assertEquals(plain.head(), trace.head());
     assertEquals(
-        plain.steps().stream().map(Step::call).toList(),
-        trace.steps().stream().map(Step::call).toList());
+        plain.steps().stream().map(RecordedStep::call).toList(),
+        trace.steps().stream().map(RecordedStep::call).toList());
   }
 
   @Test
@@ -50,7 +50,7 @@ final class JsonTraceTest {
     assertSame(PLAIN.replace("{", "{\n  ").replace(",", ",\n  "));
     Trace pretty = TraceFile.parse("t", "\n" + PLAIN.replace(",", ",\n  "));
     assertEquals(2, pretty.line());
-    assertEquals(List.of(7, 11), pretty.steps().stream().map(Step::line).toList());
+    assertEquals(List.of(7, 11), pretty.steps().stream().map(RecordedStep::line).toList());
   }
 
   @Test

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 import tern.checker.bind.Binding;
 import tern.harness.Paper;
 import tern.harness.Plain;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Replay;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
+import tern.tla.trace.TraceReplay;
+import tern.tla.trace.ValuePath;
 import tern.words.codec.SmallModel;
 import tern.words.story.KernelMachine;
-import tern.words.why.Ending;
+import tern.words.why.TraceConclusion;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Checks that every format escapes control characters and markup in the names of a trace.
@@ -30,23 +30,24 @@ final class StrangeNamesTest {
             SmallModel.SPEC.resolveSibling(
                 "checker/ceph/src/test/resources/traces/declined-prep.ndjson"));
     var model = SmallModel.of("one").with("Exports", 1).with("Locks", 1).with("Waiters", 1);
-    var replay = Replay.run(trace, new KernelMachine(model.with("Stops", 1).model()));
+    var replay = TraceReplay.run(trace, new KernelMachine(model.with("Stops", 1).model()));
     var behaviour = replay.behaviour();
     var account =
-        new Account(TraceHead.UNKNOWN, null, behaviour, List.of(), new Ending(true, "The end."));
+        new ExplainedTrace(
+            TraceHeader.UNKNOWN, null, behaviour, List.of(), new TraceConclusion(true, "The end."));
     var states = TraceFormat.ITF.text(account, "", Paper.PLAIN);
     var file = Files.createTempFile("strange", ".json");
     try {
       Files.writeString(
           file, states.replace("\"/a\"", JsonMapper.shared().writeValueAsString(NAME)));
-      var foreign = Behaviour.of(TraceFile.read(file));
+      var foreign = ValuePath.of(TraceFile.read(file));
       return format.text(
-          new Account(
-              TraceHead.UNKNOWN,
+          new ExplainedTrace(
+              TraceHeader.UNKNOWN,
               null,
               foreign,
-              Legend.of(TraceHead.UNKNOWN, "", foreign),
-              new Ending(true, NAME)),
+              Legend.of(TraceHeader.UNKNOWN, "", foreign),
+              new TraceConclusion(true, NAME)),
           "",
           Paper.PLAIN);
     } finally {

@@ -12,10 +12,10 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import tern.checker.value.Value;
-import tern.tla.trace.BadTrace;
-import tern.tla.trace.Call;
-import tern.tla.trace.Step;
+import tern.tla.trace.NamedCall;
+import tern.tla.trace.RecordedStep;
 import tern.tla.trace.Trace;
+import tern.tla.trace.TraceFormatException;
 
 /// Reads the forms of a counterexample that TLC prints, and that other programs make of its output.
 final class TlcFormsTest {
@@ -52,9 +52,9 @@ final class TlcFormsTest {
   }
 
   /// Parses `text` and returns its steps without line numbers.
-  private static List<Step> steps(String text) {
+  private static List<RecordedStep> steps(String text) {
     return TraceFile.parse("t", text).steps().stream()
-        .map(step -> new Step(0, step.call(), step.state()))
+        .map(step -> new RecordedStep(0, step.call(), step.state()))
         .toList();
   }
 
@@ -63,7 +63,8 @@ final class TlcFormsTest {
   }
 
   private static void assertRefused(String message, String text) {
-    BadTrace refusal = assertThrows(BadTrace.class, () -> TraceFile.parse("t", text));
+    TraceFormatException refusal =
+        assertThrows(TraceFormatException.class, () -> TraceFile.parse("t", text));
     assertEquals(message, refusal.getMessage());
   }
 
@@ -172,7 +173,8 @@ final class TlcFormsTest {
       assertEquals(OptionalInt.of(2), trace.repeated());
       assertEquals(4, trace.steps().size());
       assertEquals(
-          new Step(28, new Call("ExportDir"), state(Value.of(2))), trace.steps().getLast());
+          new RecordedStep(28, new NamedCall("ExportDir"), state(Value.of(2))),
+          trace.steps().getLast());
     }
     assertEquals(OptionalInt.of(3), TraceFile.parse("t", PLAIN + "Back to state 1\n").repeated());
     assertRefused(
@@ -199,7 +201,7 @@ final class TlcFormsTest {
   @Test
   void anInitialStateMayBeWrong() {
     assertEquals(
-        List.of(new Step(2, null, state(Value.of(1)))),
+        List.of(new RecordedStep(2, null, state(Value.of(1)))),
         TraceFile.parse(
                 "t", "TLC\nError: Invariant X is violated by the initial state:\n" + variables("1"))
             .steps());
@@ -208,8 +210,8 @@ final class TlcFormsTest {
   @Test
   void aDepthFirstTraceHasNoActions() {
     assertEquals(
-        steps(PLAIN).stream().map(Step::state).toList(),
-        steps(PLAIN.replaceAll(": <.*", ":")).stream().map(Step::state).toList());
+        steps(PLAIN).stream().map(RecordedStep::state).toList(),
+        steps(PLAIN.replaceAll(": <.*", ":")).stream().map(RecordedStep::state).toList());
   }
 
   @Test
@@ -293,7 +295,8 @@ final class TlcFormsTest {
             "\"x\" @@ 1")) {
       String message =
           String.valueOf(
-              assertThrows(BadTrace.class, () -> TraceFile.parse("t", head + value + "\n\n"))
+              assertThrows(
+                      TraceFormatException.class, () -> TraceFile.parse("t", head + value + "\n\n"))
                   .getMessage());
       assertTrue(message.matches("t:2: .{1,150}"), message);
     }

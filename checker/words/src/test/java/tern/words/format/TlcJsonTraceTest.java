@@ -15,17 +15,17 @@ import tern.checker.value.Str;
 import tern.checker.value.Tuple;
 import tern.checker.value.Value;
 import tern.checker.value.ValueJson;
-import tern.tla.trace.BadTrace;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Call;
+import tern.tla.trace.NamedCall;
 import tern.tla.trace.Trace;
+import tern.tla.trace.TraceFormatException;
+import tern.tla.trace.ValuePath;
 import tern.words.Walk;
 import tern.words.codec.SmallModel;
 import tern.words.story.KernelMachine;
 
 /// Reads the traces that TLC writes with `-dumpTrace json`.
 final class TlcJsonTraceTest {
-  private static final Behaviour WALK =
+  private static final ValuePath WALK =
       Walk.of(
               new KernelMachine(
                   SmallModel.of("oneCaps").with("Exports", 1).with("Requests", 1).model()),
@@ -61,7 +61,7 @@ final class TlcJsonTraceTest {
   }
 
   private static String step(int from, int to) {
-    Call call = WALK.moves().get(from - 1).call();
+    NamedCall call = WALK.moves().get(from - 1).call();
     return "[%s, {\"name\": \"%s\", \"location\": {\"beginLine\": 1}}, %s]"
         .formatted(state(from), call == null ? "Next" : call.action(), state(to));
   }
@@ -84,22 +84,22 @@ final class TlcJsonTraceTest {
         .formatted(String.join(", ", steps), String.join(",\n", told));
   }
 
-  private static Behaviour behaviour(int steps) {
-    return new Behaviour(
+  private static ValuePath behaviour(int steps) {
+    return new ValuePath(
         WALK.initial(),
         WALK.moves().subList(0, steps).stream()
             .map(move ->
-                new Behaviour.Move(
-                    move.call() == null ? null : new Call(move.call().action()), move.next()))
+                new ValuePath.Move(
+                    move.call() == null ? null : new NamedCall(move.call().action()), move.next()))
             .toList());
   }
 
   @Test
   void theStatesAreThoseOfTheSpec() {
     int all = WALK.moves().size();
-    assertEquals(behaviour(all), Behaviour.of(TraceFile.parse("t", dump(all + 1, 0))));
+    assertEquals(behaviour(all), ValuePath.of(TraceFile.parse("t", dump(all + 1, 0))));
     String newer = "{\"vars\": [\"mds\"], \"counterexample\": " + dump(3, 0) + "}";
-    assertEquals(behaviour(2), Behaviour.of(TraceFile.parse("t", newer)));
+    assertEquals(behaviour(2), ValuePath.of(TraceFile.parse("t", newer)));
   }
 
   @Test
@@ -118,6 +118,6 @@ final class TlcJsonTraceTest {
     String text = dump(3, 0).replace("\n" + state(2) + ",", "");
     assertEquals(
         "t:3: expected state 2, found state 3",
-        assertThrows(BadTrace.class, () -> TraceFile.parse("t", text)).getMessage());
+        assertThrows(TraceFormatException.class, () -> TraceFile.parse("t", text)).getMessage());
   }
 }

@@ -22,12 +22,12 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import tern.checker.value.Value;
-import tern.tla.trace.BadTrace;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Call;
 import tern.tla.trace.Fields;
-import tern.tla.trace.Step;
+import tern.tla.trace.NamedCall;
+import tern.tla.trace.RecordedStep;
 import tern.tla.trace.Trace;
+import tern.tla.trace.TraceFormatException;
+import tern.tla.trace.ValuePath;
 import tern.words.Walk;
 import tern.words.codec.SmallModel;
 import tern.words.story.KernelMachine;
@@ -98,7 +98,7 @@ final class TlcTextProperties {
   }
 
   private static Pasted pasted(int length, long seed, Set<Option> options, Set<Change> changes) {
-    Behaviour behaviour = Walk.of(MACHINE, length, new Random(seed)).behaviour();
+    ValuePath behaviour = Walk.of(MACHINE, length, new Random(seed)).behaviour();
     String original = text(behaviour, options);
     String changed = original;
     for (Change change : Change.values()) {
@@ -107,13 +107,13 @@ final class TlcTextProperties {
     return new Pasted(original, changed, options + " " + changes + " " + length + " " + seed);
   }
 
-  private static String text(Behaviour behaviour, Set<Option> options) {
+  private static String text(ValuePath behaviour, Set<Option> options) {
     boolean tool = options.contains(Option.TOOL);
     StringBuilder text = new StringBuilder("Error: The behavior up to this point is:\n");
     Map<Value, Value> before = Map.of();
     int last = behaviour.moves().size() + 1;
     for (int number = 1; number <= last; number++) {
-      Call call = number == 1 ? null : behaviour.moves().get(number - 2).call();
+      NamedCall call = number == 1 ? null : behaviour.moves().get(number - 2).call();
       String title = call == null ? "<Initial predicate>" : title(call);
       message(text, tool, (tool ? "" : "State ") + number + ": " + title + "\n");
       Map<Value, Value> state = new TreeMap<>(Fields.mappings(behaviour.state(number - 1)));
@@ -128,7 +128,7 @@ final class TlcTextProperties {
       before = state;
     }
     if (options.contains(Option.LOOP)) {
-      String title = title(new Call("ExportDir"));
+      String title = title(new NamedCall("ExportDir"));
       message(text, tool, (tool ? "1: Back to state: " : "Back to state 1: ") + title + "\n\n");
     } else if (options.contains(Option.STUTTERING)) {
       message(text, tool, (tool ? "" : "State ") + (last + 1) + ": Stuttering\n");
@@ -140,13 +140,15 @@ final class TlcTextProperties {
     text.append(tool ? "@!@!@ENDMSG 2217 @!@!@\n@!@!@STARTMSG 2217:4 @!@!@\n" : "").append(message);
   }
 
-  private static String title(Call call) {
+  private static String title(NamedCall call) {
     return "<" + call.action() + " line 115, col 8 to line 121, col 45 of module Environment>";
   }
 
   /// Returns the steps without line numbers.
-  private static List<Step> steps(Trace trace) {
-    return trace.steps().stream().map(step -> new Step(0, step.call(), step.state())).toList();
+  private static List<RecordedStep> steps(Trace trace) {
+    return trace.steps().stream()
+        .map(step -> new RecordedStep(0, step.call(), step.state()))
+        .toList();
   }
 
   @Property(seed = "1", tries = 50, edgeCases = EdgeCasesMode.NONE)
@@ -157,7 +159,7 @@ final class TlcTextProperties {
     assertEquals(steps(original), steps(changed));
     assertEquals(original.repeated(), changed.repeated());
     List<String> lines = pasted.changed().lines().toList();
-    for (Step step : changed.steps()) {
+    for (RecordedStep step : changed.steps()) {
       assertTrue(lines.get(step.line() - 1).contains(":"), "the line of a head");
     }
   }
@@ -166,18 +168,18 @@ final class TlcTextProperties {
   @Tag("exhaustive")
   void aTextThatIsCutOffIsAShorterTraceOrRefused(
       @ForAll("pasted") Pasted pasted, @ForAll @IntRange(max = 9999) int where) {
-    List<Step> whole = steps(TraceFile.parse("t", pasted.changed()));
+    List<RecordedStep> whole = steps(TraceFile.parse("t", pasted.changed()));
     int end = (int) (pasted.changed().length() * (long) where / 10_000);
-    List<Step> cut = new ArrayList<>();
+    List<RecordedStep> cut = new ArrayList<>();
     try {
       Trace trace = TraceFile.parse("t", pasted.changed().substring(0, end));
       cut.addAll(steps(trace));
       assertTrue(trace.repeated().equals(OptionalInt.empty()) || cut.size() >= whole.size() - 1);
-    } catch (BadTrace e) {
+    } catch (TraceFormatException e) {
       assertTrue(String.valueOf(e.getMessage()).matches("t:\\d+: .{1,300}"), e.getMessage());
     }
     assertEquals(
-        whole.subList(0, cut.size()).stream().map(Step::state).toList(),
-        cut.stream().map(Step::state).toList());
+        whole.subList(0, cut.size()).stream().map(RecordedStep::state).toList(),
+        cut.stream().map(RecordedStep::state).toList());
   }
 }

@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.value.Value;
 import tern.tla.UserError;
-import tern.tla.trace.BadTrace;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Call;
 import tern.tla.trace.Fields;
+import tern.tla.trace.NamedCall;
 import tern.tla.trace.NdjsonTrace;
-import tern.tla.trace.Step;
+import tern.tla.trace.RecordedStep;
 import tern.tla.trace.Trace;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceFormatException;
+import tern.tla.trace.TraceHeader;
+import tern.tla.trace.ValuePath;
 import tern.words.story.Actions;
 
 final class TraceFileTest {
@@ -39,7 +39,8 @@ final class TraceFileTest {
   }
 
   private static String refusal(String... lines) {
-    return String.valueOf(assertThrows(BadTrace.class, () -> parse(lines)).getMessage());
+    return String.valueOf(
+        assertThrows(TraceFormatException.class, () -> parse(lines)).getMessage());
   }
 
   @Test
@@ -48,7 +49,7 @@ final class TraceFileTest {
         new Trace(
             "t",
             1,
-            new TraceHead(
+            new TraceHeader(
                 "one",
                 "seed",
                 List.of("MatchCancel"),
@@ -56,11 +57,11 @@ final class TraceFileTest {
                 "RestInv",
                 0),
             List.of(
-                new Step(
+                new RecordedStep(
                     2,
                     Actions.call("ExportDir", List.of(Value.of(0), Value.of("/a"), Value.of(1))),
                     null),
-                new Step(4, new Call("PublishEpoch"), null))),
+                new RecordedStep(4, new NamedCall("PublishEpoch"), null))),
         parse(
             "{\"tern\": 1, \"model\": \"one\", \"protocol\": \"seed\", \"repairs\": [\"MatchCancel\"],"
                 + " \"set\": {\"MaxPins\": 2, \"Shape\": \"one\"}, \"violates\": \"RestInv\"}",
@@ -71,16 +72,18 @@ final class TraceFileTest {
 
   @Test
   void aWrittenTraceIsReadBack() {
-    Behaviour behaviour =
-        new Behaviour(
+    ValuePath behaviour =
+        new ValuePath(
             state(0),
-            List.of(new Behaviour.Move(new Call("AuthPin", Map.of("r", Value.of(1))), state(1))));
-    TraceHead head = new TraceHead("m", "sound", List.of(), new TreeMap<>(Map.of("A", "1")), null);
+            List.of(
+                new ValuePath.Move(new NamedCall("AuthPin", Map.of("r", Value.of(1))), state(1))));
+    TraceHeader head =
+        new TraceHeader("m", "sound", List.of(), new TreeMap<>(Map.of("A", "1")), null);
     Trace trace = TraceFile.parse("t", NdjsonTrace.write(head, behaviour, true));
     assertEquals(head, trace.head());
-    assertEquals(behaviour, Behaviour.of(trace));
+    assertEquals(behaviour, ValuePath.of(trace));
     assertEquals(
-        List.of(new Step(2, new Call("AuthPin", Map.of("r", Value.of(1))), null)),
+        List.of(new RecordedStep(2, new NamedCall("AuthPin", Map.of("r", Value.of(1))), null)),
         TraceFile.parse("t", NdjsonTrace.write(head, behaviour, false)).steps());
   }
 
@@ -94,7 +97,7 @@ final class TraceFileTest {
             "   \"mds\": {\"#map\": [[{\"#bigint\": \"0\"}, {\"#set\": [{\"#tup\": [true]}]}]]}},",
             "  {\"budget\": 0, \"calls\": 0, \"clients\": 0, \"maps\": 0, \"monitor\": 0, \"net\": 0, \"mds\": 7}], \"loop\": 0}");
     Value mds = Value.function(Map.of(Value.of(0), Value.set(Value.tuple(Value.of(true)))));
-    assertEquals(List.of(3, 5, 5), trace.steps().stream().map(Step::line).toList());
+    assertEquals(List.of(3, 5, 5), trace.steps().stream().map(RecordedStep::line).toList());
     Value first = trace.steps().getFirst().state();
     assertEquals(mds, Fields.field(java.util.Objects.requireNonNull(first), "mds"));
     assertEquals(state(7), trace.steps().get(1).state());
@@ -124,9 +127,9 @@ final class TraceFileTest {
             "17 states generated");
     assertEquals(
         List.of(
-            new Step(4, null, state(1)),
-            new Step(14, new Call("ExportDir"), state(2)),
-            new Step(23, null, state(3))),
+            new RecordedStep(4, null, state(1)),
+            new RecordedStep(14, new NamedCall("ExportDir"), state(2)),
+            new RecordedStep(23, null, state(3))),
         trace.steps());
   }
 
@@ -141,7 +144,9 @@ final class TraceFileTest {
             "STATE_2 == ",
             VARIABLES + "/\\ mds = 2",
             "====");
-    assertEquals(List.of(new Step(2, null, state(1)), new Step(11, null, state(2))), trace.steps());
+    assertEquals(
+        List.of(new RecordedStep(2, null, state(1)), new RecordedStep(11, null, state(2))),
+        trace.steps());
   }
 
   @Test
@@ -214,7 +219,9 @@ final class TraceFileTest {
   void excessiveNestingIsRefused() {
     String deep = "{\"states\": [{\"mds\": " + "[".repeat(5000) + "]".repeat(5000) + "}]}";
     String message =
-        String.valueOf(assertThrows(BadTrace.class, () -> TraceFile.parse("x", deep)).getMessage());
+        String.valueOf(
+            assertThrows(TraceFormatException.class, () -> TraceFile.parse("x", deep))
+                .getMessage());
     assertTrue(message.equals("x:1: brackets are nested more than 500 deep"), message);
   }
 }

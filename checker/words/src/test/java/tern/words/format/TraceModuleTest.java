@@ -17,11 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 import tern.checker.value.Value;
 import tern.harness.Paper;
 import tern.tla.config.Config;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Call;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.NamedCall;
+import tern.tla.trace.TraceHeader;
+import tern.tla.trace.ValuePath;
 import tern.words.TraceRun;
-import tern.words.why.Ending;
+import tern.words.why.TraceConclusion;
 
 /// Checks that TLC reports for an infinite trace the result that the header of its module
 /// announces. The spec is a small stand-in that defines the names which such a module uses.
@@ -68,18 +68,18 @@ final class TraceModuleTest {
   }
 
   /// Returns a trace of the given actions. Its states are arbitrary, because a module ignores them.
-  private static Account account(
+  private static ExplainedTrace account(
       String model, OptionalInt repeated, String violated, List<String> fair, String... actions) {
-    var moves = new ArrayList<Behaviour.Move>();
+    var moves = new ArrayList<ValuePath.Move>();
     for (String action : actions) {
-      moves.add(new Behaviour.Move(new Call(action), Value.of(action)));
+      moves.add(new ValuePath.Move(new NamedCall(action), Value.of(action)));
     }
-    var head = new TraceHead(model, "seed", List.of(), new TreeMap<>(), null);
-    var ending = new Ending(true, "✗", List.of(), List.of(violated), fair);
-    return new Account(
+    var head = new TraceHeader(model, "seed", List.of(), new TreeMap<>(), null);
+    var ending = new TraceConclusion(true, "✗", List.of(), List.of(violated), fair);
+    return new ExplainedTrace(
         head,
         Config.parse("a.cfg", "SPECIFICATION Spec\n"),
-        new Behaviour(Value.of("at first"), moves, repeated),
+        new ValuePath(Value.of("at first"), moves, repeated),
         List.of(),
         ending);
   }

@@ -26,21 +26,21 @@ import tern.checker.value.Int;
 import tern.checker.value.Value;
 import tern.checker.value.ValueJson;
 import tern.harness.Paper;
-import tern.tla.trace.BadTrace;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Call;
 import tern.tla.trace.Fields;
+import tern.tla.trace.NamedCall;
 import tern.tla.trace.NdjsonTrace;
-import tern.tla.trace.Replay;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceFormatException;
+import tern.tla.trace.TraceHeader;
+import tern.tla.trace.TraceReplay;
+import tern.tla.trace.ValuePath;
 import tern.words.Walk;
 import tern.words.codec.SmallModel;
 import tern.words.story.KernelMachine;
-import tern.words.story.Node;
-import tern.words.story.Scene;
-import tern.words.story.Story;
-import tern.words.why.Ending;
-import tern.words.why.Endings;
+import tern.words.story.Participant;
+import tern.words.story.StepDescription;
+import tern.words.story.TraceDescription;
+import tern.words.why.TraceConclusion;
+import tern.words.why.TraceConclusions;
 
 /// Writes random walks of the kernel in each format, then reads, replays and describes them.
 final class TraceProperties {
@@ -49,8 +49,8 @@ final class TraceProperties {
           .map(TraceProperties::machine)
           .toList();
 
-  private static final TraceHead HEAD =
-      new TraceHead("a model", "seed", List.of(), new TreeMap<>(), null);
+  private static final TraceHeader HEAD =
+      new TraceHeader("a model", "seed", List.of(), new TreeMap<>(), null);
 
   private static KernelMachine machine(String shape) {
     return new KernelMachine(
@@ -76,7 +76,7 @@ final class TraceProperties {
   @Property(tries = 25)
   @Tag("exhaustive")
   void everyFormatIsReplayed(@ForAll("walks") Walk walk) {
-    Replay.Agreement agreement = new Replay.Agreement(walk.behaviour());
+    TraceReplay.Agreement agreement = new TraceReplay.Agreement(walk.behaviour());
     assertEquals(agreement, walk.replay(NdjsonTrace.write(HEAD, walk.behaviour(), true)));
     if (!walk.moves().isEmpty()) {
       assertEquals(agreement, walk.replay(NdjsonTrace.write(HEAD, walk.behaviour(), false)));
@@ -86,17 +86,18 @@ final class TraceProperties {
     assertSameStates(walk, walk.replay(Written.tlc(walk.behaviour())));
   }
 
-  private static Account account(Walk walk) {
-    return new Account(HEAD, null, walk.behaviour(), List.of(), new Ending(false, "The end."));
+  private static ExplainedTrace account(Walk walk) {
+    return new ExplainedTrace(
+        HEAD, null, walk.behaviour(), List.of(), new TraceConclusion(false, "The end."));
   }
 
   /// Compares only states: two actions may lead to the same state, so the replay of a trace without
   /// action names may choose another action.
-  private static void assertSameStates(Walk walk, Replay.Outcome outcome) {
-    assertInstanceOf(Replay.Agreement.class, outcome, outcome.toString());
+  private static void assertSameStates(Walk walk, TraceReplay.Outcome outcome) {
+    assertInstanceOf(TraceReplay.Agreement.class, outcome, outcome.toString());
     assertEquals(
-        walk.moves().stream().map(Behaviour.Move::next).toList(),
-        outcome.behaviour().moves().stream().map(Behaviour.Move::next).toList());
+        walk.moves().stream().map(ValuePath.Move::next).toList(),
+        outcome.behaviour().moves().stream().map(ValuePath.Move::next).toList());
   }
 
   @Property(tries = 25)
@@ -107,13 +108,13 @@ final class TraceProperties {
       return;
     }
     int altered = where % walk.moves().size();
-    List<Behaviour.Move> moves = new ArrayList<>(walk.moves());
-    Behaviour.Move move = moves.get(altered);
-    moves.set(altered, new Behaviour.Move(move.call(), withLastTid(move.next(), 77)));
-    Replay.Outcome outcome =
+    List<ValuePath.Move> moves = new ArrayList<>(walk.moves());
+    ValuePath.Move move = moves.get(altered);
+    moves.set(altered, new ValuePath.Move(move.call(), withLastTid(move.next(), 77)));
+    TraceReplay.Outcome outcome =
         walk.replay(
-            NdjsonTrace.write(HEAD, new Behaviour(walk.behaviour().initial(), moves), true));
-    Replay.Divergence divergence = assertInstanceOf(Replay.Divergence.class, outcome);
+            NdjsonTrace.write(HEAD, new ValuePath(walk.behaviour().initial(), moves), true));
+    TraceReplay.Divergence divergence = assertInstanceOf(TraceReplay.Divergence.class, outcome);
     assertEquals(altered + 1, divergence.step());
     assertEquals(altered + 3, divergence.line());
     assertEquals(walk.moves().subList(0, altered), divergence.behaviour().moves());
@@ -141,7 +142,7 @@ final class TraceProperties {
       String cut = text.substring(0, (int) (text.length() * (long) where / 1000));
       try {
         assertTrue(TraceFile.parse("t", cut).steps().size() <= walk.moves().size() + 1);
-      } catch (BadTrace e) {
+      } catch (TraceFormatException e) {
         assertTrue(String.valueOf(e.getMessage()).matches("(?s)t:\\d+: .*"), e.getMessage());
       }
     }
@@ -152,13 +153,14 @@ final class TraceProperties {
     var walk =
         IntStream.range(0, 1_000)
             .mapToObj(seed -> Walk.of(MACHINES.get(2), 25, new Random(seed)))
-            .filter(
-                it -> Story.of(it.behaviour()).scenes().stream().anyMatch(this::isUnheardSnapshot))
+            .filter(it ->
+                TraceDescription.of(it.behaviour()).scenes().stream()
+                    .anyMatch(this::isUnheardSnapshot))
             .findFirst();
     aStoryNeedsNoActionNames(walk.orElseThrow());
   }
 
-  private boolean isUnheardSnapshot(Scene scene) {
+  private boolean isUnheardSnapshot(StepDescription scene) {
     return scene.title().startsWith("SendSnapUpdate") && scene.sent().isEmpty();
   }
 
@@ -168,25 +170,25 @@ final class TraceProperties {
   @Tag("exhaustive")
   void aStoryNeedsNoActionNames(@ForAll("walks") Walk walk) {
     var steps = KernelMachine.path(walk.behaviour()).steps();
-    List<Scene> named = Story.of(walk.behaviour()).scenes();
-    List<Scene> nameless =
-        Story.of(
-                new Behaviour(
+    List<StepDescription> named = TraceDescription.of(walk.behaviour()).scenes();
+    List<StepDescription> nameless =
+        TraceDescription.of(
+                new ValuePath(
                     walk.behaviour().initial(),
                     walk.moves().stream()
-                        .map(move -> new Behaviour.Move(null, move.next()))
+                        .map(move -> new ValuePath.Move(null, move.next()))
                         .toList()))
             .scenes();
     assertEquals(walk.moves().size(), named.size());
     for (int i = 0; i < named.size(); i++) {
-      Scene scene = named.get(i);
+      StepDescription scene = named.get(i);
       assertEquals(String.valueOf(walk.moves().get(i).call()), scene.title());
       String deduced = nameless.get(i).title();
       assertTrue(
           deduced.equals(scene.title()) || deduced.startsWith("("), deduced + " " + scene.title());
-      assertEquals(Node.at(steps.get(i).event()), scene.actor());
+      assertEquals(Participant.at(steps.get(i).event()), scene.actor());
       // Nothing in the states tells which node took a step that only spends budget.
-      if (scene.arrival() != null || !scene.changes().equals(List.of(Story.NOTHING))) {
+      if (scene.arrival() != null || !scene.changes().equals(List.of(TraceDescription.NOTHING))) {
         assertEquals(scene.actor(), nameless.get(i).actor());
       }
       assertEquals(scene.changes(), nameless.get(i).changes());
@@ -203,10 +205,10 @@ final class TraceProperties {
   @Tag("exhaustive")
   void aDiagramKeepsToItsWidth(
       @ForAll("walks") Walk walk, @ForAll @IntRange(min = 80, max = 160) int width) {
-    Ending ending = Endings.of(walk.behaviour(), "The end.");
+    TraceConclusion ending = TraceConclusions.of(walk.behaviour(), "The end.");
     String diagram =
         Diagram.of(
-            Story.of(walk.behaviour()),
+            TraceDescription.of(walk.behaviour()),
             Legend.of(HEAD, "", walk.behaviour()),
             ending,
             new Paper(width, false));
@@ -222,17 +224,18 @@ final class TraceProperties {
     Value rank = Value.record(Map.of("assertion", Value.of("Novel")));
     Value after = with(before, "mds", Value.function(Map.of(Int.of(0), rank)));
     var edited =
-        new Behaviour(
+        new ValuePath(
             before,
             List.of(
-                new Behaviour.Move(
-                    new Call("PublishEpoch"), with(before, "monitor", Value.of("busy"))),
-                new Behaviour.Move(null, after)));
-    Story story = Story.of(edited);
+                new ValuePath.Move(
+                    new NamedCall("PublishEpoch"), with(before, "monitor", Value.of("busy"))),
+                new ValuePath.Move(null, after)));
+    TraceDescription story = TraceDescription.of(edited);
     assertEquals("PublishEpoch", story.scenes().getFirst().title());
     assertEquals(List.of("monitor: \"idle\" → \"busy\""), story.scenes().getFirst().changes());
     String diagram =
-        Diagram.of(story, Legend.of(HEAD, "", edited), Endings.of(edited, ""), Paper.PLAIN);
+        Diagram.of(
+            story, Legend.of(HEAD, "", edited), TraceConclusions.of(edited, ""), Paper.PLAIN);
     assertTrue(diagram.contains("do not match the kernel's"), diagram);
     assertTrue(diagram.endsWith("✗ r0 aborts on assertion Novel.\n"), diagram);
   }
@@ -242,7 +245,8 @@ final class TraceProperties {
     Value before = walk.behaviour().last();
     Value first = Fields.at(Fields.field(before, "mds"), 0);
     Value after = with(before, "mds", Value.function(Map.of(Int.of(0), first)));
-    Story story = Story.of(new Behaviour(before, List.of(new Behaviour.Move(null, after))));
+    TraceDescription story =
+        TraceDescription.of(new ValuePath(before, List.of(new ValuePath.Move(null, after))));
     String change = story.scenes().getFirst().changes().getFirst();
     assertTrue(change.startsWith("mds[1]: ") && change.endsWith(" → absent"), change);
   }
@@ -255,19 +259,19 @@ final class TraceProperties {
 
   /// Writes traces in the formats of other tools.
   private static final class Written {
-    static String itf(Behaviour behaviour) {
+    static String itf(ValuePath behaviour) {
       List<String> states =
           new ArrayList<>(List.of(ValueJson.toJson(behaviour.initial()).toString()));
       behaviour.moves().forEach(move -> states.add(ValueJson.toJson(move.next()).toString()));
       return "{\"vars\": [],\n\"states\": [" + String.join(",\n", states) + "]}";
     }
 
-    static String tlc(Behaviour behaviour) {
+    static String tlc(ValuePath behaviour) {
       StringBuilder text = new StringBuilder("Error: Invariant X is violated.\n");
       state(text, 1, "<Initial predicate>", behaviour.initial());
       for (int i = 0; i < behaviour.moves().size(); i++) {
-        Behaviour.Move move = behaviour.moves().get(i);
-        Call call = move.call();
+        ValuePath.Move move = behaviour.moves().get(i);
+        NamedCall call = move.call();
         String name = call == null || i % 2 == 0 ? "Receive" : call.action();
         state(
             text, i + 2, "<" + name + " line 1, col 2 to line 3, col 4 of module M>", move.next());

@@ -26,7 +26,7 @@ import tern.kernel.cluster.Calls;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
-import tern.words.codec.Names;
+import tern.words.codec.ModelIdentifiers;
 import tern.words.codec.SmallModel;
 import tern.words.story.DeliveryLog;
 
@@ -41,7 +41,7 @@ final class SituationMessageTest {
   private static final Pattern DIR = Pattern.compile("/d\\d+");
   private static final Vocabulary VOCABULARY =
       new Vocabulary(
-          new Names(
+          new ModelIdentifiers(
               2, Set.of("c1"), Stream.iterate(1, i -> i + 1).limit(20).map(i -> "/d" + i).toList()),
           Set.of("Audit"),
           Set.of("RestInv"));
@@ -65,7 +65,7 @@ final class SituationMessageTest {
 
   private static Answer ask(Cluster state, String text) {
     try {
-      View view = new View(state, property -> fail(property));
+      PredicateInput view = new PredicateInput(state, property -> fail(property));
       return Situation.parse(text, VOCABULARY).test().test(view) ? Answer.TRUE : Answer.FALSE;
     } catch (Situation.BadSituation _) {
       return Answer.REFUSED;

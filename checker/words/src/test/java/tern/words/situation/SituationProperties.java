@@ -35,16 +35,16 @@ final class SituationProperties {
           .with("Gone", 1)
           .model();
   private static final Vocabulary VOCABULARY = Vocabulary.of(MODEL);
-  private static final List<View> STATES = walks();
+  private static final List<PredicateInput> STATES = walks();
   private static final List<String> BETWEEN =
       List.of(" ", "  ", "\u00A0", "\u202F", "\t", "\n", " \u201C", "\u201D ", "' ", "\u200B ");
 
-  private static View view(Cluster cluster) {
-    return new View(cluster, name -> Vocabulary.property(name).holds(MODEL, cluster));
+  private static PredicateInput view(Cluster cluster) {
+    return new PredicateInput(cluster, name -> Vocabulary.property(name).holds(MODEL, cluster));
   }
 
-  private static List<View> walks() {
-    List<View> states = new ArrayList<>();
+  private static List<PredicateInput> walks() {
+    List<PredicateInput> states = new ArrayList<>();
     for (int seed = 0; seed < 4; seed++) {
       Random random = new Random(seed);
       Cluster cluster = Cluster.initial(MODEL);

@@ -28,7 +28,7 @@ import tern.kernel.importing.Import;
 import tern.kernel.session.Call;
 import tern.kernel.session.Cap;
 import tern.kernel.session.Client;
-import tern.words.codec.Names;
+import tern.words.codec.ModelIdentifiers;
 import tern.words.codec.SmallModel;
 
 /// Tests the language of `find` on one state: r0 exports /a to r1 and is in WARNING, r1 has
@@ -111,14 +111,14 @@ final class SituationTest {
 
   private static final Vocabulary VOCABULARY =
       new Vocabulary(
-          new Names(2, Set.of("c1", "c2"), Set.of("/", "/a", "/a/b")),
+          new ModelIdentifiers(2, Set.of("c1", "c2"), Set.of("/", "/a", "/a/b")),
           Set.of("Audit", "HandleExportCancelUnknown"),
           Set.of("RestInv", "SingleWriterInv"));
 
   private static final String FIRST =
       "expected a rank (r0, r1, any), a client (c1, c2), a directory, message or a property; found ";
 
-  private static final View VIEW = new View(state(), "SingleWriterInv"::equals);
+  private static final PredicateInput VIEW = new PredicateInput(state(), "SingleWriterInv"::equals);
 
   private static boolean holds(String text) {
     return Situation.parse(text, VOCABULARY).test().test(VIEW);
@@ -268,7 +268,8 @@ final class SituationTest {
     assertWrong("message MExportDir to c1", 23, "MExportDir is only sent from a rank to a rank");
     assertWrong("message MExportDir from r0 to r0", 28, "no rank sends a message to itself");
     Vocabulary lonely =
-        new Vocabulary(new Names(2, Set.of(), Set.of("/")), Set.of("Audit"), Set.of("RestInv"));
+        new Vocabulary(
+            new ModelIdentifiers(2, Set.of(), Set.of("/")), Set.of("Audit"), Set.of("RestInv"));
     assertEquals(
         "character 13 of the predicate: Accept needs a client, and this model has none",
         assertThrows(

@@ -37,7 +37,8 @@ final class DeliveryLogTest {
         var taken = Optional.ofNullable(delivery.taken());
         // The timeout of a client that is gone receives no message.
         if (!(step.event() instanceof Event.ReconnectTick)) {
-          assertEquals(Optional.ofNullable(Node.sender(step.event())), taken.map(InFlight::from));
+          assertEquals(
+              Optional.ofNullable(Participant.sender(step.event())), taken.map(InFlight::from));
         }
         taken.ifPresent(it -> assertTrue(expected.remove(it), it.toString()));
         delivery.lost().forEach(it -> assertTrue(expected.remove(it), it.toString()));

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import tern.tla.trace.Behaviour;
-import tern.tla.trace.Replay;
-import tern.words.causality.Breach;
+import tern.tla.trace.TraceReplay;
+import tern.tla.trace.ValuePath;
+import tern.words.causality.KernelViolation;
 import tern.words.codec.SmallModel;
 import tern.words.format.TraceFile;
 import tern.words.story.KernelMachine;
@@ -18,12 +18,12 @@ final class WhyTest {
 
   private static void assertWhy(String expected, String file, SmallModel bounds) {
     var model = bounds.model();
-    Behaviour behaviour =
-        Replay.run(TraceFile.read(TRACES.resolve(file)), new KernelMachine(model)).behaviour();
+    ValuePath behaviour =
+        TraceReplay.run(TraceFile.read(TRACES.resolve(file)), new KernelMachine(model)).behaviour();
     var path = KernelMachine.path(behaviour);
-    var breaches = Breach.at(model, path);
+    var breaches = KernelViolation.at(model, path);
     String why = Why.of(model, path, breaches);
-    if (breaches.getFirst() instanceof Breach.Death(var assertion)) {
+    if (breaches.getFirst() instanceof KernelViolation.Death(var assertion)) {
       why = why.replace(Why.clause(assertion.sentence()), "<the assertion's sentence>");
     }
     assertEquals(expected.replace('\n', ' ').strip(), why);

@@ -18,7 +18,7 @@ public record GraphDiff<S, E>(Side left, Side right, List<Change<S, E>> changes)
 
   /// Compares two graphs, which must both be complete.
   public static <S, E> GraphDiff<S, E> of(StateGraph<S, E> left, StateGraph<S, E> right) {
-    return new Comparison<>(left, right).run();
+    return new GraphComparison<>(left, right).run();
   }
 
   /// Whether both graphs have the same states and steps.

@@ -27,7 +27,7 @@ public final class Campaign {
   private static final int FIRST_REPLAY = 100_000;
 
   private final Subject subject;
-  private final Plan plan;
+  private final CampaignSettings plan;
   private final List<Fuzzer> fuzzers = new ArrayList<>();
   private final @Nullable CorpusDirectory directory;
   private final CorpusReplay replay;
@@ -41,7 +41,7 @@ public final class Campaign {
   private final List<String> notes = new ArrayList<>();
 
   /// The violations that the caller of [#run] has not finished with.
-  private final List<Hit> pending = Collections.synchronizedList(new ArrayList<>());
+  private final List<RawViolation> pending = Collections.synchronizedList(new ArrayList<>());
 
   /// Memory that is set aside for reporting violations. Null once the heap has been full.
   private byte @Nullable [] reserve = new byte[RESERVE];
@@ -53,7 +53,7 @@ public final class Campaign {
   ///
   /// @param directory the corpus on disk, from which the campaign loads earlier results and to
   ///   which it saves the states that give new coverage; null for none
-  public Campaign(Subject subject, Plan plan, @Nullable CorpusDirectory directory) {
+  public Campaign(Subject subject, CampaignSettings plan, @Nullable CorpusDirectory directory) {
     this(subject, plan, directory, null);
   }
 
@@ -61,9 +61,9 @@ public final class Campaign {
   /// threads is then a batch in every round.
   public Campaign(
       Subject subject,
-      Plan plan,
+      CampaignSettings plan,
       @Nullable CorpusDirectory directory,
-      Batch.@Nullable Workers workers) {
+      RemoteBatch.@Nullable Workers workers) {
     this.remote = workers == null ? null : new RemoteRounds(workers, subject, plan);
     this.subject = subject;
     this.plan = plan;
@@ -85,7 +85,7 @@ public final class Campaign {
   ///
   /// @param enough receives the violations of each round, and returns true to stop early. Its first
   ///   call comes before any walk, with the violations that the stored corpus reproduces.
-  public void run(Predicate<List<Hit>> enough) {
+  public void run(Predicate<List<RawViolation>> enough) {
     try {
       fuzz(enough);
       subject.requireUnchanged();
@@ -110,7 +110,7 @@ public final class Campaign {
     }
   }
 
-  private void fuzz(Predicate<List<Hit>> enough) {
+  private void fuzz(Predicate<List<RawViolation>> enough) {
     watchdog.run(subject::reset);
     boolean stuck = subject.steps() == 0 && subject.calm() < 0 && !subject.canWait();
     watchdog.run(() -> addHits(List.of()));
@@ -171,7 +171,7 @@ public final class Campaign {
     }
     watchdog.run(() -> replay.advance(steps, late));
     var hits = fuzzers.getFirst().hits;
-    var known = hits.stream().map(Hit::name).toList();
+    var known = hits.stream().map(RawViolation::name).toList();
     replay.newHits().stream().filter(it -> !known.contains(it.name())).forEach(hits::add);
     if (replay.isDone()) {
       notes.addAll(replay.notes());
@@ -182,7 +182,7 @@ public final class Campaign {
   private void addHits(List<String> taken) {
     subject.end();
     for (var name : subject.violated()) {
-      fuzzers.getFirst().hits.add(new Hit(name, taken, 0, subject.exception(name)));
+      fuzzers.getFirst().hits.add(new RawViolation(name, taken, 0, subject.exception(name)));
     }
   }
 
@@ -205,8 +205,8 @@ public final class Campaign {
 
   /// Fuzzes until a violation satisfies `wanted`, and returns it. Empty if a limit is reached
   /// first.
-  public Optional<Hit> first(Predicate<Hit> wanted) {
-    var found = new ArrayList<Hit>();
+  public Optional<RawViolation> first(Predicate<RawViolation> wanted) {
+    var found = new ArrayList<RawViolation>();
     run(hits -> found.addAll(hits.stream().filter(wanted).limit(1).toList()));
     return found.stream().findFirst();
   }
@@ -222,12 +222,12 @@ public final class Campaign {
     }
   }
 
-  private boolean handOver(Predicate<List<Hit>> enough) {
+  private boolean handOver(Predicate<List<RawViolation>> enough) {
     for (var fuzzer : fuzzers) {
       pending.addAll(fuzzer.hits);
       fuzzer.hits.clear();
     }
-    pending.sort(Comparator.comparingLong(Hit::events));
+    pending.sort(Comparator.comparingLong(RawViolation::events));
     boolean done = enough.test(List.copyOf(pending));
     pending.clear();
     return done;
@@ -239,7 +239,7 @@ public final class Campaign {
 
   /// Passes a violation to `triage`, and if it is new, saves it in the corpus directory and returns
   /// it. The schedule is shrunk unless the campaign [is broken][#isBroken].
-  public Optional<Found> examine(Hit hit, Triage triage) {
+  public Optional<ShrunkViolation> examine(RawViolation hit, Triage triage) {
     var found =
         isBroken() || !triage.mayBeNew(hit)
             ? triage.addAsItIs(hit)
@@ -261,7 +261,7 @@ public final class Campaign {
   }
 
   /// Returns the violations that the caller of [#run] has not finished with. Thread-safe.
-  public List<Hit> unfinished() {
+  public List<RawViolation> unfinished() {
     var all = new ArrayList<>(pending);
     fuzzers.forEach(it -> all.addAll(it.hits));
     return all;

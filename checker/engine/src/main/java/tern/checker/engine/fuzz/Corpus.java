@@ -34,11 +34,11 @@ final class Corpus {
     /// bit says which of the two lists in `kinds` holds the entry.
     final long feature;
 
-    Trail trail;
+    SchedulePrefix trail;
     @Nullable Object state;
     private long uses;
 
-    Entry(long feature, Trail trail, @Nullable Object state) {
+    Entry(long feature, SchedulePrefix trail, @Nullable Object state) {
       this.feature = feature;
       this.trail = trail;
       this.state = state;
@@ -80,7 +80,7 @@ final class Corpus {
 
   /// Marks coverage as known, without an entry that could be drawn.
   void exclude(long[] known) {
-    var absent = new Entry(0, Trail.START, null);
+    var absent = new Entry(0, SchedulePrefix.START, null);
     for (long feature : known) {
       features.putIfAbsent(feature, absent);
     }
@@ -102,7 +102,7 @@ final class Corpus {
 
   /// Counts another visit to known coverage as a use of its entry, so that rare coverage is drawn
   /// more often. Keeps `trail` if it is a shorter way there. For entries without a snapshot only.
-  void visit(long feature, Trail trail) {
+  void visit(long feature, SchedulePrefix trail) {
     var entry = features.get(feature);
     if (entry != null) {
       entry.uses++;

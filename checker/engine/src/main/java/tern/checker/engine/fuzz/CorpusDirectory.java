@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import tern.checker.engine.DiskSync;
 import tern.checker.engine.Subject;
-import tern.checker.engine.Sync;
 
 /// A fuzzing corpus on disk. Each [CorpusFile] is synced and then renamed into place, is immutable
 /// and self-contained, and is named by a hash of its content. So a killed run or a loss of power
@@ -30,16 +30,16 @@ public final class CorpusDirectory {
   final List<String> notes = new ArrayList<>();
 
   private final Path directory;
-  private final Sync sync;
+  private final DiskSync sync;
   private final List<String> lines = new ArrayList<>(List.of(CorpusFile.HEAD));
-  private final Map<Trail, Integer> written = new HashMap<>();
+  private final Map<SchedulePrefix, Integer> written = new HashMap<>();
   private long flushed = System.nanoTime();
 
   /// Opens a corpus, and creates the directory if it is missing. On an I/O error, every method
   /// throws an [UncheckedIOException] whose message names the file and whose cause gives the
   /// reason.
   public CorpusDirectory(Path directory) {
-    this(directory, Sync.DISK);
+    this(directory, DiskSync.DISK);
     try {
       Files.createDirectories(directory);
       // The caller may have created some of the directories, so sync the names of all.
@@ -52,7 +52,7 @@ public final class CorpusDirectory {
   }
 
   /// Opens a corpus in a directory that exists.
-  CorpusDirectory(Path directory, Sync sync) {
+  CorpusDirectory(Path directory, DiskSync sync) {
     this.directory = directory;
     this.sync = sync;
   }
@@ -110,12 +110,12 @@ public final class CorpusDirectory {
   void keep(List<String> schedule) {
     if (!schedule.isEmpty()) {
       var single = new CorpusDirectory(directory, sync);
-      single.append(Trail.of(schedule), "!");
+      single.append(SchedulePrefix.of(schedule), "!");
       single.flush();
     }
   }
 
-  private void append(Trail trail, String mark) {
+  private void append(SchedulePrefix trail, String mark) {
     var missing = new ArrayDeque<>(List.of(trail));
     for (var at = trail.before; at.length > 0 && !written.containsKey(at); at = at.before) {
       missing.push(at);

@@ -42,14 +42,15 @@ record CorpusFile(
     }
     var entries = new ArrayList<Corpus.Entry>();
     var violations = new ArrayList<List<String>>();
-    var trails = new ArrayList<>(List.of(Trail.START));
+    var trails = new ArrayList<>(List.of(SchedulePrefix.START));
     for (var line : lines.subList(1, lines.size())) {
       var parts = LINE.matcher(line);
       if (!parts.matches() || Integer.parseInt(parts.group(1)) > trails.size()) {
         break;
       }
       var trail =
-          new Trail(trails.get(Integer.parseInt(parts.group(1)) - 1), parts.group(3).intern());
+          new SchedulePrefix(
+              trails.get(Integer.parseInt(parts.group(1)) - 1), parts.group(3).intern());
       trails.add(trail);
       switch (parts.group(2)) {
         case "-" -> {}

@@ -27,22 +27,23 @@ final class CorpusReplay {
   private static final int TIDY = 8_000;
 
   /// The position of a stored schedule that has a step which is no longer enabled.
-  private static final Position GONE = new Position(new Trail(Trail.START, ""), null);
+  private static final Position GONE =
+      new Position(new SchedulePrefix(SchedulePrefix.START, ""), null);
 
   private final Subject subject;
   private final Corpus corpus;
   private final Consumer<Corpus.Entry> keep;
   private final Set<Long> stale = new HashSet<>();
-  private final Map<String, Hit> hits = new LinkedHashMap<>();
+  private final Map<String, RawViolation> hits = new LinkedHashMap<>();
 
   /// For each file, the entries that have not been replayed yet.
   private final Queue<Queue<Corpus.Entry>> files = new ArrayDeque<>();
 
   /// The outcome of each stored schedule of the current file.
-  private final Map<Trail, Position> reached = new HashMap<>();
+  private final Map<SchedulePrefix, Position> reached = new HashMap<>();
 
   /// The steps that led to the subject's current state, or null if they are unknown.
-  private @Nullable Trail current;
+  private @Nullable SchedulePrefix current;
 
   /// The number of steps replayed so far, and its value at the last check of the heap.
   private long steps;
@@ -58,7 +59,7 @@ final class CorpusReplay {
   private int returned;
 
   /// A replayed schedule, under the steps' current names, and a snapshot of the state after it.
-  private record Position(Trail trail, @Nullable Object state) {}
+  private record Position(SchedulePrefix trail, @Nullable Object state) {}
 
   /// Prepares a replay.
   ///
@@ -82,7 +83,7 @@ final class CorpusReplay {
     current = null;
     long until = steps + more;
     while (!files.isEmpty() && steps < until && !late.getAsBoolean()) {
-      reached.putIfAbsent(Trail.START, new Position(Trail.START, null));
+      reached.putIfAbsent(SchedulePrefix.START, new Position(SchedulePrefix.START, null));
       var entry = files.element().remove();
       if (!corpus.has(entry.feature) && !replay(entry)) {
         stale.add(entry.feature);
@@ -140,15 +141,15 @@ final class CorpusReplay {
     return current != null;
   }
 
-  private Position take(int step, Trail before) {
-    var trail = new Trail(before, subject.choice(step).name());
+  private Position take(int step, SchedulePrefix before) {
+    var trail = new SchedulePrefix(before, subject.choice(step).name());
     Watchdog.at(trail);
     subject.take(step);
     steps++;
     current = trail;
     for (var name : subject.violated()) {
       hits.computeIfAbsent(
-          name, unused -> new Hit(name, trail.schedule(), 0, subject.exception(name)));
+          name, unused -> new RawViolation(name, trail.schedule(), 0, subject.exception(name)));
     }
     return new Position(trail, subject.save());
   }
@@ -156,7 +157,7 @@ final class CorpusReplay {
   /// Returns the first occurrence of each violation on the way to the entries, unless an earlier
   /// call has returned it. A walk that goes on from an entry reports only the violations that begin
   /// later.
-  List<Hit> newHits() {
+  List<RawViolation> newHits() {
     var fresh = hits.values().stream().skip(returned).toList();
     returned = hits.size();
     return fresh;

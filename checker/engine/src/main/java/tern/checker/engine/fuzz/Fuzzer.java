@@ -32,7 +32,7 @@ final class Fuzzer {
   private static final int SHALLOW = 20_000;
 
   private final Subject subject;
-  private final Plan plan;
+  private final CampaignSettings plan;
   private final Strategy strategy;
 
   /// Whether the strategy measures coverage.
@@ -42,7 +42,7 @@ final class Fuzzer {
   private final Scheduler scheduler;
   private final BitSet barred = new BitSet();
   private final Map<Long, Long> violations = new HashMap<>();
-  private Trail trail = Trail.START;
+  private SchedulePrefix trail = SchedulePrefix.START;
 
   /// The maximum number of steps that this thread may take in the whole campaign.
   private final long share;
@@ -51,10 +51,10 @@ final class Fuzzer {
 
   // The results of the current round, which the campaign collects and clears.
   final List<Corpus.Entry> novel = new ArrayList<>();
-  final List<Hit> hits = Collections.synchronizedList(new ArrayList<>());
+  final List<RawViolation> hits = Collections.synchronizedList(new ArrayList<>());
 
   final Set<String> actions = new HashSet<>();
-  Trail longest = Trail.START;
+  SchedulePrefix longest = SchedulePrefix.START;
   long events;
   long walks;
 
@@ -76,7 +76,7 @@ final class Fuzzer {
   /// The maximum length of the current walk.
   private int limit;
 
-  Fuzzer(Subject subject, Plan plan, long share, SplittableRandom random) {
+  Fuzzer(Subject subject, CampaignSettings plan, long share, SplittableRandom random) {
     this.subject = subject;
     this.plan = plan;
     this.share = share;
@@ -186,7 +186,7 @@ final class Fuzzer {
   }
 
   private void reset() {
-    trail = Trail.START;
+    trail = SchedulePrefix.START;
     Watchdog.at(trail);
     subject.reset();
     report(List.of(), 0);
@@ -269,7 +269,7 @@ final class Fuzzer {
   void take(int step) {
     var choice = subject.choice(step);
     var before = subject.violated();
-    trail = new Trail(trail, choice.name());
+    trail = new SchedulePrefix(trail, choice.name());
     Watchdog.at(trail);
     subject.take(step);
     events += subject.work();
@@ -290,7 +290,7 @@ final class Fuzzer {
     for (var name : subject.violated()) {
       if (!before.contains(name) && isNotable(name, feature)) {
         long total = Math.min(plan.events(), events * plan.threads());
-        hits.add(new Hit(name, trail.schedule(), total, subject.exception(name)));
+        hits.add(new RawViolation(name, trail.schedule(), total, subject.exception(name)));
       }
     }
   }

@@ -18,9 +18,9 @@ final class RemoteRounds {
   /// The steps of a batch for each corpus entry that it is given.
   private static final int STEPS_PER_START = 100;
 
-  private final Batch.Workers workers;
+  private final RemoteBatch.Workers workers;
   private final Subject subject;
-  private final Plan plan;
+  private final CampaignSettings plan;
   private final SplittableRandom seeds;
 
   /// The names of the steps that have been replayed on `subject`.
@@ -28,7 +28,7 @@ final class RemoteRounds {
 
   private int size = FIRST;
 
-  RemoteRounds(Batch.Workers workers, Subject subject, Plan plan) {
+  RemoteRounds(RemoteBatch.Workers workers, Subject subject, CampaignSettings plan) {
     this.workers = workers;
     this.subject = subject;
     this.plan = plan;
@@ -42,14 +42,15 @@ final class RemoteRounds {
   int run(Fuzzer total, long begin) {
     var time = plan.time().minus(Duration.ofNanos(System.nanoTime() - begin));
     long events = Math.min(plan.events() - total.events, (long) size * plan.threads());
-    var batches = new ArrayList<Batch>();
+    var batches = new ArrayList<RemoteBatch>();
     for (int i = 0; i < Math.min(plan.threads(), events) && time.isPositive(); i++) {
       long share = (events + plan.threads() - 1 - i) / plan.threads();
       var part =
-          new Plan(seeds.nextLong(), share, time, plan.threads(), plan.steps(), plan.strategy());
+          new CampaignSettings(
+              seeds.nextLong(), share, time, plan.threads(), plan.steps(), plan.strategy());
       int starts = Math.min(total.corpus.size(), size / STEPS_PER_START);
       var drawn = Stream.generate(total.corpus::draw).limit(starts).distinct().toList();
-      batches.add(new Batch(part, Batch.lines(drawn)));
+      batches.add(new RemoteBatch(part, RemoteBatch.lines(drawn)));
     }
     long before = total.events;
     if (!batches.isEmpty()) {
@@ -59,8 +60,8 @@ final class RemoteRounds {
     return size;
   }
 
-  private void merge(Batch.Result result, Fuzzer total, long before) {
-    for (var entry : Batch.entries(result.novel())) {
+  private void merge(RemoteBatch.Result result, Fuzzer total, long before) {
+    for (var entry : RemoteBatch.entries(result.novel())) {
       if (!total.corpus.has(entry.feature)) {
         total.corpus.add(entry);
         total.novel.add(entry);
@@ -72,14 +73,14 @@ final class RemoteRounds {
         var unused = subject.replay(hit.schedule());
         subject.end();
       }
-      total.hits.add(new Hit(hit.name(), hit.schedule(), before + hit.events(), null));
+      total.hits.add(new RawViolation(hit.name(), hit.schedule(), before + hit.events(), null));
     }
     total.events += result.events();
     total.walks += result.walks();
     total.hasEnded |= result.hasEnded();
     total.actions.addAll(result.actions());
     if (result.longest().size() > total.longest.length) {
-      total.longest = Trail.of(subject.replay(result.longest()));
+      total.longest = SchedulePrefix.of(subject.replay(result.longest()));
       subject.end();
     }
   }

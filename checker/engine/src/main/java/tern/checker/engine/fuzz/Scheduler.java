@@ -21,8 +21,8 @@ import tern.checker.engine.Subject.Choice;
 /// long as possible, as in swarm testing (Groce et al., 2012). Without this, if ten nodes could
 /// each abort, nearly every walk would contain an abort.
 ///
-/// The strategies for partitions and slow nodes use [Phases] instead, and so do most walks of a
-/// system with timers.
+/// The strategies for partitions and slow nodes use [PhasedScheduler] instead, and so do most walks
+/// of a system with timers.
 public final class Scheduler {
   private static final int POS = -1;
   private static final int[] CHANGES = {POS, POS, 0, 1, 2, 4, 7};
@@ -46,7 +46,7 @@ public final class Scheduler {
 
   private double meanLength = 30;
 
-  private final Phases phases;
+  private final PhasedScheduler phases;
 
   /// The number of walks out of [#WALKS] that use `phases`.
   private final int phased;
@@ -58,7 +58,7 @@ public final class Scheduler {
   /// @param steps the maximum length of a walk
   public Scheduler(SplittableRandom random, Subject subject, Strategy strategy, int steps) {
     this.random = random;
-    this.phases = new Phases(random, strategy, steps);
+    this.phases = new PhasedScheduler(random, strategy, steps);
     boolean always = strategy == Strategy.PARTITIONS || strategy == Strategy.SLOW_NODES;
     this.phased = always ? WALKS : subject.hasTimers() ? WALKS - 1 : 0;
   }

@@ -35,7 +35,7 @@ public final class Shrinker {
   /// A state in the breadth-first search, with the path to it. `costs` is the remaining budget, as
   /// a list of counter indices: an index occurs as many times as its counter may still be
   /// decremented.
-  private record Node(Object state, Trail trail, List<Integer> costs) {}
+  private record Node(Object state, SchedulePrefix trail, List<Integer> costs) {}
 
   /// Creates a shrinker for a schedule that violates the property `name`.
   ///
@@ -216,7 +216,7 @@ public final class Shrinker {
     var seen = new HashSet<>(Set.of(state()));
     var queue =
         new ArrayDeque<>(
-            List.of(new Node(state(), Trail.START, costs == null ? List.of() : costs)));
+            List.of(new Node(state(), SchedulePrefix.START, costs == null ? List.of() : costs)));
     int refused = 0;
     while (!queue.isEmpty() && queue.element().trail.length + 1 < best.size()) {
       if (seen.size() > states || refused > MAX_REFUSALS || Watchdog.isOverdue()) {
@@ -229,7 +229,7 @@ public final class Shrinker {
         if (!allowed.test(choice) || (costs != null && choice.cost() != Move.FREE && paid < 0)) {
           continue;
         }
-        var trail = new Trail(node.trail, choice.name());
+        var trail = new SchedulePrefix(node.trail, choice.name());
         Watchdog.at(trail);
         subject.take(step);
         if (isViolated()) {

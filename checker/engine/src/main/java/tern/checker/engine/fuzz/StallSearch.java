@@ -65,7 +65,8 @@ final class StallSearch {
   private final Subject subject;
   private final SplittableRandom random;
   private final int capacity;
-  private final Point start = new Point(new Corpus.Entry(0, Trail.START, null), 0, 0, List.of());
+  private final Point start =
+      new Point(new Corpus.Entry(0, SchedulePrefix.START, null), 0, 0, List.of());
   private RestingStates resting;
   private Point at = start;
 

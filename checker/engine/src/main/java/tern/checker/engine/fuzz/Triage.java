@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import tern.checker.engine.Origin;
 import tern.checker.engine.Subject;
+import tern.checker.engine.ThrowSite;
 
 /// Deduplicates the fuzzer's violations, and keeps one shrunk schedule for each property and cause.
 public final class Triage {
@@ -23,7 +23,7 @@ public final class Triage {
   private final Subject subject;
   private final Causes causes;
   private final int states;
-  private final List<Found> found = new ArrayList<>();
+  private final List<ShrunkViolation> found = new ArrayList<>();
   private final Map<String, Long> spent = new HashMap<>();
 
   /// Creates an instance with an empty list of violations.
@@ -38,13 +38,13 @@ public final class Triage {
 
   /// Returns the distinct violations, each with its shrunk schedule, in the order in which they
   /// were found.
-  public List<Found> found() {
+  public List<ShrunkViolation> found() {
     return List.copyOf(found);
   }
 
   /// Examines a violation. Returns its shrunk form if no earlier violation had the same property
   /// and cause, or else empty.
-  public Optional<Found> add(Hit hit) {
+  public Optional<ShrunkViolation> add(RawViolation hit) {
     try {
       return examine(hit);
     } finally {
@@ -53,23 +53,26 @@ public final class Triage {
   }
 
   /// Like [#add], but neither shrinks the schedule nor looks for its cause.
-  Optional<Found> addAsItIs(Hit hit) {
+  Optional<ShrunkViolation> addAsItIs(RawViolation hit) {
     return isKnown(hit) ? Optional.empty() : keep(hit, Causes.UNKNOWN, hit.schedule(), false);
   }
 
-  private boolean isKnown(Hit hit) {
+  private boolean isKnown(RawViolation hit) {
     return found.stream().anyMatch(it -> it.hit().name().equals(hit.name()));
   }
 
   /// Whether [#add] would examine a violation.
-  boolean mayBeNew(Hit hit) {
+  boolean mayBeNew(RawViolation hit) {
     return !isKnown(hit) || (!causes.equals(Causes.NONE) && hasCredit(hit));
   }
 
-  private Optional<Found> examine(Hit hit) {
+  private Optional<ShrunkViolation> examine(RawViolation hit) {
     var name = hit.name();
     var known =
-        found.stream().filter(it -> it.hit().name().equals(name)).map(Found::cause).toList();
+        found.stream()
+            .filter(it -> it.hit().name().equals(name))
+            .map(ShrunkViolation::cause)
+            .toList();
     if (!mayBeNew(hit)) {
       return Optional.empty();
     }
@@ -99,20 +102,21 @@ public final class Triage {
         : keep(hit, cause, shrinker.schedule(), shortest);
   }
 
-  private Optional<Found> keep(Hit hit, String cause, List<String> schedule, boolean shortest) {
-    var name = Origin.without(hit.name());
+  private Optional<ShrunkViolation> keep(
+      RawViolation hit, String cause, List<String> schedule, boolean shortest) {
+    var name = ThrowSite.without(hit.name());
     for (var other : found) {
       if (other.name().equals(name) && !other.hit().name().equals(hit.name())) {
         name = name.equals(hit.name()) ? name + " elsewhere" : hit.name();
       }
     }
-    found.add(new Found(name, hit, cause, schedule, shortest));
+    found.add(new ShrunkViolation(name, hit, cause, schedule, shortest));
     return Optional.of(found.getLast());
   }
 
   /// Whether `hit` may be examined without exceeding the limit on work. Each violated property has
   /// its own limit; see [#CREDIT]. Always true for a violation from a stored corpus.
-  private boolean hasCredit(Hit hit) {
+  private boolean hasCredit(RawViolation hit) {
     return hit.events() == 0 || spent.getOrDefault(hit.name(), 0L) < CREDIT + hit.events() / EVENTS;
   }
 }

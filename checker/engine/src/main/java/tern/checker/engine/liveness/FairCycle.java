@@ -46,8 +46,8 @@ final class FairCycle {
     }
   }
 
-  /// Returns a fair cycle from `state` within `part`, which [FairParts] has found. The cycle is
-  /// empty if no fair step is enabled in `state`.
+  /// Returns a fair cycle from `state` within `part`, which [FairComponents] has found. The cycle
+  /// is empty if no fair step is enabled in `state`.
   static <S, E> List<Step<S, E>> of(
       Subgraph part, int state, StateGraph<S, E> graph, Cursor<S, E> cursor) {
     int start = part.node(state);

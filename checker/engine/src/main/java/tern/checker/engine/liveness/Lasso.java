@@ -11,8 +11,8 @@ import tern.checker.engine.Step;
 /// @param cycle the steps that repeat forever; empty if the behaviour stops because no fair step is
 ///   enabled
 /// @param since the number of steps of `stem` after which the task is known to stay in progress.
-///   For a [Demands.Response], these steps lead to a state that satisfies the premise.
-public record Lasso<S, E>(Task task, Path<S, E> stem, List<Step<S, E>> cycle, int since) {
+///   For a [LivenessProblem.Response], these steps lead to a state that satisfies the premise.
+public record Lasso<S, E>(Obligation task, Path<S, E> stem, List<Step<S, E>> cycle, int since) {
   public Lasso {
     cycle = List.copyOf(cycle);
   }

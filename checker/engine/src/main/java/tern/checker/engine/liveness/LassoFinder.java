@@ -14,15 +14,15 @@ import tern.checker.engine.Cursor;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 
-/// Finds liveness counterexamples: fair behaviours in which a [Task] never ends. Such a behaviour
-/// either stops in a state in which no fair step is enabled, or cycles forever among states in
-/// which the task is in progress; see [FairParts].
+/// Finds liveness counterexamples: fair behaviours in which a [Obligation] never ends. Such a
+/// behaviour either stops in a state in which no fair step is enabled, or cycles forever among
+/// states in which the task is in progress; see [FairComponents].
 final class LassoFinder<S, E> {
   private final StateGraph<S, E> graph;
   private final Cursor<S, E> cursor;
-  private final FairSources<E> sources;
-  private final Function<S, List<Task>> tasks;
-  private final Map<String, ResponseSearch<S, E>> responses = new HashMap<>();
+  private final FairnessConditions<E> sources;
+  private final Function<S, List<Obligation>> tasks;
+  private final Map<String, LeadsToSearch<S, E>> responses = new HashMap<>();
   private final Map<String, Trap<S, E>> lowest = new HashMap<>();
   private final Map<String, Integer> failed = new HashMap<>();
 
@@ -31,16 +31,19 @@ final class LassoFinder<S, E> {
   ///
   /// @param state the single state, or the component's state that is nearest to the initial state
   /// @param cycle computes the steps from that state back to itself
-  private record Trap<S, E>(Task task, int state, Supplier<List<Step<S, E>>> cycle) {}
+  private record Trap<S, E>(Obligation task, int state, Supplier<List<Step<S, E>>> cycle) {}
 
   LassoFinder(
-      StateGraph<S, E> graph, Cursor<S, E> cursor, FairSources<E> sources, Demands<S, E> demands) {
+      StateGraph<S, E> graph,
+      Cursor<S, E> cursor,
+      FairnessConditions<E> sources,
+      LivenessProblem<S, E> demands) {
     this.graph = graph;
     this.cursor = cursor;
     this.sources = sources;
     this.tasks = demands.tasks();
     for (var it : demands.responses()) {
-      responses.put(it.task().property(), new ResponseSearch<>(it, graph, cursor, sources));
+      responses.put(it.task().property(), new LeadsToSearch<>(it, graph, cursor, sources));
     }
   }
 
@@ -64,21 +67,22 @@ final class LassoFinder<S, E> {
 
   /// Searches a strongly connected component for fair cycles on which a task stays in progress.
   void component(int[] members) {
-    var inProgress = new LinkedHashMap<Task, BitSet>();
+    var inProgress = new LinkedHashMap<Obligation, BitSet>();
     IntConsumer note =
         node ->
             tasks().forEach(it -> inProgress.computeIfAbsent(it, key -> new BitSet()).set(node));
     var subgraph = Subgraph.of(members, cursor, sources, note);
-    inProgress.forEach((task, nodes) -> FairParts.find(subgraph, nodes, part -> add(task, part)));
+    inProgress.forEach(
+        (task, nodes) -> FairComponents.find(subgraph, nodes, part -> add(task, part)));
   }
 
   /// Returns the tasks in the cursor's state. A state whose steps are not all known has none, as a
   /// behaviour that stays there cannot be called fair.
-  private List<Task> tasks() {
+  private List<Obligation> tasks() {
     return cursor.lacksSteps() ? List.of() : tasks.apply(cursor.state());
   }
 
-  private void add(Task task, Subgraph part) {
+  private void add(Obligation task, Subgraph part) {
     var response = responses.get(task.property());
     if (response != null) {
       response.addCycle(part);
@@ -93,11 +97,11 @@ final class LassoFinder<S, E> {
   }
 
   /// Returns the result for one liveness property.
-  Ends<S, E> ends(String property) {
+  TerminationResult<S, E> ends(String property) {
     var response = responses.get(property);
     return response != null
         ? response.ends()
-        : new Ends<>(
+        : new TerminationResult<>(
             property,
             failed.getOrDefault(property, 0),
             Optional.ofNullable(lowest.get(property)).map(this::lasso));

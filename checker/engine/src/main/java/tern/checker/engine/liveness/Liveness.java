@@ -11,7 +11,8 @@ import tern.checker.engine.StateGraph;
 /// @param states the number of states in the graph
 /// @param rest whether a quiescent state is reachable from every state
 /// @param ends the result for each liveness property
-public record Liveness<S, E>(int states, Rest<S, E> rest, List<Ends<S, E>> ends) {
+public record Liveness<S, E>(
+    int states, QuiescenceResult<S, E> rest, List<TerminationResult<S, E>> ends) {
   public Liveness {
     ends = List.copyOf(ends);
   }
@@ -20,15 +21,15 @@ public record Liveness<S, E>(int states, Rest<S, E> rest, List<Ends<S, E>> ends)
   ///
   /// @param goOn called periodically with the number of states visited; returns false to cancel
   public static <S, E> Optional<Liveness<S, E>> check(
-      StateGraph<S, E> graph, Demands<S, E> demands, IntPredicate goOn) {
+      StateGraph<S, E> graph, LivenessProblem<S, E> demands, IntPredicate goOn) {
     if (!graph.complete()) {
       throw new IllegalArgumentException("liveness can only be checked on a complete state graph");
     }
-    var sweep = new Sweep<>(graph, demands, goOn);
+    var sweep = new LivenessPass<>(graph, demands, goOn);
     if (!sweep.run()) {
       return Optional.empty();
     }
-    var ends = new ArrayList<Ends<S, E>>();
+    var ends = new ArrayList<TerminationResult<S, E>>();
     for (var property : demands.properties()) {
       ends.add(sweep.lassos().ends(property));
     }
@@ -37,8 +38,8 @@ public record Liveness<S, E>(int states, Rest<S, E> rest, List<Ends<S, E>> ends)
 
   /// Returns all results: first whether a quiescent state is always reachable ([#rest]), then the
   /// result for each liveness property.
-  public List<Answer> answers() {
-    var answers = new ArrayList<Answer>();
+  public List<LivenessAnswer> answers() {
+    var answers = new ArrayList<LivenessAnswer>();
     answers.add(rest.answer());
     ends.forEach(each -> answers.add(each.answer()));
     return answers;

@@ -4,9 +4,9 @@ import java.util.BitSet;
 import java.util.Optional;
 import tern.checker.engine.StateGraph;
 
-/// Computes which states can reach a quiescent state (see [Rest]), and which can reach a fatal
-/// failure. Both facts are known for a state once the search has finished the state's strongly
-/// connected component.
+/// Computes which states can reach a quiescent state (see [QuiescenceResult]), and which can reach
+/// a fatal failure. Both facts are known for a state once the search has finished the state's
+/// strongly connected component.
 final class Reachability {
   private final BitSet rest = new BitSet();
   private final BitSet failure = new BitSet();
@@ -58,14 +58,14 @@ final class Reachability {
     }
   }
 
-  <S, E> Rest<S, E> rest(StateGraph<S, E> graph) {
+  <S, E> QuiescenceResult<S, E> rest(StateGraph<S, E> graph) {
     var lost = new BitSet(graph.size());
     lost.set(0, graph.size());
     lost.andNot(rest);
     var stuck = (BitSet) lost.clone();
     stuck.andNot(failure);
     int first = stuck.nextSetBit(0);
-    return new Rest<>(
+    return new QuiescenceResult<>(
         rest.cardinality(),
         waiting,
         failed.cardinality(),

@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import tern.checker.engine.Cursor;
-import tern.checker.engine.liveness.FairSources.Label;
+import tern.checker.engine.liveness.FairnessConditions.Label;
 
 /// The subgraph induced by a set of states. Its nodes are numbered from 0 in the order of their
 /// state numbers, and its edges are the steps between different nodes.
 final class Subgraph {
-  final FairSources<?> sources;
+  final FairnessConditions<?> sources;
   private final int[] states;
   private final int[][] enabled;
   private final int[] begins;
   private final IntStack targets = new IntStack();
   private final List<Label> labels = new ArrayList<>();
 
-  private Subgraph(int[] members, FairSources<?> sources) {
+  private Subgraph(int[] members, FairnessConditions<?> sources) {
     this.sources = sources;
     this.states = members.clone();
     this.enabled = new int[members.length][];
@@ -31,7 +31,7 @@ final class Subgraph {
   ///
   /// @param visitor called with each node, while the cursor is at its state
   static Subgraph of(
-      int[] members, Cursor<?, ?> cursor, FairSources<?> sources, IntConsumer visitor) {
+      int[] members, Cursor<?, ?> cursor, FairnessConditions<?> sources, IntConsumer visitor) {
     var subgraph = new Subgraph(members, sources);
     var conditions = new IntStack();
     for (int node = 0; node < members.length; node++) {
@@ -117,8 +117,8 @@ final class Subgraph {
   /// Finds the strongly connected components among the given nodes, and passes each to `visitor`.
   /// Components of a single node are omitted.
   void partsOf(BitSet among, Consumer<Subgraph> visitor) {
-    Components.find(
-        new Components.Graph() {
+    StronglyConnectedComponents.find(
+        new StronglyConnectedComponents.Graph() {
           @Override
           public int size() {
             return states.length;

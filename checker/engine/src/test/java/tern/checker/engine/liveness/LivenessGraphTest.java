@@ -19,7 +19,7 @@ import tern.checker.engine.liveness.SmallGraph.Edge;
 /// Tests the liveness check on the shapes that checkers often get wrong: joining paths, cycles and
 /// terminal states.
 class LivenessGraphTest {
-  private static String lasso(Ends<Integer, Edge> ends) {
+  private static String lasso(TerminationResult<Integer, Edge> ends) {
     return ends.lasso().map(LivenessGraphTest::text).orElse("ends");
   }
 
@@ -126,9 +126,9 @@ class LivenessGraphTest {
         SmallGraph.of("0-1>1 0-1>2 1-1>2 1-1>3")
             .with(Map.of("A", List.of(1, 2), "B", List.of(3)))
             .withDead(2);
-    assertEquals(new Ends<>("A", 1, Optional.empty()), graph.ends("A"));
-    assertEquals(Answer.UNLESS_FAILED, graph.ends("A").answer());
-    assertEquals(Answer.VIOLATED, graph.ends("B").answer());
+    assertEquals(new TerminationResult<>("A", 1, Optional.empty()), graph.ends("A"));
+    assertEquals(LivenessAnswer.UNLESS_FAILED, graph.ends("A").answer());
+    assertEquals(LivenessAnswer.VIOLATED, graph.ends("B").answer());
   }
 
   // Reachability of a quiescent state.
@@ -136,8 +136,8 @@ class LivenessGraphTest {
   @Test
   void restIsReachedFromAllOfACycleIfFromOneOfIt() {
     var rest = SmallGraph.of("0-1>1 1-1>2 2-1>0 2-0>3").withQuiet(3).check().rest();
-    assertEquals(new Rest<>(4, 0, 0, 0, 0, Optional.empty()), rest);
-    assertEquals(Answer.HOLDS, rest.answer());
+    assertEquals(new QuiescenceResult<>(4, 0, 0, 0, 0, Optional.empty()), rest);
+    assertEquals(LivenessAnswer.HOLDS, rest.answer());
   }
 
   @Test
@@ -149,7 +149,7 @@ class LivenessGraphTest {
   @Test
   void theNearestStateWithoutAWayToRestIsTheWitness() {
     var rest = SmallGraph.of("0-1>1 1-1>4 0-1>2 2-1>3 3-1>2").withQuiet(4).check().rest();
-    assertEquals(Answer.VIOLATED, rest.answer());
+    assertEquals(LivenessAnswer.VIOLATED, rest.answer());
     assertEquals(2, rest.stuck());
     assertEquals(2, rest.witness().orElseThrow().last());
   }
@@ -158,8 +158,8 @@ class LivenessGraphTest {
   void aStateThatCanOnlyFailIsDoomedAndNotStuck() {
     var rest =
         SmallGraph.of("0-1>1 0-1>4 1-1>2 2-1>1 2-1>3").withQuiet(4).withDead(3).check().rest();
-    assertEquals(new Rest<>(2, 0, 1, 2, 0, Optional.empty()), rest);
-    assertEquals(Answer.UNLESS_FAILED, rest.answer());
+    assertEquals(new QuiescenceResult<>(2, 0, 1, 2, 0, Optional.empty()), rest);
+    assertEquals(LivenessAnswer.UNLESS_FAILED, rest.answer());
   }
 
   // The graph traversal itself.
@@ -170,7 +170,8 @@ class LivenessGraphTest {
     int states = 200_000;
     var line = new Line(states);
     var graph = new Explorer(2).explore(line, List.of(), Limits.NONE, ExploreProgress.NONE);
-    var demands = new Demands<Integer, Integer>(List.of(), unused -> List.of(), step -> step);
+    var demands =
+        new LivenessProblem<Integer, Integer>(List.of(), unused -> List.of(), step -> step);
     var rest = Liveness.check(graph, demands, unused -> true).orElseThrow().rest();
     assertEquals(states + 1, rest.can());
   }

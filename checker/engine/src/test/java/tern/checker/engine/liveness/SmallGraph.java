@@ -15,8 +15,8 @@ import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
-import tern.checker.engine.liveness.Demands.Condition;
-import tern.checker.engine.liveness.Demands.Response;
+import tern.checker.engine.liveness.LivenessProblem.Condition;
+import tern.checker.engine.liveness.LivenessProblem.Response;
 import tern.harness.StateMachine;
 
 /// A test graph defined by a list of edges. State 0 is the initial state.
@@ -34,7 +34,7 @@ record SmallGraph(
   static final List<String> PROPERTIES = List.of("A", "B", "R");
 
   /// The only task of the leads-to property.
-  static final Task RESPONSE = new Task("R", "R1");
+  static final Obligation RESPONSE = new Obligation("R", "R1");
 
   private static final Pattern EDGE = Pattern.compile("(\\d)-(\\d)>(\\d)");
 
@@ -139,10 +139,13 @@ record SmallGraph(
     return "Edge";
   }
 
-  Demands<Integer, Edge> demands() {
-    return new Demands<>(
+  LivenessProblem<Integer, Edge> demands() {
+    return new LivenessProblem<>(
         PROPERTIES,
-        state -> tasksIn(state).stream().map(task -> new Task(task.substring(0, 1), task)).toList(),
+        state ->
+            tasksIn(state).stream()
+                .map(task -> new Obligation(task.substring(0, 1), task))
+                .toList(),
         List.of(
             new Response<>(
                 RESPONSE,
@@ -164,7 +167,7 @@ record SmallGraph(
     return Liveness.check(explore(), demands(), unused -> true).orElseThrow();
   }
 
-  Ends<Integer, Edge> ends(String property) {
+  TerminationResult<Integer, Edge> ends(String property) {
     return check().ends().stream()
         .filter(ends -> ends.property().equals(property))
         .findFirst()

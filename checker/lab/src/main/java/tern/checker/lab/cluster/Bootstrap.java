@@ -12,15 +12,15 @@ import java.util.Objects;
 import java.util.UUID;
 
 /// Starts the parts of a cluster that no plan varies: a monitor, an OSD and an empty file system.
-record Bootstrap(Processes processes, Waiter waiter) {
+record Bootstrap(Processes processes, Poller waiter) {
   /// Writes the configuration and the clients' program.
   ///
   /// @param options the plan's changes to `ceph.conf`
   static void writeFiles(Map<String, Object> options) {
     var all = new LinkedHashMap<>(options);
     all.put("fsid", UUID.randomUUID());
-    all.put("ms_bind_port_min", Network.FIRST_PORT);
-    all.put("ms_bind_port_max", Network.LAST_PORT);
+    all.put("ms_bind_port_min", RelayRouting.FIRST_PORT);
+    all.put("ms_bind_port_max", RelayRouting.LAST_PORT);
     try {
       var configuration = resource("ceph.conf");
       for (var option : all.entrySet()) {
@@ -46,7 +46,7 @@ record Bootstrap(Processes processes, Waiter waiter) {
   /// Starts the daemons, and creates the file system.
   ///
   /// @param other whether to create another file system first, which is then Ceph's default one
-  Monitor start(Client admin, boolean other) {
+  MonitorDaemon start(ClientProcess admin, boolean other) {
     format("mon", "ceph-mon", "--id", "m", "--mkfs");
     processes.start("mon", "ceph-mon", "--id", "m", "-f");
     var osd = UUID.randomUUID().toString();
@@ -54,7 +54,7 @@ record Bootstrap(Processes processes, Waiter waiter) {
     waiter.until(
         "the monitor's admin socket", () -> Files.exists(Sandbox.RUN.resolve("mon.m.asok")));
     admin.call("connect");
-    var monitor = new Monitor(admin);
+    var monitor = new MonitorDaemon(admin);
     monitor.command("osd new", Map.of("uuid", osd));
     processes.start("osd", "ceph-osd", "--id", "0", "-f");
     waiter.until(
@@ -63,18 +63,18 @@ record Bootstrap(Processes processes, Waiter waiter) {
       monitor.command(
           "fs flag set",
           Map.of("flag_name", "enable_multiple", "val", "true", "yes_i_really_mean_it", true));
-      create(monitor, Monitor.OTHER);
-      processes.start(Monitor.OTHER, "ceph-mds", "--id", Monitor.OTHER, "-f");
+      create(monitor, MonitorDaemon.OTHER);
+      processes.start(MonitorDaemon.OTHER, "ceph-mds", "--id", MonitorDaemon.OTHER, "-f");
       waiter.until("the other file system", () -> monitor.other().contains("up:active"));
     }
-    create(monitor, Monitor.FILE_SYSTEM);
+    create(monitor, MonitorDaemon.FILE_SYSTEM);
     // Long timeouts keep a slow client from being evicted.
     monitor.set("session_timeout", 3600);
     monitor.set("session_autoclose", 3600);
     return monitor;
   }
 
-  private static void create(Monitor monitor, String name) {
+  private static void create(MonitorDaemon monitor, String name) {
     for (var pool : List.of("metadata", "data")) {
       monitor.command("osd pool create", Map.of("pool", name + pool, "pg_num", 1));
     }
@@ -87,7 +87,7 @@ record Bootstrap(Processes processes, Waiter waiter) {
     var process = processes.start(name, command);
     waiter.until("the end of " + command[0] + " --mkfs", () -> !process.isAlive());
     if (process.exitValue() != 0) {
-      throw new Blocked(command[0] + " --mkfs failed");
+      throw new PlanBlockedException(command[0] + " --mkfs failed");
     }
     processes.forget(name);
   }

@@ -3,7 +3,7 @@ package tern.checker.lab.cluster;
 import java.util.Collections;
 
 /// Checks whether a cluster serves its file system, and takes an operator's steps to restore it.
-public record Health(Cluster c) {
+public record Health(LabCluster c) {
   /// Whether, within a number of ticks each, exactly `max_mds` ranks become active, and a new
   /// client finds as many files as the cluster began with and creates one in every directory.
   public boolean serves(int ticks) {
@@ -45,7 +45,7 @@ public record Health(Cluster c) {
   /// Waits for the end of any reconnect. Lets its timeout expire only when the cluster is idle, so
   /// that no client is evicted for being slow.
   public void finishReconnects() {
-    c.within(Cluster.WATCH, () -> hasCrash() || isActive());
+    c.within(LabCluster.WATCH, () -> hasCrash() || isActive());
     c.monitor().holders().values().stream()
         .filter(it -> it.state().equals("reconnect") && c.isRunning(it.name()))
         .forEach(it -> c.mds(it.name()).set("mds_reconnect_timeout", 1));

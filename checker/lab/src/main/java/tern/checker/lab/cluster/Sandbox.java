@@ -34,12 +34,12 @@ public final class Sandbox {
           "CEPH_CONF", "/lab/run/ceph.conf",
           "PYTHONPYCACHEPREFIX", "/lab/run/python");
 
-  final Setup setup;
+  final ClusterSetup setup;
   private final CephRoot root;
   private final Programs programs;
   private final String chroot;
 
-  private Sandbox(Setup setup, Programs programs) {
+  private Sandbox(ClusterSetup setup, Programs programs) {
     this.setup = setup;
     this.root = setup.root();
     this.programs = programs;
@@ -73,7 +73,7 @@ public final class Sandbox {
 
   /// Builds the file system and starts the loopback interface. Refuses unless [#launcher] has
   /// started this process, because it would otherwise change the machine's mounts and network.
-  public static Sandbox enter(Setup setup, Programs programs) throws IOException {
+  public static Sandbox enter(ClusterSetup setup, Programs programs) throws IOException {
     if (ProcessHandle.current().pid() != 1 || hasAddress()) {
       throw new UserError("a cluster runs only in new namespaces: use tern ceph reproduce");
     }

@@ -69,7 +69,7 @@ final class CrashText {
           " in ",
           "backtrace");
 
-  private final List<Report> reports = new ArrayList<>();
+  private final List<CrashReport> reports = new ArrayList<>();
   private final List<String> frames = new ArrayList<>();
   private final Paste paragraph = new Paste();
 
@@ -86,14 +86,14 @@ final class CrashText {
   private String version = "";
 
   /// Returns the different crashes in a text.
-  static List<Report> all(String text, String where) {
+  static List<CrashReport> all(String text, String where) {
     var reader = new CrashText();
     text.lines().forEach(line -> reader.read(line, where));
     return reader.finish();
   }
 
   static Optional<Crash> first(String text) {
-    return all(text, "").stream().findFirst().map(Report::crash);
+    return all(text, "").stream().findFirst().map(CrashReport::crash);
   }
 
   /// Reads the next line, which is at the place `where`.
@@ -108,7 +108,7 @@ final class CrashText {
   }
 
   /// Returns all crashes, after the last line.
-  List<Report> finish() {
+  List<CrashReport> finish() {
     readParagraph();
     end();
     return reports;
@@ -199,7 +199,7 @@ final class CrashText {
     if (!(crash.stack().isEmpty() && (function + line).isEmpty())
         && recent.stream().noneMatch(it -> repeats(crash, it.crash()))) {
       recent.removeIf(it -> repeats(it.crash(), crash));
-      reports.add(new Report(place, crash));
+      reports.add(new CrashReport(place, crash));
     }
     place = function = line = "";
     frames.clear();

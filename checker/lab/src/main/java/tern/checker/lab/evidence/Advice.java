@@ -12,11 +12,11 @@ import tern.checker.findings.Finding;
 import tern.checker.findings.RemedyResult;
 import tern.checker.findings.Unmodelled;
 import tern.checker.lab.crash.Crash;
+import tern.checker.lab.crash.CrashReport;
 import tern.checker.lab.crash.Diagnosis;
-import tern.checker.lab.crash.Report;
 import tern.checker.lab.plans.Remedy;
 import tern.harness.Paper;
-import tern.words.story.Words;
+import tern.words.story.Phrases;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -27,7 +27,7 @@ public final class Advice {
   private Advice() {}
 
   /// Returns the text for several reports of one crash.
-  public static List<String> text(List<Report> reports, Diagnosis diagnosis) {
+  public static List<String> text(List<CrashReport> reports, Diagnosis diagnosis) {
     var crash = reports.getFirst().crash();
     var lines = new ArrayList<String>();
     var more = reports.size() > 1 ? ", and %s more of this kind".formatted(reports.size() - 1) : "";
@@ -44,8 +44,8 @@ public final class Advice {
     return lines;
   }
 
-  private static String all(List<Report> reports, Function<Crash, String> field) {
-    var values = reports.stream().map(Report::crash).map(field).filter(it -> !it.isEmpty());
+  private static String all(List<CrashReport> reports, Function<Crash, String> field) {
+    var values = reports.stream().map(CrashReport::crash).map(field).filter(it -> !it.isEmpty());
     return String.join(", ", values.distinct().toList());
   }
 
@@ -112,8 +112,8 @@ public final class Advice {
             "%s This restored a test cluster of %s%s%s."
                 .formatted(
                     Remedy.of(finding.name()).advice(),
-                    Words.and(worked),
-                    failed.isEmpty() ? "" : ", but not of " + Words.and(failed),
+                    Phrases.and(worked),
+                    failed.isEmpty() ? "" : ", but not of " + Phrases.and(failed),
                     evicted.isEmpty() ? "" : "; the recovering rank evicted a client"))
         .filter(_ -> !worked.isEmpty());
   }
@@ -139,9 +139,9 @@ public final class Advice {
   }
 
   /// Returns several reports of one crash as a line of JSON.
-  public static String json(List<Report> reports, Diagnosis diagnosis) {
+  public static String json(List<CrashReport> reports, Diagnosis diagnosis) {
     ObjectNode json = JsonMapper.shared().valueToTree(reports.getFirst().crash());
-    reports.stream().map(Report::place).forEach(json.putArray("places")::add);
+    reports.stream().map(CrashReport::place).forEach(json.putArray("places")::add);
     json.put("verdict", diagnosis.verdict().toString()).put("reason", diagnosis.reason());
     var findings = json.putArray("findings");
     diagnosis.findings().forEach(it -> findings.add(json(it, isMatch(diagnosis))));

@@ -15,8 +15,8 @@ import tern.checker.findings.Evidence;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Release;
+import tern.checker.findings.ReplayedFinding;
 import tern.checker.findings.Unmodelled;
-import tern.checker.findings.Witness;
 import tern.checker.lab.plans.Plan;
 import tern.checker.lab.plans.Plans;
 import tern.checker.model.Manifest.Protocol;
@@ -59,7 +59,7 @@ public final class BugReport {
   /// Returns the text of the report on a finding.
   ///
   /// @param spec the directory of the spec, whose comments name Ceph's function for each action
-  public static String of(Path spec, Findings findings, Witness witness) {
+  public static String of(Path spec, Findings findings, ReplayedFinding witness) {
     var finding = witness.finding();
     var report = new BugReport(finding, findings);
     report.add(

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import tern.checker.findings.Finding;
-import tern.checker.findings.Witness;
+import tern.checker.findings.ReplayedFinding;
 import tern.checker.lab.plans.Plans;
 import tern.tla.trace.NdjsonTrace;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -54,7 +54,7 @@ public final class FindingsText {
   }
 
   /// Returns a finding and its trace as one line of JSON.
-  public static String json(Witness witness) {
+  public static String json(ReplayedFinding witness) {
     var finding = witness.finding();
     var json = JsonNodeFactory.instance.objectNode().put("name", finding.name());
     putEvidence(finding, json);

@@ -9,17 +9,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import tern.checker.findings.Witness;
+import tern.checker.findings.ReplayedFinding;
 import tern.checker.model.SpecActions;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
-import tern.words.causality.Breach;
+import tern.words.causality.KernelViolation;
 import tern.words.format.Legend;
 import tern.words.story.InFlight;
 import tern.words.story.KernelMachine;
 import tern.words.story.RankChanges;
-import tern.words.story.Scene;
-import tern.words.story.Story;
+import tern.words.story.StepDescription;
+import tern.words.story.TraceDescription;
 
 /// The steps of a finding's trace for a [BugReport]: each with Ceph's function and Ceph's names,
 /// and without the model's bookkeeping.
@@ -55,20 +55,20 @@ final class ReportSteps {
 
   private static final Pattern WORD = Pattern.compile("\\b[A-Z]\\w+");
 
-  private final Witness witness;
+  private final ReplayedFinding witness;
   private final Map<String, SpecActions.Action> actions;
   private final List<Cluster> states;
-  private final Story story;
+  private final TraceDescription story;
 
-  private ReportSteps(Witness witness, Map<String, SpecActions.Action> actions) {
+  private ReportSteps(ReplayedFinding witness, Map<String, SpecActions.Action> actions) {
     this.witness = witness;
     this.actions = actions;
     this.states = KernelMachine.states(witness.behaviour());
-    this.story = Story.of(witness.behaviour());
+    this.story = TraceDescription.of(witness.behaviour());
   }
 
   /// Returns the paragraphs that describe the initial state, the steps and the outcome.
-  static List<String> of(Witness witness, Map<String, SpecActions.Action> actions) {
+  static List<String> of(ReplayedFinding witness, Map<String, SpecActions.Action> actions) {
     var steps = new ReportSteps(witness, actions);
     return Stream.of(steps.start(), steps.list(), steps.outcome())
         .map(ReportSteps::inCephTerms)
@@ -86,7 +86,7 @@ final class ReportSteps {
     return story.scenes().stream().map(this::step).collect(joining("\n"));
   }
 
-  private String step(Scene scene) {
+  private String step(StepDescription scene) {
     var event = witness.steps().get(scene.number() - 1).event();
     var arrival = Optional.ofNullable(scene.arrival()).filter(ReportSteps::isReal);
     var effects = effects(scene);
@@ -106,8 +106,8 @@ final class ReportSteps {
         .formatted(scene.number(), scene.actor(), functions(event), String.join(" ", sentences));
   }
 
-  private List<String> effects(Scene scene) {
-    if (scene.fate() == Scene.Fate.DIED) {
+  private List<String> effects(StepDescription scene) {
+    if (scene.fate() == StepDescription.Fate.DIED) {
       return List.of("dies");
     }
     var changes =
@@ -116,7 +116,7 @@ final class ReportSteps {
             : RankChanges.outline(
                 states.get(scene.number() - 1), states.get(scene.number()), scene.actor());
     return Stream.concat(changes.stream(), scene.sent().stream())
-        .filter(it -> !it.equals(Story.NOTHING))
+        .filter(it -> !it.equals(TraceDescription.NOTHING))
         .filter(it -> UNSENT.stream().noneMatch(name -> it.startsWith("sends " + name + " ")))
         .toList();
   }
@@ -152,8 +152,8 @@ final class ReportSteps {
   private String outcome() {
     var last = story.scenes().getLast();
     var outcome =
-        Breach.named(witness.finding().property()).orElseThrow()
-                instanceof Breach.Death(var assertion)
+        KernelViolation.named(witness.finding().property()).orElseThrow()
+                instanceof KernelViolation.Death(var assertion)
             ? "In step %s, %s dies in `%s`. %s"
                 .formatted(last.number(), last.actor(), assertion.ceph(), assertion.sentence())
             : "Step %s leaves the cluster as the symptom describes. Phases at that moment: %s."

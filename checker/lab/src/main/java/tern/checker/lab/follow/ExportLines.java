@@ -1,6 +1,6 @@
 package tern.checker.lab.follow;
 
-import static tern.checker.lab.follow.Incarnation.rank;
+import static tern.checker.lab.follow.IncarnationLog.rank;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,7 +14,7 @@ import tern.checker.lab.follow.Span.Kind;
 import tern.checker.lab.follow.Span.Outcome;
 import tern.kernel.Rank;
 
-/// Reads the lines of an [Incarnation] in which its exports wait for locks, pins and freezes.
+/// Reads the lines of an [IncarnationLog] in which its exports wait for locks, pins and freezes.
 final class ExportLines {
   static final LineRules<ExportLines> RULES = new LineRules<>();
 
@@ -49,7 +49,7 @@ final class ExportLines {
   /// The peer of each export, by the id of its request.
   final Map<String, Rank> requests = new HashMap<>();
 
-  private final Incarnation log;
+  private final IncarnationLog log;
 
   /// The peer of each export that the current span has asked for.
   private final Map<String, Rank> peers = new HashMap<>();
@@ -66,7 +66,7 @@ final class ExportLines {
   private @Nullable Attempt attempt;
   private Rank peerOfSplit = Rank.NONE;
 
-  ExportLines(Incarnation log) {
+  ExportLines(IncarnationLog log) {
     this.log = log;
   }
 

@@ -59,14 +59,19 @@ final class LateDirs {
 
   /// Removes the late directories from the kernel before the first export, and puts each into the
   /// cache of the rank that has created it by the end of a span.
-  Candidate adjust(Candidate start, Span span) {
+  CandidateRun adjust(CandidateRun start, Span span) {
     var c = start;
     for (var it : created.entrySet()) {
       var d = it.getKey();
       var line = it.getValue();
       if (!c.departures().exists(found -> found.at().equals(line))) {
         if (span.has(Kind.START)) {
-          c = c.correct(Departure.LATE_DIRECTORY, line, Rank.ROOT, t -> t.with(m -> without(m, d)));
+          c =
+              c.correct(
+                  AllowedDeviation.LATE_DIRECTORY,
+                  line,
+                  Rank.ROOT,
+                  t -> t.with(m -> without(m, d)));
         }
       } else if (c.cluster().mds().values().forAll(m -> !m.holds(d))) {
         var m = c.mds(span.owner.rank);
@@ -83,7 +88,7 @@ final class LateDirs {
     return m.withCache(m.cache().remove(d)).withInodes(m.inodes().remove(d));
   }
 
-  private static Candidate create(Candidate c, Mds m, Dir d) {
+  private static CandidateRun create(CandidateRun c, Mds m, Dir d) {
     var first = Cluster.initial(c.model()).mds().get(Rank.ROOT).get();
     return m.holds(c.model().rules().tree().parentOf(d))
         ? c.with(

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.checker.engine.Text;
-import tern.checker.lab.follow.Candidate.Found;
-import tern.checker.lab.follow.Candidate.Taken;
+import tern.checker.lab.follow.CandidateRun.Found;
+import tern.checker.lab.follow.CandidateRun.Taken;
 import tern.checker.lab.log.LogEntry;
 import tern.checker.lab.log.Logs;
 import tern.kernel.Dir;
@@ -23,7 +23,7 @@ import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Shape;
 import tern.tla.trace.NdjsonTrace;
-import tern.tla.trace.TraceHead;
+import tern.tla.trace.TraceHeader;
 import tern.words.codec.ModelCodec;
 import tern.words.story.KernelMachine;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -38,19 +38,19 @@ public final class LogCheck {
       "Tern knows only clusters that run one of Ceph 14, 16 and 18 throughout; these logs are not of such a cluster";
 
   private final Recording recording;
-  private final Candidate run;
+  private final CandidateRun run;
   private final Map<Integer, String> reasons;
-  private final @Nullable Mismatch lost;
+  private final @Nullable LogMismatch lost;
   private final @Nullable LogEntry end;
 
   /// Reads and follows the logs. Throws a `UserError` if they are not of the kind that it needs.
   public LogCheck(Logs logs) {
     recording = new Recording(logs);
-    var follower = new Follower(recording, model(recording));
-    Mismatch mismatch = null;
+    var follower = new LogValidator(recording, model(recording));
+    LogMismatch mismatch = null;
     try {
       follower.follow();
-    } catch (Mismatch e) {
+    } catch (LogMismatch e) {
       mismatch = e;
     }
     lost = mismatch;
@@ -121,9 +121,9 @@ public final class LogCheck {
   }
 
   /// Takes the accepted steps on a new cluster, and returns the state before each and after all.
-  private Vector<Candidate> replay(Model model) {
+  private Vector<CandidateRun> replay(Model model) {
     var at = recording.spans.getFirst().at;
-    return events().scanLeft(Candidate.initial(model), (c, event) -> c.take(event, true, at));
+    return events().scanLeft(CandidateRun.initial(model), (c, event) -> c.take(event, true, at));
   }
 
   /// Returns the accepted steps in Tern's trace format. The header sets the tree, and the bounds
@@ -131,10 +131,11 @@ public final class LogCheck {
   public String trace() {
     var left = replay(run.model()).last().cluster().budget();
     var model = run.model().within(budget(kind -> UNLIMITED - left.left(kind)));
-    var states = replay(model).map(Candidate::cluster);
+    var states = replay(model).map(CandidateRun::cluster);
     var path = new Path<>(states.head(), events().zipWith(states.tail(), Step::new).asJava());
     var head =
-        new TraceHead("handover", protocol(), List.of(), ModelCodec.topologyAndBounds(model), null);
+        new TraceHeader(
+            "handover", protocol(), List.of(), ModelCodec.topologyAndBounds(model), null);
     return NdjsonTrace.write(head, new KernelMachine(model).behaviour(path), path.length() == 0);
   }
 

@@ -25,7 +25,7 @@ final class MapHistory {
   private final Map<Rank, TreeSet<Integer>> changes = new HashMap<>();
 
   /// Takes the incarnations in the order of their starts, and adds a last span to each that ends.
-  MapHistory(List<Incarnation> all, String needs) {
+  MapHistory(List<IncarnationLog> all, String needs) {
     for (var it : all) {
       if (it.isFirst() == changes.containsKey(it.rank)
           || (it.isFirst() && it.rank.number() != changes.size())) {
@@ -46,7 +46,7 @@ final class MapHistory {
     return event instanceof Event.PublishWanted || event instanceof Event.PublishStopped ? 0 : 1;
   }
 
-  private void enter(Incarnation it, int epoch, String state) {
+  private void enter(IncarnationLog it, int epoch, String state) {
     var before = it.states.lowerEntry(epoch);
     switch (state) {
       case "replay" -> change(it.rank, epoch, new Event.PublishReplay(it.rank));
@@ -62,7 +62,7 @@ final class MapHistory {
   }
 
   /// Ends an incarnation with the first map that is known to lack it.
-  private void end(Incarnation it, List<Incarnation> all) {
+  private void end(IncarnationLog it, List<IncarnationLog> all) {
     var ends = new TreeSet<>(List.of(it.offered, Integer.MAX_VALUE));
     for (var other : all) {
       other.losses.stream()
@@ -99,7 +99,7 @@ final class MapHistory {
 
   /// Adds each change of an export target at the epoch in which an export first meets it, and every
   /// map that wakes an export which waits for its target.
-  private void targets(List<Incarnation> all) {
+  private void targets(List<IncarnationLog> all) {
     var targets = new HashSet<Link>();
     var wakes = new TreeSet<Integer>();
     for (var it : all) {

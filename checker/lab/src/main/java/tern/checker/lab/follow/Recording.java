@@ -20,9 +20,9 @@ import tern.checker.engine.Text;
 import tern.checker.lab.follow.Span.Kind;
 import tern.checker.lab.follow.Span.Wire;
 import tern.checker.lab.log.DaemonLog;
-import tern.checker.lab.log.DirPrint;
 import tern.checker.lab.log.LogEntry;
 import tern.checker.lab.log.LogLine;
+import tern.checker.lab.log.LoggedDirfrag;
 import tern.checker.lab.log.Logs;
 import tern.kernel.Dir;
 import tern.kernel.Rank;
@@ -39,7 +39,7 @@ final class Recording {
   private static final String NEEDS =
       "--check needs the logs of all ranks from the creation of the file system, with debug_ms 1 and debug_mds 10";
 
-  final List<Incarnation> incarnations = new ArrayList<>();
+  final List<IncarnationLog> incarnations = new ArrayList<>();
 
   /// The directories, by inode number.
   final Map<String, Dir> dirs = new HashMap<>(Map.of("0x1", Dir.ROOT));
@@ -97,7 +97,7 @@ final class Recording {
   }
 
   private void read(DaemonLog log) {
-    Incarnation current = null;
+    IncarnationLog current = null;
     int epoch = 0;
     var address = "";
     var addresses = new HashSet<String>();
@@ -124,7 +124,8 @@ final class Recording {
       } else if (current != null && current.address.equals(address)) {
         current.map(epoch, line);
       } else {
-        current = new Incarnation(new Rank(Integer.parseInt(map.group(3))), address, epoch, line);
+        current =
+            new IncarnationLog(new Rank(Integer.parseInt(map.group(3))), address, epoch, line);
         incarnations.add(current);
       }
       if (line.text().endsWith(" respawn!")) {
@@ -137,8 +138,8 @@ final class Recording {
   }
 
   /// Returns the first dirfrag in a line, and adds it to the tree.
-  private @Nullable DirPrint dirfrag(LogEntry line) {
-    var print = DirPrint.in(line.text()).filter(it -> !it.details().isEmpty()).orElse(null);
+  private @Nullable LoggedDirfrag dirfrag(LogEntry line) {
+    var print = LoggedDirfrag.in(line.text()).filter(it -> !it.details().isEmpty()).orElse(null);
     if (print == null || print.path().startsWith("#")) {
       return print;
     }
@@ -192,7 +193,7 @@ final class Recording {
         send.twin = arrival;
       }
     }
-    var wording = new Wording(dirs, requests);
+    var wording = new MessageText(dirs, requests);
     for (boolean replies : List.of(false, true)) {
       for (var it : incarnations) {
         for (var wire : sends(it)) {
@@ -205,7 +206,7 @@ final class Recording {
     }
   }
 
-  static List<Wire> sends(Incarnation it) {
+  static List<Wire> sends(IncarnationLog it) {
     return it.spans.stream().flatMap(span -> span.sends.stream()).toList();
   }
 

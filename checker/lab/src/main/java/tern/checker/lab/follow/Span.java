@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import tern.checker.lab.log.DirPrint;
 import tern.checker.lab.log.LogEntry;
+import tern.checker.lab.log.LoggedDirfrag;
 import tern.kernel.Rank;
 
 /// Consecutive lines of one thread of a rank. A span begins with a message, a map or a journal
@@ -57,7 +57,7 @@ final class Span {
     final String ino;
 
     /// The dirfrags that Ceph printed as they were before the step.
-    final List<DirPrint> before = new ArrayList<>();
+    final List<LoggedDirfrag> before = new ArrayList<>();
 
     final List<Attempt> attempts = new ArrayList<>();
     @Nullable Wire wire;
@@ -118,7 +118,7 @@ final class Span {
     /// The record of this message in the log of its other end: the sender or the receiver.
     @Nullable Wire twin;
 
-    /// The text to compare, as [Wording] defines it; empty if the kernel has no such message.
+    /// The text to compare, as [MessageText] defines it; empty if the kernel has no such message.
     String says = "";
 
     Rank peer = Rank.NONE;
@@ -137,7 +137,7 @@ final class Span {
     }
   }
 
-  final Incarnation owner;
+  final IncarnationLog owner;
   final LogEntry at;
   final int epoch;
   final List<Cue> cues = new ArrayList<>();
@@ -164,9 +164,9 @@ final class Span {
   boolean opensRoot;
 
   /// A sign that lines are missing or altered.
-  @Nullable Mismatch flaw;
+  @Nullable LogMismatch flaw;
 
-  Span(Incarnation owner, LogEntry at, int epoch, Map<String, String> subtrees) {
+  Span(IncarnationLog owner, LogEntry at, int epoch, Map<String, String> subtrees) {
     this.owner = owner;
     this.at = at;
     this.epoch = epoch;

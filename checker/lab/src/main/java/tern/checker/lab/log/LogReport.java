@@ -1,7 +1,7 @@
 package tern.checker.lab.log;
 
 import static java.util.stream.Collectors.joining;
-import static tern.checker.lab.log.Migration.name;
+import static tern.checker.lab.log.LoggedMigration.name;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import tern.checker.check.Units;
 import tern.checker.findings.Bug;
-import tern.checker.lab.log.Migration.Phase;
+import tern.checker.lab.log.LoggedMigration.Phase;
 import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.tla.UserError;
@@ -41,7 +41,7 @@ public record LogReport(
   public boolean write(Logs logs, Consumer<String> notes) {
     var outcomes = new TreeMap<String, Long>();
     var unfinished =
-        Migrations.read(
+        MigrationScanner.read(
             logs,
             it -> {
               outcomes.merge(outcome(it), 1L, Long::sum);
@@ -99,16 +99,16 @@ public record LogReport(
 
   /// Returns true if the log shows a long wait. Below level 10, it would not show a cancel in the
   /// first phases.
-  private static boolean isStuck(Migration it) {
+  private static boolean isStuck(LoggedMigration it) {
     return it.waited() >= STUCK && !needsLevel10(it);
   }
 
-  private static boolean needsLevel10(Migration it) {
+  private static boolean needsLevel10(LoggedMigration it) {
     return it.isBefore(Phase.DISCOVERED) && it.last.log().debugMds() < 10;
   }
 
   /// Returns the outcome. The importer may know it if the exporter's log does not show it.
-  private static String outcome(Migration it) {
+  private static String outcome(LoggedMigration it) {
     return it.outcome.matches("interrupted|unknown")
             && it.other != null
             && it.other.outcome.matches("moved|cancelled")
@@ -116,7 +116,7 @@ public record LogReport(
         : it.outcome;
   }
 
-  private static String row(Migration it) {
+  private static String row(LoggedMigration it) {
     var phases = new ArrayList<String>();
     boolean timed = it.first.micros() != 0;
     it.phases()
@@ -137,8 +137,8 @@ public record LogReport(
             : (it.isExport ? ": " : ", at the importer: ") + String.join(", ", phases));
   }
 
-  private void explain(Migration it) {
-    var wait = Wait.of(it);
+  private void explain(LoggedMigration it) {
+    var wait = LoggedWait.of(it);
     var lines = new ArrayList<String>();
     lines.add("waits for: " + wait.what());
     if (!wait.on().isEmpty()) {
@@ -165,8 +165,8 @@ public record LogReport(
     lines.forEach(line -> out.accept("  " + Plain.of(line)));
   }
 
-  private List<Bug> candidates(Migration it) {
-    if (it.obstacle.equals(Wait.JOURNAL)) {
+  private List<Bug> candidates(LoggedMigration it) {
+    if (it.obstacle.equals(LoggedWait.JOURNAL)) {
       return List.of();
     } else if (it.phase() == Phase.WARNING && !it.awaited.isEmpty()) {
       return candidates.apply(
@@ -177,7 +177,7 @@ public record LogReport(
     return candidates.apply((it.isExport ? "export " : "import ") + it.phase().word);
   }
 
-  private String json(Migration it) {
+  private String json(LoggedMigration it) {
     var node =
         JsonNodeFactory.instance
             .objectNode()
@@ -196,7 +196,7 @@ public record LogReport(
     for (var side :
         it.other == null || !it.isOpen() || !it.isExport ? List.of(it) : List.of(it, it.other)) {
       if (side.isOpen()) {
-        var wait = Wait.of(side);
+        var wait = LoggedWait.of(side);
         var object =
             waits
                 .addObject()

@@ -1,6 +1,6 @@
 package tern.checker.lab.log;
 
-import static tern.checker.lab.log.Migration.name;
+import static tern.checker.lab.log.LoggedMigration.name;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.lab.log.Migration.Phase;
+import tern.checker.lab.log.LoggedMigration.Phase;
 
 /// Follows the exports and imports of one rank through its lines. After Nautilus, each line of the
 /// migrator begins with its function's name, so many lines have two wordings.
@@ -45,16 +45,16 @@ final class RankLog {
           "try_rdlock_snap_layout failed", "the lock isnap or ipolicy of a directory on its path");
 
   private interface Stepper {
-    Migration to(Phase phase, String peerKey);
+    LoggedMigration to(Phase phase, String peerKey);
   }
 
-  final Map<String, Migration> exports = new LinkedHashMap<>();
-  final Map<String, Migration> imports = new LinkedHashMap<>();
-  private final Consumer<Migration> stepped;
-  private final Consumer<Migration> ended;
+  final Map<String, LoggedMigration> exports = new LinkedHashMap<>();
+  final Map<String, LoggedMigration> imports = new LinkedHashMap<>();
+  private final Consumer<LoggedMigration> stepped;
+  private final Consumer<LoggedMigration> ended;
 
   /// The subject of the running handler, to which lines without a dirfrag refer.
-  private @Nullable Migration current;
+  private @Nullable LoggedMigration current;
 
   /// The last line, which is void if the next one says that its export has been cancelled.
   private @Nullable LogEntry held;
@@ -62,7 +62,7 @@ final class RankLog {
   private String requested = "";
   private int destination = -1;
 
-  RankLog(Consumer<Migration> stepped, Consumer<Migration> ended) {
+  RankLog(Consumer<LoggedMigration> stepped, Consumer<LoggedMigration> ended) {
     this.stepped = stepped;
     this.ended = ended;
   }
@@ -105,7 +105,7 @@ final class RankLog {
     held = null;
     if (entry != null) {
       var message = entry.text().substring(entry.text().indexOf(' ') + 1).strip();
-      var dir = DirPrint.in(message).orElse(null);
+      var dir = LoggedDirfrag.in(message).orElse(null);
       var words = words(message.replace('\u00a0', ' ').strip());
       if (dir == null || !(readExport(entry, words, dir) || readImport(entry, words, dir))) {
         readOther(entry, message);
@@ -125,7 +125,7 @@ final class RankLog {
     return words.toString().strip();
   }
 
-  private boolean readExport(LogEntry entry, String words, DirPrint dir) {
+  private boolean readExport(LogEntry entry, String words, LoggedDirfrag dir) {
     var open = Optional.ofNullable(exports.get(dir.id()));
     var locking = open.filter(it -> it.phase() == Phase.LOCKING);
     Stepper step = (phase, peer) -> step(true, entry, dir, phase, peer);
@@ -157,7 +157,7 @@ final class RankLog {
         it.bystanders.remove(name(it.peer));
         it.awaited.putAll(it.bystanders);
       }
-      case "export_go" -> step.to(Phase.WARNING, "] to ").obstacle = Wait.JOURNAL;
+      case "export_go" -> step.to(Phase.WARNING, "] to ").obstacle = LoggedWait.JOURNAL;
       case "export_go_synced" -> step.to(Phase.EXPORTING, "] to ");
       case "handle_export_ack" -> step.to(Phase.LOGGINGFINISH, "");
       case "export_logged_finish" -> {
@@ -187,7 +187,7 @@ final class RankLog {
     return true;
   }
 
-  private boolean readImport(LogEntry entry, String words, DirPrint dir) {
+  private boolean readImport(LogEntry entry, String words, LoggedDirfrag dir) {
     var open = Optional.ofNullable(imports.get(dir.id()));
     Stepper step = (phase, peer) -> step(false, entry, dir, phase, peer);
     switch (words) {
@@ -218,14 +218,14 @@ final class RankLog {
 
   private void readOther(LogEntry entry, String message) {
     if (message.startsWith("handle_export_discover have ")) {
-      var dir = new DirPrint(message.split(" ", 4)[2], DirPrint.pathIn(message), "");
+      var dir = new LoggedDirfrag(message.split(" ", 4)[2], LoggedDirfrag.pathIn(message), "");
       step(false, entry, dir, Phase.DISCOVERED, "");
     } else if (message.startsWith("handle_export_cancel on ")) {
       Optional.ofNullable(imports.get(message.split(" ", 4)[2]))
           .ifPresent(it -> it.cancel(entry, "the exporter gave up"));
     } else if (message.contains("(flushmsg_ack seq ")) {
-      long acked = Migration.number(message, " seq ");
-      var client = "client." + Migration.number(message, "from client.");
+      long acked = LoggedMigration.number(message, " seq ");
+      var client = "client." + LoggedMigration.number(message, "from client.");
       for (var it : exports.values()) {
         it.awaited.computeIfPresent(client, (_, seq) -> seq <= acked ? null : seq);
       }
@@ -238,7 +238,7 @@ final class RankLog {
   }
 
   /// Reads a line that may continue the last step of `it`.
-  private void readRemark(Migration it, LogEntry entry, String message) {
+  private void readRemark(LoggedMigration it, LogEntry entry, String message) {
     var reason = find(CANCELS, message);
     if (!reason.isEmpty()) {
       if (it.isExport && it.steps.size() > 1 && it.phase() != Phase.LOCKING) {
@@ -246,7 +246,7 @@ final class RankLog {
       }
       it.cancel(entry, reason);
     } else if (message.contains("(flushmsg seq ") && it.phase() == Phase.PREPPING) {
-      it.awaited.put(message.split(" ", 3)[1], Migration.number(message, " seq "));
+      it.awaited.put(message.split(" ", 3)[1], LoggedMigration.number(message, " seq "));
     } else if (message.contains("splitting it") || message.contains("under exporting")) {
       destination = it.peer;
       it.reason = "it is too large, or partly in another export";
@@ -272,7 +272,7 @@ final class RankLog {
   }
 
   /// Returns the migrations that are open after all lines so far.
-  List<Migration> open() {
+  List<LoggedMigration> open() {
     flush();
     return Stream.concat(exports.values().stream(), imports.values().stream()).toList();
   }
@@ -280,8 +280,8 @@ final class RankLog {
   /// Moves a migration to `phase`. Begins one if the log has shown none, or an earlier attempt.
   ///
   /// @param peerKey the text that precedes the peer's rank in the line, or an empty string
-  private Migration step(
-      boolean isExport, LogEntry entry, DirPrint dir, Phase phase, String peerKey) {
+  private LoggedMigration step(
+      boolean isExport, LogEntry entry, LoggedDirfrag dir, Phase phase, String peerKey) {
     var side = isExport ? exports : imports;
     var it = side.get(dir.id());
     if (it == null
@@ -292,7 +292,9 @@ final class RankLog {
       if (lost != null) {
         lost.end(lost.last, "unknown");
       }
-      it = new Migration(isExport, dir, entry, ended.andThen(over -> side.remove(over.dir.id())));
+      it =
+          new LoggedMigration(
+              isExport, dir, entry, ended.andThen(over -> side.remove(over.dir.id())));
       side.put(dir.id(), it);
     }
     int peer = peerKey.isEmpty() ? -1 : number(entry, peerKey);
@@ -304,6 +306,6 @@ final class RankLog {
   }
 
   private static int number(LogEntry entry, String key) {
-    return (int) Migration.number(entry.text(), key);
+    return (int) LoggedMigration.number(entry.text(), key);
   }
 }

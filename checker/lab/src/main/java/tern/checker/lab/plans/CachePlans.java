@@ -5,19 +5,19 @@ import static tern.checker.lab.plans.Recipes.exportUntil;
 import static tern.checker.lab.plans.Recipes.exportUntilAck;
 import static tern.checker.lab.plans.Recipes.finishReconnect;
 import static tern.checker.lab.plans.Recipes.releaseInControl;
-import static tern.checker.lab.relay.Message.CACHE_EXPIRE;
-import static tern.checker.lab.relay.Message.DISCOVER;
-import static tern.checker.lab.relay.Message.DISCOVER_REPLY;
-import static tern.checker.lab.relay.Message.EXPORT_ACK;
-import static tern.checker.lab.relay.Message.EXPORT_DIR;
-import static tern.checker.lab.relay.Message.EXPORT_FINISH;
-import static tern.checker.lab.relay.Message.EXPORT_NOTIFY;
-import static tern.checker.lab.relay.Message.RESOLVE;
-import static tern.checker.lab.relay.Message.SNAP_UPDATE;
+import static tern.checker.lab.relay.MessageType.CACHE_EXPIRE;
+import static tern.checker.lab.relay.MessageType.DISCOVER;
+import static tern.checker.lab.relay.MessageType.DISCOVER_REPLY;
+import static tern.checker.lab.relay.MessageType.EXPORT_ACK;
+import static tern.checker.lab.relay.MessageType.EXPORT_DIR;
+import static tern.checker.lab.relay.MessageType.EXPORT_FINISH;
+import static tern.checker.lab.relay.MessageType.EXPORT_NOTIFY;
+import static tern.checker.lab.relay.MessageType.RESOLVE;
+import static tern.checker.lab.relay.MessageType.SNAP_UPDATE;
 
 import java.util.List;
 import java.util.Optional;
-import tern.checker.lab.cluster.Cluster;
+import tern.checker.lab.cluster.LabCluster;
 
 /// Plans in which a cache expire, a look-up or the news of a snapshot meets a migration or a
 /// failure.
@@ -77,7 +77,7 @@ final class CachePlans {
 
   /// Starts a cluster in which the exporter of `/a` dies when its export is durable, and recovers.
   /// The bystander, rank 2, does not learn of the new owner, except in the control.
-  private static void recoverBeforeNews(Cluster c, int ranks, int from, int to) {
+  private static void recoverBeforeNews(LabCluster c, int ranks, int from, int to) {
     var successor = Character.toString('a' + ranks);
     var exporter = List.of("a", "b").get(from);
     var importer = List.of("a", "b").get(to);
@@ -104,13 +104,13 @@ final class CachePlans {
     c.awaitState(from, "active");
   }
 
-  private static Optional<String> lateExpire(Cluster c, int from, int to) {
+  private static Optional<String> lateExpire(LabCluster c, int from, int to) {
     recoverBeforeNews(c, 3, from, to);
     c.mds("c").trimCache();
     return c.abortsIn("d", "handle_cache_expire");
   }
 
-  private static Optional<String> lateExpireReturned(Cluster c) {
+  private static Optional<String> lateExpireReturned(LabCluster c) {
     recoverBeforeNews(c, 3, 0, 1);
     // The scatter locks come to rest, or the export would wait for them.
     c.pass(12);
@@ -123,13 +123,13 @@ final class CachePlans {
     return c.abortsIn("d", "get_replica_nonce");
   }
 
-  private static Optional<String> rejoinsTwice(Cluster c) {
+  private static Optional<String> rejoinsTwice(LabCluster c) {
     recoverBeforeNews(c, 4, 0, 1);
     c.replace(3);
     return c.abortsIn("c", "rejoin_send_rejoins");
   }
 
-  private static Optional<String> laggyExpire(Cluster c) {
+  private static Optional<String> laggyExpire(LabCluster c) {
     c.start(2, 0, "/a/f");
     // Rank 1 keeps replicas.
     c.mds("a").move("/a", 1);
@@ -151,7 +151,7 @@ final class CachePlans {
     return c.diesWith("a", "is_stale_message").map(death -> death + " in is_stale_message");
   }
 
-  private static Optional<String> snapshotInResolve(Cluster c) {
+  private static Optional<String> snapshotInResolve(LabCluster c) {
     c.start(3, 1, "/a/f");
     var client = c.client("c1");
     client.call("mkdir", "/a/b");
@@ -172,7 +172,7 @@ final class CachePlans {
     return c.abortsIn("d", "handle_snap_update");
   }
 
-  private static Optional<String> overtakenSnapshot(Cluster c) {
+  private static Optional<String> overtakenSnapshot(LabCluster c) {
     c.start(3, 1, "/a/b/f");
     c.mds("a").move("/a", 1);
     var news = c.hold("b", "c", SNAP_UPDATE);
@@ -185,7 +185,7 @@ final class CachePlans {
     return c.abortsIn("c", "handle_snap_update");
   }
 
-  private static Optional<String> asksItself(Cluster c) {
+  private static Optional<String> asksItself(LabCluster c) {
     c.start(3, 1, "/a/f", "/a/b/f");
     c.mds("a").move("/a", 1);
     c.mds("b").move("/a/b", 2);

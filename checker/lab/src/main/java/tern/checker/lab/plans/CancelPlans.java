@@ -1,27 +1,27 @@
 package tern.checker.lab.plans;
 
-import static tern.checker.lab.cluster.Cluster.NONE;
+import static tern.checker.lab.cluster.LabCluster.NONE;
 import static tern.checker.lab.plans.Delay.delivery;
 import static tern.checker.lab.plans.Recipes.IMPORT_SUBMITTED;
 import static tern.checker.lab.plans.Recipes.exportUntil;
 import static tern.checker.lab.plans.Recipes.hangs;
 import static tern.checker.lab.plans.Recipes.releaseInControl;
-import static tern.checker.lab.relay.Message.BEACON_STOPPED;
-import static tern.checker.lab.relay.Message.CACHE_EXPIRE;
-import static tern.checker.lab.relay.Message.DISCOVER_REPLY;
-import static tern.checker.lab.relay.Message.EXPORT_CANCEL;
-import static tern.checker.lab.relay.Message.EXPORT_DIR;
-import static tern.checker.lab.relay.Message.EXPORT_DISCOVER;
-import static tern.checker.lab.relay.Message.EXPORT_DISCOVER_ACK;
-import static tern.checker.lab.relay.Message.EXPORT_PREP;
-import static tern.checker.lab.relay.Message.EXPORT_PREP_ACK;
-import static tern.checker.lab.relay.Message.LOCK;
+import static tern.checker.lab.relay.MessageType.BEACON_STOPPED;
+import static tern.checker.lab.relay.MessageType.CACHE_EXPIRE;
+import static tern.checker.lab.relay.MessageType.DISCOVER_REPLY;
+import static tern.checker.lab.relay.MessageType.EXPORT_CANCEL;
+import static tern.checker.lab.relay.MessageType.EXPORT_DIR;
+import static tern.checker.lab.relay.MessageType.EXPORT_DISCOVER;
+import static tern.checker.lab.relay.MessageType.EXPORT_DISCOVER_ACK;
+import static tern.checker.lab.relay.MessageType.EXPORT_PREP;
+import static tern.checker.lab.relay.MessageType.EXPORT_PREP_ACK;
+import static tern.checker.lab.relay.MessageType.LOCK;
 
 import java.util.List;
 import java.util.Optional;
-import tern.checker.lab.cluster.Cluster;
-import tern.checker.lab.cluster.Held;
-import tern.checker.lab.relay.Message;
+import tern.checker.lab.cluster.HoldHandle;
+import tern.checker.lab.cluster.LabCluster;
+import tern.checker.lab.relay.MessageType;
 
 /// Plans in which an export is cancelled, and a message of that export arrives late.
 final class CancelPlans {
@@ -77,7 +77,7 @@ final class CancelPlans {
             .delays(delivery(EXPORT_CANCEL, 2, 1)));
   }
 
-  private static Optional<String> unknownCancel(Cluster c) {
+  private static Optional<String> unknownCancel(LabCluster c) {
     c.start(3, 0, "/a/f");
     var discover = exportUntil(c, "a", 2, "a", "c", EXPORT_DISCOVER);
     c.hold("c", "mon", BEACON_STOPPED);
@@ -93,7 +93,7 @@ final class CancelPlans {
   }
 
   /// Starts three ranks, of which `owner` has `/a` and rank 0 has `/b`.
-  private static void startForStaleFreeze(Cluster c, int owner) {
+  private static void startForStaleFreeze(LabCluster c, int owner) {
     c.configure("mds_freeze_tree_timeout", 2);
     c.start(3, 1, "/a/f", "/a/g", "/b/f");
     c.mds("a").move("/a", owner);
@@ -102,12 +102,12 @@ final class CancelPlans {
   }
 
   /// Has rank 0 wait for a pin in the freezing `/a`, which makes the exporter cancel.
-  private static void cancelByStaleFreeze(Cluster c, String exporter, String importer) {
+  private static void cancelByStaleFreeze(LabCluster c, String exporter, String importer) {
     c.client("c1").rename("/a/f", "/b/moved");
     c.awaitSent(exporter, importer, EXPORT_CANCEL);
   }
 
-  private static Optional<String> secondDiscover(Cluster c) {
+  private static Optional<String> secondDiscover(LabCluster c) {
     startForStaleFreeze(c, 2);
     var cancel = c.hold("c", "b", EXPORT_CANCEL);
     var answer = exportUntil(c, "c", 1, "b", "c", EXPORT_DISCOVER_ACK);
@@ -119,7 +119,7 @@ final class CancelPlans {
     return c.abortsIn("b", "handle_export_discover");
   }
 
-  private static Optional<String> movedPath(Cluster c) {
+  private static Optional<String> movedPath(LabCluster c) {
     startForStaleFreeze(c, 1);
     var cancel = c.hold("b", "c", EXPORT_CANCEL);
     var discover = exportUntil(c, "b", 2, "b", "c", EXPORT_DISCOVER);
@@ -130,7 +130,7 @@ final class CancelPlans {
     return c.abortsIn("c", "handle_export_discover");
   }
 
-  private static Optional<String> lateAnswer(Cluster c) {
+  private static Optional<String> lateAnswer(LabCluster c) {
     startForStaleFreeze(c, 1);
     var answer = exportUntil(c, "b", 2, "c", "b", EXPORT_DISCOVER_ACK);
     cancelByStaleFreeze(c, "b", "c");
@@ -140,7 +140,7 @@ final class CancelPlans {
     return c.abortsIn("b", "handle_export_discover_ack");
   }
 
-  private static Optional<String> splitAnswer(Cluster c) {
+  private static Optional<String> splitAnswer(LabCluster c) {
     c.start(4, 0, "/a/f", "/a/g");
     c.mds("a").move("/a", 1);
     var answer = exportUntil(c, "b", 2, "c", "b", EXPORT_PREP_ACK);
@@ -155,7 +155,7 @@ final class CancelPlans {
 
   /// Has rank 1 decline `/a` from rank 2, which cancels that export and gives `/a` to rank 0.
   /// Returns the hold on the cancel.
-  private static Held declineAndCancel(Cluster c) {
+  private static HoldHandle declineAndCancel(LabCluster c) {
     c.start(4, 1, "/a/f");
     c.mds("a").move("/a", 2);
     var refusal = c.hold("b", "c", EXPORT_PREP_ACK);
@@ -178,7 +178,7 @@ final class CancelPlans {
     return cancel;
   }
 
-  private static Optional<String> cancelledOther(Cluster c) {
+  private static Optional<String> cancelledOther(LabCluster c) {
     var cancel = declineAndCancel(c);
     c.mds("b").trimCache();
     c.pass(3);
@@ -193,7 +193,8 @@ final class CancelPlans {
         "/a keeps freezing: the importer has dropped the discover, and never answers it");
   }
 
-  private static Optional<String> cancelOvertakes(Cluster c, Message message, String handler) {
+  private static Optional<String> cancelOvertakes(
+      LabCluster c, MessageType message, String handler) {
     var cancel = declineAndCancel(c);
     var overtaken = exportUntil(c, "a", 1, "a", "b", message);
     // A cache expire from rank 2 could make the importer abort first.
@@ -204,7 +205,7 @@ final class CancelPlans {
     return c.abortsIn("b", handler);
   }
 
-  private static Optional<String> cancelledJournal(Cluster c) {
+  private static Optional<String> cancelledJournal(LabCluster c) {
     var cancel = declineAndCancel(c);
     c.hold("b", "osd");
     c.mds("a").export("/a", 1);

@@ -1,6 +1,6 @@
 package tern.checker.lab.plans;
 
-import static tern.checker.lab.cluster.Cluster.WATCH;
+import static tern.checker.lab.cluster.LabCluster.WATCH;
 import static tern.checker.lab.plans.Delay.capDelivery;
 import static tern.checker.lab.plans.Delay.delivery;
 import static tern.checker.lab.plans.Delay.journal;
@@ -16,18 +16,18 @@ import static tern.checker.lab.plans.Recipes.reverseImportBeforeItIsDurable;
 import static tern.checker.lab.plans.Recipes.startWithClientOfRank1;
 import static tern.checker.lab.plans.Recipes.startWithSessionsAtBothRanks;
 import static tern.checker.lab.plans.Recipes.symptomIf;
-import static tern.checker.lab.relay.Message.CAPS_EXPORT;
-import static tern.checker.lab.relay.Message.CAPS_IMPORT;
-import static tern.checker.lab.relay.Message.EXPORT_ACK;
-import static tern.checker.lab.relay.Message.EXPORT_CAPS;
-import static tern.checker.lab.relay.Message.EXPORT_CAPS_ACK;
-import static tern.checker.lab.relay.Message.EXPORT_DIR;
-import static tern.checker.lab.relay.Message.EXPORT_FINISH;
+import static tern.checker.lab.relay.MessageType.CAPS_EXPORT;
+import static tern.checker.lab.relay.MessageType.CAPS_IMPORT;
+import static tern.checker.lab.relay.MessageType.EXPORT_ACK;
+import static tern.checker.lab.relay.MessageType.EXPORT_CAPS;
+import static tern.checker.lab.relay.MessageType.EXPORT_CAPS_ACK;
+import static tern.checker.lab.relay.MessageType.EXPORT_DIR;
+import static tern.checker.lab.relay.MessageType.EXPORT_FINISH;
 
 import java.util.List;
 import java.util.Optional;
-import tern.checker.lab.cluster.Blocked;
-import tern.checker.lab.cluster.Cluster;
+import tern.checker.lab.cluster.LabCluster;
+import tern.checker.lab.cluster.PlanBlockedException;
 import tools.jackson.databind.JsonNode;
 
 /// Plans in which a migration or a recovery loses, duplicates or misdirects a client's cap.
@@ -110,7 +110,7 @@ final class CapPlans {
             .delays(capDelivery(CAPS_IMPORT, 1), capDelivery(CAPS_EXPORT, 0)));
   }
 
-  private static Optional<String> keptCap(Cluster c) {
+  private static Optional<String> keptCap(LabCluster c) {
     reverseDurableImport(c);
     long file = c.client("c1").stat("/a/f");
     c.pass(3);
@@ -119,7 +119,7 @@ final class CapPlans {
         "both ranks count the client's cap on /a/f");
   }
 
-  private static Optional<String> keptFile(Cluster c) {
+  private static Optional<String> keptFile(LabCluster c) {
     c.start(2, 1, "/a/f");
     reverseImportBeforeItIsDurable(c);
     long file = c.client("c1").stat("/a/f");
@@ -128,7 +128,7 @@ final class CapPlans {
         "rank 1 keeps the pin importingcaps on /a/f after the import is reversed");
   }
 
-  private static Optional<String> capAtDeadRank(Cluster c) {
+  private static Optional<String> capAtDeadRank(LabCluster c) {
     c.start(2, 1, "/a/f");
     c.client("c1").open("/a/f");
     var ack = exportUntilAck(c);
@@ -149,7 +149,7 @@ final class CapPlans {
     return c.diesWith("c1", "map::at").map(death -> death + " when it learns where its cap is");
   }
 
-  private static Optional<String> refusedCap(Cluster c) {
+  private static Optional<String> refusedCap(LabCluster c) {
     var client = startWithClientOfRank1(c);
     if (c.isControl()) {
       client.create("/f");
@@ -160,7 +160,7 @@ final class CapPlans {
     return losesCaps(c, "a", "c");
   }
 
-  private static Optional<String> thirdExport(Cluster c) {
+  private static Optional<String> thirdExport(LabCluster c) {
     c.start(2, 1, "/a/f");
     long file = openFile(c);
     c.refuse("c1", "b", !c.isControl());
@@ -180,7 +180,7 @@ final class CapPlans {
     return lacksAuthCap(c, file);
   }
 
-  private static Optional<String> noAuthCap(Cluster c) {
+  private static Optional<String> noAuthCap(LabCluster c) {
     c.start(2, 2, "/a/f");
     long file = openFile(c);
     c.refuse("c1", "b", true);
@@ -200,7 +200,7 @@ final class CapPlans {
     return lacksAuthCap(c, file);
   }
 
-  private static Optional<String> overtakenCap(Cluster c) {
+  private static Optional<String> overtakenCap(LabCluster c) {
     c.start(3, 1, "/a/f");
     long file = openFile(c);
     c.refuse("c1", "b", !c.isControl());
@@ -218,7 +218,7 @@ final class CapPlans {
     return hasUnknownCap(c, "b", file);
   }
 
-  private static Optional<String> lateCap(Cluster c) {
+  private static Optional<String> lateCap(LabCluster c) {
     startWithSessionsAtBothRanks(c);
     long file = c.client("c1").stat("/a/f");
     c.hold("b", "c1", CAPS_IMPORT);
@@ -235,7 +235,7 @@ final class CapPlans {
 
   /// Has rank 1 recover and import `/a`, in which `c1` has a file open. The client gets the map of
   /// that recovery only during the import. Returns the file's inode number.
-  private static long reconnectDuringImport(Cluster c) {
+  private static long reconnectDuringImport(LabCluster c) {
     c.start(2, 1, "/a/f");
     long file = openFile(c);
     var maps = c.hold("mon", "c1");
@@ -252,7 +252,7 @@ final class CapPlans {
     return file;
   }
 
-  private static Optional<String> deniedCap(Cluster c) {
+  private static Optional<String> deniedCap(LabCluster c) {
     long file = reconnectDuringImport(c);
     return symptomIf(
         !c.within(WATCH, () -> hasCapAtRank1(c, file) || !countsCap(c, "c", file))
@@ -260,7 +260,7 @@ final class CapPlans {
         "rank 1 denies the reconnect, and counts a cap on /a/f that the client has lost");
   }
 
-  private static Optional<String> deniedFlush(Cluster c) {
+  private static Optional<String> deniedFlush(LabCluster c) {
     reconnectDuringImport(c);
     c.mds("c").export("/a", 0);
     return hangs(
@@ -275,7 +275,7 @@ final class CapPlans {
 
   /// Starts three ranks. The client `c1` has caps on the directory `/a/d` from rank 0, which owns
   /// the inode, and from rank 2, which has a replica. Returns the inode's number.
-  private static long startWithCapOnReplica(Cluster c) {
+  private static long startWithCapOnReplica(LabCluster c) {
     c.start(3, 2, "/a/d/f");
     c.mds("a").move("/a/d", 2);
     c.client("c1").call("chdir", "/a/d");
@@ -284,13 +284,13 @@ final class CapPlans {
   }
 
   /// Sets a quota on `/a/d`, which makes the inode's owner gather the caps from rank 2.
-  private static void gatherCaps(Cluster c) {
+  private static void gatherCaps(LabCluster c) {
     c.client("c2").begin("quota", "/a/d");
     c.awaitSent("c", "b", EXPORT_CAPS);
     c.settle();
   }
 
-  private static Optional<String> gatheredFirst(Cluster c) {
+  private static Optional<String> gatheredFirst(LabCluster c) {
     long directory = startWithCapOnReplica(c);
     c.hold("b", "c1", CAPS_IMPORT);
     var news = c.hold("a", "c1", CAPS_EXPORT);
@@ -302,7 +302,7 @@ final class CapPlans {
     return lacksAuthCap(c, directory);
   }
 
-  private static Optional<String> lateImport(Cluster c) {
+  private static Optional<String> lateImport(LabCluster c) {
     startWithCapOnReplica(c);
     c.refuse("c1", "b", true);
     c.mds("a").move("/a", 1);
@@ -317,7 +317,7 @@ final class CapPlans {
     return c.abortsIn("c1", "add_update_cap");
   }
 
-  private static Optional<String> lateCapsAck(Cluster c) {
+  private static Optional<String> lateCapsAck(LabCluster c) {
     startWithCapOnReplica(c);
     // Rank 2 keeps its replica only for the client's cap.
     c.mds("c").move("/a/d", 0);
@@ -340,7 +340,7 @@ final class CapPlans {
     return c.abortsIn("c", "handle_export_caps_ack");
   }
 
-  private static Optional<String> reusedCap(Cluster c) {
+  private static Optional<String> reusedCap(LabCluster c) {
     c.start(2, 2, "/a/b/f");
     c.client("c1").call("unmount");
     c.mds("a").move("/a/b", 1);
@@ -373,27 +373,28 @@ final class CapPlans {
     return hasUnknownCap(c, "c", directory);
   }
 
-  private static void connectToRank1(Cluster c) {
+  private static void connectToRank1(LabCluster c) {
     c.refuse("c1", "b", false);
     c.awaitSent("b", "c1", CAPS_IMPORT);
     c.pass(1);
   }
 
   /// Opens `/a/f` at `c1`, and returns its inode number.
-  private static long openFile(Cluster c) {
+  private static long openFile(LabCluster c) {
     c.client("c1").open("/a/f");
     return c.client("c1").stat("/a/f");
   }
 
   /// Returns the entry for an inode in the cache of `c1`.
-  private static JsonNode cached(Cluster c, long inode) {
+  private static JsonNode cached(LabCluster c, long inode) {
     return c.askClient("c1", "dump_cache").findParents("caps").stream()
         .filter(it -> it.has("ino") && Long.decode(it.path("ino").asString()) == inode)
         .findFirst()
-        .orElseThrow(() -> new Blocked("the client has dropped an open file from its cache"));
+        .orElseThrow(
+            () -> new PlanBlockedException("the client has dropped an open file from its cache"));
   }
 
-  private static boolean hasCapAtRank1(Cluster c, long inode) {
+  private static boolean hasCapAtRank1(LabCluster c, long inode) {
     return cached(c, inode)
         .path("caps")
         .valueStream()
@@ -401,7 +402,7 @@ final class CapPlans {
   }
 
   /// Whether a daemon counts a cap of `c1` on an inode.
-  private static boolean countsCap(Cluster c, String daemon, long inode) {
+  private static boolean countsCap(LabCluster c, String daemon, long inode) {
     return c.mds(daemon)
         .inode(inode)
         .path("client_caps")
@@ -409,14 +410,14 @@ final class CapPlans {
         .anyMatch(cap -> cap.required("client_id").asLong() == c.client("c1").id());
   }
 
-  private static Optional<String> lacksAuthCap(Cluster c, long file) {
+  private static Optional<String> lacksAuthCap(LabCluster c, long file) {
     var inode = cached(c, file);
     return symptomIf(
         !inode.path("caps").isEmpty() && !inode.has("auth_cap"),
         "the client has a cap on an inode in use, but no auth cap");
   }
 
-  private static Optional<String> hasUnknownCap(Cluster c, String rank1, long inode) {
+  private static Optional<String> hasUnknownCap(LabCluster c, String rank1, long inode) {
     c.settle();
     return symptomIf(
         !c.within(WATCH, () -> !hasCapAtRank1(c, inode) || countsCap(c, rank1, inode)),

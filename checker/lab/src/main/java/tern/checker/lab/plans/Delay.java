@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tern.checker.lab.relay.Link;
-import tern.checker.lab.relay.Message;
+import tern.checker.lab.relay.MessageType;
 import tern.checker.lab.relay.Relay;
+import tern.checker.lab.relay.RelayLink;
 
 /// A step of a finding's trace that a plan delays, and the real messages that cause the step.
 ///
@@ -17,9 +17,9 @@ import tern.checker.lab.relay.Relay;
 public record Delay(
     String action, List<String> roles, List<Relay.Traffic> causes, boolean pending) {
   /// Returns the delivery of a message from one rank to another.
-  static Delay delivery(Message message, int from, int to) {
+  static Delay delivery(MessageType message, int from, int to) {
     var action =
-        message == Message.PEER_REQUEST
+        message == MessageType.PEER_REQUEST
             ? "SlaveAuthPin"
             : Stream.of(message.toString().split("_"))
                 .map(word -> word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1))
@@ -28,30 +28,30 @@ public record Delay(
   }
 
   /// Returns a delivery whose action is not named after its message.
-  static Delay delivery(String action, Message message, int from, int to) {
+  static Delay delivery(String action, MessageType message, int from, int to) {
     return new Delay(
         action, List.of("" + to, "" + from), List.of(traffic(from, to, message)), false);
   }
 
   /// Returns the delivery of a cap message from a rank to the client `c1`.
-  static Delay capDelivery(Message message, int from) {
+  static Delay capDelivery(MessageType message, int from) {
     return toClient("ClientHandleCaps", message, from);
   }
 
   /// Returns the delivery of a message from a rank to the client `c1`.
-  static Delay toClient(String action, Message message, int from) {
+  static Delay toClient(String action, MessageType message, int from) {
     return new Delay(
         action, List.of("c1", "" + from), List.of(traffic(from, "c1", message)), false);
   }
 
   /// Returns the delivery of a map to a rank.
   static Delay map(int rank) {
-    return of("HandleMdsMap", rank, traffic("mon", rank, Message.MDS_MAP));
+    return of("HandleMdsMap", rank, traffic("mon", rank, MessageType.MDS_MAP));
   }
 
   /// Returns the monitor's grant of the state that a rank asks for in a beacon.
-  static Delay grant(Message beacon, int rank) {
-    var action = beacon == Message.BEACON_STOPPED ? "PublishStopped" : "PublishWanted";
+  static Delay grant(MessageType beacon, int rank) {
+    var action = beacon == MessageType.BEACON_STOPPED ? "PublishStopped" : "PublishWanted";
     return of(action, rank, traffic(rank, "mon", beacon));
   }
 
@@ -60,16 +60,16 @@ public record Delay(
     return of(
         action,
         rank,
-        traffic(rank, "osd", Message.OSD_OP),
-        traffic("osd", rank, Message.OSD_REPLY));
+        traffic(rank, "osd", MessageType.OSD_OP),
+        traffic("osd", rank, MessageType.OSD_REPLY));
   }
 
   private static Delay of(String action, int rank, Relay.Traffic... causes) {
     return new Delay(action, List.of("" + rank), List.of(causes), false);
   }
 
-  private static Relay.Traffic traffic(Object from, Object to, Message message) {
-    return new Relay.Traffic(new Link(from.toString(), to.toString()), message);
+  private static Relay.Traffic traffic(Object from, Object to, MessageType message) {
+    return new Relay.Traffic(new RelayLink(from.toString(), to.toString()), message);
   }
 
   /// Returns this step as one that becomes possible in the trace, but is not taken.

@@ -1,18 +1,18 @@
 package tern.checker.lab.plans;
 
-import static tern.checker.lab.cluster.Cluster.NONE;
+import static tern.checker.lab.cluster.LabCluster.NONE;
 import static tern.checker.lab.plans.Delay.grant;
 import static tern.checker.lab.plans.Delay.map;
 import static tern.checker.lab.plans.Recipes.symptomIf;
 import static tern.checker.lab.plans.Recipes.waitsForResolve;
-import static tern.checker.lab.relay.Message.BEACON_ACTIVE;
-import static tern.checker.lab.relay.Message.BEACON_RESOLVE;
-import static tern.checker.lab.relay.Message.BEACON_STOPPED;
+import static tern.checker.lab.relay.MessageType.BEACON_ACTIVE;
+import static tern.checker.lab.relay.MessageType.BEACON_RESOLVE;
+import static tern.checker.lab.relay.MessageType.BEACON_STOPPED;
 
 import java.util.List;
 import java.util.Optional;
-import tern.checker.lab.cluster.Cluster;
-import tern.checker.lab.cluster.Held;
+import tern.checker.lab.cluster.HoldHandle;
+import tern.checker.lab.cluster.LabCluster;
 
 /// Plans in which a rank misses maps, or starts while another rank fails.
 final class MapPlans {
@@ -43,7 +43,7 @@ final class MapPlans {
             .delays(grant(BEACON_ACTIVE, 1)));
   }
 
-  private static Optional<String> stopsTwice(Cluster c, boolean seesFirstStop) {
+  private static Optional<String> stopsTwice(LabCluster c, boolean seesFirstStop) {
     c.start(2, 0);
     // A rank sends its map ahead of its own messages.
     c.hold("b", "a");
@@ -64,7 +64,7 @@ final class MapPlans {
     return c.abortsIn("a", "handle_mds_map");
   }
 
-  private static Optional<String> skipsActive(Cluster c) {
+  private static Optional<String> skipsActive(LabCluster c) {
     var active = restartRank1(c);
     var maps = c.hold("mon", "b");
     c.hold("a", "b");
@@ -82,7 +82,7 @@ final class MapPlans {
 
   /// Has rank 1 start, and returns the hold on its request to be active. The control lets the rank
   /// become active.
-  private static Held startRank1Late(Cluster c) {
+  private static HoldHandle startRank1Late(LabCluster c) {
     var active = restartRank1(c);
     if (c.isControl()) {
       active.release();
@@ -92,7 +92,7 @@ final class MapPlans {
     return active;
   }
 
-  private static Optional<String> startsInResolve(Cluster c) {
+  private static Optional<String> startsInResolve(LabCluster c) {
     var active = startRank1Late(c);
     var successor = c.replace(0);
     c.until("the replay of rank 0", () -> !c.state(0).matches("none|replay"));
@@ -102,7 +102,7 @@ final class MapPlans {
     return waitsForResolve(c, successor, 0);
   }
 
-  private static Optional<String> startsWhileFailing(Cluster c) {
+  private static Optional<String> startsWhileFailing(LabCluster c) {
     var active = startRank1Late(c);
     var replayed = c.hold("c", "mon", BEACON_RESOLVE);
     c.replace(0);
@@ -114,13 +114,13 @@ final class MapPlans {
   }
 
   /// Stops rank 1. Its daemon becomes a standby.
-  private static void stopRank1(Cluster c) {
+  private static void stopRank1(LabCluster c) {
     c.set("max_mds", 1);
     c.awaitState(1, NONE);
   }
 
   /// Starts two ranks, and stops and starts rank 1. Returns the hold on its request to be active.
-  private static Held restartRank1(Cluster c) {
+  private static HoldHandle restartRank1(LabCluster c) {
     c.start(2, 0);
     stopRank1(c);
     var active = c.hold("b", "mon", BEACON_ACTIVE);
@@ -131,7 +131,7 @@ final class MapPlans {
 
   /// Drops the held maps, so that the daemon connects again and gets only the newest one. The
   /// control delivers them all.
-  private static void skipMaps(Cluster c, String daemon, Held maps) {
+  private static void skipMaps(LabCluster c, String daemon, HoldHandle maps) {
     c.pass(1);
     if (!c.isControl()) {
       c.cut("mon", daemon);

@@ -5,13 +5,13 @@ import static tern.checker.lab.plans.Recipes.exportUntil;
 import static tern.checker.lab.plans.Recipes.exportUntilAck;
 import static tern.checker.lab.plans.Recipes.releaseInControl;
 import static tern.checker.lab.plans.Recipes.symptomIf;
-import static tern.checker.lab.relay.Message.EXPORT_FINISH;
-import static tern.checker.lab.relay.Message.RESOLVE;
+import static tern.checker.lab.relay.MessageType.EXPORT_FINISH;
+import static tern.checker.lab.relay.MessageType.RESOLVE;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import tern.checker.lab.cluster.Cluster;
+import tern.checker.lab.cluster.LabCluster;
 
 /// Plans in which two journals end with an ambiguous import of the same subtree.
 final class OwnerPlans {
@@ -39,7 +39,7 @@ final class OwnerPlans {
   }
 
   /// Has rank 1 reverse an import of `/a`, a client save a file there, and rank 2 import `/a`.
-  private static void importTwice(Cluster c) {
+  private static void importTwice(LabCluster c) {
     c.start(3, 1, "/a/f");
     exportUntilAck(c);
     var journal = c.hold("b", "osd");
@@ -53,7 +53,7 @@ final class OwnerPlans {
     exportUntil(c, "d", 2, "d", "c", EXPORT_FINISH);
   }
 
-  private static Optional<String> noOwner(Cluster c) {
+  private static Optional<String> noOwner(LabCluster c) {
     importTwice(c);
     replaceTogether(c, 1, 2);
     if (c.diesWith("f", FIRST_DEATH).isEmpty()) {
@@ -67,7 +67,7 @@ final class OwnerPlans {
         .map("both importers concede /a; after a restart of all ranks, "::concat);
   }
 
-  private static Optional<String> staleOwner(Cluster c) {
+  private static Optional<String> staleOwner(LabCluster c) {
     importTwice(c);
     c.hold("f", "e", RESOLVE);
     replaceTogether(c, 1, 2);
@@ -79,24 +79,24 @@ final class OwnerPlans {
     return losesFile(c);
   }
 
-  private static void replaceTogether(Cluster c, int... ranks) {
+  private static void replaceTogether(LabCluster c, int... ranks) {
     IntStream.of(ranks).mapToObj(rank -> c.holder(rank).name()).toList().forEach(c::kill);
     IntStream.of(ranks).forEach(c::fail);
     for (int rank : ranks) {
       c.standby();
-      c.until("a daemon for rank " + rank, () -> !c.state(rank).equals(Cluster.NONE));
+      c.until("a daemon for rank " + rank, () -> !c.state(rank).equals(LabCluster.NONE));
     }
   }
 
   /// Waits for all ranks, and returns the symptom if a new client misses the saved file.
-  private static Optional<String> losesFile(Cluster c) {
+  private static Optional<String> losesFile(LabCluster c) {
     IntStream.range(0, 3).forEach(rank -> c.awaitState(rank, "active"));
     boolean kept = hasSavedFile(c);
     c.step(kept ? "/a/saved exists" : "/a/saved is missing");
     return symptomIf(!kept, "all ranks are active, but /a/saved, which was fsynced, is gone");
   }
 
-  static boolean hasSavedFile(Cluster c) {
+  static boolean hasSavedFile(LabCluster c) {
     var client = c.client("c2");
     if (client.id() == 0) {
       client.mount();

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import tern.checker.lab.cluster.Blocked;
-import tern.checker.lab.cluster.Cluster;
+import tern.checker.lab.cluster.LabCluster;
+import tern.checker.lab.cluster.PlanBlockedException;
 import tern.checker.lab.relay.Relay;
 
 /// A way to make a finding happen on real Ceph. A plan does not replay the finding's trace: it
@@ -27,7 +27,7 @@ public record Plan(
   @FunctionalInterface
   public interface Script {
     /// Starts the cluster and drives it. Returns the symptom if Ceph shows it.
-    Optional<String> run(Cluster cluster);
+    Optional<String> run(LabCluster cluster);
   }
 
   static Plan of(String finding, Script script) {
@@ -65,13 +65,13 @@ public record Plan(
     return lines;
   }
 
-  /// Throws [Blocked] unless a run has delayed every step that this plan names.
+  /// Throws [PlanBlockedException] unless a run has delayed every step that this plan names.
   ///
   /// @param delayed the held messages, with each metadata server named by its rank
   public void requireDelays(Set<Relay.Traffic> delayed) {
     for (var delay : delays) {
       if (delayed.stream().noneMatch(delay::isCausedBy)) {
-        throw new Blocked("the symptom appeared, but no hold delayed " + delay);
+        throw new PlanBlockedException("the symptom appeared, but no hold delayed " + delay);
       }
     }
   }

@@ -1,21 +1,21 @@
 package tern.checker.lab.plans;
 
-import static tern.checker.lab.relay.Message.BEACON_BOOT;
-import static tern.checker.lab.relay.Message.CAPS_EXPORT;
-import static tern.checker.lab.relay.Message.CAPS_IMPORT;
-import static tern.checker.lab.relay.Message.EXPORT_ACK;
-import static tern.checker.lab.relay.Message.EXPORT_DIR;
+import static tern.checker.lab.relay.MessageType.BEACON_BOOT;
+import static tern.checker.lab.relay.MessageType.CAPS_EXPORT;
+import static tern.checker.lab.relay.MessageType.CAPS_IMPORT;
+import static tern.checker.lab.relay.MessageType.EXPORT_ACK;
+import static tern.checker.lab.relay.MessageType.EXPORT_DIR;
 
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import tern.checker.lab.cluster.Blocked;
-import tern.checker.lab.cluster.Client;
-import tern.checker.lab.cluster.Cluster;
-import tern.checker.lab.cluster.Held;
-import tern.checker.lab.cluster.Mds;
-import tern.checker.lab.relay.Message;
+import tern.checker.lab.cluster.ClientProcess;
+import tern.checker.lab.cluster.HoldHandle;
+import tern.checker.lab.cluster.LabCluster;
+import tern.checker.lab.cluster.MdsDaemon;
+import tern.checker.lab.cluster.PlanBlockedException;
+import tern.checker.lab.relay.MessageType;
 
 /// Sequences of steps that several plans share.
 final class Recipes {
@@ -32,7 +32,7 @@ final class Recipes {
   }
 
   /// Releases a hold in the control run only.
-  static void releaseInControl(Cluster c, Held hold) {
+  static void releaseInControl(LabCluster c, HoldHandle hold) {
     if (c.isControl()) {
       hold.release();
       c.pass(1);
@@ -40,13 +40,13 @@ final class Recipes {
   }
 
   /// Keeps a daemon from returning as a standby after its rank has stopped.
-  static void retire(Cluster c, String name) {
+  static void retire(LabCluster c, String name) {
     c.hold(name, "mon", BEACON_BOOT);
   }
 
   /// Begins an export of `/a`, and waits until a message of that export is held.
-  static Held exportUntil(
-      Cluster c, String exporter, int rank, String from, String to, Message at) {
+  static HoldHandle exportUntil(
+      LabCluster c, String exporter, int rank, String from, String to, MessageType at) {
     var hold = c.hold(from, to, at);
     c.mds(exporter).export("/a", rank);
     hold.await();
@@ -54,13 +54,13 @@ final class Recipes {
   }
 
   /// Exports `/a` from `a` to rank 1 until the import is durable, and holds the importer's ack.
-  static Held exportUntilAck(Cluster c) {
+  static HoldHandle exportUntilAck(LabCluster c) {
     return exportUntil(c, "a", 1, "b", "a", EXPORT_ACK);
   }
 
   /// Has rank 0 die while rank 1 journals an import of `/a`, in which `c1` has a file open. In the
   /// control, rank 0 dies before rank 1 gets the subtree.
-  static void reverseImportBeforeItIsDurable(Cluster c) {
+  static void reverseImportBeforeItIsDurable(LabCluster c) {
     c.client("c1").open("/a/f");
     var subtree = exportUntil(c, "a", 1, "a", "b", EXPORT_DIR);
     var journal = c.hold("b", "osd");
@@ -78,7 +78,7 @@ final class Recipes {
   }
 
   /// Starts two ranks, and a client that has a session with each and has `/a/f` open.
-  static void startWithSessionsAtBothRanks(Cluster c) {
+  static void startWithSessionsAtBothRanks(LabCluster c) {
     c.start(2, 1, "/a/f", "/b/f");
     c.mds("a").move("/b", 1);
     c.client("c1").stat("/b/f");
@@ -87,7 +87,7 @@ final class Recipes {
 
   /// Starts a cluster in which rank 0 dies when rank 1's import of `/a` is durable, but not yet
   /// acknowledged. In the control, rank 0 dies after the export.
-  static void reverseDurableImport(Cluster c) {
+  static void reverseDurableImport(LabCluster c) {
     startWithSessionsAtBothRanks(c);
     releaseInControl(c, exportUntilAck(c));
     c.replace(0);
@@ -96,19 +96,19 @@ final class Recipes {
   }
 
   /// Whether a daemon has an inode pinned for an import of its caps.
-  static boolean isPinnedByImport(Mds daemon, long inode) {
+  static boolean isPinnedByImport(MdsDaemon daemon, long inode) {
     return daemon.inode(inode).path("pins").path("importingcaps").asInt(0) > 0;
   }
 
   /// Starts two ranks and a client that has caps on replicas at rank 1, but no session with rank 0.
-  static Client startWithClientOfRank1(Cluster c) {
+  static ClientProcess startWithClientOfRank1(LabCluster c) {
     c.start(2, 0, "/a/b/f");
     c.mds("a").move("/a/b", 1);
     return mountAtRank1(c, "/a/b/f");
   }
 
   /// Mounts `c1` and has it look a path up, without a session with rank 0.
-  static Client mountAtRank1(Cluster c, String path) {
+  static ClientProcess mountAtRank1(LabCluster c, String path) {
     var client = c.client("c1");
     // A client sends its first request to a random rank.
     for (int attempt = 0; attempt < MOUNT_ATTEMPTS; attempt++) {
@@ -119,22 +119,22 @@ final class Recipes {
       }
       client.call("unmount");
     }
-    throw new Blocked("every mount has opened a session with rank 0");
+    throw new PlanBlockedException("every mount has opened a session with rank 0");
   }
 
   /// Returns the symptom if rank 1 takes caps from `c1`, and rank 0 has no session to grant them
   /// in.
-  static Optional<String> losesCaps(Cluster c, String rank0, String rank1) {
+  static Optional<String> losesCaps(LabCluster c, String rank0, String rank1) {
     c.awaitSent(rank1, "c1", CAPS_EXPORT);
     return symptomIf(
-        !c.within(Cluster.WATCH, () -> c.sent(rank0, "c1", CAPS_IMPORT) > 0)
+        !c.within(LabCluster.WATCH, () -> c.sent(rank0, "c1", CAPS_IMPORT) > 0)
             && c.mds(rank0).session(c.client("c1")).isEmpty(),
         "rank 1 takes caps from the client, and rank 0 grants none in their place");
   }
 
   /// Waits until a recovering rank is past the state reconnect. Lets the rank's timeout expire only
   /// when the cluster is idle, so that it never evicts a client that is merely slow.
-  static void finishReconnect(Cluster c, Mds daemon, int rank) {
+  static void finishReconnect(LabCluster c, MdsDaemon daemon, int rank) {
     c.until(
         "the reconnect of rank " + rank,
         () -> c.state(rank).matches("reconnect|rejoin|clientreplay|active"));
@@ -146,8 +146,8 @@ final class Recipes {
   /// Returns the symptom if a wait does not end, and Ceph's own state shows the finding's cause. A
   /// wait without that cause blocks the run.
   static Optional<String> hangs(
-      Cluster c, BooleanSupplier ends, BooleanSupplier cause, String symptom) {
-    if (c.within(Cluster.WATCH, ends)) {
+      LabCluster c, BooleanSupplier ends, BooleanSupplier cause, String symptom) {
+    if (c.within(LabCluster.WATCH, ends)) {
       return Optional.empty();
     } else if (cause.getAsBoolean()) {
       return Optional.of(symptom);
@@ -157,7 +157,7 @@ final class Recipes {
   }
 
   /// Returns the symptom if a rank waits in resolve, and its log says that it lacks a resolve.
-  static Optional<String> waitsForResolve(Cluster c, Mds daemon, int rank) {
+  static Optional<String> waitsForResolve(LabCluster c, MdsDaemon daemon, int rank) {
     c.until("the replay of rank " + rank, () -> !c.state(rank).matches("none|replay"));
     return hangs(
         c,
@@ -169,7 +169,7 @@ final class Recipes {
   /// Fails a dead rank, and gives it to one standby after another. Returns the symptom if they all
   /// die.
   static Optional<String> killsEachStandby(
-      Cluster c, int rank, Function<String, Optional<String>> death) {
+      LabCluster c, int rank, Function<String, Optional<String>> death) {
     var deaths = new ArrayList<String>();
     while (deaths.size() < STANDBYS) {
       c.fail(rank);

@@ -8,16 +8,16 @@ import static tern.checker.lab.plans.Recipes.hangs;
 import static tern.checker.lab.plans.Recipes.losesCaps;
 import static tern.checker.lab.plans.Recipes.releaseInControl;
 import static tern.checker.lab.plans.Recipes.startWithClientOfRank1;
-import static tern.checker.lab.relay.Message.BEACON_ACTIVE;
-import static tern.checker.lab.relay.Message.BEACON_RECONNECT;
-import static tern.checker.lab.relay.Message.BEACON_REJOIN;
-import static tern.checker.lab.relay.Message.CACHE_REJOIN;
-import static tern.checker.lab.relay.Message.RESOLVE;
+import static tern.checker.lab.relay.MessageType.BEACON_ACTIVE;
+import static tern.checker.lab.relay.MessageType.BEACON_RECONNECT;
+import static tern.checker.lab.relay.MessageType.BEACON_REJOIN;
+import static tern.checker.lab.relay.MessageType.CACHE_REJOIN;
+import static tern.checker.lab.relay.MessageType.RESOLVE;
 
 import java.util.List;
 import java.util.Optional;
-import tern.checker.lab.cluster.Cluster;
-import tern.checker.lab.cluster.Held;
+import tern.checker.lab.cluster.HoldHandle;
+import tern.checker.lab.cluster.LabCluster;
 
 /// Plans in which a rank fails while another rank rejoins.
 final class RejoinPlans {
@@ -61,7 +61,7 @@ final class RejoinPlans {
             .delays(grant(BEACON_ACTIVE, 0), delivery(CACHE_REJOIN, 2, 0)));
   }
 
-  private static Optional<String> earlyRejoin(Cluster c) {
+  private static Optional<String> earlyRejoin(LabCluster c) {
     c.start(3, 0, "/a/f");
     var rejoin = c.hold("d", "mon", BEACON_REJOIN);
     c.replace(1);
@@ -83,7 +83,7 @@ final class RejoinPlans {
 
   /// Replaces rank 0, and returns the hold on the successor's request to be active. The control
   /// lets the rank become active.
-  private static Held recoverRank0(Cluster c, String successor) {
+  private static HoldHandle recoverRank0(LabCluster c, String successor) {
     var active = c.hold(successor, "mon", BEACON_ACTIVE);
     c.replace(0);
     active.await();
@@ -94,7 +94,7 @@ final class RejoinPlans {
     return active;
   }
 
-  private static Optional<String> rejoinEndsTwice(Cluster c) {
+  private static Optional<String> rejoinEndsTwice(LabCluster c) {
     c.start(2, 0, "/a/f");
     recoverRank0(c, "c");
     c.replace(1);
@@ -102,7 +102,7 @@ final class RejoinPlans {
     return c.abortsIn("c", "open_snaprealms");
   }
 
-  private static Optional<String> servedEarly(Cluster c) {
+  private static Optional<String> servedEarly(LabCluster c) {
     startWithClientOfRank1(c);
     var active = recoverRank0(c, "c");
     var journal = c.hold("c", "osd");
@@ -116,7 +116,7 @@ final class RejoinPlans {
     return c.abortsIn("c", "rejoin_gather_finish");
   }
 
-  private static Optional<String> answeredEarly(Cluster c) {
+  private static Optional<String> answeredEarly(LabCluster c) {
     startWithClientOfRank1(c);
     var rejoin = c.hold("a", "c", CACHE_REJOIN);
     var active = c.hold("c", "mon", BEACON_ACTIVE);
@@ -138,7 +138,7 @@ final class RejoinPlans {
     return c.abortsIn("c", "rejoin_gather_finish");
   }
 
-  private static Optional<String> staleCaps(Cluster c) {
+  private static Optional<String> staleCaps(LabCluster c) {
     startWithClientOfRank1(c);
     var rejoin = c.hold("d", "c", CACHE_REJOIN);
     c.kill("b");
@@ -161,7 +161,7 @@ final class RejoinPlans {
         .map(death -> death + " in handle_cache_rejoin_ack");
   }
 
-  private static Optional<String> unmetCap(Cluster c) {
+  private static Optional<String> unmetCap(LabCluster c) {
     startWithClientOfRank1(c).call("chdir", "/a/b");
     // Rank 0 opens a session in its rejoin for each client that has reconnected.
     c.client("c2").mount();
@@ -187,7 +187,7 @@ final class RejoinPlans {
     return losesCaps(c, "c", "d");
   }
 
-  private static Optional<String> unansweredRejoin(Cluster c) {
+  private static Optional<String> unansweredRejoin(LabCluster c) {
     c.start(3, 0, "/a/f");
     var active = recoverRank0(c, "d");
     var second = c.hold("f", "d", CACHE_REJOIN);

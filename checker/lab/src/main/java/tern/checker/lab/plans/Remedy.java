@@ -1,20 +1,20 @@
 package tern.checker.lab.plans;
 
-import static tern.checker.lab.cluster.Cluster.WATCH;
+import static tern.checker.lab.cluster.LabCluster.WATCH;
 
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import tern.checker.findings.RemedyResult;
-import tern.checker.lab.cluster.Blocked;
-import tern.checker.lab.cluster.Cluster;
 import tern.checker.lab.cluster.Health;
+import tern.checker.lab.cluster.LabCluster;
+import tern.checker.lab.cluster.PlanBlockedException;
 
 /// An operator's response to a finding, which the lab can try. No remedy discards a journal or
 /// metadata. The finding's evidence says whether the remedy has worked.
 ///
 /// @param advice a sentence that tells an operator to take the steps
 /// @param isGone a test for a symptom that a cluster can have while it serves its file system
-public record Remedy(String advice, Consumer<Cluster> steps, Predicate<Cluster> isGone) {
+public record Remedy(String advice, Consumer<LabCluster> steps, Predicate<LabCluster> isGone) {
   // The advice prints these command lines, and the steps run them.
   private static final String FAIL = "ceph mds fail FS:RANK";
   private static final String EVICT = "ceph tell mds.FS:RANK client evict id=ID";
@@ -103,25 +103,25 @@ public record Remedy(String advice, Consumer<Cluster> steps, Predicate<Cluster> 
         _ -> true);
   }
 
-  private static void fail(Cluster c, int rank) {
+  private static void fail(LabCluster c, int rank) {
     if (!c.operate(FAIL.replace("RANK", "" + rank))) {
-      throw new Blocked("the monitor refuses to fail rank " + rank);
+      throw new PlanBlockedException("the monitor refuses to fail rank " + rank);
     }
     c.standby();
   }
 
   /// Evicts `c1`. The command fails if the session has gone, which is no fault.
-  private static void evict(Cluster c, int rank) {
+  private static void evict(LabCluster c, int rank) {
     var _ = c.operate(EVICT.replace("RANK", "" + rank).replace("ID", "" + c.client("c1").id()));
   }
 
-  private static void closeSession(Cluster c) {
+  private static void closeSession(LabCluster c) {
     fail(c, 1);
     new Health(c).finishReconnects();
     evict(c, 1);
   }
 
-  private static void remount(Cluster c) {
+  private static void remount(LabCluster c) {
     STANDBY.steps.accept(c);
     new Health(c).finishReconnects();
     evict(c, 0);
@@ -130,7 +130,7 @@ public record Remedy(String advice, Consumer<Cluster> steps, Predicate<Cluster> 
 
   /// Whether the symptom goes within a few ticks. Tests once a tick, since a test that makes
   /// requests would keep a tick from ending.
-  private boolean goes(Cluster c) {
+  private boolean goes(LabCluster c) {
     for (int tick = 0; tick < WATCH; tick++) {
       if (isGone.test(c)) {
         return true;
@@ -144,7 +144,7 @@ public record Remedy(String advice, Consumer<Cluster> steps, Predicate<Cluster> 
   /// that the plan has killed. Returns whether the cluster then serves, and nothing has crashed.
   ///
   /// @param complete whether the plan has run to its end, which [#isGone] assumes
-  public boolean isUnnecessary(Cluster c, boolean complete) {
+  public boolean isUnnecessary(LabCluster c, boolean complete) {
     var health = new Health(c);
     try {
       c.step("end all holds, and test the cluster's health");
@@ -153,7 +153,7 @@ public record Remedy(String advice, Consumer<Cluster> steps, Predicate<Cluster> 
       health.replaceDead();
       health.finishReconnects();
       return health.serves(2 * WATCH) && (!complete || goes(c)) && c.crashes().isEmpty();
-    } catch (Blocked e) {
+    } catch (PlanBlockedException e) {
       c.step(String.valueOf(e.getMessage()));
       return false;
     }
@@ -161,7 +161,7 @@ public record Remedy(String advice, Consumer<Cluster> steps, Predicate<Cluster> 
 
   /// Lets all messages flow in a cluster that shows the symptom, and takes the steps if the cluster
   /// does not recover by itself. Steps that disturb the cluster's other file system have failed.
-  public RemedyResult attempt(Cluster c) {
+  public RemedyResult attempt(LabCluster c) {
     var health = new Health(c);
     try {
       c.step("end all holds, and try the remedy unless the cluster recovers");
@@ -176,10 +176,10 @@ public record Remedy(String advice, Consumer<Cluster> steps, Predicate<Cluster> 
       if (!health.serves(2 * WATCH) || !goes(c)) {
         return RemedyResult.FAILED;
       } else if (!health.otherFileSystem().equals(other)) {
-        throw new Blocked("the remedy has disturbed the other file system");
+        throw new PlanBlockedException("the remedy has disturbed the other file system");
       }
       return health.evictions() > before ? RemedyResult.WORKED_WITH_EVICTION : RemedyResult.WORKED;
-    } catch (Blocked e) {
+    } catch (PlanBlockedException e) {
       c.step(String.valueOf(e.getMessage()));
       return RemedyResult.FAILED;
     }

@@ -9,21 +9,21 @@ import static tern.checker.lab.plans.Recipes.killsEachStandby;
 import static tern.checker.lab.plans.Recipes.releaseInControl;
 import static tern.checker.lab.plans.Recipes.symptomIf;
 import static tern.checker.lab.plans.Recipes.waitsForResolve;
-import static tern.checker.lab.relay.Message.BEACON_REJOIN;
-import static tern.checker.lab.relay.Message.DISCOVER;
-import static tern.checker.lab.relay.Message.DISCOVER_REPLY;
-import static tern.checker.lab.relay.Message.EXPORT_ACK;
-import static tern.checker.lab.relay.Message.EXPORT_CANCEL;
-import static tern.checker.lab.relay.Message.EXPORT_DIR;
-import static tern.checker.lab.relay.Message.EXPORT_DISCOVER;
-import static tern.checker.lab.relay.Message.EXPORT_FINISH;
-import static tern.checker.lab.relay.Message.EXPORT_PREP;
-import static tern.checker.lab.relay.Message.OSD_REPLY;
+import static tern.checker.lab.relay.MessageType.BEACON_REJOIN;
+import static tern.checker.lab.relay.MessageType.DISCOVER;
+import static tern.checker.lab.relay.MessageType.DISCOVER_REPLY;
+import static tern.checker.lab.relay.MessageType.EXPORT_ACK;
+import static tern.checker.lab.relay.MessageType.EXPORT_CANCEL;
+import static tern.checker.lab.relay.MessageType.EXPORT_DIR;
+import static tern.checker.lab.relay.MessageType.EXPORT_DISCOVER;
+import static tern.checker.lab.relay.MessageType.EXPORT_FINISH;
+import static tern.checker.lab.relay.MessageType.EXPORT_PREP;
+import static tern.checker.lab.relay.MessageType.OSD_REPLY;
 
 import java.util.List;
 import java.util.Optional;
-import tern.checker.lab.cluster.Cluster;
-import tern.checker.lab.cluster.Held;
+import tern.checker.lab.cluster.HoldHandle;
+import tern.checker.lab.cluster.LabCluster;
 
 /// Plans in which a rank fails during a migration, and the recovery mishandles that migration.
 final class ResolvePlans {
@@ -68,7 +68,7 @@ final class ResolvePlans {
             .delays(journal("ImportLoggedStart", 1)));
   }
 
-  private static Optional<String> lateDiscover(Cluster c) {
+  private static Optional<String> lateDiscover(LabCluster c) {
     c.start(3, 0, "/a/f");
     c.mds("a").move("/a", 1);
     var cancel = c.hold("b", "c", EXPORT_CANCEL);
@@ -84,7 +84,7 @@ final class ResolvePlans {
     return c.abortsIn("c", "rejoin_send_rejoins");
   }
 
-  private static Optional<String> unsentResolve(Cluster c) {
+  private static Optional<String> unsentResolve(LabCluster c) {
     c.start(3, 0, "/a/f");
     c.mds("a").move("/a", 2);
     var cancel = c.hold("c", "b", EXPORT_CANCEL);
@@ -101,7 +101,7 @@ final class ResolvePlans {
 
   /// Has rank 2 begin an export of `/p/a` to rank 3, fail and recover as `e`. Returns the hold on
   /// the reply to rank 3's look-up, which the control has released.
-  private static Held recoverDuringLookUp(Cluster c) {
+  private static HoldHandle recoverDuringLookUp(LabCluster c) {
     c.mds("a").move("/p", 1);
     c.mds("b").move("/p/a", 2);
     var reply = c.hold("b", "d", DISCOVER_REPLY);
@@ -114,7 +114,7 @@ final class ResolvePlans {
     return reply;
   }
 
-  private static Optional<String> resumedDiscover(Cluster c) {
+  private static Optional<String> resumedDiscover(LabCluster c) {
     c.start(4, 0, "/p/a/f", "/p/f");
     var reply = recoverDuringLookUp(c);
     c.mds("e").export("/p/a", 3);
@@ -124,7 +124,7 @@ final class ResolvePlans {
     return c.abortsIn("d", "handle_export_discover");
   }
 
-  private static Optional<String> staleRefusal(Cluster c) {
+  private static Optional<String> staleRefusal(LabCluster c) {
     c.start(4, 0, "/p/a/f", "/p/f", "/b/f");
     c.mds("a").move("/b", 3);
     var reply = recoverDuringLookUp(c);
@@ -141,7 +141,7 @@ final class ResolvePlans {
     return c.abortsIn("e", "handle_export_discover_ack");
   }
 
-  private static Optional<String> resumedPrep(Cluster c) {
+  private static Optional<String> resumedPrep(LabCluster c) {
     c.start(3, 0, "/a/f", "/a/b/f", "/x/f");
     c.mds("a").move("/a/b", 2);
     var reply = exportUntil(c, "a", 1, "c", "b", DISCOVER_REPLY);
@@ -156,7 +156,7 @@ final class ResolvePlans {
     return c.abortsIn("b", "handle_export_prep");
   }
 
-  private static Optional<String> earlyAck(Cluster c) {
+  private static Optional<String> earlyAck(LabCluster c) {
     c.start(2, 1, "/a/f");
     var first = exportUntil(c, "a", 1, "a", "b", EXPORT_DIR);
     var confirmation = c.hold("osd", "b", OSD_REPLY);

@@ -9,8 +9,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import tern.checker.lab.cluster.Blocked;
-import tern.checker.lab.cluster.Cluster;
+import tern.checker.lab.cluster.LabCluster;
+import tern.checker.lab.cluster.PlanBlockedException;
 import tern.kernel.KillPoint;
 
 /// The runs of `tern ceph record`. Unlike a finding's plan, a scenario delays no message and has no
@@ -35,10 +35,10 @@ public final class Scenarios {
     }
   }
 
-  private final Cluster c;
+  private final LabCluster c;
   private final SplittableRandom random;
 
-  private Scenarios(Cluster c, long seed) {
+  private Scenarios(LabCluster c, long seed) {
     this.c = c;
     this.random = new SplittableRandom(seed);
   }
@@ -89,7 +89,7 @@ public final class Scenarios {
     c.set("max_mds", left);
     exports(quiet ? 0 : 20);
     for (int rank = RANKS - 1; rank >= left; rank--) {
-      c.awaitState(rank, Cluster.NONE);
+      c.awaitState(rank, LabCluster.NONE);
     }
     c.set("max_mds", left + 1);
     c.awaitState(left, "active");
@@ -150,7 +150,7 @@ public final class Scenarios {
       exports(3);
       replace(rank);
       if (random.nextBoolean()) {
-        c.within(random.nextInt(2), () -> !c.state(rank).matches(Cluster.NONE + "|replay"));
+        c.within(random.nextInt(2), () -> !c.state(rank).matches(LabCluster.NONE + "|replay"));
         c.fail((rank + 1 + random.nextInt(RANKS - 1)) % RANKS);
       }
       recover();
@@ -174,7 +174,7 @@ public final class Scenarios {
   /// Waits until a rank has died at its kill point, fails it, and starts a standby.
   private void replace(int rank) {
     if (c.diesWith(c.holder(rank).name(), "mds_kill_").isEmpty()) {
-      throw new Blocked("rank %s does not die at its kill point".formatted(rank));
+      throw new PlanBlockedException("rank %s does not die at its kill point".formatted(rank));
     }
     c.fail(rank);
     c.standby();
@@ -216,7 +216,7 @@ public final class Scenarios {
           .filter(rank -> c.holder(rank).serves(dir))
           .findFirst()
           .ifPresent(rank -> c.holder(rank).export(dir, (rank + distance) % RANKS));
-    } catch (Blocked _) {
+    } catch (PlanBlockedException _) {
       // A rank that has stopped or died does not answer. A crash is in the run's result.
     }
   }

@@ -1,7 +1,7 @@
 package tern.checker.lab.plans;
 
-import static tern.checker.lab.cluster.Cluster.NONE;
-import static tern.checker.lab.cluster.Cluster.WATCH;
+import static tern.checker.lab.cluster.LabCluster.NONE;
+import static tern.checker.lab.cluster.LabCluster.WATCH;
 import static tern.checker.lab.plans.Delay.delivery;
 import static tern.checker.lab.plans.Delay.journal;
 import static tern.checker.lab.plans.Delay.toClient;
@@ -16,20 +16,20 @@ import static tern.checker.lab.plans.Recipes.reverseDurableImport;
 import static tern.checker.lab.plans.Recipes.reverseImportBeforeItIsDurable;
 import static tern.checker.lab.plans.Recipes.startWithSessionsAtBothRanks;
 import static tern.checker.lab.plans.Recipes.symptomIf;
-import static tern.checker.lab.relay.Message.CAPS_EXPORT;
-import static tern.checker.lab.relay.Message.EXPORT_ACK;
-import static tern.checker.lab.relay.Message.EXPORT_DIR;
-import static tern.checker.lab.relay.Message.EXPORT_DISCOVER;
-import static tern.checker.lab.relay.Message.EXPORT_FINISH;
-import static tern.checker.lab.relay.Message.SESSION_CLOSE;
-import static tern.checker.lab.relay.Message.SESSION_CLOSE_REQUEST;
+import static tern.checker.lab.relay.MessageType.CAPS_EXPORT;
+import static tern.checker.lab.relay.MessageType.EXPORT_ACK;
+import static tern.checker.lab.relay.MessageType.EXPORT_DIR;
+import static tern.checker.lab.relay.MessageType.EXPORT_DISCOVER;
+import static tern.checker.lab.relay.MessageType.EXPORT_FINISH;
+import static tern.checker.lab.relay.MessageType.SESSION_CLOSE;
+import static tern.checker.lab.relay.MessageType.SESSION_CLOSE_REQUEST;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import tern.checker.lab.cluster.Blocked;
-import tern.checker.lab.cluster.Cluster;
-import tern.checker.lab.cluster.Held;
+import tern.checker.lab.cluster.HoldHandle;
+import tern.checker.lab.cluster.LabCluster;
+import tern.checker.lab.cluster.PlanBlockedException;
 
 /// Plans in which an import leaves a client's session in a wrong state.
 final class SessionPlans {
@@ -92,14 +92,14 @@ final class SessionPlans {
             .otherMeans(NO_TRACE));
   }
 
-  private static Optional<String> markedSessions(Cluster c) {
+  private static Optional<String> markedSessions(LabCluster c) {
     reverseDurableImport(c);
     c.mds("b").evict(c.client("c1"));
     c.until("the eviction at rank 0", () -> c.mds("c").session(c.client("c1")).isEmpty());
     return keepsSession(c, "evicted");
   }
 
-  private static Optional<String> ignoredClose(Cluster c) {
+  private static Optional<String> ignoredClose(LabCluster c) {
     c.start(2, 1, "/a/f", "/b/f");
     c.mds("a").move("/b", 1);
     c.client("c1").create("/b/g");
@@ -113,7 +113,7 @@ final class SessionPlans {
     return keepsSession(c, "unmounting");
   }
 
-  private static Optional<String> sparedSession(Cluster c) {
+  private static Optional<String> sparedSession(LabCluster c) {
     startWithSessionsAtBothRanks(c);
     var finish = exportUntil(c, "a", 1, "a", "b", EXPORT_FINISH);
     releaseInControl(c, finish);
@@ -124,7 +124,7 @@ final class SessionPlans {
   }
 
   /// Returns the symptom if rank 1 keeps the session of `c1`.
-  private static Optional<String> keepsSession(Cluster c, String adjective) {
+  private static Optional<String> keepsSession(LabCluster c, String adjective) {
     c.within(WATCH, () -> c.mds("b").session(c.client("c1")).isEmpty());
     return c.mds("b")
         .session(c.client("c1"))
@@ -133,7 +133,7 @@ final class SessionPlans {
                 .formatted(adjective, session.path("state").asString()));
   }
 
-  private static Optional<String> closedSession(Cluster c) {
+  private static Optional<String> closedSession(LabCluster c) {
     c.start(3, 1, "/a/f", "/b/f");
     c.mds("a").move("/a", 1);
     c.mds("a").move("/b", 2);
@@ -156,7 +156,7 @@ final class SessionPlans {
     return c.abortsIn("c", "finish_force_open_sessions");
   }
 
-  private static Optional<String> crossedClose(Cluster c) {
+  private static Optional<String> crossedClose(LabCluster c) {
     startWithSessionsAtBothRanks(c);
     c.mds("b").move("/b", 0);
     var subtree = exportUntil(c, "a", 1, "a", "b", EXPORT_DIR);
@@ -181,7 +181,7 @@ final class SessionPlans {
         "rank 1 has the client's caps in a session that the client never connects to");
   }
 
-  private static Optional<String> untoldSession(Cluster c) {
+  private static Optional<String> untoldSession(LabCluster c) {
     c.start(2, 1, "/a/f", "/b/f");
     c.client("c1").open("/a/f");
     if (c.isControl()) {
@@ -196,7 +196,7 @@ final class SessionPlans {
     return evictsClient(c, "a", known, () -> successor.hasLogged("reconnect gives up on"));
   }
 
-  private static Optional<String> idleSession(Cluster c) {
+  private static Optional<String> idleSession(LabCluster c) {
     c.start(2, 1, "/a/f");
     reverseImportBeforeItIsDurable(c);
     boolean known = knowsRank1(c);
@@ -208,7 +208,7 @@ final class SessionPlans {
   }
 
   /// Whether `c1` itself lists a session with rank 1.
-  private static boolean knowsRank1(Cluster c) {
+  private static boolean knowsRank1(LabCluster c) {
     return c.askClient("c1", "mds_sessions")
         .path("sessions")
         .valueStream()
@@ -219,12 +219,12 @@ final class SessionPlans {
   ///
   /// @param known whether the client knew of its session, in which case it was merely slow
   private static Optional<String> evictsClient(
-      Cluster c, String rank0, boolean known, BooleanSupplier evicted) {
+      LabCluster c, String rank0, boolean known, BooleanSupplier evicted) {
     var client = c.client("c1");
     if (!c.within(3, evicted)) {
       return Optional.empty();
     } else if (known) {
-      throw new Blocked("rank 1 has evicted a client that knew of its session");
+      throw new PlanBlockedException("rank 1 has evicted a client that knew of its session");
     }
     c.until("the eviction at rank 0", () -> c.mds(rank0).session(client).isEmpty());
     return client
@@ -233,7 +233,7 @@ final class SessionPlans {
         .map("rank 1 evicts a healthy client, whose next create fails: "::concat);
   }
 
-  private static Optional<String> endlessStop(Cluster c) {
+  private static Optional<String> endlessStop(LabCluster c) {
     c.start(2, 1, "/a/f");
     reverseImportBeforeItIsDurable(c);
     long file = c.client("c1").stat("/a/f");
@@ -246,13 +246,13 @@ final class SessionPlans {
         "rank 1 stays in the state stopping: the pin importingcaps keeps /a/f in its cache");
   }
 
-  private static Optional<String> reversedImport(Cluster c) {
+  private static Optional<String> reversedImport(LabCluster c) {
     c.start(2, 1, "/a/f");
     failExporter(c, submitImport(c));
     return c.abortsIn("b", "import_logged_start");
   }
 
-  private static Optional<String> halfOpenSession(Cluster c) {
+  private static Optional<String> halfOpenSession(LabCluster c) {
     c.start(3, 1, "/a/f", "/a/b/f");
     c.mds("a").move("/a/b", 2);
     var journal = submitImport(c);
@@ -269,7 +269,7 @@ final class SessionPlans {
 
   /// Has rank 1 submit an import of `/a` with a session of `c1`, and returns the hold on its
   /// journal write. Rank 0 never gets the ack.
-  private static Held submitImport(Cluster c) {
+  private static HoldHandle submitImport(LabCluster c) {
     c.client("c1").open("/a/f");
     var subtree = exportUntil(c, "a", 1, "a", "b", EXPORT_DIR);
     var journal = c.hold("b", "osd");
@@ -280,7 +280,7 @@ final class SessionPlans {
     return journal;
   }
 
-  private static void failExporter(Cluster c, Held journal) {
+  private static void failExporter(LabCluster c, HoldHandle journal) {
     c.kill("a");
     c.fail(0);
     c.mds("b").awaitMap();

@@ -1,7 +1,7 @@
 package tern.checker.lab.plans;
 
-import static tern.checker.lab.cluster.Cluster.NONE;
-import static tern.checker.lab.cluster.Cluster.WATCH;
+import static tern.checker.lab.cluster.LabCluster.NONE;
+import static tern.checker.lab.cluster.LabCluster.WATCH;
 import static tern.checker.lab.plans.Delay.delivery;
 import static tern.checker.lab.plans.Delay.grant;
 import static tern.checker.lab.plans.Recipes.exportUntil;
@@ -11,20 +11,20 @@ import static tern.checker.lab.plans.Recipes.releaseInControl;
 import static tern.checker.lab.plans.Recipes.retire;
 import static tern.checker.lab.plans.Recipes.symptomIf;
 import static tern.checker.lab.plans.Recipes.waitsForResolve;
-import static tern.checker.lab.relay.Message.BEACON_RESOLVE;
-import static tern.checker.lab.relay.Message.BEACON_STOPPED;
-import static tern.checker.lab.relay.Message.CACHE_EXPIRE;
-import static tern.checker.lab.relay.Message.DISCOVER;
-import static tern.checker.lab.relay.Message.DISCOVER_REPLY;
-import static tern.checker.lab.relay.Message.EXPORT_ACK;
-import static tern.checker.lab.relay.Message.EXPORT_DISCOVER;
-import static tern.checker.lab.relay.Message.EXPORT_FINISH;
-import static tern.checker.lab.relay.Message.LOCK;
-import static tern.checker.lab.relay.Message.PEER_REQUEST;
+import static tern.checker.lab.relay.MessageType.BEACON_RESOLVE;
+import static tern.checker.lab.relay.MessageType.BEACON_STOPPED;
+import static tern.checker.lab.relay.MessageType.CACHE_EXPIRE;
+import static tern.checker.lab.relay.MessageType.DISCOVER;
+import static tern.checker.lab.relay.MessageType.DISCOVER_REPLY;
+import static tern.checker.lab.relay.MessageType.EXPORT_ACK;
+import static tern.checker.lab.relay.MessageType.EXPORT_DISCOVER;
+import static tern.checker.lab.relay.MessageType.EXPORT_FINISH;
+import static tern.checker.lab.relay.MessageType.LOCK;
+import static tern.checker.lab.relay.MessageType.PEER_REQUEST;
 
 import java.util.List;
 import java.util.Optional;
-import tern.checker.lab.cluster.Cluster;
+import tern.checker.lab.cluster.LabCluster;
 
 /// Plans in which a rank stops during a migration or a recovery.
 final class StopPlans {
@@ -76,7 +76,7 @@ final class StopPlans {
             .delays(grant(BEACON_STOPPED, 1), grant(BEACON_RESOLVE, 0)));
   }
 
-  private static Optional<String> aloneInDoubt(Cluster c) {
+  private static Optional<String> aloneInDoubt(LabCluster c) {
     c.start(2, 0, "/a/f");
     c.mds("a").move("/a", 1);
     retire(c, "b");
@@ -94,7 +94,7 @@ final class StopPlans {
     return killsEachStandby(c, 0, name -> c.abortsIn(name, "rejoin_send_rejoins"));
   }
 
-  private static Optional<String> stoppedWithImport(Cluster c) {
+  private static Optional<String> stoppedWithImport(LabCluster c) {
     c.start(2, 0, "/a/f");
     var lookUp = exportUntil(c, "a", 1, "b", "a", DISCOVER);
     releaseInControl(c, lookUp);
@@ -102,7 +102,7 @@ final class StopPlans {
     return c.abortsIn("b", "shutdown_pass");
   }
 
-  private static Optional<String> declinedEntry(Cluster c) {
+  private static Optional<String> declinedEntry(LabCluster c) {
     c.start(3, 0, "/a/f", "/b/f");
     c.mds("a").move("/b", 2);
     var late = exportUntil(c, "a", 2, "a", "c", c.isControl() ? EXPORT_DISCOVER : DISCOVER_REPLY);
@@ -119,7 +119,7 @@ final class StopPlans {
   }
 
   /// Stops the highest rank, which has `/a`. Rank 0 sees the stop before the end of the export.
-  private static void stopBeforeFinish(Cluster c, String exporter, int rank) {
+  private static void stopBeforeFinish(LabCluster c, String exporter, int rank) {
     c.mds("a").move("/a", rank);
     retire(c, exporter);
     var finish = c.hold(exporter, "a", EXPORT_FINISH);
@@ -131,7 +131,7 @@ final class StopPlans {
     finish.release();
   }
 
-  private static Optional<String> stoppedExporter(Cluster c) {
+  private static Optional<String> stoppedExporter(LabCluster c) {
     c.configure("mds_freeze_tree_timeout", 2);
     c.start(2, 1, "/a/f");
     c.client("c1").call("chdir", "/a");
@@ -145,7 +145,7 @@ final class StopPlans {
         "/a keeps two authorities, one of which has stopped; a create in it waits");
   }
 
-  private static Optional<String> stoppedExporterRecovery(Cluster c) {
+  private static Optional<String> stoppedExporterRecovery(LabCluster c) {
     c.start(3, 0, "/a/f");
     stopBeforeFinish(c, "c", 2);
     c.replace(1);
@@ -154,7 +154,7 @@ final class StopPlans {
 
   /// Stops rank 2, which has replicas in rank 1's subtree `/a`. Rank 1 sees the stop before the
   /// cache expires for them.
-  private static void stopBeforeExpires(Cluster c) {
+  private static void stopBeforeExpires(LabCluster c) {
     c.start(3, 1, "/a/f", "/a/b/f");
     c.client("c1").call("chdir", "/a");
     c.mds("a").move("/a", 1);
@@ -172,7 +172,7 @@ final class StopPlans {
     expires.release();
   }
 
-  private static Optional<String> stoppedReplica(Cluster c) {
+  private static Optional<String> stoppedReplica(LabCluster c) {
     stopBeforeExpires(c);
     var chmod = c.client("c1").begin("chmod", "b");
     return hangs(
@@ -182,7 +182,7 @@ final class StopPlans {
         "a lock on /a/b waits for the stopped rank 2, so a chmod does not end");
   }
 
-  private static Optional<String> warnedStopped(Cluster c) {
+  private static Optional<String> warnedStopped(LabCluster c) {
     c.configure("mds_freeze_tree_timeout", 2);
     stopBeforeExpires(c);
     c.mds("b").export("/a", 0);
@@ -195,7 +195,7 @@ final class StopPlans {
         "the exporter warns the stopped rank 2, and /a stays frozen; a create in it waits");
   }
 
-  private static Optional<String> keptPin(Cluster c) {
+  private static Optional<String> keptPin(LabCluster c) {
     c.start(3, 1, "/a/b/f");
     c.mds("a").move("/a", 1);
     c.mds("b").move("/a/b", 2);
@@ -222,7 +222,7 @@ final class StopPlans {
         "rank 0 keeps the request of the stopped rank 2, and its auth pin");
   }
 
-  private static Optional<String> stoppedInRecovery(Cluster c) {
+  private static Optional<String> stoppedInRecovery(LabCluster c) {
     c.start(2, 0, "/a/f");
     retire(c, "b");
     var stopped = c.hold("b", "mon", BEACON_STOPPED);

@@ -1,20 +1,20 @@
 package tern.checker.lab.plans;
 
-import static tern.checker.lab.cluster.Cluster.WATCH;
+import static tern.checker.lab.cluster.LabCluster.WATCH;
 import static tern.checker.lab.plans.Recipes.exportUntilAck;
 import static tern.checker.lab.plans.Recipes.hangs;
-import static tern.checker.lab.relay.Message.CAPS_REVOKE;
-import static tern.checker.lab.relay.Message.EXPORT_DISCOVER;
-import static tern.checker.lab.relay.Message.EXPORT_FINISH;
-import static tern.checker.lab.relay.Message.PEER_REQUEST;
+import static tern.checker.lab.relay.MessageType.CAPS_REVOKE;
+import static tern.checker.lab.relay.MessageType.EXPORT_DISCOVER;
+import static tern.checker.lab.relay.MessageType.EXPORT_FINISH;
+import static tern.checker.lab.relay.MessageType.PEER_REQUEST;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import tern.checker.lab.cluster.Cluster;
-import tern.checker.lab.cluster.Held;
+import tern.checker.lab.cluster.HoldHandle;
+import tern.checker.lab.cluster.LabCluster;
 
 /// Plans in which an export waits in the queue or in its freeze, and nothing ends the wait.
 final class WaitPlans {
@@ -57,7 +57,7 @@ final class WaitPlans {
     return files.toArray(String[]::new);
   }
 
-  private static Optional<String> pausedQueue(Cluster c) {
+  private static Optional<String> pausedQueue(LabCluster c) {
     c.configure("mds_max_export_size", EXPORT_SIZE);
     c.start(2, 0, files(List.of("/b/f"), "/a/x", "/a/y"));
     var firstPart = exportUntilAck(c);
@@ -71,7 +71,7 @@ final class WaitPlans {
     return waitsInQueue(c, "/a", "/b", "b", 1);
   }
 
-  private static Optional<String> unheardQueue(Cluster c) {
+  private static Optional<String> unheardQueue(LabCluster c) {
     c.configure("mds_max_export_size", EXPORT_SIZE);
     var large = IntStream.range(0, 25).mapToObj(i -> "/a/" + i);
     c.start(
@@ -93,7 +93,7 @@ final class WaitPlans {
   /// Returns the symptom if rank 0 exports `queued` only when it is asked to export `other`. That
   /// the export then happens shows that it was still in the queue.
   private static Optional<String> waitsInQueue(
-      Cluster c, String queued, String other, String importer, int rank) {
+      LabCluster c, String queued, String other, String importer, int rank) {
     if (c.within(WATCH, () -> c.mds(importer).owns(queued))) {
       return Optional.empty();
     }
@@ -103,7 +103,7 @@ final class WaitPlans {
         "%s stays in the export queue until %s is exported".formatted(queued, other));
   }
 
-  private static Optional<String> crossedRequests(Cluster c) {
+  private static Optional<String> crossedRequests(LabCluster c) {
     if (c.isControl()) {
       c.configure("mds_freeze_tree_timeout", 2);
     }
@@ -117,12 +117,12 @@ final class WaitPlans {
     var pins = List.of(c.hold("b", "c", PEER_REQUEST), c.hold("c", "b", PEER_REQUEST));
     var one = c.client("c1").begin("rename", "/a/x/f", "/b/y/h");
     var other = c.client("c2").begin("rename", "/b/x/f", "/a/y/h");
-    pins.forEach(Held::await);
+    pins.forEach(HoldHandle::await);
     c.mds("b").export("/a", 2);
     c.mds("c").export("/b", 1);
     c.awaitSent("b", "c", EXPORT_DISCOVER);
     c.awaitSent("c", "b", EXPORT_DISCOVER);
-    pins.forEach(Held::release);
+    pins.forEach(HoldHandle::release);
     return hangs(
         c,
         () -> one.isDone() || other.isDone(),
@@ -130,7 +130,7 @@ final class WaitPlans {
         "both subtrees keep freezing, and both renames wait");
   }
 
-  private static Optional<String> unansweredRevoke(Cluster c) {
+  private static Optional<String> unansweredRevoke(LabCluster c) {
     c.configure("mds_freeze_tree_timeout", 2);
     c.start(2, 3, "/a/b/f", "/a/d/f");
     var silent = c.client("c1");

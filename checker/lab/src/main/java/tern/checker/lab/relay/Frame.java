@@ -27,9 +27,9 @@ final class Frame {
   final byte[] bytes;
 
   /// The kind of message; null for a banner or a control frame.
-  final @Nullable Message message;
+  final @Nullable MessageType message;
 
-  private Frame(byte[] bytes, @Nullable Message message) {
+  private Frame(byte[] bytes, @Nullable MessageType message) {
     this.bytes = bytes;
     this.message = message;
   }
@@ -68,7 +68,7 @@ final class Frame {
     int payloadLength = segments > 1 ? numbers(preamble).getInt(2 + SEGMENT_ENTRY) : 0;
     return new Frame(
         bytes,
-        Message.of(
+        MessageType.of(
             Short.toUnsignedInt(numbers(bytes).getShort(PREAMBLE + TYPE_IN_HEADER)),
             offset ->
                 offset + Integer.BYTES <= payloadLength

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 /// A rule that stops a link from a given message on. Later messages wait behind that message, as
 /// they would on a slow TCP connection. The relay's lock guards the fields.
 public final class Hold {
-  final Link link;
-  private final @Nullable Message first;
+  final RelayLink link;
+  private final @Nullable MessageType first;
   private int toSkip;
   boolean caught;
 
@@ -14,14 +14,14 @@ public final class Hold {
   ///
   /// @param first the kind of the first message to hold, or null for any kind
   /// @param skip the number of such messages that pass before the hold begins
-  public Hold(Link link, @Nullable Message first, int skip) {
+  public Hold(RelayLink link, @Nullable MessageType first, int skip) {
     this.link = link;
     this.first = first;
     this.toSkip = skip;
   }
 
   /// Counts a message that is about to be delivered. Returns whether the hold begins with it.
-  boolean catches(Message message) {
+  boolean catches(MessageType message) {
     if (caught || (first != null && first != message)) {
       return false;
     }

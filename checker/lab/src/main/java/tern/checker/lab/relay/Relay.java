@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// Forwards the frames of connections in order, except while a [Hold] stops them.
 public final class Relay {
   /// A kind of message on a link.
-  public record Traffic(Link link, Message message) {}
+  public record Traffic(RelayLink link, MessageType message) {}
 
   private final Consumer<String> steps;
   private final Consumer<String> deliveries;
@@ -43,7 +43,7 @@ public final class Relay {
   }
 
   /// Starts to forward in both directions between the sockets that lead to the ends of `link`.
-  public void connect(Link link, Socket from, Socket to) throws IOException {
+  public void connect(RelayLink link, Socket from, Socket to) throws IOException {
     from.setTcpNoDelay(true);
     to.setTcpNoDelay(true);
     for (var pipe : List.of(new Pipe(link, from, to), new Pipe(link.reversed(), to, from))) {
@@ -76,7 +76,7 @@ public final class Relay {
   }
 
   /// Closes the connections between the ends of a link. The messages held on them are lost.
-  public void cut(Link link) {
+  public void cut(RelayLink link) {
     steps.accept("cut the connection between %s and %s".formatted(link.from(), link.to()));
     change(() -> {
       for (var pipe : pipes) {
@@ -90,7 +90,7 @@ public final class Relay {
   }
 
   /// Returns the number of such messages that the relay has received, including held ones.
-  public int count(Link link, Message message) {
+  public int count(RelayLink link, MessageType message) {
     return get(() -> sent.getOrDefault(new Traffic(link, message), 0));
   }
 
@@ -134,7 +134,7 @@ public final class Relay {
 
   /// One direction of a connection. A frame stays in the queue until it has been written.
   private final class Pipe {
-    final Link link;
+    final RelayLink link;
     final Socket source;
     final Socket target;
     final ArrayDeque<Frame> queue = new ArrayDeque<>();
@@ -144,7 +144,7 @@ public final class Relay {
     /// The last frame that the holds have counted.
     @Nullable Frame counted;
 
-    Pipe(Link link, Socket source, Socket target) {
+    Pipe(RelayLink link, Socket source, Socket target) {
       this.link = link;
       this.source = source;
       this.target = target;

@@ -16,7 +16,7 @@ import tern.checker.findings.Evidence.Verdict;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
 import tern.checker.findings.Release;
-import tern.checker.findings.Witness;
+import tern.checker.findings.ReplayedFinding;
 import tern.checker.lab.plans.Plans;
 import tern.checker.model.Installation;
 import tern.kernel.Repair;
@@ -27,7 +27,9 @@ final class EvidenceTest {
   private static final Findings FINDINGS = Findings.of(SPEC);
 
   private static String report(Finding finding) {
-    var witness = Witness.read(SPEC.resolve("findings"), finding, Witness.model(SPEC, finding));
+    var witness =
+        ReplayedFinding.read(
+            SPEC.resolve("findings"), finding, ReplayedFinding.model(SPEC, finding));
     return BugReport.of(SPEC, FINDINGS, witness);
   }
 

@@ -49,11 +49,11 @@ final class EditedLogsTest extends LogCheckCase {
         named(PACIFIC).replace("/\\S+\\(\\+0x34ec2\\)", "(std::__throw_out_of_range(char)+0x1)"));
   }
 
-  private Death death(RecordedLogs logs) {
+  private CrashMatcher death(RecordedLogs logs) {
     var _ = logs.check(directory);
     try (var files = new Logs(List.of(directory), _ -> {})) {
       var first = new Recording(files).incarnations.getFirst();
-      return Death.of(requireNonNull(first.crash), first.report);
+      return CrashMatcher.of(requireNonNull(first.crash), first.report);
     }
   }
 

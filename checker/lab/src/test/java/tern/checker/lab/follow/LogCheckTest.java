@@ -171,7 +171,7 @@ final class LogCheckTest extends LogCheckCase {
   @Test
   void theScopePageExplainsEveryDeparture() throws IOException {
     var page = Files.readString(Installation.spec().resolveSibling("docs/scope.md"));
-    for (var departure : Departure.values()) {
+    for (var departure : AllowedDeviation.values()) {
       assertTrue(page.contains("| `" + departure + "` |"), departure.toString());
     }
   }

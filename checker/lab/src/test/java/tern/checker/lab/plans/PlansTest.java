@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.findings.Finding;
 import tern.checker.findings.Findings;
-import tern.checker.findings.Witness;
-import tern.checker.lab.cluster.Blocked;
-import tern.checker.lab.relay.Link;
-import tern.checker.lab.relay.Message;
+import tern.checker.findings.ReplayedFinding;
+import tern.checker.lab.cluster.PlanBlockedException;
+import tern.checker.lab.relay.MessageType;
 import tern.checker.lab.relay.Relay;
+import tern.checker.lab.relay.RelayLink;
 import tern.checker.model.Installation;
 import tern.kernel.Event;
 import tern.kernel.cluster.Enabled;
@@ -65,26 +65,26 @@ final class PlansTest {
 
   @Test
   void aStepAtOtherRolesOrWronglyCalledPendingIsNotInTheTrace() {
-    var ack = Delay.delivery(Message.EXPORT_ACK, 0, 1);
+    var ack = Delay.delivery(MessageType.EXPORT_ACK, 0, 1);
     assertTrue(isInTrace("alone-in-doubt", ack));
     assertFalse(isInTrace("alone-in-doubt", ack.leftPending()));
-    assertFalse(isInTrace("alone-in-doubt", Delay.delivery(Message.EXPORT_ACK, 1, 0)));
+    assertFalse(isInTrace("alone-in-doubt", Delay.delivery(MessageType.EXPORT_ACK, 1, 0)));
   }
 
   @Test
   void aRunMustHoldTheMessagesOfTheDelayedSteps() {
     var plan = Plans.of("alone-in-doubt").orElseThrow();
-    plan.requireDelays(Set.of(new Relay.Traffic(new Link("0", "1"), Message.EXPORT_ACK)));
-    var reversed = Set.of(new Relay.Traffic(new Link("1", "0"), Message.EXPORT_ACK));
+    plan.requireDelays(Set.of(new Relay.Traffic(new RelayLink("0", "1"), MessageType.EXPORT_ACK)));
+    var reversed = Set.of(new Relay.Traffic(new RelayLink("1", "0"), MessageType.EXPORT_ACK));
     assertEquals(
         "the symptom appeared, but no hold delayed HandleExportAck(1, 0)",
-        assertThrows(Blocked.class, () -> plan.requireDelays(reversed)).getMessage());
+        assertThrows(PlanBlockedException.class, () -> plan.requireDelays(reversed)).getMessage());
   }
 
   private static boolean isInTrace(String name, Delay delay) {
     var finding = FINDINGS.named(Plans.findingOf(name));
     var steps =
-        TextFiles.read(Witness.trace(Installation.spec().resolve("findings"), finding))
+        TextFiles.read(ReplayedFinding.trace(Installation.spec().resolve("findings"), finding))
             .lines()
             .skip(1)
             .map(JsonMapper.shared()::readTree)
@@ -104,8 +104,9 @@ final class PlansTest {
 
   /// Whether the step is enabled, or its message is in flight, in a state after step `last`.
   private static boolean isPendingAfter(Finding finding, int last, Delay delay) {
-    var model = Witness.model(Installation.spec(), finding);
-    var steps = Witness.read(Installation.spec().resolve("findings"), finding, model).steps();
+    var model = ReplayedFinding.model(Installation.spec(), finding);
+    var steps =
+        ReplayedFinding.read(Installation.spec().resolve("findings"), finding, model).steps();
     var events = new ArrayList<Event>();
     for (var step : steps.subList(Math.max(last, 0), steps.size())) {
       step.next().enabled(model).forEach(events::add);

@@ -28,11 +28,11 @@ final class FrameTest {
   @Test
   void aMessageIsKnownByItsTypeAndOperation() throws IOException {
     assertNull(read(Wire.keepalive()).message);
-    assertEquals(Message.EXPORT_CANCEL, read(Wire.message(Wire.EXPORT_CANCEL)).message);
+    assertEquals(MessageType.EXPORT_CANCEL, read(Wire.message(Wire.EXPORT_CANCEL)).message);
     var active = Wire.buffer(60).putInt(42, 13).array();
-    assertEquals(Message.BEACON_ACTIVE, read(Wire.message(100, active)).message);
-    assertEquals(Message.OTHER, read(Wire.message(100, Arrays.copyOf(active, 45))).message);
-    assertEquals(Message.OTHER, read(Wire.message(9999)).message);
+    assertEquals(MessageType.BEACON_ACTIVE, read(Wire.message(100, active)).message);
+    assertEquals(MessageType.OTHER, read(Wire.message(100, Arrays.copyOf(active, 45))).message);
+    assertEquals(MessageType.OTHER, read(Wire.message(9999)).message);
   }
 
   @Test

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class RelayTest {
-  private static final Link LINK = new Link("a", "b");
+  private static final RelayLink LINK = new RelayLink("a", "b");
   private static final byte[] DISCOVER = Wire.message(Wire.EXPORT_DISCOVER);
   private static final byte[] CANCEL = Wire.message(Wire.EXPORT_CANCEL);
 
@@ -65,7 +65,7 @@ final class RelayTest {
   }
 
   private Hold holdCancel(int skip) {
-    var hold = new Hold(LINK, Message.EXPORT_CANCEL, skip);
+    var hold = new Hold(LINK, MessageType.EXPORT_CANCEL, skip);
     relay.add(hold);
     return hold;
   }
@@ -80,7 +80,7 @@ final class RelayTest {
     receive(a, CANCEL);
     await(relay::isDrained);
     assertEquals(0, b.getInputStream().available());
-    assertEquals(2, relay.count(LINK, Message.EXPORT_DISCOVER));
+    assertEquals(2, relay.count(LINK, MessageType.EXPORT_DISCOVER));
     relay.release(hold);
     receive(b, CANCEL, DISCOVER);
     assertEquals(
@@ -95,7 +95,7 @@ final class RelayTest {
     assertFalse(relay.hasCaught(hold));
     send(a, CANCEL);
     await(() -> relay.hasCaught(hold));
-    assertEquals(Set.of(new Relay.Traffic(LINK, Message.EXPORT_CANCEL)), relay.delayed());
+    assertEquals(Set.of(new Relay.Traffic(LINK, MessageType.EXPORT_CANCEL)), relay.delayed());
     relay.release(hold);
   }
 

@@ -25,7 +25,7 @@ final class ActionNumbers {
   static ActionNumbers of(ITool tool, List<NamedAction> named) {
     Queue<Piece> pieces = new ArrayDeque<>();
     for (int i = 0; i < named.size(); i++) {
-      for (SemanticNode formula : Pieces.of(tool, named.get(i).action())) {
+      for (SemanticNode formula : ActionFragments.of(tool, named.get(i).action())) {
         pieces.add(new Piece(formula, i));
       }
     }
@@ -46,7 +46,7 @@ final class ActionNumbers {
           new Fault(
               Fault.Kind.SYSTEM,
               "Tern cannot tell which action of the spec this formula belongs to",
-              List.of(Faults.spot(action.pred.getLocation()))));
+              List.of(TlcErrors.spot(action.pred.getLocation()))));
     }
     return number;
   }

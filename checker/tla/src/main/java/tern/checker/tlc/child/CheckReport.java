@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Fault.Kind;
-import tern.checker.tlc.wire.Outcome;
+import tern.checker.tlc.wire.ResultKind;
 import tern.checker.value.ByteWriter;
 import tlc2.output.EC;
 import tlc2.tool.ITool;
@@ -17,7 +17,7 @@ final class CheckReport {
   private final int code;
   private final ITool tool;
   private final boolean nests;
-  private final Outcome outcome;
+  private final ResultKind outcome;
 
   /// Creates a report.
   ///
@@ -29,40 +29,43 @@ final class CheckReport {
     this.outcome = outcome(code);
   }
 
-  private static Outcome outcome(int code) {
+  private static ResultKind outcome(int code) {
     return switch (code) {
       case EC.NO_ERROR ->
           // With liveness and symmetry, TLC only warns that its result is unreliable.
-          Messages.has(EC.TLC_FEATURE_UNSUPPORTED_LIVENESS_SYMMETRY) ? Outcome.FAULT : Outcome.OK;
+          Messages.has(EC.TLC_FEATURE_UNSUPPORTED_LIVENESS_SYMMETRY)
+              ? ResultKind.FAULT
+              : ResultKind.OK;
       case EC.TLC_INVARIANT_VIOLATED_INITIAL, EC.TLC_INVARIANT_VIOLATED_BEHAVIOR ->
-          Outcome.INVARIANT;
+          ResultKind.INVARIANT;
       case EC.TLC_PROPERTY_VIOLATED_INITIAL, EC.TLC_ACTION_PROPERTY_VIOLATED_BEHAVIOR ->
-          Outcome.STEP_PROPERTY;
-      case EC.TLC_TEMPORAL_PROPERTY_VIOLATED -> Outcome.TEMPORAL;
-      case EC.TLC_DEADLOCK_REACHED -> Outcome.DEADLOCK;
-      default -> Outcome.FAULT;
+          ResultKind.STEP_PROPERTY;
+      case EC.TLC_TEMPORAL_PROPERTY_VIOLATED -> ResultKind.TEMPORAL;
+      case EC.TLC_DEADLOCK_REACHED -> ResultKind.DEADLOCK;
+      default -> ResultKind.FAULT;
     };
   }
 
   void write(ByteWriter out) {
     out.writeString(outcome.name());
     switch (outcome) {
-      case OK -> Trace.writeNone(out);
+      case OK -> TlcCounterexample.writeNone(out);
       case INVARIANT, STEP_PROPERTY -> {
         out.writeString(Messages.violated(code));
-        Trace.ending(violation()).write(tool, nests, out);
+        TlcCounterexample.ending(violation()).write(tool, nests, out);
       }
       case TEMPORAL -> {
         String[] names = LoadedSpec.processor(tool).getImpliedTemporalNames();
         out.writeCount(names.length);
         List.of(names).forEach(out::writeString);
-        Trace.looping(Messages.behaviour()).write(tool, nests, out);
+        TlcCounterexample.looping(Messages.behaviour()).write(tool, nests, out);
       }
-      case DEADLOCK -> Trace.ending(Messages.behaviour()).write(tool, nests, out);
+      case DEADLOCK -> TlcCounterexample.ending(Messages.behaviour()).write(tool, nests, out);
       case FAULT -> {
-        Optional<Diagnosis.Finding> found = finding();
-        found.map(Diagnosis.Finding::fault).orElseGet(this::reportedFault).write(out);
-        Trace.ending(found.map(Diagnosis.Finding::behaviour).orElseGet(Messages::behaviour))
+        Optional<ErrorDetails.Finding> found = finding();
+        found.map(ErrorDetails.Finding::fault).orElseGet(this::reportedFault).write(out);
+        TlcCounterexample.ending(
+                found.map(ErrorDetails.Finding::behaviour).orElseGet(Messages::behaviour))
             .write(tool, nests, out);
       }
     }
@@ -71,21 +74,21 @@ final class CheckReport {
   private List<TLCState> violation() {
     List<TLCState> behaviour = Messages.behaviour();
     return behaviour.isEmpty()
-        ? new Diagnosis(tool).violatingInitialState().map(List::of).orElse(List.of())
+        ? new ErrorDetails(tool).violatingInitialState().map(List::of).orElse(List.of())
         : behaviour;
   }
 
-  private Optional<Diagnosis.Finding> finding() {
+  private Optional<ErrorDetails.Finding> finding() {
     return switch (code) {
       case EC.NO_ERROR, EC.TLC_ASSUMPTION_FALSE -> Optional.empty();
-      default -> new Diagnosis(tool).failure(Messages.behaviour());
+      default -> new ErrorDetails(tool).failure(Messages.behaviour());
     };
   }
 
   /// Returns TLC's own error message as a fault.
   private Fault reportedFault() {
     int about = code == EC.NO_ERROR ? EC.TLC_FEATURE_UNSUPPORTED_LIVENESS_SYMMETRY : code;
-    String text = Faults.simplify(Messages.text(about));
+    String text = TlcErrors.simplify(Messages.text(about));
     Kind kind =
         switch (about) {
           case EC.TLC_ASSUMPTION_FALSE -> Kind.ASSUMPTION;
@@ -94,11 +97,11 @@ final class CheckReport {
               EC.SYSTEM_OUT_OF_MEMORY_LIVENESS,
               EC.SYSTEM_OUT_OF_MEMORY_TOO_MANY_INIT ->
               Kind.SYSTEM;
-          default -> Faults.isConfig(about) ? Kind.CONFIG : Kind.EVALUATION;
+          default -> TlcErrors.isConfig(about) ? Kind.CONFIG : Kind.EVALUATION;
         };
     // For an error in a constraint, the bundled TLC's last message has only the positions.
     boolean onlyPositions = code == EC.TLC_NESTED_EXPRESSION && Messages.has(EC.GENERAL);
     String cause = onlyPositions ? Messages.text(EC.GENERAL).replaceFirst(PREAMBLE, "") : text;
-    return new Fault(kind, cause, Faults.spots(text));
+    return new Fault(kind, cause, TlcErrors.spots(text));
   }
 }

@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import tern.checker.tlc.wire.Fault;
-import tern.checker.tlc.wire.Frames;
-import tern.checker.tlc.wire.Reply;
-import tern.checker.tlc.wire.Request;
-import tern.checker.tlc.wire.SpecHead;
+import tern.checker.tlc.wire.FrameStream;
+import tern.checker.tlc.wire.ReplyKind;
+import tern.checker.tlc.wire.RequestKind;
+import tern.checker.tlc.wire.SpecLocation;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
 
@@ -29,8 +29,8 @@ public final class ChildMain {
 
   public static void main(String[] args) throws IOException {
     Locale.setDefault(Locale.ROOT); // for the numbers in TLC's messages
-    Frames frames =
-        new Frames(
+    FrameStream frames =
+        new FrameStream(
             new FileInputStream(FileDescriptor.in), new FileOutputStream(FileDescriptor.out));
     // Standard output is reserved for frames.
     System.setOut(new Console());
@@ -47,7 +47,7 @@ public final class ChildMain {
       System.err.println(failure);
       exit(1);
     });
-    Inbox inbox = new Inbox(frames);
+    FrameQueue inbox = new FrameQueue(frames);
     while (true) {
       work(frames, inbox);
     }
@@ -74,13 +74,13 @@ public final class ChildMain {
   }
 
   /// Waits for the next job and runs it. A failure is sent to the parent as a fault.
-  private static void work(Frames frames, Inbox inbox) throws IOException {
+  private static void work(FrameStream frames, FrameQueue inbox) throws IOException {
     ByteReader job = inbox.take();
     try {
       int request = job.readByte();
-      SpecHead head = SpecHead.read(job);
+      SpecLocation head = SpecLocation.read(job);
       ModelValues.forget();
-      if (request == Request.CHECK) {
+      if (request == RequestKind.CHECK) {
         check(frames, head, job).run();
       } else {
         new Service(frames, inbox, head, job).run();
@@ -92,11 +92,11 @@ public final class ChildMain {
           "Tern cannot run with this version of TLC, which lacks " + failure.getMessage();
       fail(frames, new Fault(Fault.Kind.SYSTEM, message, List.of()));
     } catch (RuntimeException | Error failure) {
-      fail(frames, new Fault(Fault.Kind.SYSTEM, Faults.message(failure), List.of()));
+      fail(frames, new Fault(Fault.Kind.SYSTEM, TlcErrors.message(failure), List.of()));
     }
   }
 
-  private static Check check(Frames frames, SpecHead head, ByteReader job) {
+  private static CheckJob check(FrameStream frames, SpecLocation head, ByteReader job) {
     int workers = job.readCount();
     boolean deadlocks = job.readByte() != 0;
     boolean wantsGraph = job.readByte() != 0;
@@ -105,7 +105,7 @@ public final class ChildMain {
             ? new GraphWriter(
                 frames, head, readStrings(job), job.readByte() != 0, job.readByte() != 0)
             : null;
-    return new Check(frames, head, workers, deadlocks, writer);
+    return new CheckJob(frames, head, workers, deadlocks, writer);
   }
 
   private static List<String> readStrings(ByteReader in) {
@@ -116,9 +116,9 @@ public final class ChildMain {
     return strings;
   }
 
-  private static void fail(Frames frames, Fault fault) throws IOException {
+  private static void fail(FrameStream frames, Fault fault) throws IOException {
     ByteWriter out = new ByteWriter();
-    out.writeByte(Reply.FAILED);
+    out.writeByte(ReplyKind.FAILED);
     fault.write(out);
     frames.send(out);
   }

@@ -32,7 +32,7 @@ final class Console extends PrintStream {
 
   /// Returns the last errors since [#forget], on one line.
   static Optional<String> error() {
-    return ERRORS.stream().reduce((first, second) -> first + " " + second).map(Faults::simplify);
+    return ERRORS.stream().reduce((first, second) -> first + " " + second).map(TlcErrors::simplify);
   }
 
   static void forget() {

@@ -20,8 +20,8 @@ final class Evaluation {
     } catch (FaultException failure) {
       throw new FaultException(failure.fault(), number, failure);
     } catch (RuntimeException | StackOverflowError failure) {
-      List<Fault.Spot> stack = Faults.stackOf(tool, evaluation);
-      throw new FaultException(Faults.evaluating(failure, stack), number, failure);
+      List<Fault.Spot> stack = TlcErrors.stackOf(tool, evaluation);
+      throw new FaultException(TlcErrors.evaluating(failure, stack), number, failure);
     }
   }
 }

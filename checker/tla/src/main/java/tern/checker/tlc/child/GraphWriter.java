@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.wire.Fault;
-import tern.checker.tlc.wire.Frames;
-import tern.checker.tlc.wire.Reply;
-import tern.checker.tlc.wire.SpecHead;
+import tern.checker.tlc.wire.FrameStream;
+import tern.checker.tlc.wire.ReplyKind;
+import tern.checker.tlc.wire.SpecLocation;
 import tern.checker.value.ByteWriter;
 import tlc2.TLC;
 import tlc2.TLCGlobals;
@@ -33,8 +33,8 @@ import tlc2.util.IStateWriter;
 final class GraphWriter implements InvocationHandler {
   private static final int FRAME_SIZE = 1 << 16;
 
-  private final Frames frames;
-  private final SpecHead specHead;
+  private final FrameStream frames;
+  private final SpecLocation specHead;
   private final List<String> names;
   private final boolean skipsUndefined;
   private final boolean nests;
@@ -53,14 +53,14 @@ final class GraphWriter implements InvocationHandler {
   /// The data that is available only once TLC has read the spec: the spec itself, the numbering of
   /// its actions, the actions that they call, and the evaluator of the requested predicates.
   private record SpecInfo(
-      LoadedSpec spec, ActionNumbers numbers, InnerActions inner, Truths truths) {
+      LoadedSpec spec, ActionNumbers numbers, InnerActions inner, PredicateValues truths) {
     static SpecInfo of(ITool tool, List<String> predicates, boolean skipsUndefined) {
       LoadedSpec spec = new LoadedSpec(tool);
       return new SpecInfo(
           spec,
           ActionNumbers.of(tool, spec.actions()),
           new InnerActions(spec),
-          Truths.of(spec, tool, predicates, skipsUndefined));
+          PredicateValues.of(spec, tool, predicates, skipsUndefined));
     }
   }
 
@@ -71,8 +71,8 @@ final class GraphWriter implements InvocationHandler {
   /// @param skipsUndefined whether a name that is no such operator is false instead of an error
   /// @param nests whether to send the actions that each step calls
   GraphWriter(
-      Frames frames,
-      SpecHead head,
+      FrameStream frames,
+      SpecLocation head,
       List<String> predicates,
       boolean skipsUndefined,
       boolean nests) {
@@ -111,7 +111,7 @@ final class GraphWriter implements InvocationHandler {
         write(arguments);
       } catch (RuntimeException | Error failure) {
         // The exception stops TLC, which keeps only its text.
-        broken = Faults.evaluating(failure, List.of());
+        broken = TlcErrors.evaluating(failure, List.of());
         failed = true;
         throw failure;
       }
@@ -169,9 +169,9 @@ final class GraphWriter implements InvocationHandler {
   }
 
   private void begin(LoadedSpec spec) {
-    send(Suspects.frame(spec.tool(), specHead, names));
+    send(KnownBugScanner.frame(spec.tool(), specHead, names));
     ByteWriter head = new ByteWriter();
-    head.writeByte(Reply.BEGINNING);
+    head.writeByte(ReplyKind.BEGINNING);
     spec.writeHead(head);
     spec.writeOutline(head);
     encoder.begin(head);
@@ -226,7 +226,7 @@ final class GraphWriter implements InvocationHandler {
   private void fail(TLCState state, FaultException failure) {
     sendFrame();
     ByteWriter last = new ByteWriter();
-    last.writeByte(Reply.UNEVALUATED);
+    last.writeByte(ReplyKind.UNEVALUATED);
     encoder.begin(last);
     specInfo().spec().write(state, encoder);
     failure.fault().write(last);
@@ -261,7 +261,7 @@ final class GraphWriter implements InvocationHandler {
 
   private void beginFrame() {
     out = new ByteWriter();
-    out.writeByte(Reply.GRAPH);
+    out.writeByte(ReplyKind.GRAPH);
     complete = out.size();
     encoder.begin(out);
   }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Fault.Kind;
-import tern.checker.tlc.wire.SpecHead;
+import tern.checker.tlc.wire.SpecLocation;
 import tern.checker.value.ByteWriter;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.LevelConstants;
@@ -46,7 +46,7 @@ final class LoadedSpec {
   /// Loads a spec for evaluation on this many threads.
   ///
   /// @throws FaultException if the spec or its configuration is invalid
-  static LoadedSpec read(SpecHead head, int threads) {
+  static LoadedSpec read(SpecLocation head, int threads) {
     ModuleFinder resolver = new ModuleFinder(head);
     // Without this call, every state would have the same fingerprint.
     FP64.Init(0);
@@ -54,7 +54,7 @@ final class LoadedSpec {
     try {
       return new LoadedSpec(new FastTool(head.module(), head.config(), resolver));
     } catch (RuntimeException | StackOverflowError failure) {
-      throw new FaultException(Faults.reading(failure, head.module(), resolver));
+      throw new FaultException(TlcErrors.reading(failure, head.module(), resolver));
     }
   }
 
@@ -71,7 +71,7 @@ final class LoadedSpec {
                       .anyMatch(
                           it -> it.getOperator().getName().toString().matches("(.*!)?TLC[GS]et"));
       if (!skipped && !Evaluation.guarded(tool, -1, it -> it.isValid(assumption))) {
-        var spot = Faults.spot(assumption.getLocation());
+        var spot = TlcErrors.spot(assumption.getLocation());
         throw new FaultException(
             new Fault(Kind.ASSUMPTION, "this assumption is false", List.of(spot)));
       }
@@ -170,7 +170,7 @@ final class LoadedSpec {
       out.writeString(operator.getName().toString());
       out.writeCount(operator.getArity());
       out.writeCount(operator.getLevel());
-      Faults.spot(operator.getLocation()).write(out);
+      TlcErrors.spot(operator.getLocation()).write(out);
     }
     Set<String> actionNames = InnerActions.names(this);
     out.writeCount(actionNames.size());

@@ -28,7 +28,7 @@ final class Messages {
     try {
       BundledRecorder.install();
     } catch (LinkageError ignored) {
-      OtherRecorder.install();
+      ExternalTlcRecorder.install();
     }
   }
 

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import tern.checker.tlc.wire.Fault;
-import tern.checker.tlc.wire.SpecHead;
+import tern.checker.tlc.wire.SpecLocation;
 import tla2sany.semantic.StringNode;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
@@ -56,7 +56,7 @@ final class ModelValues {
   }
 
   /// Prepares [#receive] for the spec that TLC has loaded.
-  static void declare(ITool tool, SpecHead head) {
+  static void declare(ITool tool, SpecLocation head) {
     if (ModelValue.mvs == null || ModelValue.mvs.length == 0) {
       return;
     }

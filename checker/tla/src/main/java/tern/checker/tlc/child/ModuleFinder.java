@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import tern.checker.tlc.wire.SpecHead;
+import tern.checker.tlc.wire.SpecLocation;
 import tern.tla.TextFiles;
 import util.SimpleFilenameToStream;
 
@@ -26,7 +26,7 @@ final class ModuleFinder extends SimpleFilenameToStream {
   private final Map<String, File> modules = new HashMap<>();
   private final Set<String> standIns = new TreeSet<>();
 
-  ModuleFinder(SpecHead head) {
+  ModuleFinder(SpecLocation head) {
     super(head.directories().toArray(String[]::new));
   }
 
@@ -70,7 +70,7 @@ final class ModuleFinder extends SimpleFilenameToStream {
       return file;
     }
     // TLC searches the working directory first, so a later job would find a copy that lay there.
-    Path directory = Files.createDirectories(Faults.directory().resolve("modules"));
+    Path directory = Files.createDirectories(TlcErrors.directory().resolve("modules"));
     return Files.writeString(directory.resolve(file.getName()), text.get()).toFile();
   }
 }

@@ -41,7 +41,7 @@ final class Sany {
     try {
       SANY.frontEndMain(sany.spec, module, new PrintStream(sany.log, true, StandardCharsets.UTF_8));
     } catch (FrontEndException failure) {
-      return new Fault(Kind.PARSE, Faults.message(failure), List.of());
+      return new Fault(Kind.PARSE, TlcErrors.message(failure), List.of());
     }
     Fault syntaxFault = sany.syntaxFault();
     return syntaxFault == null ? sany.semanticFault(module) : syntaxFault;
@@ -101,8 +101,8 @@ final class Sany {
     if (file.length() > 0) {
       return file.getName() + " contains no TLA+ module";
     }
-    return Faults.directory().equals(file.toPath().toAbsolutePath().getParent())
-        ? Faults.fullDisk() // an empty standard module: extracting it from TLC's jar failed
+    return TlcErrors.directory().equals(file.toPath().toAbsolutePath().getParent())
+        ? TlcErrors.fullDisk() // an empty standard module: extracting it from TLC's jar failed
         : file.getName() + " is empty: restore it, or make room if the disk is full";
   }
 
@@ -150,7 +150,7 @@ final class Sany {
   private static Fault fault(String message) {
     int end = message.indexOf("\n\n");
     String text = end < 0 ? message : message.substring(end + 2);
-    List<Spot> spots = Faults.spots(end < 0 ? "" : message.substring(0, end));
+    List<Spot> spots = TlcErrors.spots(end < 0 ? "" : message.substring(0, end));
     return new Fault(Kind.PARSE, text.strip(), spots);
   }
 }

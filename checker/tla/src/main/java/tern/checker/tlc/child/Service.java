@@ -5,24 +5,24 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import tern.checker.tlc.wire.Frames;
-import tern.checker.tlc.wire.Reply;
-import tern.checker.tlc.wire.SpecHead;
-import tern.checker.tlc.wire.Suspect;
+import tern.checker.tlc.wire.FrameStream;
+import tern.checker.tlc.wire.KnownBugSite;
+import tern.checker.tlc.wire.ReplyKind;
+import tern.checker.tlc.wire.SpecLocation;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
 
 /// Answers the parent's requests about one spec until the input ends. Each request is evaluated by
 /// one thread.
 final class Service {
-  private final Frames frames;
-  private final Inbox inbox;
-  private final SpecHead head;
+  private final FrameStream frames;
+  private final FrameQueue inbox;
+  private final SpecLocation head;
   private final LoadedSpec spec;
   private final int threads;
   private final BlockingQueue<ByteReader> requests = new LinkedBlockingQueue<>();
 
-  Service(Frames frames, Inbox inbox, SpecHead head, ByteReader job) {
+  Service(FrameStream frames, FrameQueue inbox, SpecLocation head, ByteReader job) {
     this.frames = frames;
     this.inbox = inbox;
     this.head = head;
@@ -34,9 +34,9 @@ final class Service {
 
   void run() throws IOException {
     ByteWriter ready = new ByteWriter();
-    ready.writeByte(Reply.READY);
+    ready.writeByte(ReplyKind.READY);
     spec.writeHead(ready);
-    Suspect.write(Suspects.of(spec.tool(), head, List.of()), ready);
+    KnownBugSite.write(KnownBugScanner.of(spec.tool(), head, List.of()), ready);
     frames.send(ready);
     for (int i = 0; i < threads; i++) {
       new EvaluationThread(i, this::serve).start();
@@ -47,7 +47,7 @@ final class Service {
   }
 
   private void serve() {
-    Answers answers = new Answers(spec);
+    RequestHandler answers = new RequestHandler(spec);
     try {
       while (true) {
         frames.send(answer(answers, requests.take()));
@@ -59,11 +59,11 @@ final class Service {
     }
   }
 
-  private static ByteWriter answer(Answers answers, ByteReader request) {
+  private static ByteWriter answer(RequestHandler answers, ByteReader request) {
     int kind = request.readByte();
     long number = request.readLongCount();
     ByteWriter out = new ByteWriter();
-    out.writeByte(Reply.ANSWER);
+    out.writeByte(ReplyKind.ANSWER);
     out.writeCount(number);
     try {
       answers.answer(kind, request, out);
@@ -71,13 +71,13 @@ final class Service {
     } catch (FaultException failure) {
       return error(number, failure);
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError failure) {
-      return error(number, new FaultException(Faults.evaluating(failure, List.of())));
+      return error(number, new FaultException(TlcErrors.evaluating(failure, List.of())));
     }
   }
 
   private static ByteWriter error(long number, FaultException failure) {
     ByteWriter out = new ByteWriter();
-    out.writeByte(Reply.ERROR);
+    out.writeByte(ReplyKind.ERROR);
     out.writeCount(number);
     failure.fault().write(out);
     out.writeNumber(failure.state());

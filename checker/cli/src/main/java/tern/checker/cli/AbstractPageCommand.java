@@ -1,0 +1,192 @@
+package tern.checker.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import java.net.URLEncoder;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tern.checker.bind.TraceView;
+import tern.checker.ceph.CephBinding;
+import tern.checker.check.Units;
+import tern.checker.lesson.Course;
+import tern.checker.model.ModelFile;
+import tern.checker.page.Browser;
+import tern.checker.page.CephPage;
+import tern.checker.page.PageFile;
+import tern.checker.page.PageServer;
+import tern.checker.page.SavedTrace;
+import tern.checker.userclass.ClassBinding;
+import tern.harness.PageGraph;
+import tern.harness.Plain;
+import tern.tla.UserError;
+import tools.jackson.databind.node.ObjectNode;
+
+/// The options that choose the content of the browser page, for `page` and `serve`.
+@Command(modelTransformer = AbstractPageCommand.WithoutJson.class)
+abstract class AbstractPageCommand extends BindingCommand {
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "MODEL",
+      completionCandidates = KnownModels.class,
+      description =
+          "Open the page on MODEL, so that you can choose each step yourself: a "
+              + "model name, a .cfg file, an example or a Java class. A .json file that a "
+              + "failed test has written opens as a trace (default: start with the "
+              + "lessons).")
+  private @Nullable String name;
+
+  @Option(
+      names = {"--steps", "--actions"},
+      paramLabel = "EVENTS",
+      description =
+          "With MODEL: open the page in the state after EVENTS, a list of steps separated by "
+              + "semicolons (default: none).")
+  private String steps = "";
+
+  @Option(
+      names = "--goal",
+      paramLabel = "PREDICATE",
+      description =
+          "With MODEL: set the task of reaching a state that satisfies PREDICATE, "
+              + "written as for tern find. A search checks that this is possible "
+              + "(default: none).")
+  private @Nullable String goal;
+
+  @Option(
+      names = "--lesson",
+      arity = "1..*",
+      paramLabel = "FILE",
+      description =
+          "Check the lessons in these Markdown files by search, and show them in this order. "
+              + "MODEL is the protocol of the tasks that name none (default: Tern's own lessons).")
+  private List<Path> lessons = new ArrayList<>();
+
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      description = "Serve the page on PORT; 0 selects any free port (default: ${DEFAULT-VALUE}).")
+  private int port = 8376;
+
+  @Mixin private ModelOptions models = new ModelOptions();
+
+  /// Removes the option `--json`, which the other commands for a class have.
+  static final class WithoutJson implements IModelTransformer {
+    @Override
+    public CommandSpec transform(CommandSpec command) {
+      return command.remove(command.findOption("--json"));
+    }
+  }
+
+  /// Returns the page as one file, or null if the options ask only for Tern's own lessons.
+  @Nullable String page() {
+    if (!lessons.isEmpty()) {
+      return course().page();
+    }
+    if (name == null || name.endsWith(".json")) {
+      refuse(
+          option -> !option.matches("--output|--serve|--port"),
+          "%1$s requires a model or a class, as in tern " + spec.name() + " MODEL %1$s ...");
+      return name == null ? null : PageFile.of(SavedTrace.read(Path.of(name)));
+    }
+    var titles = Stream.of(steps.split(";", -1)).filter(it -> !it.isBlank()).toList();
+    var binding = bind(models, name);
+    return PageFile.of(
+        binding instanceof ClassBinding own
+            ? data(own, titles)
+            : data((CephBinding) binding, titles));
+  }
+
+  private Course course() {
+    refuse(
+        option -> option.matches("--steps|--goal"),
+        "%s cannot be combined with --lesson; a task has the settings begin and goal");
+    refuse(
+        option -> name == null && option.matches("--set|--protocol|--repair"),
+        "%s requires a model or a class before --lesson");
+    var course =
+        new Course(
+            name == null ? null : bind(models, name),
+            (model, set) ->
+                isClass(model) && !ModelFile.isThere(ModelOptions.directory(), model)
+                    ? load(model, set)
+                    : ModelOptions.with(model, set));
+    for (int i = 0; i < lessons.size(); i++) {
+      var lesson = course.add(lessons.get(i), String.valueOf(i + 1));
+      err().println(Plain.of(lessons.get(i) + ": checked by search: " + lesson.summary()));
+      err().flush();
+    }
+    return course;
+  }
+
+  private ObjectNode data(CephBinding binding, List<String> titles) {
+    var moment = CephPage.after(binding, titles);
+    var data = binding.view(moment.behaviour(), "", List.of()).page();
+    if (goal != null) {
+      requireTask(moment.distance(goal));
+      data.put("goal", goal);
+    }
+    return data;
+  }
+
+  private ObjectNode data(ClassBinding binding, List<String> titles) {
+    var graph = new PageGraph<>(binding.system());
+    try {
+      if (goal != null) {
+        graph.goal(goal.strip(), binding.situation(goal));
+      }
+      var address =
+          "#lesson=free"
+              + word("model", List.of(binding.name()))
+              + word("set", binding.settings().lines().toList())
+              + word("steps", graph.start(titles));
+      if (goal != null) {
+        requireTask(graph.way(titles, goal.strip()).map(List::size).orElse(-1));
+        address += word("goal", List.of(goal.strip()));
+      }
+      var json = graph.json(binding.name(), binding.settings());
+      return TraceView.pageData(binding.heading(), json).put("open", address);
+    } catch (PageGraph.NotEnabled e) {
+      throw new UserError("--steps: " + e.getMessage(), e);
+    } catch (PageGraph.TooLarge e) {
+      throw binding.tooLarge(e);
+    }
+  }
+
+  /// Returns a part of the page's address.
+  private static String word(String key, List<String> values) {
+    var coded = values.stream().map(it -> URLEncoder.encode(it, UTF_8));
+    return values.isEmpty() ? "" : coded.collect(joining(";", "&" + key + "=", ""));
+  }
+
+  private void requireTask(int distance) {
+    if (distance <= 0) {
+      throw new UserError(
+          "--goal: %s %s %s"
+              .formatted(
+                  goal,
+                  distance == 0 ? "is already true in" : "cannot be reached from",
+                  steps.isBlank() ? "the initial state" : "the state after --steps"));
+    }
+  }
+
+  /// Serves the page and opens it in a browser. Blocks until a signal ends the process.
+  void serve() {
+    int chosen = Units.within("--port", port, 0, 65_535);
+    var page = page();
+    try (var server = page == null ? PageServer.start(chosen) : PageServer.start(chosen, page)) {
+      Browser.open(server.address(), out());
+      new Semaphore(0).acquireUninterruptibly();
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package tern.checker.engine;
+
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.PackedMoves.PackedMove;
+
+/// Decides whether two moves of the same node commute. They commute if both orders give the same
+/// effects and the same final local state.
+///
+/// To decide this, the class must know which moves are enabled after each of the two. It postpones
+/// the decision until the exploration has computed and cached those moves. The result is stored in
+/// the [PackedMoves].
+final class CommutationTest {
+  private CommutationTest() {}
+
+  /// Returns the subset of `classes` whose moves are known to commute with a given move. The given
+  /// move must be local: it only changes its own node, sends messages and uses budget.
+  ///
+  /// @param classes a bit set of [TransitionClasses]. Each must belong to the same node, and stand
+  ///   for one event or one message rather than a whole channel.
+  /// @param at the index in `packed` at which the given move begins
+  static long among(long classes, Trigger trigger, int[] packed, int at) {
+    for (long rest = classes & ~PackedMoves.decided(packed, at); rest != 0; rest &= rest - 1) {
+      decide(Long.numberOfTrailingZeros(rest), trigger, new PackedMove(packed, at));
+    }
+    return classes & PackedMoves.commuting(packed, at);
+  }
+
+  private static void decide(int transitionClass, Trigger trigger, PackedMove move) {
+    var now = trigger.known(trigger.value);
+    var ownNow = trigger.known(transitionClass, trigger.value);
+    if (now == null || ownNow == null) {
+      return;
+    }
+    var own = ownNow.ofClass(transitionClass);
+    if (own == null) {
+      move.decide(transitionClass, false);
+      return;
+    }
+    var later = trigger.known(own.next());
+    var ownLater = trigger.known(transitionClass, move.next());
+    if (later != null && ownLater != null) {
+      boolean same = !move.meets(own) && isOfferedTheSame(trigger, now, later, move.event());
+      move.decide(
+          transitionClass, same && commute(move, own, later, ownLater.ofClass(transitionClass)));
+    }
+  }
+
+  /// Checks that a node gains no new way to handle a message by taking another move first. Always
+  /// true if `trigger` has no message.
+  ///
+  /// The check is partial: it tests only that `now` and `later` have equally many local moves, and
+  /// that `now` has exactly one move with `event`. That rules out a new move in `later`, provided
+  /// that every move of `now` passes this check and also exists in `later`.
+  ///
+  /// @param now the moves that handle the message before the node takes the other move
+  /// @param later the moves that handle the message afterwards
+  private static boolean isOfferedTheSame(
+      Trigger trigger, PackedMoves now, PackedMoves later, int event) {
+    return !trigger.hasMessage() || (now.locals() == later.locals() && now.ofEvent(event) != null);
+  }
+
+  private static boolean commute(
+      PackedMove move, PackedMove own, PackedMoves later, @Nullable PackedMove ownSecond) {
+    var second = later.ofEvent(move.event());
+    return second != null
+        && ownSecond != null
+        && second.doesTheSame(move)
+        && ownSecond.doesTheSame(own)
+        && second.next() == ownSecond.next();
+  }
+}

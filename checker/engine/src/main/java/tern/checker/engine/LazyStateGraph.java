@@ -1,0 +1,67 @@
+package tern.checker.engine;
+
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+
+/// A state graph that grows only by the states that its caller chooses to expand. Not thread-safe.
+@Internal
+public final class LazyStateGraph<S, N, E> {
+  private final TransitionCache<S, N, ?, E> cache;
+  private final List<Question<S, N>> questions;
+  private final Worker<S, N, ?, E> worker;
+  private final StateGraph<S, E> graph;
+  private final LimitMonitor limitMonitor;
+
+  /// Creates a graph of the initial states.
+  public LazyStateGraph(
+      NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, Limits limits) {
+    // Storage by component may lose the order of a collection, and this search cannot start again.
+    this(new TransitionCache<>(Guard.of(system), false), questions, limits);
+  }
+
+  LazyStateGraph(TransitionCache<S, N, ?, E> cache, List<Question<S, N>> questions, Limits limits) {
+    this.cache = cache;
+    this.questions = questions;
+    var evaluator = new PropertyEvaluator<>(questions, cache);
+    this.worker = new Worker<>(cache, evaluator);
+    this.graph = new StateGraph<>(cache, evaluator, questions);
+    this.limitMonitor = new LimitMonitor(limits, cache.tree);
+  }
+
+  /// Returns the graph. It has the steps of the expanded states, but no counts or verdicts.
+  public StateGraph<S, E> graph() {
+    return graph;
+  }
+
+  /// Adds the successors of a state to the graph. Returns false instead if a limit has been
+  /// reached.
+  ///
+  /// @throws ExplorationException if the system or a question throws
+  public boolean expand(int number) {
+    if (limitMonitor.isTooMany(graph.size()) || limitMonitor.check().isPresent()) {
+      return false;
+    }
+    Watchdog.at((Supplier<String>) () -> graph.eventsWithoutLock(number));
+    try {
+      worker.forEachStep(graph.root(number), (event, root) -> graph.add(root, number, event));
+      var unused = graph.questions().isEmpty() || graph.isTrue(0, number); // evaluates them all
+    } catch (RuntimeException | Error e) {
+      if (e instanceof Error && !Thrown.isViolation(e)) {
+        throw e;
+      }
+      throw new ExplorationException(number, e).after(graph.eventsTo(number));
+    }
+    return true;
+  }
+
+  /// Tests whether the system can tell apart the twins of the states that have been `expanded`.
+  public TwinSearch<S, E> searchTwins(IntPredicate expanded, Limits limits) {
+    return new TwinSearch<>(cache, questions, graph, expanded, limits);
+  }
+
+  /// Throws an [InvalidProtocolException] if the system has changed a stored value in place.
+  public void requireUnchanged() {
+    cache.requireUnchanged();
+  }
+}

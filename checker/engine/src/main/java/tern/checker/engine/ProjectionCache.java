@@ -1,0 +1,114 @@
+package tern.checker.engine;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/// Caches the results of one question over views (projections of node values), so that each
+/// combination of views is evaluated once.
+final class ProjectionCache<N> {
+  private static final int TRUE = 1;
+  private static final int FALSE = 2;
+
+  private final Question.View<N, Boolean> view;
+  private final Question.@Nullable Allows allows;
+  private final Interner<Object> views = new Interner<>();
+  private final PairTable combined = new PairTable();
+  private final PagedArray<List<Object>> combinations = new PagedArray<>();
+  private final IntArray answers = new IntArray();
+  private final PairTable steps = new PairTable();
+  private final IntArray allowed = new IntArray();
+
+  ProjectionCache(
+      Question.View<N, Boolean> view, Question.@Nullable Allows allows, boolean ofUser) {
+    if (ofUser) {
+      views.withTwins("a view", null);
+    }
+    this.view = view;
+    this.allows = allows;
+  }
+
+  /// Projects a node's value to the part that the question reads (its view), and returns the view's
+  /// id.
+  int number(N value) {
+    return views.number(view.of().apply(value));
+  }
+
+  /// Returns whether the property is true in a state, given each node's view: the part of its local
+  /// state that the property reads.
+  ///
+  /// @param numbers the id of each node's view
+  boolean answer(int[] numbers) {
+    int combination = combination(numbers);
+    int known = answers.get(combination);
+    if (known == 0) {
+      known = view.then().apply(combinations(combination, numbers)) ? TRUE : FALSE;
+      answers.set(combination, known);
+    }
+    return known == TRUE;
+  }
+
+  /// Whether the question allows a step. The arrays hold the id of each node's view (projected
+  /// value) before and after the step.
+  boolean allows(int[] before, int[] after) {
+    int from = combination(before);
+    int to = combination(after);
+    if (from == to || allows == null) {
+      return true;
+    }
+    int step = steps.number(from, to);
+    int known = allowed.get(step);
+    if (known == 0) {
+      known = allows.test(combinations(from, before), combinations(to, after)) ? TRUE : FALSE;
+      allowed.set(step, known);
+    }
+    return known == TRUE;
+  }
+
+  /// Returns the number of cache entries. An entry is either a combination of views (projections of
+  /// the nodes' local states) or a step from one combination to another.
+  long size() {
+    return (long) combined.size() + steps.size();
+  }
+
+  /// Returns the cache's heap usage in bytes, excluding the views themselves.
+  long bytes() {
+    var bytes = new LongAdder();
+    combinations.forEach(each ->
+        bytes.add(
+            ObjectSizes.object(2 * Integer.BYTES + ObjectSizes.REFERENCE)
+                + ObjectSizes.array(each.size(), ObjectSizes.REFERENCE)));
+    return bytes.sum()
+        + views.bytes()
+        + combined.bytes()
+        + combinations.bytes()
+        + answers.bytes()
+        + steps.bytes()
+        + allowed.bytes();
+  }
+
+  /// Returns one id for the combination of all nodes' views (projections of their local states).
+  /// The id is computed node by node: a table maps the id so far and the next view's id to a new
+  /// id. That table therefore also assigns ids to partial combinations. This is harmless, because
+  /// results are stored only for complete combinations.
+  private int combination(int[] numbers) {
+    int combination = numbers[0];
+    for (int node = 1; node < numbers.length; node++) {
+      combination = combined.number(combination, numbers[node]);
+    }
+    return combination;
+  }
+
+  private List<Object> combinations(int combination, int[] numbers) {
+    return combinations.get(
+        combination,
+        () -> {
+          var list = new ArrayList<Object>();
+          for (int number : numbers) {
+            list.add(views.value(number));
+          }
+          return list;
+        });
+  }
+}

@@ -1,0 +1,67 @@
+package tern.checker.engine;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// Calls a user's state machine: a [NodeSystem] with one node, no channel and no budget. The node's
+/// value is then the whole state, so it does not pay to remember the node's moves.
+@Internal
+public final class StateMachines {
+  private StateMachines() {}
+
+  /// Whether `system` is a state machine, and all `questions` are about its global state.
+  public static <S, N> boolean applyTo(
+      NodeSystem<S, N, ?, ?> system, List<Question<S, N>> questions) {
+    var guarded = Guard.of(system);
+    return Guard.runsUserCode(guarded)
+        && guarded.starts().getFirst().size() == 1
+        && guarded.links().isEmpty()
+        && guarded.purse().isEmpty()
+        && questions.stream()
+            .map(Question::scope)
+            .allMatch(it -> it instanceof Question.OfState || it instanceof Question.AtEnd);
+  }
+
+  static <S, N> S state(NodeSystem<S, N, ?, ?> system, N value) {
+    return system.state(List.of(value), List.of(), List.of());
+  }
+
+  /// Returns the moves from a state, the weakly fair ones first, with their effects applied.
+  ///
+  /// @param recover receives an exception of the protocol, and returns whether to go on without the
+  ///   moves that it affects
+  static <N, M, E> List<Move<N, M, E>> moves(
+      NodeSystem<?, N, M, E> system, N value, Predicate<Throwable> recover) {
+    List<Move<N, M, E>> listed;
+    try {
+      listed = system.moves(0, value);
+    } catch (Throwable e) {
+      if (!recover.test(e)) {
+        throw e;
+      }
+      return List.of();
+    }
+    var moves = new ArrayList<Move<N, M, E>>(listed.size());
+    int owed = 0;
+    for (var move : listed) {
+      try {
+        var whole = move.effects().isEmpty() ? move : told(system, move);
+        moves.add(move.owed() ? owed++ : moves.size(), whole);
+      } catch (Throwable e) {
+        if (!recover.test(e)) {
+          throw e;
+        }
+      }
+    }
+    return moves;
+  }
+
+  private static <N, M, E> Move<N, M, E> told(NodeSystem<?, N, M, E> system, Move<N, M, E> move) {
+    var next = move.next();
+    for (var effect : move.effects()) {
+      next = system.told(0, next, ((Effect.Tell<M>) effect).note()); // the others need a channel
+    }
+    return new Move<>(move.event(), next, List.of(), Move.FREE, move.owed());
+  }
+}

@@ -1,0 +1,273 @@
+package tern.checker.engine;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.TypeVariable;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Converts the states of a [state machine][StateMachines] to vectors and back. Each component of
+/// the state's record has a place in the vector, and each of its distinct values is stored once.
+/// The first initial state determines the places. Thread-safe.
+///
+/// A state is split only if its record's constructor builds the same state from the stored
+/// components. Any other state is stored whole, in the first place.
+final class StateVectorCodec<N> {
+  /// The limits up to which records inside the state's record are split too.
+  private static final int NESTED_PLACES = 32;
+
+  private static final int NESTED_DEPTH = 3;
+
+  private enum Mark {
+    /// The stored form of a component that is null.
+    NULL,
+    /// The absence of a value.
+    NONE
+  }
+
+  private record Whole(Object state) {}
+
+  /// A part of the state: the state itself, a record in it, or a component that is not split.
+  private sealed interface Part {}
+
+  /// A part with a place of its own.
+  ///
+  /// @param constantOnly whether a constructor receives the part, and might change it
+  /// @param splits for each value, whether a state that has it may be split
+  /// @param constants for a stored value that is modifiable, an equal one that is not. Handing that
+  ///   out spares the tests for changes.
+  private record Leaf(
+      int index,
+      int place,
+      boolean constantOnly,
+      PagedArray<Boolean> splits,
+      PagedArray<Object> constants)
+      implements Part {}
+
+  /// A record that is split.
+  ///
+  /// @param tested whether each state must be built to see that it is the same, because this
+  ///   record's constructor or an outer one runs code
+  @SuppressWarnings("ArrayRecordComponent") // instances are never compared
+  private record Split(
+      int index, Constructor<?> constructor, FieldReader[] fields, Part[] parts, boolean tested)
+      implements Part {}
+
+  /// The values of each place.
+  final List<Interner<Object>> values = new ArrayList<>();
+
+  private final RecentCollections recent = new RecentCollections();
+  private final MergedTwins twins;
+  private final Part root;
+  private int parts;
+  private volatile boolean lostOrder;
+
+  StateVectorCodec(N initial, MergedTwins twins) {
+    this.twins = twins;
+    root = layOut(initial, "the state", 0, false);
+  }
+
+  private Part layOut(@Nullable Object value, String name, int depth, boolean constantOnly) {
+    if (value == null || !ValueType.of(value).isPlainRecord()) {
+      return leaf(name, constantOnly);
+    }
+    var type = value.getClass();
+    var fields = ValueType.of(value).fields();
+    boolean fits = depth < NESTED_DEPTH && values.size() + fields.size() <= NESTED_PLACES;
+    if (fields.isEmpty() || (depth > 0 && !fits)) {
+      return leaf(name, constantOnly);
+    }
+    // A constructor without code of its own has one use: the call of Record's constructor.
+    boolean runsCode = constantOnly || ComparedFields.uses(type, "<init>").orElse(2L) > 1;
+    var ordered = new ArrayList<Field>();
+    var inner = new ArrayList<Part>();
+    try {
+      for (var component : type.getRecordComponents()) {
+        var field = type.getDeclaredField(component.getName());
+        field.setAccessible(true);
+        ordered.add(field);
+        // The class of any other component is likely to differ from state to state.
+        boolean fixed =
+            field.getType().isRecord() || field.getGenericType() instanceof TypeVariable;
+        var part = fixed ? ValueType.read(field, value) : null;
+        inner.add(layOut(part, FieldReader.of(field).name(name), depth + 1, runsCode));
+      }
+      var types = Stream.of(type.getRecordComponents()).map(RecordComponent::getType);
+      var constructor = type.getDeclaredConstructor(types.toArray(Class<?>[]::new));
+      constructor.setAccessible(true);
+      return new Split(
+          parts++,
+          constructor,
+          ordered.stream().map(FieldReader::of).toArray(FieldReader[]::new),
+          inner.toArray(Part[]::new),
+          runsCode);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(type + " is not a well-formed record", e);
+    }
+  }
+
+  private Leaf leaf(String name, boolean constantOnly) {
+    values.add(Interner.ofStates().withTwins(name, twins));
+    return new Leaf(
+        parts++, values.size() - 1, constantOnly, new PagedArray<>(), new PagedArray<>());
+  }
+
+  /// Returns the length of a vector. A [VectorTree] needs at least two places.
+  int places() {
+    return Math.max(2, values.size());
+  }
+
+  /// Whether a collection with an order of its own, such as a `LinkedHashSet`, has been replaced by
+  /// an equal one without that order. The protocol may then have taken wrong steps.
+  boolean hasLostOrder() {
+    return lostOrder;
+  }
+
+  /// Returns an array for the parts of one state, which holds none yet.
+  @Nullable Object[] noParts() {
+    var none = new Object[parts];
+    Arrays.fill(none, Mark.NONE);
+    return none;
+  }
+
+  /// Decodes a vector, and leaves the state's parts in `known`.
+  @SuppressWarnings("unchecked")
+  N read(int[] cells, @Nullable Object[] known) {
+    if (values.getFirst().value(cells[0]) instanceof Whole(var state)) {
+      Arrays.fill(known, Mark.NONE);
+      return (N) state;
+    }
+    return (N) Objects.requireNonNull(read(root, cells, known));
+  }
+
+  private @Nullable Object read(Part part, int[] cells, @Nullable Object[] known) {
+    if (part instanceof Leaf leaf) {
+      known[leaf.index] = value(leaf, cells[leaf.place]);
+      return known[leaf.index];
+    }
+    var split = (Split) part;
+    @Nullable Object[] given = new Object[split.parts.length];
+    for (int i = 0; i < given.length; i++) {
+      given[i] = read(split.parts[i], cells, known);
+    }
+    known[split.index] = build(split, given);
+    if (known[split.index] == Mark.NONE) {
+      throw new InvalidProtocolException(
+          "the constructor of %s has different results for equal arguments"
+              .formatted(split.constructor.getDeclaringClass().getSimpleName()),
+          "keep it pure");
+    }
+    return known[split.index];
+  }
+
+  private @Nullable Object value(Leaf leaf, int number) {
+    var constant = leaf.constants.get(number);
+    var value = constant != null ? constant : values.get(leaf.place).value(number);
+    return value == Mark.NULL ? null : value;
+  }
+
+  /// Encodes a state, without looking at the parts that it shares with another.
+  ///
+  /// @param cells the vector of the other state, which is overwritten
+  /// @param known the parts of the other state, from [#read] or [#noParts]
+  void write(Object state, int[] cells, @Nullable Object[] known) {
+    if (!(root instanceof Split split)) {
+      cells[0] = values.getFirst().number(state);
+      cells[1] = 0;
+    } else if (write(split, state, cells, known) == Mark.NONE) {
+      Arrays.fill(cells, 0, places(), 0);
+      cells[0] = values.getFirst().number(new Whole(state));
+    } else if (values.size() == 1) {
+      cells[1] = 0;
+    }
+  }
+
+  /// Encodes a part. Returns `NONE` if the state must be stored whole, and otherwise the part: as
+  /// [#read] will return it, if a constructor is to be tested with it.
+  @SuppressWarnings("ReferenceEquality") // a step leaves most parts alone
+  private @Nullable Object write(
+      Split split, @Nullable Object value, int[] cells, @Nullable Object[] known) {
+    if (value == known[split.index]) {
+      return value;
+    }
+    if (value == null || value.getClass() != split.constructor.getDeclaringClass()) {
+      return Mark.NONE;
+    }
+    @Nullable Object[] given = new Object[split.tested ? split.parts.length : 0];
+    for (int i = 0; i < split.parts.length; i++) {
+      var part = split.fields[i].read(value);
+      if (split.parts[i] instanceof Leaf leaf) {
+        part = part == known[leaf.index] ? part : write(leaf, part, cells);
+      } else {
+        part = write((Split) split.parts[i], part, cells, known);
+      }
+      if (part == Mark.NONE) {
+        return part;
+      } else if (split.tested) {
+        given[i] = part;
+      }
+    }
+    return split.tested ? build(split, given) : value;
+  }
+
+  private @Nullable Object write(Leaf leaf, @Nullable Object value, int[] cells) {
+    var elements = RecentCollections.elements(value);
+    if (value == null || elements == null) {
+      return intern(leaf, value, cells);
+    }
+    cells[leaf.place] = recent.get(leaf.place, value.getClass(), elements);
+    if (cells[leaf.place] != Interner.ABSENT) {
+      return leaf.constantOnly ? value(leaf, cells[leaf.place]) : value;
+    }
+    var stored = intern(leaf, value, cells);
+    if (stored != Mark.NONE && ValueType.isConstant(value) && Details.of(value).isEmpty()) {
+      recent.put(leaf.place, value.getClass(), elements, cells[leaf.place]);
+    }
+    return stored;
+  }
+
+  private @Nullable Object intern(Leaf leaf, @Nullable Object value, int[] cells) {
+    int number = values.get(leaf.place).number(value == null ? Mark.NULL : value);
+    cells[leaf.place] = number;
+    var stored = value(leaf, number);
+    boolean splits =
+        leaf.splits.get(
+            number,
+            () ->
+                StructuralHash.isInterchangeable(stored)
+                    && (!leaf.constantOnly || ValueType.isConstant(stored)));
+    if (splits && values.get(leaf.place).hasTwins() && !StructuralHash.isInterchangeable(value)) {
+      lostOrder = true;
+    }
+    if (splits
+        && value != null
+        && values.get(leaf.place).isModifiable(number)
+        && ValueType.isConstant(value)) {
+      return leaf.constants.get(number, () -> value);
+    }
+    return splits ? stored : Mark.NONE;
+  }
+
+  /// Returns the record with the given components, or `NONE` if its constructor refuses or alters
+  /// them.
+  private static Object build(Split split, @Nullable Object[] given) {
+    Object built;
+    try {
+      built = split.constructor.newInstance(given);
+    } catch (ReflectiveOperationException e) {
+      CurrentViolations.requireViolation(Objects.requireNonNullElse(e.getCause(), e));
+      return Mark.NONE;
+    }
+    for (int i = 0; i < given.length; i++) {
+      if (!Objects.equals(given[i], split.fields[i].read(built))) {
+        return Mark.NONE;
+      }
+    }
+    return built;
+  }
+}

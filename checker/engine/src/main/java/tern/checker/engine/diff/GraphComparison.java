@@ -1,0 +1,156 @@
+package tern.checker.engine.diff;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import tern.checker.engine.Counterparts;
+import tern.checker.engine.Cursor;
+import tern.checker.engine.Path;
+import tern.checker.engine.StateGraph;
+import tern.checker.engine.Step;
+import tern.checker.engine.diff.Change.Kind;
+
+/// Compares two state graphs, called left and right, and produces a [GraphDiff]. It looks up each
+/// state of the left graph in the right graph, and compares the steps from that state.
+final class GraphComparison<S, E> {
+  private final StateGraph<S, E> left;
+  private final StateGraph<S, E> right;
+  private final Cursor<S, E> leftCursor;
+  private final Cursor<S, E> rightCursor;
+  private final Counterparts counterparts;
+
+  /// For each state of the left graph, its number in the right graph, or [Counterparts#ABSENT].
+  private final int[] inRight;
+
+  /// The states of the right graph that the left graph also has.
+  private final BitSet shared = new BitSet();
+
+  private final SuccessorList leftSteps = new SuccessorList();
+  private final SuccessorList rightSteps = new SuccessorList();
+  private final Map<String, Long> leftAlone = new TreeMap<>();
+  private final Map<String, Long> rightAlone = new TreeMap<>();
+  private final Map<Difference, Found> found = new TreeMap<>();
+
+  /// The key by which differences are grouped: the action and the kind of change.
+  private record Difference(String action, Kind kind) implements Comparable<Difference> {
+    @Override
+    public int compareTo(Difference other) {
+      return Comparator.comparing(Difference::action)
+          .thenComparing(Difference::kind)
+          .compare(this, other);
+    }
+  }
+
+  /// The first step at which a difference between the graphs occurs, and the number of times that
+  /// it occurs. If only the right graph has the step, the state and event numbers are those of the
+  /// right graph; otherwise they are those of the left graph.
+  ///
+  /// @param instead the step's successor in the right graph if both graphs have the step, or else
+  ///   -1
+  private record Found(int state, int event, int successor, int instead, long times) {
+    Found and(Found other) {
+      var first = other.state < state ? other : this;
+      return new Found(
+          first.state, first.event, first.successor, first.instead, times + other.times);
+    }
+  }
+
+  GraphComparison(StateGraph<S, E> left, StateGraph<S, E> right) {
+    if (!left.complete() || !right.complete()) {
+      throw new IllegalArgumentException("only complete graphs can be compared");
+    }
+    this.left = left;
+    this.right = right;
+    this.leftCursor = left.cursor();
+    this.rightCursor = right.cursor();
+    this.counterparts = left.counterparts(right);
+    this.inRight = new int[left.size()];
+  }
+
+  GraphDiff<S, E> run() {
+    Arrays.setAll(inRight, counterparts::state);
+    for (int state = 0; state < left.size(); state++) {
+      leftSteps.read(leftCursor, state);
+      if (inRight[state] == Counterparts.ABSENT) {
+        count(leftSteps, leftCursor, leftAlone);
+      } else {
+        shared.set(inRight[state]);
+        rightSteps.read(rightCursor, inRight[state]);
+        compare(state);
+      }
+    }
+    for (int state = shared.nextClearBit(0);
+        state < right.size();
+        state = shared.nextClearBit(state + 1)) {
+      rightSteps.read(rightCursor, state);
+      count(rightSteps, rightCursor, rightAlone);
+    }
+    int common = shared.cardinality();
+    return new GraphDiff<>(
+        new Side(left.size(), left.transitions(), left.size() - common, new TreeMap<>(leftAlone)),
+        new Side(
+            right.size(), right.transitions(), right.size() - common, new TreeMap<>(rightAlone)),
+        changes());
+  }
+
+  private static void count(SuccessorList steps, Cursor<?, ?> cursor, Map<String, Long> counts) {
+    for (int step = 0; step < steps.size(); step++) {
+      counts.merge(cursor.action(steps.event(step)), 1L, Long::sum);
+    }
+  }
+
+  /// Compares the steps from a state that both graphs have.
+  private void compare(int state) {
+    rightSteps.cancel(leftSteps, counterparts::event, successor -> inRight[successor]);
+    count(leftSteps, leftCursor, leftAlone);
+    count(rightSteps, rightCursor, rightAlone);
+    for (int step = 0; step < leftSteps.size(); step++) {
+      int event = leftSteps.event(step);
+      int instead = rightSteps.take(counterparts.event(event));
+      note(
+          leftCursor.action(event),
+          instead < 0 ? Kind.GONE : Kind.OTHER,
+          new Found(state, event, leftSteps.successor(step), instead, 1));
+    }
+    for (int step = 0; step < rightSteps.size(); step++) {
+      int event = rightSteps.event(step);
+      note(
+          rightCursor.action(event),
+          Kind.NEW,
+          new Found(inRight[state], event, rightSteps.successor(step), -1, 1));
+    }
+  }
+
+  private void note(String action, Kind kind, Found one) {
+    found.merge(new Difference(action, kind), one, Found::and);
+  }
+
+  private List<Change<S, E>> changes() {
+    var changes = new ArrayList<Change<S, E>>();
+    found.forEach((difference, where) -> changes.add(change(difference, where)));
+    changes.sort(Comparator.comparingInt(change -> change.way().length()));
+    return changes;
+  }
+
+  private Change<S, E> change(Difference difference, Found where) {
+    boolean isNew = difference.kind() == Kind.NEW;
+    var graph = isNew ? right : left;
+    var event = (isNew ? rightCursor : leftCursor).event(where.event());
+    var path = graph.path(where.state());
+    var steps = new ArrayList<>(path.steps());
+    steps.add(new Step<>(event, graph.state(where.successor())));
+    return new Change<>(
+        difference.action(),
+        difference.kind(),
+        where.times(),
+        new Path<>(path.initial(), steps),
+        where.instead() < 0
+            ? Optional.empty()
+            : Optional.of(new Step<>(event, right.state(where.instead()))));
+  }
+}

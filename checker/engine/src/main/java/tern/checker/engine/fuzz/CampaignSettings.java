@@ -1,0 +1,53 @@
+package tern.checker.engine.fuzz;
+
+import java.io.Serializable;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import tern.checker.engine.Limits;
+import tern.checker.engine.Strategy;
+
+/// The settings of a fuzzing campaign. Equal settings give the same random walks. `time` does not
+/// affect the walks; it can only end the run early.
+///
+/// @param events the total number of steps to take, over all threads
+/// @param steps the maximum length of a walk
+public record CampaignSettings(
+    long seed, long events, Duration time, int threads, int steps, Strategy strategy)
+    implements Serializable {
+  /// The default maximum length of a walk.
+  public static final int STEPS = 400;
+
+  public static final int MOST_THREADS = 256;
+
+  public CampaignSettings {
+    if (events < 1 || steps < 1) {
+      throw new IllegalArgumentException(
+          (events < 1 ? "events" : "steps") + " must be at least 1: " + Math.min(events, steps));
+    }
+    if (threads < 1 || threads > MOST_THREADS) {
+      throw new IllegalArgumentException(
+          "threads must be from 1 to " + MOST_THREADS + ": " + threads);
+    }
+    if (!time.isPositive()) {
+      throw new IllegalArgumentException("time must be more than 0");
+    }
+  }
+
+  /// Returns a plan with one thread and no time limit.
+  public static CampaignSettings of(long seed, long events, Strategy strategy) {
+    return new CampaignSettings(seed, events, Limits.NONE.time(), 1, STEPS, strategy);
+  }
+
+  /// Returns a random seed that no other machine is likely to draw. It has 48 bits, so that a JSON
+  /// number holds it exactly.
+  public static long drawSeed() {
+    return new SecureRandom().nextLong(1L << 48);
+  }
+
+  /// Starts a timer, and returns a test for whether the time limit has passed.
+  public BooleanSupplier clock() {
+    long begin = System.nanoTime();
+    return () -> Duration.ofNanos(System.nanoTime() - begin).compareTo(time) >= 0;
+  }
+}

@@ -1,0 +1,172 @@
+package tern.checker.engine.fuzz;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import tern.checker.engine.Move;
+import tern.checker.engine.Strategy;
+import tern.checker.engine.Subject;
+import tern.checker.engine.Subject.Choice;
+
+/// Chooses steps at random, in phases of random length. A phase may partition the network or pause
+/// a node. Both only postpone steps, so they use no budget, and every walk is one that the system
+/// allows. A phase ends early if it has postponed every step that must happen.
+///
+/// Each phase also draws a weight for each action. Unlike fixed priorities, weights suit a system
+/// in which some timer is always enabled.
+final class PhasedScheduler {
+  /// The condition of the system during a phase.
+  enum Condition {
+    NORMAL,
+    /// No message passes between one node and the others.
+    ISOLATED,
+    /// No message reaches one node from the others.
+    DEAF,
+    /// No message of one node reaches the others.
+    MUTE,
+    /// No message passes between two random groups of nodes.
+    SPLIT,
+    /// One node takes no step.
+    PAUSED
+  }
+
+  private static final List<Condition> PAUSES = List.of(Condition.NORMAL, Condition.PAUSED);
+  private static final List<Condition> PARTITIONS =
+      List.of(
+          Condition.NORMAL,
+          Condition.NORMAL,
+          Condition.ISOLATED,
+          Condition.DEAF,
+          Condition.MUTE,
+          Condition.SPLIT);
+
+  /// The least length of a phase, in steps.
+  private static final int SHORTEST = 4;
+
+  private final SplittableRandom random;
+  private final List<Condition> conditions;
+  private final int steps;
+  private Condition condition = Condition.NORMAL;
+
+  /// The greatest length of a phase in this walk.
+  private double longest;
+
+  /// The number of steps until the next phase.
+  private int left;
+
+  /// The node that the condition concerns.
+  private int victim;
+
+  /// A random value from which the weights and the groups of this phase are derived.
+  private long salt;
+
+  /// The binary logarithm of the factor by which deliveries are preferred to timers.
+  private int haste;
+
+  /// Creates a scheduler for walks of up to `steps` steps.
+  PhasedScheduler(SplittableRandom random, Strategy strategy, int steps) {
+    this.random = random;
+    this.steps = steps;
+    this.conditions =
+        switch (strategy) {
+          case PARTITIONS -> PARTITIONS;
+          case SLOW_NODES -> PAUSES;
+          default -> Stream.of(PARTITIONS, PAUSES, PAUSES, PAUSES).flatMap(List::stream).toList();
+        };
+  }
+
+  /// Starts a new walk.
+  void begin() {
+    left = 0;
+    longest = Math.max(SHORTEST, steps >> random.nextInt(2, 5));
+  }
+
+  /// Returns the index of the next step to take, or -1 if every enabled step is in `barred`.
+  int pick(Subject subject, BitSet barred) {
+    if (barred.nextClearBit(0) >= subject.steps()) {
+      return -1;
+    }
+    if (left-- <= 0) {
+      beginPhase(subject);
+    }
+    int step = draw(subject, barred);
+    if (step < 0) {
+      condition = Condition.NORMAL;
+      step = draw(subject, barred);
+    }
+    return step;
+  }
+
+  private void beginPhase(Subject subject) {
+    condition = conditions.get(random.nextInt(conditions.size()));
+    left = (int) (SHORTEST * StrictMath.pow(longest / SHORTEST, random.nextDouble()));
+    salt = random.nextLong();
+    haste = random.nextInt(7);
+    // Nodes with many steps and messages, such as a leader, are chosen more often.
+    var sample = subject.choice(random.nextInt(subject.steps()));
+    victim =
+        sample.from() != Choice.NO_SENDER && random.nextBoolean() ? sample.from() : sample.node();
+  }
+
+  /// Draws a step by weight. Returns -1 if steps are postponed, and all others are optional.
+  private int draw(Subject subject, BitSet barred) {
+    int chosen = -1;
+    double total = 0;
+    boolean postponed = false;
+    boolean progress = false;
+    for (int step = barred.nextClearBit(0);
+        step < subject.steps();
+        step = barred.nextClearBit(step + 1)) {
+      var choice = subject.choice(step);
+      if (isPostponed(choice)) {
+        postponed = true;
+      } else {
+        double weight = Math.scalb(1.0, exponent(choice));
+        total += weight;
+        chosen = random.nextDouble(total) < weight ? step : chosen;
+        progress |= choice.owed();
+      }
+    }
+    return postponed && !progress ? -1 : chosen;
+  }
+
+  private boolean isPostponed(Choice step) {
+    if (condition == Condition.PAUSED) {
+      return step.node() == victim && step.kind() != Choice.Kind.FAULT;
+    }
+    return isDelivery(step)
+        && step.from() != step.node()
+        && switch (condition) {
+          case ISOLATED -> step.node() == victim || step.from() == victim;
+          case DEAF -> step.node() == victim;
+          case MUTE -> step.from() == victim;
+          case SPLIT -> drawn(~step.from(), 2) != drawn(~step.node(), 2);
+          case NORMAL, PAUSED -> false;
+        };
+  }
+
+  private static boolean isDelivery(Choice step) {
+    return step.from() != Choice.NO_SENDER && step.cost() == Move.FREE;
+  }
+
+  /// Returns the binary logarithm of a step's weight. It is random for each action and each
+  /// channel. Faults are the rarest steps, and deliveries the most frequent.
+  private int exponent(Choice step) {
+    int action = step.action().hashCode();
+    int skew = drawn(step.node() + 1000L * step.from(), 3);
+    if (step.kind() == Choice.Kind.FAULT) {
+      return -drawn(action, 12) - 1 - skew;
+    } else if (step.kind() == Choice.Kind.TIMER) {
+      return -drawn(action, 3) - skew;
+    } else if (step.owed() || isDelivery(step)) {
+      return haste - skew;
+    }
+    return 2 - drawn(action, 7) - skew;
+  }
+
+  /// Returns a random number below `bound` that stays the same for `key` throughout the phase.
+  private int drawn(long key, int bound) {
+    return (int) ((Subject.mix(Subject.mix(salt, key), 0) >>> Integer.SIZE) % bound);
+  }
+}

@@ -1,0 +1,15 @@
+package tern.checker.engine.fuzz;
+
+import java.io.Serializable;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A random walk that ends in a violation, before shrinking.
+///
+/// @param name the name of the violated property or of the failure
+/// @param events an estimate of the steps that the campaign had taken when the violation was found:
+///   one thread's count times the number of threads
+/// @param exception the exception behind the violation, or null
+public record RawViolation(
+    String name, List<String> schedule, long events, @Nullable Throwable exception)
+    implements Serializable {}

@@ -1,0 +1,120 @@
+package tern.checker.engine.fuzz;
+
+import java.io.Serializable;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Subject;
+import tern.checker.engine.Watchdog;
+
+/// One worker's part in a round of a [Campaign] that is spread over several JVMs. It depends on no
+/// earlier batch, so any worker can run or repeat it.
+///
+/// @param plan the seed and the limits of this batch, and the number of batches in the round
+/// @param starts the corpus entries from which walks may start
+public record RemoteBatch(CampaignSettings plan, List<Line> starts) implements Serializable {
+  /// The number of occurrences of a violation that all batches of a round return together.
+  private static final int HITS = 256;
+
+  /// The processes that run batches.
+  public interface Workers {
+    /// Returns the number of batches that can run at the same time.
+    int count();
+
+    /// Returns the result of [RemoteBatch#run] for each batch, in the same order.
+    List<Result> run(List<RemoteBatch> batches, long[] known);
+  }
+
+  /// A step of a schedule, as in a line of a [CorpusFile].
+  ///
+  /// @param before the position of the preceding step in the same list, from 1; 0 for none
+  /// @param feature the coverage hash, if a corpus entry ends with this step
+  public record Line(int before, String step, @Nullable Long feature) implements Serializable {}
+
+  /// The new corpus entries, the violations and the statistics of a batch.
+  public record Result(
+      List<Line> novel,
+      List<RawViolation> hits,
+      long events,
+      long walks,
+      boolean hasEnded,
+      Set<String> actions,
+      List<String> longest)
+      implements Serializable {}
+
+  /// Runs the walks.
+  ///
+  /// @param known the coverage hashes of the whole corpus
+  public Result run(Subject subject, long[] known) {
+    var late = plan.clock();
+    var watchdog = new Watchdog(plan.time());
+    var fuzzer = new Fuzzer(subject, plan, plan.events(), new SplittableRandom(plan.seed()));
+    entries(starts).forEach(fuzzer.corpus::add);
+    fuzzer.corpus.exclude(known);
+    while (fuzzer.events < plan.events() && !late.getAsBoolean()) {
+      subject.tidy();
+      watchdog.run(() -> fuzzer.round(Campaign.ROUND, late));
+    }
+    subject.requireUnchanged();
+    return new Result(
+        lines(fuzzer.novel),
+        select(fuzzer.hits),
+        fuzzer.events,
+        fuzzer.walks,
+        fuzzer.hasEnded,
+        fuzzer.actions,
+        fuzzer.longest.schedule());
+  }
+
+  /// Keeps the first occurrence of each violation, and the last ones, which tend to be rare.
+  private List<RawViolation> select(List<RawViolation> hits) {
+    var left = new HashMap<String, Integer>();
+    hits.forEach(hit -> left.merge(hit.name(), 1, Integer::sum));
+    var seen = new HashSet<String>();
+    var selected = new ArrayList<RawViolation>();
+    for (var hit : hits) {
+      boolean last = left.merge(hit.name(), -1, Integer::sum) <= HITS / plan.threads();
+      if (seen.add(hit.name()) || last) {
+        selected.add(new RawViolation(hit.name(), hit.schedule(), hit.events(), null));
+      }
+    }
+    return selected;
+  }
+
+  /// Encodes corpus entries, with each shared prefix of their schedules once.
+  static List<Line> lines(List<Corpus.Entry> entries) {
+    var lines = new ArrayList<Line>();
+    var positions = new HashMap<SchedulePrefix, Integer>();
+    for (var entry : entries) {
+      var missing = new ArrayDeque<>(List.of(entry.trail));
+      for (var at = entry.trail.before;
+          at.length > 0 && !positions.containsKey(at);
+          at = at.before) {
+        missing.push(at);
+      }
+      for (var at : missing) {
+        var feature = at.length == entry.trail.length ? Long.valueOf(entry.feature) : null;
+        lines.add(new Line(positions.getOrDefault(at.before, 0), at.step, feature));
+        positions.put(at, lines.size());
+      }
+    }
+    return lines;
+  }
+
+  static List<Corpus.Entry> entries(List<Line> lines) {
+    var entries = new ArrayList<Corpus.Entry>();
+    var trails = new ArrayList<>(List.of(SchedulePrefix.START));
+    for (var line : lines) {
+      trails.add(new SchedulePrefix(trails.get(line.before), line.step.intern()));
+      if (line.feature != null) {
+        entries.add(new Corpus.Entry(line.feature, trails.getLast(), null));
+      }
+    }
+    return entries;
+  }
+}

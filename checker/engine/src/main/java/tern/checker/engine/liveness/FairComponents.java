@@ -1,0 +1,117 @@
+package tern.checker.engine.liveness;
+
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/// Finds the largest sets of states in which a fair behaviour can cycle forever.
+///
+/// A strongly connected component is fair if each weak condition has an edge within it or is
+/// disabled at one of its nodes, and each strong condition has an edge within it or is disabled at
+/// all of them. If a weak condition fails, no subset is fair. If a strong one fails, the nodes that
+/// enable it are removed, and the components of the remaining nodes are examined in turn. Each such
+/// round takes linear time.
+final class FairComponents {
+  private final Subgraph part;
+  private final Map<Integer, Usage> usages = new HashMap<>();
+  private final BitSet kept = new BitSet();
+  private final IntStack doomed = new IntStack();
+
+  /// The nodes that enable one condition, and the number of remaining edges that satisfy it.
+  private static final class Usage {
+    private final IntStack enabledAt = new IntStack();
+    private int edges;
+  }
+
+  private FairComponents(Subgraph part) {
+    this.part = part;
+    for (int node = 0; node < part.size(); node++) {
+      for (int condition : part.enabled(node)) {
+        usage(condition).enabledAt.push(node);
+      }
+    }
+    for (int edge = 0; edge < part.begin(part.size()); edge++) {
+      for (int condition : part.label(edge).satisfies()) {
+        usage(condition).edges++;
+      }
+    }
+  }
+
+  /// Passes each largest fair set of two or more of the nodes `among` to `visitor`.
+  static void find(Subgraph subgraph, BitSet among, Consumer<Subgraph> visitor) {
+    var open = new ArrayDeque<Subgraph>();
+    subgraph.partsOf(among, open::add);
+    while (!open.isEmpty()) {
+      var part = open.remove();
+      var kept = new FairComponents(part).trim();
+      if (kept.cardinality() == part.size()) {
+        visitor.accept(part);
+      } else if (!kept.isEmpty()) {
+        part.partsOf(kept, open::add);
+      }
+    }
+  }
+
+  private Usage usage(int condition) {
+    return usages.computeIfAbsent(condition, key -> new Usage());
+  }
+
+  /// Returns the nodes that may still lie on a fair cycle: all of them if the component is fair.
+  private BitSet trim() {
+    kept.set(0, part.size());
+    usages.keySet().forEach(this::doomIfStarved);
+    if (doomed.size() > 0) {
+      removeDoomed();
+    }
+    return kept;
+  }
+
+  private void doomIfStarved(int condition) {
+    var usage = usage(condition);
+    if (usage.edges == 0
+        && (part.sources.isStrong(condition) || usage.enabledAt.size() == part.size())) {
+      while (usage.enabledAt.size() > 0) {
+        doomed.push(usage.enabledAt.pop());
+      }
+    }
+  }
+
+  /// Removes the doomed nodes with their edges. A condition that thereby loses its last edge dooms
+  /// further nodes at once, so that a long chain of such conditions needs only one round.
+  private void removeDoomed() {
+    // The edges into each node, as linked lists.
+    var first = new int[part.size()];
+    var next = new int[part.begin(part.size())];
+    Arrays.fill(first, -1);
+    for (int edge = 0; edge < next.length; edge++) {
+      next[edge] = first[part.target(edge)];
+      first[part.target(edge)] = edge;
+    }
+    var gone = new boolean[next.length];
+    while (doomed.size() > 0) {
+      int node = doomed.pop();
+      if (kept.get(node)) {
+        kept.clear(node);
+        for (int edge = part.begin(node); edge < part.begin(node + 1); edge++) {
+          remove(edge, gone);
+        }
+        for (int edge = first[node]; edge >= 0; edge = next[edge]) {
+          remove(edge, gone);
+        }
+      }
+    }
+  }
+
+  private void remove(int edge, boolean[] gone) {
+    if (!gone[edge]) {
+      gone[edge] = true;
+      for (int condition : part.label(edge).satisfies()) {
+        usage(condition).edges--;
+        doomIfStarved(condition);
+      }
+    }
+  }
+}

@@ -1,0 +1,87 @@
+package tern.checker.engine.liveness;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Cursor;
+import tern.checker.engine.liveness.LivenessProblem.Condition;
+
+/// Numbers the fairness conditions, and caches the conditions of each step.
+final class FairnessConditions<E> {
+  private final Cursor<?, E> cursor;
+  private final LivenessProblem.Conditions<E> fairness;
+  private final Map<Object, Integer> numbers = new HashMap<>();
+  private final BitSet strong = new BitSet();
+
+  /// The latest label of each event, by the event's number.
+  private final List<@Nullable Label> labels = new ArrayList<>();
+
+  /// The labels of steps whose conditions depend on the state, so that equal ones are stored once.
+  private final Map<List<?>, Label> ofStates = new HashMap<>();
+
+  private boolean readsState;
+
+  /// An event at a node, with the numbers of the conditions that its steps enable and satisfy.
+  ///
+  /// @param other a label of the same event at another node or with another `owed`, or null
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record Label(
+      int event, int node, boolean owed, int[] enables, int[] satisfies, @Nullable Label other) {}
+
+  FairnessConditions(Cursor<?, E> cursor, LivenessProblem.Conditions<E> fairness) {
+    this.cursor = cursor;
+    this.fairness = fairness;
+  }
+
+  /// Returns the label of the step that the cursor is visiting.
+  Label label(int event, boolean owed) {
+    while (labels.size() <= event) {
+      labels.add(null);
+    }
+    int node = cursor.node();
+    for (var known = labels.get(event); known != null; known = known.other) {
+      if (known.node == node && known.owed == owed) {
+        return known;
+      }
+    }
+    readsState = false;
+    var conditions = fairness.of(cursor.event(event), node, owed, this::state);
+    if (readsState) {
+      return ofStates.computeIfAbsent(
+          List.of(event, conditions), key -> label(event, owed, conditions, null));
+    }
+    var label = label(event, owed, conditions, labels.get(event));
+    labels.set(event, label);
+    return label;
+  }
+
+  private Object state() {
+    readsState = true;
+    return cursor.state();
+  }
+
+  private Label label(int event, boolean owed, List<Condition> conditions, @Nullable Label other) {
+    int[] enables = numbers(conditions.stream().filter(Condition::enables));
+    return new Label(event, cursor.node(), owed, enables, numbers(conditions.stream()), other);
+  }
+
+  private int[] numbers(Stream<Condition> conditions) {
+    return conditions.mapToInt(this::number).toArray();
+  }
+
+  private int number(Condition condition) {
+    int number = numbers.computeIfAbsent(condition.key(), key -> numbers.size());
+    if (condition.strong()) {
+      strong.set(number);
+    }
+    return number;
+  }
+
+  boolean isStrong(int condition) {
+    return strong.get(condition);
+  }
+}

@@ -1,0 +1,141 @@
+package tern.checker.engine.liveness;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import tern.checker.engine.Cursor;
+import tern.checker.engine.Path;
+import tern.checker.engine.StateGraph;
+import tern.checker.engine.Step;
+import tern.checker.engine.liveness.LivenessProblem.Response;
+
+/// Decides one leads-to property. It first collects the traps: the states in which a fair behaviour
+/// can stay, or through which it can cycle, while the goal is false. It then searches breadth first
+/// for a way from a state that satisfies the premise to a trap, on which the goal is false too.
+final class LeadsToSearch<S, E> {
+  private static final int UNSEEN = -1;
+
+  private final Response<S> response;
+  private final StateGraph<S, E> graph;
+  private final Cursor<S, E> cursor;
+  private final FairnessConditions<E> sources;
+  private final BitSet traps = new BitSet();
+  private final BitSet failed = new BitSet();
+  private final List<int[]> cycles = new ArrayList<>();
+
+  LeadsToSearch(
+      Response<S> response,
+      StateGraph<S, E> graph,
+      Cursor<S, E> cursor,
+      FairnessConditions<E> sources) {
+    this.response = response;
+    this.graph = graph;
+    this.cursor = cursor;
+    this.sources = sources;
+  }
+
+  /// Records a state in which the goal is false and a behaviour may stop.
+  void addStop(int state, boolean hasFailed) {
+    (hasFailed ? failed : traps).set(state);
+  }
+
+  /// Records a fair set of states in which the goal is false.
+  void addCycle(Subgraph part) {
+    cycles.add(part.states());
+    Arrays.stream(part.states()).forEach(traps::set);
+  }
+
+  TerminationResult<S, E> ends() {
+    var property = response.task().property();
+    if (traps.isEmpty() && failed.isEmpty()) {
+      return new TerminationResult<>(property, 0, Optional.empty());
+    }
+    var from = new int[graph.size()];
+    int[] pending = search(from);
+    return new TerminationResult<>(
+        property,
+        (int) Arrays.stream(pending).filter(failed::get).count(),
+        Arrays.stream(pending).filter(traps::get).boxed().findFirst().map(it -> lasso(it, from)));
+  }
+
+  /// Returns the states in which the goal can be pending, ordered by the fewest steps from an
+  /// initial state with which it is. Sets `from` to the predecessor of each, or to the state itself
+  /// if the goal becomes pending there.
+  private int[] search(int[] from) {
+    Arrays.fill(from, UNSEEN);
+    var queue = new IntStack();
+    var successors = new IntStack();
+    int last = response.atStart() ? graph.starts() : graph.size();
+    int state = 0;
+    int head = 0;
+    while (state < last || head < queue.size()) {
+      // The graph's next level joins the queue together with the pending states of the same depth.
+      for (int begin = state; state < last && isInLevel(state, begin); state++) {
+        if (from[state] == UNSEEN && holds(response.premise(), state)) {
+          reach(state, state, from, queue);
+        }
+      }
+      for (int end = queue.size(); head < end; head++) {
+        cursor.go(queue.get(head));
+        cursor.forEachStep((event, owed, to) -> successors.push(to));
+        for (int to : successors.popFrom(0)) {
+          reach(queue.get(head), to, from, queue);
+        }
+      }
+    }
+    return queue.toArray();
+  }
+
+  private boolean isInLevel(int state, int levelBegin) {
+    return state < graph.starts() || graph.parent(state) < levelBegin;
+  }
+
+  private void reach(int before, int state, int[] from, IntStack queue) {
+    if (from[state] == UNSEEN) {
+      from[state] = before;
+      if (!holds(response.goal(), state)) {
+        queue.push(state);
+      }
+    }
+  }
+
+  private boolean holds(Predicate<S> test, int state) {
+    cursor.go(state);
+    return test.test(cursor.state());
+  }
+
+  private Lasso<S, E> lasso(int trap, int[] from) {
+    var back = new ArrayList<Step<S, E>>();
+    int at = trap;
+    for (; from[at] != at; at = from[at]) {
+      back.add(new Step<>(eventBetween(from[at], at), graph.state(at)));
+    }
+    var toPremise = graph.path(at);
+    var stem = new ArrayList<>(toPremise.steps());
+    stem.addAll(back.reversed());
+    var cycle =
+        cycles.stream()
+            .filter(states -> Arrays.binarySearch(states, trap) >= 0)
+            .findFirst()
+            .map(states -> Subgraph.of(states, cursor, sources, node -> {}))
+            .map(part -> FairCycle.of(part, trap, graph, cursor))
+            .orElse(List.of());
+    return new Lasso<>(
+        response.task(), new Path<>(toPremise.initial(), stem), cycle, toPremise.length());
+  }
+
+  private E eventBetween(int state, int successor) {
+    var events = new ArrayList<E>();
+    graph.forEachStep(
+        state,
+        (event, to) -> {
+          if (to == successor) {
+            events.add(event);
+          }
+        });
+    return events.getFirst();
+  }
+}

@@ -1,0 +1,112 @@
+package tern.checker.engine.liveness;
+
+import java.util.function.IntConsumer;
+import java.util.function.IntPredicate;
+import tern.checker.engine.Cursor;
+import tern.checker.engine.StateGraph;
+
+/// A single pass over a state graph that performs the liveness check. It recomputes the steps of
+/// each state once, or twice if the state's strongly connected component contains other states.
+final class LivenessPass<S, E>
+    implements StronglyConnectedComponents.Graph, StronglyConnectedComponents.Listener {
+  private static final int ASK_EVERY = 1 << 12;
+
+  private final StateGraph<S, E> graph;
+  private final Cursor<S, E> cursor;
+  private final IntPredicate goOn;
+  private final FairnessConditions<E> sources;
+  private final Reachability reach = new Reachability();
+  private final LassoFinder<S, E> lassos;
+  private int visited;
+
+  /// The exception that ends the traversal when the caller cancels the liveness check.
+  private static final class Stopped extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    Stopped() {
+      super(null, null, false, false);
+    }
+  }
+
+  LivenessPass(StateGraph<S, E> graph, LivenessProblem<S, E> demands, IntPredicate goOn) {
+    this.graph = graph;
+    this.cursor = graph.cursor();
+    this.goOn = goOn;
+    this.sources = new FairnessConditions<>(cursor, demands.fairness());
+    this.lassos = new LassoFinder<>(graph, cursor, sources, demands);
+  }
+
+  /// Visits all states. Returns false if the caller cancelled the liveness check.
+  boolean run() {
+    try {
+      StronglyConnectedComponents.find(this, this);
+      return true;
+    } catch (Stopped ignored) {
+      return false;
+    }
+  }
+
+  Reachability reach() {
+    return reach;
+  }
+
+  LassoFinder<S, E> lassos() {
+    return lassos;
+  }
+
+  @Override
+  public int size() {
+    return graph.size();
+  }
+
+  @Override
+  public void forEachSuccessor(int state, IntConsumer visitor) {
+    if (visited++ % ASK_EVERY == 0 && !goOn.test(visited)) {
+      throw new Stopped();
+    }
+    cursor.go(state);
+    var follow = new Follow(state, visitor);
+    cursor.forEachStep(follow);
+    boolean failed = cursor.failure() != null;
+    reach.enter(state, failed, cursor.isQuiet(), !follow.owes && cursor.isSettled());
+    if (!follow.isFair) {
+      lassos.stopsAtCursor(state, failed);
+    }
+  }
+
+  /// A visitor that follows the steps to other states. It ignores self-loops, which change nothing
+  /// and do not count towards fairness.
+  private final class Follow implements Cursor.StepVisitor {
+    private final int state;
+    private final IntConsumer visitor;
+    private boolean isFair;
+    private boolean owes;
+
+    Follow(int state, IntConsumer visitor) {
+      this.state = state;
+      this.visitor = visitor;
+    }
+
+    @Override
+    public void step(int event, boolean owed, int successor) {
+      owes |= owed;
+      if (successor != state) {
+        isFair |= sources.label(event, owed).enables().length > 0;
+        visitor.accept(successor);
+      }
+    }
+  }
+
+  @Override
+  public void edgeToFinished(int from, int to) {
+    reach.edgeToFinished(from, to);
+  }
+
+  @Override
+  public void component(int[] members) {
+    if (members.length > 1) {
+      reach.component(members);
+      lassos.component(members);
+    }
+  }
+}

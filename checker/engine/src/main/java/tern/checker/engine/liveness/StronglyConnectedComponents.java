@@ -1,0 +1,114 @@
+package tern.checker.engine.liveness;
+
+import java.util.function.IntConsumer;
+
+/// Finds the strongly connected components of a graph, in reverse topological order. Uses Pearce's
+/// variant of Tarjan's algorithm without recursion, and needs four bytes per node plus the
+/// depth-first stack.
+final class StronglyConnectedComponents {
+  private static final int UNSEEN = 0;
+  private static final int FINISHED = Integer.MAX_VALUE;
+
+  /// A directed graph whose nodes are numbered from 0.
+  interface Graph {
+    int size();
+
+    /// Calls `visitor` with the target of each edge from `node`. Called once for each node.
+    void forEachSuccessor(int node, IntConsumer visitor);
+  }
+
+  /// A callback for the components that are found.
+  interface Listener {
+    /// Reports an edge whose target is in a component that has already been reported.
+    default void edgeToFinished(int from, int to) {}
+
+    /// Reports the nodes of a completed component.
+    void component(int[] members);
+  }
+
+  private final Graph graph;
+  private final Listener listener;
+
+  /// Tarjan's low-link of each node: the lowest depth-first number that the node is known to reach.
+  private final int[] low;
+
+  /// The nodes from which the depth-first search has returned, but whose component is not complete
+  /// yet.
+  private final IntStack open = new IntStack();
+
+  // The depth-first stack: each node, its depth-first number, and the offset of its unvisited
+  // successors in `ahead`.
+  private final IntStack path = new IntStack();
+  private final IntStack numbers = new IntStack();
+  private final IntStack begins = new IntStack();
+  private final IntStack ahead = new IntStack();
+  private final IntConsumer follows = ahead::push;
+  private int next = UNSEEN + 1;
+
+  private StronglyConnectedComponents(Graph graph, Listener listener) {
+    this.graph = graph;
+    this.listener = listener;
+    this.low = new int[graph.size()];
+  }
+
+  static void find(Graph graph, Listener listener) {
+    var components = new StronglyConnectedComponents(graph, listener);
+    for (int node = 0; node < graph.size(); node++) {
+      if (components.low[node] == UNSEEN) {
+        components.follow(node);
+      }
+    }
+  }
+
+  private void follow(int first) {
+    enter(first);
+    while (path.size() > 0) {
+      int node = path.top();
+      if (ahead.size() == begins.top()) {
+        leave(node);
+      } else if (low[ahead.top()] == UNSEEN) {
+        enter(ahead.top());
+      } else {
+        settle(node, ahead.pop());
+      }
+    }
+  }
+
+  private void enter(int node) {
+    low[node] = next;
+    path.push(node);
+    numbers.push(next++);
+    begins.push(ahead.size());
+    graph.forEachSuccessor(node, follows);
+  }
+
+  private void settle(int from, int to) {
+    if (low[to] == FINISHED) {
+      listener.edgeToFinished(from, to);
+    } else {
+      low[from] = Math.min(low[from], low[to]);
+    }
+  }
+
+  private void leave(int node) {
+    path.pop();
+    begins.pop();
+    int number = numbers.pop();
+    open.push(node);
+    if (low[node] == number) {
+      complete(number);
+    }
+  }
+
+  private void complete(int number) {
+    int from = open.size();
+    while (from > 0 && low[open.get(from - 1)] >= number) {
+      from--;
+    }
+    int[] members = open.popFrom(from);
+    for (int member : members) {
+      low[member] = FINISHED;
+    }
+    listener.component(members);
+  }
+}

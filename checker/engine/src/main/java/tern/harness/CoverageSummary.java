@@ -1,0 +1,144 @@
+package tern.harness;
+
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Summarises a value for the fuzzer's coverage measurement, as the sorted list of the words in its
+/// text; numbers are omitted. Two values thus have the same summary if they differ only in their
+/// counters, or in which of their parts is in which protocol phase.
+///
+/// The words are those of [ValueFormat#stored], because corpora store hashes of summaries. They are
+/// taken from the structure of records and collections, which is much faster than writing the text.
+final class CoverageSummary {
+  private static final Pattern WORD = Pattern.compile("\\p{L}+");
+  private static final Set<Class<?>> NUMBERS = Set.of(int.class, long.class);
+
+  /// The words that a class contributes.
+  ///
+  /// @param names the name of a record, or the text of each constant of an enum
+  /// @param parts the accessors of a record's components that may have words, or null if the class
+  ///   has its own text
+  private record Form(List<Text> names, @Nullable List<Method> parts) {}
+
+  private record Text(List<String> words, boolean hasHashCode) {
+    static Text of(String text) {
+      return new Text(
+          WORD.matcher(text).results().map(MatchResult::group).toList(), text.contains("@"));
+    }
+  }
+
+  private static final ClassValue<Form> FORMS =
+      new ClassValue<>() {
+        @Override
+        protected Form computeValue(Class<?> type) {
+          if (type.isEnum()) {
+            return new Form(
+                Stream.of(type.getEnumConstants()).map(it -> Text.of(it.toString())).toList(),
+                null);
+          }
+          if (!type.isRecord() || !ValueFormat.isPlain(type)) {
+            return new Form(List.of(), null);
+          }
+          var parts = Stream.of(type.getRecordComponents()).map(ValueFormat::accessor);
+          return new Form(
+              List.of(Text.of(type.getSimpleName())),
+              parts.filter(it -> !NUMBERS.contains(it.getReturnType())).toList());
+        }
+      };
+
+  /// The distinct words so far in sorted order, and the number of times that each has occurred.
+  private String[] words = new String[16];
+
+  private int[] counts = new int[16];
+  private int size;
+  private boolean hasHashCode;
+
+  private CoverageSummary() {}
+
+  /// Returns the summary of a value, such as `[Idle, Idle, State]`.
+  static String of(Object value) {
+    var words = new CoverageSummary();
+    words.collect(value);
+    if (words.hasHashCode) {
+      words = new CoverageSummary();
+      words.add(Text.of(StableText.withoutHashCodes(value)));
+    }
+    return words.joined();
+  }
+
+  @SuppressWarnings("EnumOrdinal") // it indexes the texts of the constants
+  private void collect(@Nullable Object value) {
+    if (value instanceof Integer || value instanceof Long) {
+      return;
+    }
+    if (value instanceof Enum<?> constant) {
+      add(FORMS.get(constant.getDeclaringClass()).names.get(constant.ordinal()));
+    } else if (value instanceof Record record) {
+      collectRecord(record, FORMS.get(record.getClass()));
+    } else if (value instanceof Boolean truth) {
+      add(truth.toString());
+    } else if (value instanceof Collection<?> elements) {
+      for (var element : elements) {
+        collect(element);
+      }
+    } else if (value instanceof Map<?, ?> map) {
+      for (var entry : map.entrySet()) {
+        collect(entry.getKey());
+        collect(entry.getValue());
+      }
+    } else {
+      add(Text.of(ValueFormat.stored(value)));
+    }
+  }
+
+  private void collectRecord(Record record, Form form) {
+    if (form.parts == null) {
+      add(Text.of(ValueFormat.stored(record)));
+      return;
+    }
+    add(form.names.getFirst());
+    for (var accessor : form.parts) {
+      collect(ValueFormat.get(accessor, record));
+    }
+  }
+
+  private void add(Text text) {
+    hasHashCode |= text.hasHashCode;
+    for (int i = 0; i < text.words.size(); i++) {
+      add(text.words.get(i));
+    }
+  }
+
+  private void add(String word) {
+    int at = Arrays.binarySearch(words, 0, size, word);
+    if (at < 0) {
+      at = -at - 1;
+      if (size == words.length) {
+        words = Arrays.copyOf(words, 2 * size);
+        counts = Arrays.copyOf(counts, 2 * size);
+      }
+      System.arraycopy(words, at, words, at + 1, size - at);
+      System.arraycopy(counts, at, counts, at + 1, size++ - at);
+      words[at] = word;
+      counts[at] = 0;
+    }
+    counts[at]++;
+  }
+
+  private String joined() {
+    var text = new StringBuilder(256).append('[');
+    for (int i = 0; i < size; i++) {
+      text.repeat(words[i] + ", ", counts[i]);
+    }
+    text.setLength(Math.max(1, text.length() - 2));
+    return text.append(']').toString();
+  }
+}

@@ -1,0 +1,94 @@
+package tern.harness;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Converts collections from other libraries, such as vavr, to JDK collections, so that diagrams
+/// can show their elements. The engine may depend only on the JDK. So this class recognises a
+/// collection by the simple names of its supertypes, and reads it as an `Iterable` or by
+/// reflection.
+final class ForeignCollections {
+  /// A container of exactly one value, such as vavr's `Some`.
+  record Single(String type, @Nullable Object value) {}
+
+  private ForeignCollections() {}
+
+  /// Converts a container from another library to a JDK map, set or list, or to a [Single]. A tuple
+  /// becomes a list. The elements are not converted. Any other value is returned unchanged.
+  static @Nullable Object toJdk(@Nullable Object value) {
+    return switch (value) {
+      case null -> null;
+      case Record unused -> value;
+      case Collection<?> unused -> value;
+      case Map<?, ?> unused -> value;
+      case CharSequence unused -> value;
+      case Path unused -> value;
+      case Iterable<?> iterable -> ofIterable(iterable);
+      case Enum<?> unused -> value;
+      case Number unused -> value;
+      default -> is(value, "Tuple") ? components(value) : value;
+    };
+  }
+
+  private static Object ofIterable(Iterable<?> iterable) {
+    var elements = new ArrayList<@Nullable Object>();
+    iterable.forEach(elements::add);
+    if (is(iterable, "Value") && !is(iterable, "Traversable")) {
+      // Vavr's None and Left have no elements to iterate over, so they are shown by their own
+      // toString.
+      return elements.size() == 1
+          ? new Single(iterable.getClass().getSimpleName(), elements.getFirst())
+          : iterable;
+    }
+    if (is(iterable, "Set")) {
+      return new LinkedHashSet<>(elements);
+    }
+    return is(iterable, "Map") ? ofPairs(elements) : elements;
+  }
+
+  /// Converts a list of map entries or pairs to a map. Returns the list unchanged if its elements
+  /// are of any other kind.
+  private static Object ofPairs(List<@Nullable Object> elements) {
+    var map = new LinkedHashMap<@Nullable Object, @Nullable Object>();
+    for (var element : elements) {
+      if (element instanceof Map.Entry<?, ?> entry) {
+        map.put(entry.getKey(), entry.getValue());
+      } else if (toJdk(element) instanceof List<?> pair && pair.size() == 2) {
+        map.put(pair.getFirst(), pair.getLast());
+      } else {
+        return elements;
+      }
+    }
+    return map;
+  }
+
+  /// Converts a tuple to a list of its public fields `_1`, `_2` and so on. Returns the argument
+  /// unchanged if it has no such fields.
+  private static Object components(Object tuple) {
+    var values = new ArrayList<@Nullable Object>();
+    try {
+      while (true) {
+        values.add(tuple.getClass().getField("_" + (values.size() + 1)).get(tuple));
+      }
+    } catch (ReflectiveOperationException ignored) {
+      return values.isEmpty() ? tuple : values;
+    }
+  }
+
+  private static boolean is(Object value, String simpleName) {
+    return supertypes(value.getClass()).anyMatch(it -> it.getSimpleName().equals(simpleName));
+  }
+
+  private static Stream<Class<?>> supertypes(Class<?> type) {
+    var direct =
+        Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()));
+    return Stream.concat(Stream.of(type), direct.flatMap(ForeignCollections::supertypes));
+  }
+}

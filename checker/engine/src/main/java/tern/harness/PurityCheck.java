@@ -1,0 +1,126 @@
+package tern.harness;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import tern.checker.engine.Bounded;
+import tern.checker.engine.Channels;
+import tern.checker.engine.CurrentViolations;
+import tern.checker.engine.Guard;
+import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Step;
+import tern.checker.engine.Watchdog;
+
+/// A quick test for two mistakes in a protocol that would invalidate every result: values that are
+/// compared by identity, and methods that return different results for the same arguments.
+final class PurityCheck {
+  /// The length of the trial run. Impurity nearly always shows in the first step.
+  private static final int STEPS = 20;
+
+  /// The protocols whose trial run was abandoned, and so is not repeated.
+  private static final Set<Object> HANGING =
+      Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
+
+  private PurityCheck() {}
+
+  /// Runs the test, and returns a source of warnings about the protocol's later behaviour.
+  static <S, N, M, E> Supplier<List<String>> require(NodeSystem<S, N, M, E> protocol) {
+    var own = renew(protocol);
+    var doubts = new AtomicReference<Supplier<List<String>>>(List::of);
+    Runnable trial =
+        () -> {
+          var watch = new FieldWatch(own);
+          tryOut(protocol);
+          var start = unusedStart(own).toList();
+          doubts.set(() -> Stream.concat(watch.warnings(), start.stream()).toList());
+        };
+    // The search meets a call that hangs again, and has a time limit with which to judge it.
+    if (!HANGING.contains(protocol) && !Watchdog.attempt(trial)) {
+      HANGING.add(protocol);
+    }
+    return doubts.get();
+  }
+
+  private static <S, N, M, E> void tryOut(NodeSystem<S, N, M, E> protocol) {
+    var guarded = Guard.of(protocol);
+    require(
+        protocol, "different initial states", Channels.starts(guarded), Channels.starts(guarded));
+    Walk.all(guarded).forEach(walk -> require(protocol, walk));
+    requireStartWithinBound(guarded);
+  }
+
+  /// Returns the protocol inside any [Unreliable], and makes an actor system define itself again.
+  static NodeSystem<?, ?, ?, ?> renew(NodeSystem<?, ?, ?, ?> protocol) {
+    if (protocol instanceof ActorSystem<?> actors) {
+      ActorNodes.forget(actors);
+    }
+    return protocol instanceof Unreliable<?, ?, ?, ?> it ? renew(it.wrapped()) : protocol;
+  }
+
+  private static Stream<String> unusedStart(NodeSystem<?, ?, ?, ?> protocol) {
+    try {
+      if (protocol instanceof StateMachine<?, ?> it && !it.initialStates().contains(it.initial())) {
+        return Stream.of("initial() is ignored, because its state is not among initialStates()");
+      }
+    } catch (RuntimeException ignored) {
+      // A machine with several initial states may leave initial() unimplemented.
+    }
+    return Stream.of();
+  }
+
+  /// Throws if the system's bounds exclude every initial state, so that nothing would be explored.
+  static void requireStartWithinBound(NodeSystem<?, ?, ?, ?> system) {
+    try {
+      if (Bounded.of(system).isEmpty() || Walk.all(system).stream().anyMatch(Walk::isWithinBound)) {
+        return;
+      }
+    } catch (Throwable e) {
+      CurrentViolations.requireViolation(e);
+      return; // the search reports the exception
+    }
+    throw new InvalidProtocolException(
+        "every initial state is outside the bound",
+        "a bound must be true in the states to explore");
+  }
+
+  private static <S, N, M, E> void require(NodeSystem<S, N, M, E> protocol, Walk<S, N, M, E> walk) {
+    var place = "from the initial state";
+    for (int i = 0; i < STEPS; i++) {
+      var steps = steps(walk);
+      require(protocol, "different steps " + place, steps, steps(walk));
+      if (steps.isEmpty()) {
+        return;
+      }
+      var step = steps.get(i % steps.size());
+      walk.take(step);
+      place = "after " + ValueFormat.stored(step.event());
+    }
+  }
+
+  /// Returns the steps that are enabled in the walk's current state. An exception from the protocol
+  /// can be ignored here, because the full search meets it again and reports it with a trace.
+  private static <S, E> List<Step<S, E>> steps(Walk<S, ?, ?, E> walk) {
+    Watchdog.at("");
+    try {
+      return walk.possibleSteps();
+    } catch (InvalidProtocolException e) {
+      throw e.after(walk.happenings().stream().map(Happening::event).collect(joining(", ")));
+    }
+  }
+
+  private static void require(NodeSystem<?, ?, ?, ?> protocol, String what, Object a, Object b) {
+    if (!a.equals(b) || a.hashCode() != b.hashCode()) {
+      throw new InvalidProtocolException(
+          "%s returns %s on each call: use records or enums for states, messages and events, and keep its methods pure"
+              .formatted(Guard.name(protocol), what),
+          "");
+    }
+  }
+}

@@ -1,0 +1,224 @@
+package tern.harness;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Path;
+import tern.checker.engine.Question;
+import tern.checker.engine.StateGraph;
+import tern.checker.engine.StateGraph.Caught;
+import tern.checker.engine.Step;
+import tern.checker.engine.Text;
+import tern.checker.engine.Watchdog;
+import tern.checker.engine.liveness.Lasso;
+
+/// Builds the [Result] of a [Check] from an explored graph: it finds out which properties are
+/// violated or undecided, and draws the counterexamples.
+final class ResultBuilder<S, E> {
+  private static final int NONE_REPEATED = -1;
+
+  private final NodeSystem<S, ?, ?, E> system;
+  private final @Nullable SymmetryReduction<S, E> reduced;
+  private final StateGraph<S, E> graph;
+  private final Paper paper;
+  private final List<Violation<S, E>> violations = new ArrayList<>();
+  private final List<String> undecided = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+
+  /// For each counterexample, a function that saves it with the truth of the given properties.
+  private final List<Function<List<Property<S>>, String>> traces = new ArrayList<>();
+
+  /// The names of the properties that have thrown, and an empty string if the protocol has.
+  private final Set<String> threw = new HashSet<>();
+
+  private ResultBuilder(
+      NodeSystem<S, ?, ?, E> system,
+      @Nullable SymmetryReduction<S, E> reduced,
+      StateGraph<S, E> graph,
+      Paper paper) {
+    this.reduced = reduced;
+    this.system = system;
+    this.graph = graph;
+    this.paper = paper;
+  }
+
+  /// Returns the result for `properties`, and for the further questions of `graph`.
+  ///
+  /// @param reduced the reduction of `system` whose graph this is, or null if it is that of
+  ///   `system`
+  static <S, E> Result<S, E> of(
+      NodeSystem<S, ?, ?, E> system,
+      @Nullable SymmetryReduction<S, E> reduced,
+      List<Property<S>> properties,
+      FairSteps<E> fair,
+      StateGraph<S, E> graph,
+      Paper paper,
+      Watchdog watchdog) {
+    return new ResultBuilder<>(system, reduced, graph, paper).result(properties, fair, watchdog);
+  }
+
+  private Result<S, E> result(List<Property<S>> properties, FairSteps<E> fair, Watchdog watchdog) {
+    int symmetrySample = reduced == null ? 0 : reduced.test(graph);
+    var eventually = new LivenessResults<>(properties, fair, graph, watchdog);
+    warnings.addAll(eventually.warnings());
+    graph.failures().forEach((name, state) -> violated(name, name, graph.path(state)));
+    graph.caught().forEach(this::addException);
+    eventually.caught().forEach(this::addException);
+    int question = 0;
+    for (var property : properties) {
+      if (property.kind().isLiveness()) {
+        addLiveness(property, eventually);
+      } else {
+        addQuestion(question++);
+      }
+    }
+    int checked = properties.size() + graph.questions().size() - question;
+    while (question < graph.questions().size()) {
+      addQuestion(question++);
+    }
+    if (symmetrySample > 0 && graph.complete() && violations.size() < checked) {
+      warnings.add(
+          Text.format(
+              "the symmetry was tested on a sample of %,d states, not proved; also check a small instance without it",
+              symmetrySample));
+    }
+    var hang = graph.hang().or(eventually::hang);
+    if (hang.isPresent() && violations.isEmpty()) {
+      throw hang.get();
+    }
+    hang.map(Throwable::getMessage).ifPresent(warnings::add);
+    warnings.addAll(Pitfalls.ofDeclarations(system));
+    warnings.addAll(Pitfalls.ofHistory(system, graph));
+    warnings.addAll(Pitfalls.hiddenDeadlock(system, properties, graph));
+    Supplier<String> save =
+        () -> traces.stream().map(it -> it.apply(properties)).collect(joining());
+    return new Result<>(
+        graph,
+        checked,
+        new Traced<>(violations, save),
+        undecided,
+        eventually.fairness(),
+        warnings,
+        symmetrySample);
+  }
+
+  /// A list of violations that can save their traces. A component of [Result] for this purpose
+  /// would break record patterns and equality.
+  static final class Traced<V> extends AbstractList<V> {
+    private final List<V> violations;
+    final Supplier<String> save;
+
+    Traced(List<V> violations, Supplier<String> save) {
+      this.violations = List.copyOf(violations);
+      this.save = save;
+    }
+
+    @Override
+    public V get(int index) {
+      return violations.get(index);
+    }
+
+    @Override
+    public int size() {
+      return violations.size();
+    }
+  }
+
+  /// Adds the violation for an exception. Its name includes the place in the code only if an
+  /// earlier violation has the plain name, as in [Fuzz].
+  private void addException(Caught caught) {
+    var thrown = caught.thrown();
+    var path = graph.path(caught.state());
+    var who = thrown.property().isEmpty() ? "the protocol" : thrown.property();
+    boolean taken = violations.stream().anyMatch(it -> it.property().equals(thrown.name()));
+    threw.add(thrown.property());
+    violated(
+        taken ? thrown.key() : thrown.name(),
+        "%s throws after %s: %s".formatted(who, Check.steps(path.length()), thrown.description()),
+        path);
+  }
+
+  private void addQuestion(int question) {
+    var verdict = graph.verdicts().get(question);
+    var name = verdict.name();
+    warnings.addAll(Pitfalls.ofQuestion(graph.questions().get(question)));
+    if (verdict.witness().isEmpty() && !isExhaustive(name)) {
+      undecided.add(name);
+    } else if (!verdict.holds() && verdict.kind() == Question.Kind.REACH) {
+      var scope = graph.outside() == 0 ? "complete" : "within the bound";
+      long states = graph.extent().size() - graph.extent().outside();
+      var what = line(Text.format("%s is not reachable: %,d states, %s", name, states, scope));
+      var nowhere = real(new Path<>(graph.state(StateGraph.INITIAL), List.of()));
+      violations.add(new Violation<>(name, what, nowhere, List.of(), what + "\n"));
+    } else if (!verdict.holds()) {
+      var path = graph.witness(question).orElseThrow();
+      var what = name + " does not hold after " + Check.steps(path.length());
+      boolean deadlock = graph.questions().get(question).scope() instanceof Question.AtEnd;
+      violated(name, what + (deadlock ? ": no step is enabled" : ""), path);
+    }
+  }
+
+  private void addLiveness(Property<S> property, LivenessResults<S, E> eventually) {
+    var name = property.name();
+    var lasso = eventually.lasso(name);
+    if (lasso.isPresent()) {
+      violated(property, lasso.get());
+    } else if (!isExhaustive(name)
+        || eventually.isFalseAtFailure(name)
+        || eventually.hang().isPresent()) {
+      undecided.add(name);
+    }
+  }
+
+  /// Whether a property was evaluated in every reachable state. A step that throws leaves its
+  /// successors unknown.
+  private boolean isExhaustive(String property) {
+    return graph.complete() && !threw.contains("") && !threw.contains(property);
+  }
+
+  private void violated(Property<S> property, Lasso<S, E> lasso) {
+    var cycle = lasso.cycle();
+    var where = cycle.isEmpty() ? "at the end" : "in a loop of " + Check.steps(cycle.size());
+    var when = lasso.since() == 0 ? "in the initial state" : "after step " + lasso.since();
+    var why =
+        switch (property.kind()) {
+          case LEADS_TO ->
+              "its premise is true %s, but %s its goal stays false forever".formatted(when, where);
+          case INEVITABLY ->
+              "it is false from the start, and %s it stays false forever".formatted(where);
+          default -> where + " it stays false forever";
+        };
+    var name = property.name();
+    violated(name, name + " does not hold: " + why, lasso.stem(), cycle, cycle.size());
+  }
+
+  private void violated(String name, String what, Path<S, E> path) {
+    violated(name, what, real(path), List.of(), NONE_REPEATED);
+  }
+
+  private void violated(
+      String name, String what, Path<S, E> path, List<Step<S, E>> cycle, int repeated) {
+    var steps = new ArrayList<>(path.steps());
+    steps.addAll(cycle);
+    var whole = new Path<>(path.initial(), steps);
+    var diagram = Walk.along(system, whole).upToException(what).diagram(repeated, paper);
+    traces.add(shown -> PageTrace.save(system, shown, whole, repeated, List.of(line(what))));
+    violations.add(new Violation<>(name, line(what), path, cycle, diagram + line(what) + "\n"));
+  }
+
+  private Path<S, E> real(Path<S, E> path) {
+    return reduced == null ? path : reduced.real(path);
+  }
+
+  private static String line(String what) {
+    return "✗ " + Plain.of(what);
+  }
+}

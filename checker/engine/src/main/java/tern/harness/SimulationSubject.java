@@ -1,0 +1,124 @@
+package tern.harness;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.Move;
+import tern.checker.engine.Subject;
+
+/// Adapts a [Simulation] to the fuzzer's [Subject] interface.
+final class SimulationSubject<S extends Simulation> extends MutableSubject<S> {
+  private final Supplier<S> start;
+  private final Map<String, Choice> choices = new HashMap<>();
+
+  /// The last outline of the simulation.
+  private String shown = "";
+
+  /// The instance of the last walk, with its enabled steps and its outline at the start.
+  private @Nullable S last;
+
+  private List<Object> beginning = List.of();
+
+  SimulationSubject(Supplier<S> start, List<Property<S>> invariants) {
+    super(invariants);
+    this.start = start;
+  }
+
+  @Override
+  public void reset() {
+    begin(start, () -> {});
+    states().forEach(this::requireFresh);
+  }
+
+  /// Refuses an instance that goes on from its last walk. A factory may reset and return it.
+  @SuppressWarnings("ReferenceEquality") // an equal instance is a new one
+  private void requireFresh(S instance) {
+    var seen = List.<Object>of(IntStream.range(0, steps()).mapToObj(this::choice).toList(), shown);
+    if (instance == last && !seen.equals(beginning)) {
+      throw new InvalidProtocolException(
+          "the factory returns the simulation of the last walk again",
+          "create a new one each time");
+    }
+    last = instance;
+    beginning = seen;
+  }
+
+  @Override
+  public void take(int step) {
+    var name = choice(step).name();
+    advance(() -> {
+      instance().take(name);
+      testInvariants();
+    });
+  }
+
+  @Override
+  List<Choice> list(S current) {
+    // The simulation's own order may come from a hash table.
+    var names = current.enabled().stream().sorted().toList();
+    for (int i = 1; i < names.size(); i++) {
+      if (names.get(i).equals(names.get(i - 1))) {
+        throw new InvalidProtocolException(
+            "two enabled steps are called " + OneLine.name(names.get(i)),
+            "give each a name of its own");
+      }
+    }
+    return names.stream().map(this::named).toList();
+  }
+
+  private Choice named(String step) {
+    int key = choices.size();
+    return choices.computeIfAbsent(
+        step, name -> new Choice(name, ValueFormat.ofAction(name), key, key, 0, Move.FREE, true));
+  }
+
+  @Override
+  long summarise(S current) {
+    shown = current.outline();
+    return shown.hashCode();
+  }
+
+  @Override
+  public Subject fork() {
+    return new SimulationSubject<>(start, invariants);
+  }
+
+  /// Replays the named steps on a fresh simulation.
+  Replayer.Run<S, String> run(List<String> steps) {
+    reset();
+    var outlines = new ArrayList<>(List.of(shown));
+    for (int i = 0; i < steps.size(); i++) {
+      take(require(steps, i));
+      outlines.add(shown);
+    }
+    return new Replayer.Run<>(
+        steps.size(),
+        steps,
+        states(),
+        () -> Schedule.numbered(steps),
+        conclusion -> TraceFiles.save("Simulation", () -> page(steps, outlines, conclusion)));
+  }
+
+  private static String page(List<String> steps, List<String> outlines, List<String> conclusion) {
+    var scenes =
+        outlines.stream()
+            .map(it -> new PageState(List.of(Map.of("outline", PageState.brief(it))), List.of()))
+            .toList();
+    var actions = new ArrayList<PageState.Action>();
+    for (int i = 0; i < steps.size(); i++) {
+      actions.add(
+          scenes
+              .get(i)
+              .to(
+                  scenes.get(i + 1),
+                  PageState.Caption.of(steps.get(i), 0, "protocol", null, null),
+                  false));
+    }
+    return PageTrace.json(List.of("Simulation"), scenes.getFirst(), actions, conclusion);
+  }
+}

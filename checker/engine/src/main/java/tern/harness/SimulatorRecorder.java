@@ -1,0 +1,201 @@
+package tern.harness;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Subject;
+import tern.harness.Happening.Fate;
+import tern.harness.PageState.Letter;
+
+/// Records the steps of a [Simulator] during a replay, and draws them as a sequence diagram or for
+/// the browser page.
+final class SimulatorRecorder {
+  /// The number of steps of the calm phase that are drawn after the last one that matters.
+  private static final int CALM_STEPS = 20;
+
+  private final List<Entry> entries = new ArrayList<>();
+  private final Map<SimulatedNode, @Nullable Object> views = new HashMap<>();
+  private final Entry start = new Entry("", 0);
+  private final Map<Integer, @Nullable Object> initial = new HashMap<>();
+  private Entry current = start;
+
+  /// The number of steps to draw, if there are as many.
+  private int drawn = Integer.MAX_VALUE;
+
+  private String conclusion = "";
+
+  private static final class Entry {
+    final String name;
+    final int node;
+    final List<String> changes = new ArrayList<>();
+    final List<String> sent = new ArrayList<>();
+    Happening.@Nullable Received received;
+    Fate fate = Fate.DELIVERED;
+
+    /// The kind of the step on the page; null unless a node takes the step.
+    @Nullable String kind;
+
+    final List<Letter> adds = new ArrayList<>();
+    final List<Letter> losses = new ArrayList<>();
+
+    /// The node's view after the step, if it is up and the step has ended.
+    @Nullable Object view;
+
+    boolean down;
+
+    Entry(String name, int node) {
+      this.name = name;
+      this.node = node;
+    }
+  }
+
+  /// Records the initial views of the nodes.
+  void start(List<SimulatedNode> nodes) {
+    nodes.forEach(node -> views.put(node, safely(node.view)));
+    nodes.forEach(node -> initial.put(node.index, views.get(node)));
+  }
+
+  void begin(EnabledStep step) {
+    begin(step.name(), step.node().index);
+    current.kind =
+        switch (step.kind()) {
+          case PLAIN -> "protocol";
+          case TIMER -> "world";
+          case FAULT -> "failure";
+        };
+    var budget = step.budget();
+    if (budget != null) {
+      note("uses one of the %s (%s left)".formatted(budget, budget.left()));
+    }
+  }
+
+  /// Begins the next step of the diagram.
+  void begin(String name, int node) {
+    current = new Entry(name, node);
+    entries.add(current);
+  }
+
+  void note(String change) {
+    current.changes.add(change);
+  }
+
+  /// Records a message that the current step sends, and returns its description for [#received].
+  Happening.Received sent(SimulatedNode from, SimulatedNode to, Supplier<String> message) {
+    var text = String.valueOf(safely(message));
+    current.sent.add("sends " + text + " to " + to);
+    current.adds.add(new Letter(from.index, to.index, PageState.brief(text)));
+    return new Happening.Received(from.index, text, entries.size());
+  }
+
+  void received(Happening.Received message, Fate fate) {
+    current.received = message;
+    current.fate = fate;
+  }
+
+  /// Records that the current step discards a message in flight.
+  void lost(Happening.Received message, SimulatedNode to) {
+    current.losses.add(letter(message, to.index));
+  }
+
+  private static Letter letter(Happening.Received message, int to) {
+    return new Letter(message.from(), to, PageState.brief(message.message()));
+  }
+
+  /// Records how the current step has changed the view of its node.
+  void end(SimulatedNode node) {
+    if (node.isUp()) {
+      var view = safely(node.view);
+      current.changes.addAll(Differences.between(views.getOrDefault(node, view), view));
+      views.put(node, view);
+      current.view = view;
+    }
+    current.down = !node.isUp();
+  }
+
+  /// Calls a user's function that only diagrams need, so that its failure changes no verdict.
+  private static @Nullable Object safely(Supplier<?> function) {
+    try {
+      return function.get();
+    } catch (RuntimeException e) {
+      return Subject.thrown(e);
+    }
+  }
+
+  /// Notes something about a step of the calm phase, and makes sure that the step is drawn.
+  void highlight(String remark) {
+    note(remark);
+    drawn = entries.size() + CALM_STEPS;
+  }
+
+  /// Sets a sentence that follows the diagram.
+  void conclude(String sentence) {
+    conclusion = sentence + "\n";
+  }
+
+  /// Draws the steps, with only the beginning of a long calm phase.
+  String diagram(List<SimulatedNode> nodes) {
+    var happenings =
+        entries.stream()
+            .limit(drawn)
+            .map(it -> new Happening(it.name, it.node, it.received, it.changes, it.sent, it.fate))
+            .toList();
+    var names = nodes.stream().map(SimulatedNode::name).toList();
+    int more = entries.size() - happenings.size();
+    return (names.isEmpty() ? "" : TraceText.of(names, "", happenings, -1, Paper.PLAIN))
+        + (more == 0
+            ? ""
+            : "... %s not shown, ending with %s\n"
+                .formatted(Check.steps(more), Plain.of(current.name)))
+        + conclusion;
+  }
+
+  /// Returns all steps as JSON for the browser page.
+  String page(List<SimulatedNode> nodes, List<String> ending) {
+    var cards = new ArrayList<Map<String, String>>();
+    nodes.forEach(node -> cards.add(card(initial.get(node.index))));
+    var letters = new ArrayList<>(start.adds);
+    var first = new PageState(List.copyOf(cards), List.copyOf(letters));
+    var scene = first;
+    var actions = new ArrayList<PageState.Action>();
+    for (var it : entries) {
+      var letter = it.received == null ? null : letter(it.received, it.node);
+      if (letter != null && it.fate == Fate.DUPLICATED) {
+        letters.add(letter);
+      } else {
+        letters.remove(letter);
+      }
+      it.losses.forEach(letters::remove);
+      letters.addAll(it.adds);
+      if (it.down) {
+        cards.set(it.node, Map.of("", "crashed"));
+      } else if (it.view != null) {
+        cards.set(it.node, card(it.view));
+      }
+      var next = new PageState(List.copyOf(cards), List.copyOf(letters));
+      var fate = it.fate == Fate.DELIVERED ? null : it.fate.name().toLowerCase(Locale.ROOT);
+      int at = it.kind == null ? -1 : it.node;
+      actions.add(
+          scene.to(
+              next,
+              PageState.Caption.of(
+                  it.name, at, Objects.requireNonNullElse(it.kind, "world"), letter, fate),
+              it.fate != Fate.DUPLICATED));
+      scene = next;
+    }
+    var lines = Stream.concat(ending.stream(), conclusion.lines()).toList();
+    return PageTrace.json(nodes.stream().map(SimulatedNode::name).toList(), first, actions, lines);
+  }
+
+  private static Map<String, String> card(@Nullable Object view) {
+    return view == null || view.equals("")
+        ? Map.of()
+        : NodeFields.of(view, false, Optional.empty());
+  }
+}

@@ -1,0 +1,118 @@
+package tern.checker.lab;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import tern.checker.lab.plans.Plan;
+import tern.tla.Cleanup;
+import tern.tla.TextFiles;
+import tern.tla.UserError;
+
+/// Runs plans and their controls, several at once.
+///
+/// @param jobs the largest number of clusters at a time
+/// @param output the directory that gets a subdirectory with logs for each finding
+public record PlanRunner(Runner runner, int jobs, Optional<Path> output) {
+  /// Runs one plan or control, as [Lab#run] does.
+  @FunctionalInterface
+  public interface Runner {
+    PlanResult run(Plan plan, boolean control, Optional<Path> output, Consumer<String> steps);
+  }
+
+  /// An observer of the runs, which several threads may call.
+  public interface Listener {
+    void begin(Plan plan, boolean control);
+
+    void step(Plan plan, boolean control, String step);
+
+    void end(Reproduction result);
+  }
+
+  /// Returns the results in the order of the plans. Throws the first error of any run at once, and
+  /// begins no run after it.
+  public List<Reproduction> run(List<Plan> plans, Listener listener) {
+    output.ifPresent(
+        it -> prepare(it, plans.stream().map(plan -> it.resolve(plan.finding())).toList()));
+    var pool = Executors.newFixedThreadPool(jobs, Thread.ofPlatform().daemon().factory());
+    try {
+      var finished = new ExecutorCompletionService<Job>(pool);
+      var waiting = new ArrayDeque<Callable<Job>>();
+      for (var plan : plans) {
+        waiting.add(() -> run(plan, false, listener));
+        waiting.add(() -> run(plan, true, listener));
+      }
+      var halves = new HashMap<Plan, Job>();
+      var results = new HashMap<Plan, Reproduction>();
+      for (int running = 0; results.size() < plans.size(); running--) {
+        for (; running < jobs && !waiting.isEmpty(); running++) {
+          var _ = finished.submit(waiting.remove());
+        }
+        var job = next(finished);
+        var other = halves.put(job.plan(), job);
+        if (other != null) {
+          var result = job.control() ? other.with(job) : job.with(other);
+          results.put(job.plan(), result);
+          listener.end(result);
+        }
+      }
+      return plans.stream().map(results::get).toList();
+    } finally {
+      pool.shutdown();
+    }
+  }
+
+  /// A finished run of a plan or of its control.
+  private record Job(Plan plan, boolean control, PlanResult run) {
+    Reproduction with(Job control) {
+      return new Reproduction(plan, run, control.run());
+    }
+  }
+
+  private Job run(Plan plan, boolean control, Listener listener) {
+    listener.begin(plan, control);
+    var logs = output.map(it -> it.resolve(plan.finding(), control ? "control" : "plan"));
+    return new Job(
+        plan, control, runner.run(plan, control, logs, step -> listener.step(plan, control, step)));
+  }
+
+  private static Job next(CompletionService<Job> finished) {
+    try {
+      return finished.take().get();
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new UserError("interrupted", e);
+    }
+  }
+
+  /// Creates the output directory, and checks that the directories of the runs do not exist yet.
+  public static void prepare(Path directory, List<Path> runs) {
+    for (var run : runs) {
+      if (Files.exists(run, NOFOLLOW_LINKS)) {
+        throw new UserError(
+            "%s already exists: delete it, or name another directory with --output".formatted(run));
+      }
+    }
+    try {
+      Files.delete(Cleanup.temporaryFile(Files.createDirectories(directory)));
+    } catch (IOException e) {
+      throw new UserError(
+          "cannot write the logs to %s (%s): name another directory with --output"
+              .formatted(directory, TextFiles.reason(e)),
+          e);
+    }
+  }
+}

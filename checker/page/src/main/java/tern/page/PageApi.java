@@ -1,0 +1,207 @@
+package tern.page;
+
+import static tern.page.Json.object;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.teavm.jso.JSBody;
+import org.teavm.jso.JSExport;
+import tern.kernel.Repair;
+import tern.kernel.invariant.Invariants;
+import tern.words.format.EnabledRepairs;
+import tern.words.play.HintSearch;
+import tern.words.play.PlayRules;
+import tern.words.play.PlayStep;
+import tern.words.situation.Completion;
+import tern.words.situation.Vocabulary;
+
+/// The functions that the page's JavaScript can call. Each returns JSON; a failure returns
+/// `{"problem": ...}` with a one-sentence message.
+public final class PageApi {
+  private static @Nullable PageSession session;
+
+  private static final TraceOpener OPENER = new TraceOpener();
+
+  private PageApi() {}
+
+  /// Does nothing. TeaVM needs a main method, but the page calls only the exported functions.
+  public static void main(String[] args) {}
+
+  /// Returns all repairs and invariants, each with its description. The result also says how many
+  /// repairs each earlier release of Tern had.
+  @JSExport
+  public static String catalogue() {
+    return answer(() ->
+        object(
+            "repairs",
+                Arrays.stream(Repair.values())
+                    .map(it ->
+                        object("name", it.toString(), "sentence", it.sentence(), "ceph", it.ceph()))
+                    .toList(),
+            "formerCounts", EnabledRepairs.formerlySound().stream().map(List::size).toList(),
+            "properties",
+                Invariants.mustHold()
+                    .map(it -> object("name", it.name(), "sentence", it.sentence()))
+                    .toJavaList()));
+  }
+
+  /// Starts a new run in the initial state.
+  ///
+  /// @param config the constants of the model, one `NAME=VALUE` on each line
+  /// @param repairs the enabled repairs: space-separated names, `all`, or `all -NAME ...`
+  /// @param rules the rules that are switched off, such as `order loss`
+  /// @param remedies space-separated pairs `PROPERTY=REPAIR`, each naming the repair that removes a
+  ///   violation
+  @JSExport
+  public static String begin(String config, String repairs, String rules, String remedies) {
+    return answer(() -> {
+      session = new PageSession(PlayRules.of(config, repairs, rules), pairs(remedies));
+      return object();
+    });
+  }
+
+  private static Map<String, String> pairs(String text) {
+    var pairs = new HashMap<String, String>();
+    for (var pair : text.split(" ", -1)) {
+      int equals = pair.indexOf('=');
+      if (equals > 0) {
+        pairs.put(pair.substring(0, equals), pair.substring(equals + 1));
+      }
+    }
+    return pairs;
+  }
+
+  /// Registers a model's constants under its name, so that its traces can be read.
+  @JSExport
+  public static String know(String name, String config) {
+    OPENER.know(name, config);
+    return "{}";
+  }
+
+  /// Reads a trace in any of Tern's formats.
+  ///
+  /// @param config the constants of the trace's model, or an empty string to look among the
+  ///   registered models
+  @JSExport
+  public static String read(String file, String text, String config) {
+    return answer(() -> OPENER.open(file, text, config));
+  }
+
+  /// Takes the step with this title, such as `ExportDir(r0, /a, r1)`. Spaces are ignored.
+  @JSExport
+  public static String take(String title) {
+    return answer(() -> {
+      if (!current().take(title)) {
+        throw new IllegalArgumentException(current().refusal(title));
+      }
+      return object();
+    });
+  }
+
+  /// Truncates the run to its first `steps` steps.
+  @JSExport
+  public static String back(int steps) {
+    return answer(() -> {
+      current().back(steps);
+      return object();
+    });
+  }
+
+  /// Returns everything that the page shows for the state after `at` steps.
+  @JSExport
+  public static String look(int at) {
+    return answer(() -> current().look(at));
+  }
+
+  /// Returns each invariant, and whether it holds after `at` steps.
+  @JSExport
+  public static String invariants(int at) {
+    return answer(() -> current().invariants(at));
+  }
+
+  /// Returns the events that are disabled at a rank, such as `r0`, after `at` steps, each with the
+  /// guard that fails.
+  @JSExport
+  public static String whyNot(String rank, int at) {
+    return answer(() -> current().whyNot(Integer.parseInt(rank.substring(1)), at));
+  }
+
+  /// Returns the conditions that the ranks are waiting for after `at` steps.
+  @JSExport
+  public static String waits(int at) {
+    return answer(() -> current().waits(at));
+  }
+
+  /// Returns the state after `at` steps, with the spec's variables and fields.
+  @JSExport
+  public static String state(int at) {
+    return answer(() -> current().state(at));
+  }
+
+  /// Returns whether a state predicate, written in the language of `tern find`, holds at the end of
+  /// the run.
+  @JSExport
+  public static String holds(String situation) {
+    return answer(() -> {
+      var run = current().run();
+      return object("holds", run.setting().situation(situation).test(run.last()));
+    });
+  }
+
+  /// Returns the words that can complete a partly typed state predicate in the language of `tern
+  /// find`.
+  @JSExport
+  public static String complete(String text) {
+    return answer(() -> {
+      var completion = Completion.of(text, Vocabulary.of(current().run().setting().model()));
+      return object("from", completion.from(), "words", completion.words());
+    });
+  }
+
+  /// Searches for a shortest path from the end of the run to a state that satisfies a predicate.
+  ///
+  /// @param situation the predicate, in the language of `tern find`
+  /// @param limit the maximum number of states to expand
+  @JSExport
+  public static String search(String situation, int limit) {
+    return answer(() -> {
+      long begin = System.currentTimeMillis();
+      var run = current().run();
+      var setting = run.setting();
+      var result =
+          HintSearch.find(
+              setting, run.last(), setting.situation(situation), limit, PageApi::progress);
+      return object(
+          "found", result.found(),
+          "way", result.path().stream().map(PlayStep::title).toList(),
+          "states", result.states(),
+          "complete", result.complete(),
+          "ms", System.currentTimeMillis() - begin);
+    });
+  }
+
+  /// Reports the progress of a search to the page, if this code runs in a web worker.
+  @JSBody(
+      params = {"done", "found"},
+      script = "if (typeof ternProgress === 'function') ternProgress(done, found);")
+  private static native void progress(int done, int found);
+
+  private static PageSession current() {
+    if (session == null) {
+      throw new IllegalStateException("No run has begun.");
+    }
+    return session;
+  }
+
+  private static String answer(Supplier<Object> question) {
+    try {
+      return Json.text(question.get());
+    } catch (RuntimeException e) {
+      return Json.text(object("problem", String.valueOf(e.getMessage())));
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package tern.page;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import tern.kernel.Event;
+import tern.kernel.Message;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Shape;
+import tern.words.codec.JavaType;
+import tern.words.codec.KernelReflection;
+
+/// Checks that the generated substitute for `KernelReflection` describes every type as reflection
+/// does.
+final class KernelReflectionTest {
+  private final Set<Class<?>> seen = new HashSet<>();
+
+  private static List<List<Object>> shape(KernelReflection.Parts parts) {
+    return parts.components().stream().map(it -> List.<Object>of(it.name(), it.type())).toList();
+  }
+
+  private void compare(JavaType type) {
+    type.arguments().forEach(this::compare);
+    var raw = type.raw();
+    if (!seen.add(raw)) {
+      return;
+    }
+    assertEquals(
+        KernelReflection.isRecord(raw),
+        tern.page.instead.KernelReflection.isRecord(raw),
+        raw.getName());
+    if (KernelReflection.isRecord(raw)) {
+      assertEquals(
+          shape(KernelReflection.parts(raw)), shape(tern.page.instead.KernelReflection.parts(raw)));
+      KernelReflection.parts(raw).components().forEach(it -> compare(it.type()));
+    } else {
+      assertEquals(
+          KernelReflection.alternatives(raw), tern.page.instead.KernelReflection.alternatives(raw));
+      KernelReflection.alternatives(raw).forEach(it -> compare(JavaType.of(it)));
+    }
+  }
+
+  @Test
+  void theTypesOfStatesEventsAndTopologiesMatchReflection() {
+    List.of(Cluster.class, Event.class, Shape.class).forEach(it -> compare(JavaType.of(it)));
+    assertTrue(seen.contains(Message.MExportDir.class));
+  }
+}

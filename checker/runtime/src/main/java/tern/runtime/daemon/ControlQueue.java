@@ -1,0 +1,59 @@
+package tern.runtime.daemon;
+
+import io.vavr.control.Option;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tern.kernel.Dir;
+import tern.runtime.Answer;
+import tern.runtime.Operation;
+import tern.runtime.Request;
+import tern.runtime.Requests;
+import tern.runtime.wire.Wire;
+
+/// A filter that queues the control commands ([ControlCommand]s) among incoming requests, and
+/// passes the other requests on.
+final class ControlQueue implements Requests {
+  private final Requests requests;
+  private final Queue<Request> orders = new ArrayDeque<>();
+
+  ControlQueue(Requests requests) {
+    this.requests = requests;
+  }
+
+  @Override
+  public @Nullable Request receive() {
+    var request = requests.receive();
+    while (request != null
+        && request.operation() instanceof Operation.Read read
+        && read.dir().equals(Dir.NONE)) {
+      orders.add(request);
+      request = requests.receive();
+    }
+    return request;
+  }
+
+  @Override
+  public void answer(Request request, Answer answer) {
+    requests.answer(request, answer);
+  }
+
+  /// Executes and answers all queued commands.
+  ///
+  /// @param act executes one command; returns empty on success, or else the reason for refusing it
+  /// @param status returns the answer to a command that has succeeded
+  void obey(
+      Function<ControlCommand, Option<String>> act,
+      Function<ControlCommand, ProcessStatus> status) {
+    while (!orders.isEmpty()) {
+      var request = orders.remove();
+      var order = Wire.read(ControlCommand.class, ((Operation.Read) request.operation()).query());
+      answer(
+          request,
+          act.apply(order)
+              .<Answer>map(Answer.Refused::new)
+              .getOrElse(() -> status.apply(order).answer()));
+    }
+  }
+}

@@ -1,0 +1,199 @@
+package tern.checker.conform;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.StateGraph;
+import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.TraceStep;
+import tern.checker.value.Diff;
+import tern.checker.value.Value;
+
+/// The kernel's state graph, translated to TLA+ values on demand.
+///
+/// A state's translation is cached when a step first reaches the state, and dropped once the
+/// state's own steps have been processed. A later step that leads back to the state therefore
+/// translates it again.
+final class JavaGraph<S, E> {
+  private final StateGraph<S, E> graph;
+  private final Translation<S, E> translation;
+  private final GraphHash hash = new GraphHash();
+  private final List<String> predicates = new ArrayList<>();
+  private final List<Integer> questions = new ArrayList<>();
+  private final Map<Integer, Value> frontier = new HashMap<>();
+  private final Map<E, ActionCall> actions = new HashMap<>();
+  private final Map<ActionCall, String> labels = new HashMap<>();
+  private GraphHash.Digest[] digests;
+  private final BitSet taken = new BitSet();
+  private long transitions;
+
+  /// A step with its event, and the number of the state that it leads to.
+  record Edge<E>(TraceStep step, E event, int target) {}
+
+  JavaGraph(StateGraph<S, E> graph, Translation<S, E> translation) {
+    this.graph = graph;
+    this.translation = translation;
+    this.digests = new GraphHash.Digest[graph.size()];
+    for (int i = 0; i < graph.questions().size(); i++) {
+      if (graph.questions().get(i).isOfStates()) {
+        predicates.add(graph.questions().get(i).name());
+        questions.add(i);
+      }
+    }
+    hash.addPredicates(predicates);
+  }
+
+  /// Returns `graph`, or throws an [IllegalArgumentException] if it is incomplete.
+  static <S, E> StateGraph<S, E> complete(StateGraph<S, E> graph) {
+    if (!graph.complete()) {
+      throw new IllegalArgumentException("the state graph is incomplete");
+    }
+    return graph;
+  }
+
+  /// Returns the names of the state predicates that were evaluated on the graph.
+  List<String> predicates() {
+    return predicates;
+  }
+
+  /// Returns one bit for each of the [#predicates], which is set if that predicate holds in the
+  /// state with the given number.
+  BitSet truths(int number) {
+    var truths = new BitSet();
+    for (int i = 0; i < questions.size(); i++) {
+      truths.set(i, graph.isTrue(questions.get(i), number));
+    }
+    return truths;
+  }
+
+  /// Returns the state with this number as a TLA+ value.
+  Value value(int number) {
+    return taken.get(number)
+        ? translate(number)
+        : frontier.computeIfAbsent(number, this::translate);
+  }
+
+  /// Returns the steps from the state with this number.
+  ///
+  /// @throws IllegalArgumentException if two of the state and its successors have one translation
+  List<Edge<E>> steps(int number) {
+    var steps = new ArrayList<Edge<E>>();
+    var numbers = new HashMap<Value, Integer>();
+    numbers.put(value(number), number);
+    graph.forEachStep(
+        number,
+        (event, next) -> {
+          var value = value(next);
+          requireSame(numbers.putIfAbsent(value, next), next);
+          steps.add(new Edge<>(new TraceStep(action(event), value), event, next));
+        });
+    return steps;
+  }
+
+  /// Adds the state with this number and these of its steps to the graph's hash. It must be called
+  /// at most once for each state.
+  void addToHash(int number, Map<TraceStep, Edge<E>> steps) {
+    steps.forEach((step, edge) -> addStep(number, step.action(), edge.target()));
+    addState(number);
+  }
+
+  /// Adds the state with this number and all its steps to the graph's hash.
+  void addToHash(int number) {
+    graph.forEachStep(number, (event, next) -> addStep(number, action(event), next));
+    addState(number);
+  }
+
+  private void addStep(int from, ActionCall action, int to) {
+    hash.addStep(digest(from), labels.computeIfAbsent(action, ActionCall::toString), digest(to));
+    transitions++;
+  }
+
+  private void addState(int number) {
+    if (number < graph.starts()) {
+      hash.addInitial(digest(number));
+    }
+    hash.addTruths(digest(number), truths(number));
+    frontier.remove(number);
+    taken.set(number);
+  }
+
+  /// Drops the translations of a step that was left out, since they may be provisional.
+  void forget(Edge<E> edge) {
+    frontier.remove(edge.target());
+    actions.remove(edge.event());
+  }
+
+  private GraphHash.Digest digest(int number) {
+    if (number >= digests.length) {
+      digests = Arrays.copyOf(digests, graph.size() + Math.min(graph.size(), 100_000_000));
+    }
+    if (digests[number] == null) {
+      digests[number] = hash.state(value(number));
+    }
+    return digests[number];
+  }
+
+  /// Returns the graph's hashes, which cover the states and steps passed to `addToHash` so far.
+  GraphDigest digest() {
+    return hash.result();
+  }
+
+  /// Throws an [IllegalArgumentException] if two of the states seen so far have one translation.
+  void requireDistinct() {
+    var numbers = new HashMap<GraphHash.Digest, Integer>();
+    for (int number = 0; number < digests.length; number++) {
+      if (digests[number] != null || number < graph.starts()) {
+        requireSame(numbers.putIfAbsent(digest(number), number), number);
+      }
+    }
+  }
+
+  /// Throws unless `other`, the number of a state with the same translation, is null or `number`.
+  void requireSame(@Nullable Integer other, int number) {
+    if (other == null || other == number) {
+      return;
+    }
+    if (graph.state(other).equals(graph.state(number))) {
+      throw new IllegalArgumentException(
+          "state(nodes, links, purse) returns %s for two different states: include every node, channel and budget"
+              .formatted(graph.state(number)));
+    }
+    var names = ByName.total();
+    var differences =
+        Diff.between(names.value(graph.state(other)), names.value(graph.state(number)));
+    throw new IllegalArgumentException(
+        "two states differ (%s), but both are translated to %s: each state needs a value of its own"
+            .formatted(
+                differences.isEmpty()
+                    ? graph.state(other) + " vs " + graph.state(number)
+                    : differences.getFirst(),
+                translate(number)));
+  }
+
+  /// Returns the number of steps that have been added to the graph's hash so far.
+  long transitions() {
+    return transitions;
+  }
+
+  /// Returns the actions on a shortest path from an initial state to the state with this number.
+  List<ActionCall> path(int number) {
+    return graph.path(number).steps().stream().map(step -> action(step.event())).toList();
+  }
+
+  /// Returns the initial state of that path.
+  Value start(int number) {
+    return translation.state(graph.path(number).initial());
+  }
+
+  private ActionCall action(E event) {
+    return actions.computeIfAbsent(event, translation::action);
+  }
+
+  private Value translate(int number) {
+    return translation.state(graph.state(number));
+  }
+}

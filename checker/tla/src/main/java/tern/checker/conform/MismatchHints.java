@@ -1,0 +1,128 @@
+package tern.checker.conform;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.TlcException;
+import tern.checker.tlc.TraceStep;
+import tern.checker.tlc.wire.Fault;
+import tern.checker.value.Fn;
+import tern.checker.value.SetOf;
+import tern.checker.value.Str;
+import tern.checker.value.Tuple;
+import tern.checker.value.Value;
+
+/// Recognises the common causes of a failed comparison.
+final class MismatchHints {
+  private static final Pattern MISSING_MODULE =
+      Pattern.compile("Cannot find source file for module (\\w+)");
+
+  private MismatchHints() {}
+
+  /// Returns one line for each likely cause of a mismatch.
+  static List<String> of(Mismatch mismatch, Conformance.Unmatched steps) {
+    if (steps.outside()) {
+      return List.of(
+          "The spec reaches a state outside the class's bound: give the spec the same bound, as a CONSTRAINT in its .cfg file.");
+    }
+    if (mismatch instanceof Mismatch.Beginning beginning) {
+      return ofCase(beginning.spec(), List.of(beginning.kernel()));
+    }
+    var hints = new ArrayList<>(ofCase(values(steps.spec()), values(steps.kernel())));
+    if (hints.isEmpty()
+        && !steps.spec().isEmpty()
+        && successors(steps.spec()).equals(successors(steps.kernel()))) {
+      hints.add(
+          "These steps differ only in their names. To compare without names, use withoutNames() or --without-names.");
+    }
+    if (hints.isEmpty() && mismatch instanceof Mismatch.Steps difference) {
+      hints.addAll(ofOutcomes(difference, steps));
+    }
+    return hints;
+  }
+
+  /// Returns a line if all steps that one side lacks change nothing, or if that side only lacks a
+  /// further outcome of an action.
+  private static List<String> ofOutcomes(Mismatch.Steps difference, Conformance.Unmatched steps) {
+    if (steps.spec().isEmpty() == steps.kernel().isEmpty()) {
+      return List.of();
+    }
+    var lacking = steps.spec().isEmpty() ? "spec" : "class";
+    var extra = steps.spec().isEmpty() ? steps.kernel() : steps.spec();
+    if (successors(extra).equals(Set.of(difference.state()))) {
+      return List.of("The %s lacks only steps that change nothing.".formatted(lacking));
+    }
+    return difference.extra().stream()
+        .filter(it -> it.action().equals(it.nearest()))
+        .limit(1)
+        .map(it ->
+            "%s has several outcomes here, and the %s lacks one of them."
+                .formatted(it.action(), lacking))
+        .toList();
+  }
+
+  /// Returns `failure`, or an exception that also says what to do if a module is missing.
+  static TlcException explained(TlcException failure) {
+    var missing = MISSING_MODULE.matcher(failure.fault().message());
+    if (!missing.find()) {
+      return failure;
+    }
+    var advice =
+        missing.group(1).equals("TLCExt")
+            ? "it is part of a current TLC, so name that tla2tools.jar with --tlc or SameGraph's tlc(...)"
+            : "put %s.tla beside the spec, or name its directory or jar with --library or SameGraph's library(...)"
+                .formatted(missing.group(1));
+    var message = "cannot find the module %s: %s".formatted(missing.group(1), advice);
+    return new TlcException(new Fault(Fault.Kind.PARSE, message, failure.fault().spots()), null);
+  }
+
+  private static Set<Value> successors(List<TraceStep> steps) {
+    return steps.stream().map(TraceStep::state).collect(Collectors.toSet());
+  }
+
+  private static List<Value> values(List<TraceStep> steps) {
+    return steps.stream().flatMap(step -> Stream.of(step.state(), value(step.action()))).toList();
+  }
+
+  private static Value value(ActionCall call) {
+    return Value.tuple(Value.of(call.name()), Value.tuple(call.parameters()));
+  }
+
+  /// Returns a line if a string of the spec and one of the class differ only in case.
+  static List<String> ofCase(List<Value> spec, List<Value> java) {
+    var theirs = strings(spec);
+    var ours = strings(java);
+    for (var text : ours) {
+      for (var other : theirs) {
+        if (text.equalsIgnoreCase(other) && !theirs.contains(text) && !ours.contains(other)) {
+          return List.of(
+              "%s in the spec and %s in the class differ only in case: names must match exactly, and an enum constant counts as its toString()."
+                  .formatted(Value.of(other), Value.of(text)));
+        }
+      }
+    }
+    return List.of();
+  }
+
+  private static Set<String> strings(List<Value> values) {
+    return values.stream()
+        .flatMap(MismatchHints::strings)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static Stream<String> strings(Value value) {
+    return switch (value) {
+      case Str string -> Stream.of(string.text());
+      case SetOf set -> set.elements().stream().flatMap(MismatchHints::strings);
+      case Tuple tuple -> tuple.elements().stream().flatMap(MismatchHints::strings);
+      case Fn fn ->
+          Stream.concat(fn.keys().stream(), fn.values().stream()).flatMap(MismatchHints::strings);
+      default -> Stream.empty();
+    };
+  }
+}

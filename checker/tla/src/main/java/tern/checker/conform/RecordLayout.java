@@ -1,0 +1,184 @@
+package tern.checker.conform;
+
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.value.Str;
+import tern.checker.value.Tuple;
+import tern.checker.value.Value;
+import tern.harness.SpecTag;
+import tern.tla.trace.Fields;
+
+/// The way in which a spec writes the values of one Java record class: as records or as tuples,
+/// with or without a tag.
+///
+/// @param field the name of the tag's field; unused in a tuple, whose tag is its first element
+/// @param tag the text that identifies the class; null if its values have none
+record RecordLayout(boolean tuple, String field, @Nullable String tag) {
+  private static final String TAG_FIELD = "type";
+
+  /// Returns the layout that a class has unless the spec shows another.
+  static RecordLayout standard(Class<?> type) {
+    return ofTraces(type).keepingComponents(type);
+  }
+
+  /// Returns the layout that a class has in Tern's own traces, where its tag replaces a component
+  /// named `type`.
+  static RecordLayout ofTraces(Class<?> type) {
+    boolean tagged = type.isAnnotationPresent(SpecTag.class) || !family(type).isEmpty();
+    return new RecordLayout(false, TAG_FIELD, tagged ? ByName.tag(type) : null);
+  }
+
+  /// Returns this layout, or one without a tag if a component of the class needs the tag's field.
+  private RecordLayout keepingComponents(Class<?> type) {
+    return !tuple && components(type).contains(field)
+        ? new RecordLayout(false, TAG_FIELD, null)
+        : this;
+  }
+
+  /// Returns the only layout of a class that fits any of the `samples`, and adds it to `known`. If
+  /// there is none, returns a provisional layout with the class's own tag where the spec has tags.
+  ///
+  /// @param samples the spec's values at the place where a record of the class has been found
+  static RecordLayout infer(Class<?> type, SpecSamples samples, Map<Class<?>, RecordLayout> known) {
+    var fitting = samples.get().flatMap(it -> of(type, it).stream()).distinct().toList();
+    var layout = choose(type, fitting, known);
+    if (fitting.contains(layout)) {
+      known.put(type, layout);
+    }
+    return layout;
+  }
+
+  private static RecordLayout choose(
+      Class<?> type, List<RecordLayout> fitting, Map<Class<?>, RecordLayout> known) {
+    var standard = standard(type);
+    if (fitting.contains(standard)) {
+      return standard;
+    }
+    var own = ByName.tag(type);
+    List<Predicate<RecordLayout>> preferences =
+        type.isAnnotationPresent(SpecTag.class)
+            ? List.of(it -> own.equals(it.tag))
+            : List.of(
+                it -> own.equals(it.tag),
+                it -> own.equalsIgnoreCase(it.tag),
+                it -> !it.tuple && it.identifies(type),
+                it -> it.identifies(type));
+    for (var preference : preferences) {
+      var best = fitting.stream().filter(preference).toList();
+      if (best.size() == 1) {
+        return best.getFirst();
+      }
+    }
+    return Stream.concat(fitting.stream(), family(type).stream().map(known::get))
+        .filter(it -> it != null && it.tag != null)
+        .map(it -> new RecordLayout(it.tuple, it.field, own).keepingComponents(type))
+        .findFirst()
+        .orElse(standard);
+  }
+
+  /// Returns the layout under which `sample` has the shape of a record of the class, if any.
+  private static Optional<RecordLayout> of(Class<?> type, Value sample) {
+    var components = components(type);
+    boolean tuple = sample instanceof Tuple;
+    if (!Fields.isFunction(sample)) {
+      return Optional.empty();
+    }
+    var rest = new TreeMap<>(Fields.mappings(sample));
+    int extra = rest.size() - components.size();
+    for (int i = 0; i < components.size(); i++) {
+      rest.remove(tuple ? Value.of(extra + i + 1) : Value.of(components.get(i)));
+    }
+    if (extra == 0 && rest.isEmpty()) {
+      return Optional.of(new RecordLayout(tuple, TAG_FIELD, null));
+    }
+    if (extra == 1
+        && rest.size() == 1
+        && ofTraces(type).tag != null
+        && rest.firstEntry().getValue() instanceof Str tag) {
+      var field = rest.firstKey() instanceof Str name ? name.text() : TAG_FIELD;
+      return Optional.of(new RecordLayout(tuple, field, tag.text()));
+    }
+    return Optional.empty();
+  }
+
+  /// Whether this layout can be that of no other record of the sealed type. So two similar messages
+  /// are never taken for each other.
+  private boolean identifies(Class<?> type) {
+    Function<Class<?>, Object> shape =
+        it -> tuple ? components(it).size() : Set.copyOf(components(it));
+    return family(type).stream()
+        .filter(other -> other != type)
+        .noneMatch(other ->
+            ByName.tag(other).equalsIgnoreCase(tag)
+                || (shape.apply(other).equals(shape.apply(type))
+                    && !other.isAnnotationPresent(SpecTag.class)));
+  }
+
+  private static List<String> components(Class<?> type) {
+    return Arrays.stream(type.getRecordComponents()).map(RecordComponent::getName).toList();
+  }
+
+  /// Returns the records of the sealed interfaces that a class implements, directly or not.
+  private static Set<Class<?>> family(Class<?> type) {
+    var family = new LinkedHashSet<Class<?>>();
+    for (var parent : type.getInterfaces()) {
+      if (parent.isSealed()) {
+        records(parent).forEach(family::add);
+        family.addAll(family(parent));
+      }
+    }
+    return family;
+  }
+
+  private static Stream<Class<?>> records(Class<?> type) {
+    return type.isSealed()
+        ? Arrays.stream(type.getPermittedSubclasses()).flatMap(RecordLayout::records)
+        : Stream.<Class<?>>of(type).filter(Class::isRecord);
+  }
+
+  /// Returns the value of a record with these components, which are in declaration order.
+  Value value(Map<String, Value> components) {
+    if (tuple) {
+      var first = Optional.ofNullable(tag).stream().map(Value::of);
+      return Value.tuple(Stream.concat(first, components.values().stream()).toList());
+    }
+    var fields = new HashMap<>(components);
+    if (tag != null) {
+      fields.put(field, Value.of(tag));
+    }
+    return Value.record(fields);
+  }
+
+  /// Returns the part of a spec's value that corresponds to the component with this name and index.
+  Optional<Value> component(Value sample, String name, int index) {
+    var parts = Fields.isFunction(sample) ? Fields.mappings(sample) : Map.<Value, Value>of();
+    if (tag != null && !Value.of(tag).equals(parts.get(tuple ? Value.of(1) : Value.of(field)))) {
+      return Optional.empty();
+    }
+    return Optional.ofNullable(
+        parts.get(tuple ? Value.of(index + (tag == null ? 1 : 2)) : Value.of(name)));
+  }
+
+  /// Returns an example such as `Prepare is [type |-> "1a", bal |-> bal]`.
+  String describe(Class<?> type) {
+    var first =
+        Optional.ofNullable(tag).stream().map(it -> (tuple ? "" : field + " |-> ") + Value.of(it));
+    var rest = components(type).stream().map(it -> tuple ? it : it + " |-> " + it);
+    return Stream.concat(first, rest)
+        .collect(
+            Collectors.joining(
+                ", ", type.getSimpleName() + (tuple ? " is <<" : " is ["), tuple ? ">>" : "]"));
+  }
+}

@@ -1,0 +1,45 @@
+package tern.checker.tlc;
+
+import java.util.ArrayList;
+import java.util.List;
+import tern.checker.value.ByteReader;
+import tern.checker.value.ValueDecoder;
+
+/// The variables and actions of a spec, which a child JVM sends before any state.
+///
+/// @param variables the names of the variables, sorted
+/// @param actions every action of the spec with its parameters, in TLC's order
+record SpecSignature(List<String> variables, List<ActionCall> actions) {
+  SpecSignature {
+    variables = List.copyOf(variables);
+    actions = List.copyOf(actions);
+  }
+
+  static SpecSignature read(ByteReader in) {
+    List<String> variables = new ArrayList<>();
+    for (int i = in.readCount(); i > 0; i--) {
+      variables.add(in.readString());
+    }
+    List<ActionCall> actions = new ArrayList<>();
+    int count = in.readCount();
+    ValueDecoder parameters = new ValueDecoder(in);
+    for (int i = 0; i < count; i++) {
+      actions.add(ActionCall.read(in, parameters));
+    }
+    return new SpecSignature(variables, actions);
+  }
+
+  /// Reads the steps from one state: pairs of an action number (from 1) and a successor, ended by
+  /// 0. If `nested`, the chains of calls of each step follow.
+  List<TraceStep> readSteps(ByteReader in, ValueDecoder states, boolean nested) {
+    List<TraceStep> steps = new ArrayList<>();
+    for (int action = in.readCount(); action > 0; action = in.readCount()) {
+      steps.add(new TraceStep(actions.get(action - 1), states.read()));
+    }
+    if (nested) {
+      steps.replaceAll(
+          it -> new TraceStep(it.action(), it.state(), CallChain.read(it.action(), in, states)));
+    }
+    return steps;
+  }
+}

@@ -1,0 +1,224 @@
+package tern.checker.tlc.child;
+
+import static tern.checker.tlc.child.SpecTree.opcode;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tern.checker.tlc.wire.KnownBug;
+import tern.checker.tlc.wire.KnownBugSite;
+import tern.checker.tlc.wire.ReplyKind;
+import tern.checker.tlc.wire.SpecLocation;
+import tern.checker.value.ByteWriter;
+import tern.tla.UserError;
+import tern.tla.config.ConfigFile;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.LevelNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpArgNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SubstInNode;
+import tlc2.tool.Action;
+import tlc2.tool.EvalControl;
+import tlc2.tool.ITool;
+import tlc2.tool.TLCState;
+import tlc2.tool.ToolGlobals;
+import tlc2.util.Context;
+
+/// Finds the places at which a spec uses a construct that a [KnownBug] affects.
+final class KnownBugScanner {
+  private static final Set<String> ON_SEQUENCES =
+      Set.of("Head", "Tail", "Append", "\\o", "SubSeq", "SelectSeq", "SortSeq");
+  private static final Set<String> WITH_OPERATOR = Set.of("SelectSeq", "SortSeq", "BagOfAll");
+
+  /// Each strong fairness condition doubles a count that TLC keeps in an `int`.
+  private static final int MOST_STRONG_FAIRNESS = 30;
+
+  private final ITool tool;
+  private final SpecTree tree;
+  private final Set<SemanticNode> lazy;
+  private final Set<SemanticNode> tuples;
+  private final Set<SemanticNode> functionSets;
+  private final Set<SemanticNode> sequenceSets;
+  private final Set<KnownBugSite> found = new HashSet<>();
+
+  private KnownBugScanner(ITool tool, SpecTree tree) {
+    this.tool = tool;
+    this.tree = tree;
+    ValueFlow flow = new ValueFlow(tree);
+    this.lazy = flow.lazyUpdates();
+    this.tuples = flow.from(tree.calls(ToolGlobals.OPCODE_tup));
+    this.functionSets = flow.from(tree.calls(ToolGlobals.OPCODE_sof));
+    this.sequenceSets = flow.from(tree.calls(0).filter(call -> standardName(call).equals("Seq")));
+  }
+
+  /// Returns the suspects in the assumptions, and in the definitions that the configuration or
+  /// `predicates` use, sorted by position.
+  static List<KnownBugSite> of(ITool tool, SpecLocation head, List<String> predicates) {
+    Predicate<String> named = mentions(head).or(predicates::contains);
+    List<SemanticNode> roots = new ArrayList<>(List.of(tool.getAssumptions()));
+    for (OpDefNode operator : LoadedSpec.processor(tool).getRootModule().getOpDefs()) {
+      if (named.test(operator.getName().toString())) {
+        roots.add(operator.getBody());
+      }
+    }
+    return new KnownBugScanner(tool, new SpecTree(tool, roots)).all();
+  }
+
+  /// Returns a [ReplyKind#SUSPECTS] frame with the result of [#of].
+  static ByteWriter frame(ITool tool, SpecLocation head, List<String> predicates) {
+    ByteWriter out = new ByteWriter();
+    out.writeByte(ReplyKind.SUSPECTS);
+    KnownBugSite.write(of(tool, head, predicates), out);
+    return out;
+  }
+
+  /// Returns a test of whether the configuration mentions a name.
+  private static Predicate<String> mentions(SpecLocation head) {
+    try {
+      return new ConfigFile(line -> "", Files.readString(Path.of(head.config() + ".cfg")))
+          ::mentions;
+    } catch (UserError ignored) {
+      return name -> true; // TLC has accepted the file, so any definition may be in use
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  private List<KnownBugSite> all() {
+    tree.calls().forEach(this::inspect);
+    for (Action conjunct : tool.getTemporals()) {
+      if (conjunct.pred instanceof OpApplNode call
+          && opcode(call) == ToolGlobals.OPCODE_box
+          && call.getArgs()[0].getLevel() == LevelConstants.VariableLevel) {
+        add(KnownBug.ALWAYS_IN_SPEC, call);
+      }
+    }
+    return found.stream()
+        .sorted(
+            Comparator.comparing(KnownBugSite::module)
+                .thenComparingInt(KnownBugSite::line)
+                .thenComparing(KnownBugSite::bug))
+        .toList();
+  }
+
+  private void inspect(OpApplNode call) {
+    var arguments = call.getArgs();
+    switch (opcode(call)) {
+      case 0 -> inspectStandard(call);
+      case ToolGlobals.OPCODE_eq, ToolGlobals.OPCODE_noteq -> inspectEquation(call);
+      case ToolGlobals.OPCODE_in, ToolGlobals.OPCODE_notin -> {
+        if (lazy.contains(arguments[0]) && sequenceSets.contains(arguments[1])) {
+          add(KnownBug.LAZY_SEQUENCE, call);
+        }
+      }
+      case ToolGlobals.OPCODE_exc -> {
+        // Two functions share an update only if the first has a name.
+        if (!(arguments[0] instanceof OpApplNode base && opcode(base) == ToolGlobals.OPCODE_exc)
+            && lazy.contains(arguments[0])) {
+          add(KnownBug.LAZY_UPDATES, call);
+        }
+      }
+      case ToolGlobals.OPCODE_diamond, ToolGlobals.OPCODE_leadto -> {
+        if (Stream.of(arguments).anyMatch(this::isConstant)) {
+          add(KnownBug.CONSTANT_TEMPORAL, call);
+        }
+      }
+      case ToolGlobals.OPCODE_bf -> {
+        if (strongFairness(call, Context.Empty) > MOST_STRONG_FAIRNESS) {
+          add(KnownBug.STRONG_FAIRNESS, call);
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private void inspectStandard(OpApplNode call) {
+    String name = standardName(call);
+    var arguments = call.getArgs();
+    // The second argument of Append is an element.
+    if (ON_SEQUENCES.contains(name)
+        && Stream.of(arguments).limit(name.equals("\\o") ? 2 : 1).anyMatch(lazy::contains)) {
+      add(KnownBug.LAZY_SEQUENCE, call);
+    }
+    if (WITH_OPERATOR.contains(name)
+        && Stream.of(arguments)
+            .anyMatch(it -> it instanceof OpArgNode && it.getLevel() == LevelConstants.ActionLevel)
+        && tree.below(tree.nodes().filter(SubstInNode.class::isInstance).toList()).contains(call)
+        && tree.below(
+                tree.calls(ToolGlobals.OPCODE_enabled, ToolGlobals.OPCODE_wf, ToolGlobals.OPCODE_sf)
+                    .toList())
+            .contains(call)) {
+      add(KnownBug.PRIMED_LAMBDA, call);
+    }
+  }
+
+  private void inspectEquation(OpApplNode call) {
+    var sides = call.getArgs();
+    if (lazy.contains(sides[1]) && tuples.contains(sides[0])) {
+      add(KnownBug.LAZY_SEQUENCE, call);
+    }
+    if (Stream.of(sides).allMatch(functionSets::contains)) {
+      add(KnownBug.FUNCTION_SETS, call);
+    }
+  }
+
+  /// Returns the name of the operator if TLC implements it in Java, or else an empty string.
+  private String standardName(OpApplNode call) {
+    return call.getOperator() instanceof OpDefNode operator && tree.isNative(operator)
+        ? operator.getSource().getName().toString()
+        : "";
+  }
+
+  /// Whether a formula is constant. A parameter has the level of a constant, but may stand for
+  /// more.
+  private boolean isConstant(LevelNode formula) {
+    return formula.getLevel() == LevelConstants.ConstantLevel
+        && tree.below(List.of(formula)).stream()
+            .allMatch(part ->
+                part instanceof LevelNode it && it.getLevel() == LevelConstants.ConstantLevel);
+  }
+
+  /// Counts the strong fairness conditions that a formula conjoins.
+  private long strongFairness(SemanticNode node, Context bound) {
+    if (!(node instanceof OpApplNode call) || call.getLevel() != LevelConstants.TemporalLevel) {
+      return 0;
+    }
+    try {
+      return switch (opcode(call)) {
+        case 0 ->
+            call.getOperator() instanceof OpDefNode operator
+                ? strongFairness(operator.getBody(), bound)
+                : 0;
+        case ToolGlobals.OPCODE_sf -> 1;
+        case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land ->
+            Stream.of(call.getArgs()).mapToLong(part -> strongFairness(part, bound)).sum();
+        case ToolGlobals.OPCODE_bf -> {
+          var all = tool.contexts(call, bound, TLCState.Empty, TLCState.Empty, EvalControl.Clear);
+          long count = 0;
+          for (Context next = all.nextElement(); next != null; next = all.nextElement()) {
+            count += strongFairness(call.getArgs()[0], next);
+          }
+          yield count;
+        }
+        default -> 0;
+      };
+    } catch (RuntimeException | StackOverflowError ignored) {
+      // The quantified set depends on a parameter.
+      return 0;
+    }
+  }
+
+  private void add(KnownBug bug, SemanticNode at) {
+    found.add(new KnownBugSite(bug, at.getLocation().source(), at.getLocation().beginLine()));
+  }
+}

@@ -1,0 +1,63 @@
+package tern.checker.tlc.child;
+
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import tern.checker.value.ByteWriter;
+import tlc2.tool.ITool;
+import tlc2.tool.TLCState;
+import tlc2.value.impl.BoolValue;
+
+/// Evaluates the state predicates that the parent JVM requested, in each state that TLC expands. A
+/// predicate that TLC already checks as an invariant is taken to be true, since TLC would otherwise
+/// have stopped.
+final class PredicateValues {
+  private static final int BITS = 7;
+
+  private final ITool tool;
+  private final List<StatePredicate> predicates;
+  private final Set<String> checked;
+
+  private PredicateValues(ITool tool, List<StatePredicate> predicates, Set<String> checked) {
+    this.tool = tool;
+    this.predicates = predicates;
+    this.checked = checked;
+  }
+
+  /// Looks up the predicates with these names.
+  ///
+  /// @param skipsUndefined whether a name that is no state predicate of the spec is false instead
+  ///   of an error
+  static PredicateValues of(
+      LoadedSpec spec, ITool tool, List<String> names, boolean skipsUndefined) {
+    return new PredicateValues(
+        tool,
+        names.stream()
+            .map(name ->
+                skipsUndefined && !spec.hasStateFunction(name)
+                    ? new StatePredicate(name, BoolValue.ValFalse)
+                    : StatePredicate.named(spec, name))
+            .toList(),
+        new HashSet<>(Arrays.asList(tool.getInvNames())));
+  }
+
+  /// Evaluates each predicate in `state`, and writes the results to `out` as bits. Each byte holds
+  /// seven results, starting with its lowest bit.
+  ///
+  /// @throws FaultException if a predicate cannot be evaluated
+  void write(TLCState state, ByteWriter out) {
+    for (int first = 0; first < predicates.size(); first += BITS) {
+      int truths = 0;
+      for (int i = first; i < Math.min(first + BITS, predicates.size()); i++) {
+        truths |= isTrue(predicates.get(i), state) ? 1 << (i - first) : 0;
+      }
+      out.writeByte(truths);
+    }
+  }
+
+  private boolean isTrue(StatePredicate predicate, TLCState state) {
+    return checked.contains(predicate.name())
+        || Evaluation.guarded(tool, -1, evaluator -> predicate.holds(evaluator, state));
+  }
+}

@@ -1,0 +1,44 @@
+package tern.checker.tlc.wire;
+
+/// The kinds of frame that the child JVM sends. The kind is the frame's first byte.
+public final class ReplyKind {
+  /// The spec was loaded. Contains its variables, its actions with their parameters, and its
+  /// [KnownBugSite]s.
+  public static final int READY = 1;
+
+  /// The job failed. Contains a [Fault].
+  public static final int FAILED = 2;
+
+  /// A progress report: distinct states, generated states, queue length, depth and milliseconds.
+  public static final int PROGRESS = 3;
+
+  /// The result of a model check. Contains the numbers of distinct, generated and initial states,
+  /// the depth, the duration in milliseconds, and the [ResultKind].
+  public static final int RESULT = 4;
+
+  /// A successful reply: the request's number, then the requested data.
+  public static final int ANSWER = 5;
+
+  /// A failed request: its number, a [Fault], and the index of the state that caused it, or -1.
+  public static final int ERROR = 6;
+
+  /// The first frame of a state graph. Contains the spec's variables and actions, as in [#READY],
+  /// then its operators, the names that its steps can have, whether it has fairness, and the
+  /// initial states.
+  public static final int BEGINNING = 7;
+
+  /// A part of the state graph: several states with their outgoing steps. Each entry holds the
+  /// values of the predicates that the parent requested, then the state, then its steps. A step is
+  /// an action number (from 1) and a successor state; a 0 ends the steps. If requested, the actions
+  /// that each step calls follow.
+  public static final int GRAPH = 8;
+
+  /// A report that one of the predicates that the parent requested cannot be evaluated. Contains
+  /// the state in which it failed, and the [Fault].
+  public static final int UNEVALUATED = 9;
+
+  /// The [KnownBugSite]s of the spec. A check sends this frame before [#BEGINNING] or [#RESULT].
+  public static final int SUSPECTS = 10;
+
+  private ReplyKind() {}
+}

@@ -1,0 +1,29 @@
+package tern.checker.tlc.wire;
+
+/// The kinds of frame that the parent sends to the child JVM. The kind is the frame's first byte.
+public final class RequestKind {
+  /// Starts a model check. Contains a [SpecLocation], the number of workers, whether to check for
+  /// deadlocks, and whether to send the state graph. If the graph is wanted, the names of the
+  /// predicates to evaluate in each state follow, whether to skip those that are undefined, and
+  /// whether to send the actions that each step calls.
+  public static final int CHECK = 1;
+
+  /// Starts a service that answers requests. Contains a [SpecLocation] and the number of threads.
+  public static final int SERVE = 2;
+
+  /// Requests all initial states. Contains the request's number.
+  public static final int INITIAL = 3;
+
+  /// Requests the successors of states. Contains the request's number, whether to send the actions
+  /// that each step calls, the count of states, and the states.
+  public static final int EXPAND = 4;
+
+  /// Requests the value of a constant or an operator. Contains the request's number and the name.
+  public static final int EVALUATE = 5;
+
+  /// Requests a random behaviour. Contains the request's number, the behaviour's index, its maximum
+  /// length, and the random seed.
+  public static final int WALK = 6;
+
+  private RequestKind() {}
+}

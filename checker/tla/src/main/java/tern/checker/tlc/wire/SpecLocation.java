@@ -1,0 +1,34 @@
+package tern.checker.tlc.wire;
+
+import java.util.ArrayList;
+import java.util.List;
+import tern.checker.value.ByteReader;
+import tern.checker.value.ByteWriter;
+
+/// The location of a spec, as sent to the child JVM.
+///
+/// @param directories the directories that contain its modules
+/// @param module the name of the root module
+/// @param config the name of the configuration file in the child's working directory, without the
+///   suffix `.cfg`
+public record SpecLocation(List<String> directories, String module, String config) {
+
+  public SpecLocation {
+    directories = List.copyOf(directories);
+  }
+
+  public void write(ByteWriter out) {
+    out.writeCount(directories.size());
+    directories.forEach(out::writeString);
+    out.writeString(module);
+    out.writeString(config);
+  }
+
+  public static SpecLocation read(ByteReader in) {
+    var directories = new ArrayList<String>();
+    for (int i = in.readCount(); i > 0; i--) {
+      directories.add(in.readString());
+    }
+    return new SpecLocation(directories, in.readString(), in.readString());
+  }
+}

@@ -1,9 +1,0 @@
-package tern.tla.trace;
-
-import org.jspecify.annotations.Nullable;
-import tern.checker.value.Value;
-
-/// A step as a trace file records it: an action, the resulting state, or both.
-///
-/// @param line the step's line number in the file
-public record Step(int line, @Nullable Call call, @Nullable Value state) {}

@@ -1,0 +1,82 @@
+package tern.tla.trace;
+
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import tern.tla.ReadOnly;
+import tern.tla.UserError;
+
+/// The header of a trace: the model and the settings that produced it.
+///
+/// @param model the model, or null if the file does not name one
+/// @param protocol `seed` (Nautilus), `sound` (Nautilus with all repairs) or `reef`, or null if the
+///   file does not name one
+/// @param repairs the repairs that are enabled in addition to the protocol's
+/// @param set the constants that differ from the model's, as given with `--set`
+/// @param violates the property that the trace violates or the assertion that it fails, or null if
+///   none is named
+/// @param revision the [#REVISION] of Ceph's model that the trace was written for, or 0 if the file
+///   does not name one
+public record TraceHeader(
+    @Nullable String model,
+    @Nullable String protocol,
+    List<String> repairs,
+    SortedMap<String, String> set,
+    @Nullable String violates,
+    int revision) {
+  /// The current revision of Ceph's model. It rises with each release that corrects the model.
+  public static final int REVISION = 2;
+
+  public static final TraceHeader UNKNOWN =
+      new TraceHeader(null, null, List.of(), new TreeMap<>(), null);
+
+  /// Returns a trace header that names a protocol but no model.
+  ///
+  /// @param repairs the repairs to enable in addition to those that `protocol` includes
+  public static TraceHeader of(String protocol, String... repairs) {
+    return new TraceHeader(null, protocol, List.of(repairs), new TreeMap<>(), null);
+  }
+
+  public TraceHeader {
+    repairs = List.copyOf(repairs);
+    set = ReadOnly.sorted(new TreeMap<>(set));
+  }
+
+  /// Creates the header of a new trace. Only a trace of Ceph's model has a protocol and a revision.
+  public TraceHeader(
+      @Nullable String model,
+      @Nullable String protocol,
+      List<String> repairs,
+      SortedMap<String, String> set,
+      @Nullable String violates) {
+    this(model, protocol, repairs, set, violates, protocol == null ? 0 : REVISION);
+  }
+
+  /// Returns the command-line arguments that select this model, protocol, repairs and constants.
+  public String words() {
+    var words = new StringJoiner(" ").add(quoted(String.valueOf(model)));
+    if (protocol != null) {
+      words.add("--protocol").add(protocol);
+    }
+    repairs.forEach(repair -> words.add("--repair").add(repair));
+    set.forEach((name, value) -> words.add("--set").add(quoted(name + "=" + value)));
+    return words.toString();
+  }
+
+  /// Returns `word`, quoted for the shell if necessary.
+  public static String quoted(String word) {
+    return word.matches("[\\w./=,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+
+  /// Parses the `NAME=VALUE` of a `--set` option, and adds it to `changes`.
+  public static void addChange(Map<String, String> changes, String change) {
+    int equals = change.indexOf('=');
+    if (equals < 0) {
+      throw new UserError("expected NAME=VALUE, such as MaxPins=2, not " + change);
+    }
+    changes.put(change.substring(0, equals).strip(), change.substring(equals + 1).strip());
+  }
+}

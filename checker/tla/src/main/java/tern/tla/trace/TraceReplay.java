@@ -1,0 +1,181 @@
+package tern.tla.trace;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tern.checker.value.Diff;
+import tern.checker.value.Difference;
+import tern.checker.value.Value;
+
+/// Replays a trace on a [ReplayTarget], up to the first step that the machine cannot take.
+///
+/// A step that records its resulting state is accepted if the machine can reach that state in one
+/// step. If it also records an action, the machine must use that action. A step without a state is
+/// accepted if exactly one of the machine's steps matches its action. A loop at the end of the
+/// trace must return to the state in which it began.
+public final class TraceReplay {
+
+  /// The result of a replay.
+  public sealed interface Outcome {
+    /// Returns the replayed steps, with all actions and states filled in.
+    ValuePath behaviour();
+  }
+
+  /// A successful replay: the state machine could take every step of the trace.
+  public record Agreement(ValuePath behaviour) implements Outcome {}
+
+  /// A failed replay. Either the machine cannot take one of the trace's steps, or the trace's final
+  /// loop does not return to the state in which that loop began.
+  ///
+  /// @param behaviour the steps that were replayed before the failure
+  /// @param line the line of the failing step in the file
+  /// @param step the number of the failing step; 0 for the initial state
+  /// @param what the reason for the failure
+  /// @param differences the differences between the trace's state (left) and the most similar state
+  ///   that the machine offers instead (right)
+  /// @param correction the name of the correction of the model that explains the failure, or null
+  ///   if none does
+  public record Divergence(
+      ValuePath behaviour,
+      int line,
+      int step,
+      String what,
+      List<Difference> differences,
+      @Nullable String correction)
+      implements Outcome {
+    public Divergence {
+      differences = List.copyOf(differences);
+    }
+
+    /// Creates a failure that no correction explains.
+    public Divergence(
+        ValuePath behaviour, int line, int step, String what, List<Difference> differences) {
+      this(behaviour, line, step, what, differences, null);
+    }
+  }
+
+  private final ReplayTarget machine;
+  private final List<ValuePath.Move> done = new ArrayList<>();
+
+  private TraceReplay(ReplayTarget machine) {
+    this.machine = machine;
+  }
+
+  public static Outcome run(Trace trace, ReplayTarget machine) {
+    return new TraceReplay(machine).run(trace);
+  }
+
+  private Outcome run(Trace trace) {
+    List<RecordedStep> steps = trace.steps();
+    Value state = machine.initial();
+    int first = 0;
+    RecordedStep begin = steps.getFirst();
+    if (trace.hasStates()) {
+      first = 1;
+      Value given = begin.state();
+      if (given != null && !fits(given, state)) {
+        return new Divergence(
+            behaviour(),
+            begin.line(),
+            0,
+            "the initial state differs from the model's",
+            differences(given, state));
+      }
+    }
+    for (RecordedStep step : steps.subList(first, steps.size())) {
+      Divergence divergence = take(step, state);
+      if (divergence != null) {
+        return divergence;
+      }
+      state = done.getLast().next();
+      machine.follow(step.call(), state);
+    }
+    OptionalInt repeated = ValuePath.repeated(trace, done.size());
+    return closed(new ValuePath(machine.initial(), done, repeated), steps.getLast());
+  }
+
+  /// Returns the outcome of a replay in which every step succeeded. It is an [Agreement], unless
+  /// the trace ends in a loop that does not return to the state in which the loop began.
+  private Outcome closed(ValuePath behaviour, RecordedStep last) {
+    Optional<String> why = behaviour.whyNotRepeated();
+    return why.isEmpty()
+        ? new Agreement(behaviour)
+        : new Divergence(
+            behaviour(),
+            last.line(),
+            done.size(),
+            why.get(),
+            Diff.between(behaviour.state(behaviour.stem()), behaviour.last()));
+  }
+
+  private ValuePath behaviour() {
+    return new ValuePath(machine.initial(), done);
+  }
+
+  private @Nullable Divergence take(RecordedStep step, Value state) {
+    Value expected = step.state();
+    NamedCall call = step.call();
+    if (expected != null
+        && fits(expected, state)
+        && (call == null || machine.mayStutter(state, call))) {
+      done.add(new ValuePath.Move(step.call(), state)); // a step in which nothing happens
+      return null;
+    }
+    List<ValuePath.Move> named = machine.moves(state, step.call());
+    List<ValuePath.Move> fitting =
+        named.stream().filter(move -> expected == null || fits(expected, move.next())).toList();
+    if (fitting.size() == 1 || (expected != null && !fitting.isEmpty())) {
+      done.add(fitting.getFirst());
+      return null;
+    }
+    if (named.isEmpty()) {
+      String enabled = calls(machine.moves(state));
+      String why =
+          call == null
+              ? ""
+              : machine.whyDisabled(state, call).map(it -> ", because " + it).orElse("");
+      return differs(step, call + " is not enabled" + why + "; enabled: " + enabled, List.of());
+    }
+    if (expected == null) {
+      String why =
+          calls(named).equals(String.valueOf(step.call()))
+              ? " has several outcomes, and the trace has no states to tell them apart"
+              : " is ambiguous; it matches " + calls(named);
+      return differs(step, step.call() + why, List.of());
+    }
+    ValuePath.Move nearest =
+        named.stream()
+            .min(Comparator.comparingInt(move -> differences(expected, move.next()).size()))
+            .orElseThrow();
+    String what =
+        step.call() == null
+            ? "no action leads to this state; the closest is " + nearest.call()
+            : nearest.call() + " leads to a different state";
+    return differs(step, what, differences(expected, nearest.next()));
+  }
+
+  private boolean fits(Value expected, Value state) {
+    return machine.recorded(state).equals(expected);
+  }
+
+  private List<Difference> differences(Value expected, Value state) {
+    return Diff.between(expected, machine.recorded(state));
+  }
+
+  private Divergence differs(RecordedStep step, String what, List<Difference> differences) {
+    return new Divergence(behaviour(), step.line(), done.size() + 1, what, differences);
+  }
+
+  private static String calls(List<ValuePath.Move> moves) {
+    return moves.isEmpty()
+        ? "nothing"
+        : moves.stream()
+            .map(move -> String.valueOf(move.call()))
+            .distinct()
+            .collect(Collectors.joining(", "));
+  }
+}
