@@ -23,7 +23,7 @@
     <module>checker/jqwik</module>
     <module>checker/tla</module>
     <module>checker/examples</module>
-    <module>checker/words</module>
+    <module>checker/binding</module>
     <module>checker/ceph</module>
     <module>checker/lab</module>
     <module>checker/cli</module>
@@ -291,7 +291,7 @@
               <resources>
                 <resource>
                   <directory>${maven.multiModuleProjectDirectory}/.mvn</directory>
-                  <includes><include>relocation.pom</include></includes>
+                  <includes><include>*.pom</include></includes>
                   <filtering>true</filtering>
                 </resource>
               </resources>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>ceph</artifactId>
   <name>Tern Ceph model</name>
-  <description>The model of Ceph's protocol as the commands use it: model files, checks, searches, fuzzing and findings</description>
+  <description>The model of Ceph's protocol as the commands use it: model files, checks, searches, fuzzing, findings and explanations of traces</description>
 
   <properties>
     <tests.compiler>${tests.long-compiler}</tests.compiler>
@@ -26,10 +26,10 @@
       <artifactId>runtime</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- Explanations of traces; brings the kernel, the engine and TLC. -->
+    <!-- The interface to the commands; brings the engine and TLC. -->
     <dependency>
       <groupId>${project.groupId}</groupId>
-      <artifactId>words</artifactId>
+      <artifactId>binding</artifactId>
       <version>${project.version}</version>
     </dependency>
     <!-- The manifest, the findings and JSON reports. -->
@@ -41,7 +41,7 @@
 
   <build>
     <plugins>
-      <!-- Test fixtures of the modules below this one. -->
+      <!-- The engine's test fixtures, and those that this module shares with cli. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
@@ -50,7 +50,31 @@
           <execution>
             <id>shared</id>
             <goals><goal>add-test-source</goal></goals>
-            <configuration><sources><source>../engine/src/test/shared</source><source>../words/src/test/shared</source></sources></configuration>
+            <configuration><sources><source>../engine/src/test/shared</source><source>src/test/shared</source></sources></configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Installs a relocation POM, so that a project that depends on tern:words gets this artifact. -->
+      <plugin>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>words</id>
+            <phase>install</phase>
+            <goals><goal>install-file</goal></goals>
+            <configuration>
+              <file>${project.build.directory}/words.pom</file>
+              <pomFile>${project.build.directory}/words.pom</pomFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>words-1.0</id>
+            <phase>install</phase>
+            <goals><goal>install-file</goal></goals>
+            <configuration>
+              <file>${project.build.directory}/words-1.0.pom</file>
+              <pomFile>${project.build.directory}/words-1.0.pom</pomFile>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -72,7 +72,7 @@
           <execution>
             <id>shared</id>
             <goals><goal>add-test-source</goal></goals>
-            <configuration><sources><source>../words/src/test/shared</source></sources></configuration>
+            <configuration><sources><source>../ceph/src/test/shared</source></sources></configuration>
           </execution>
         </executions>
       </plugin>

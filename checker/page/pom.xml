@@ -95,7 +95,7 @@
               <arguments>
                 <argument>-cp</argument>
                 <classpath/>
-                <argument>tern.checker.page.PageSources</argument>
+                <argument>tern.checker.cli.html.PageSources</argument>
                 <argument>${project.build.directory}/generated-sources/page</argument>
               </arguments>
             </configuration>

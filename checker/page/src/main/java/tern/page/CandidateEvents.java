@@ -3,13 +3,13 @@ package tern.page;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import tern.checker.ceph.codec.CodecException;
+import tern.checker.ceph.codec.EventCodec;
+import tern.checker.ceph.codec.ModelIdentifiers;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
 import tern.kernel.Event;
 import tern.kernel.cluster.Model;
-import tern.words.codec.CodecException;
-import tern.words.codec.EventCodec;
-import tern.words.codec.ModelIdentifiers;
 
 /// Lists the events that could occur at a rank, whether they are enabled or not. It combines each
 /// action with all of the model's ranks, dirfrags and clients as parameters.

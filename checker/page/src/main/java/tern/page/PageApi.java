@@ -10,14 +10,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSExport;
+import tern.checker.ceph.format.EnabledRepairs;
+import tern.checker.ceph.play.HintSearch;
+import tern.checker.ceph.play.PlayRules;
+import tern.checker.ceph.play.PlayStep;
+import tern.checker.ceph.situation.Completion;
+import tern.checker.ceph.situation.Vocabulary;
 import tern.kernel.Repair;
 import tern.kernel.invariant.Invariants;
-import tern.words.format.EnabledRepairs;
-import tern.words.play.HintSearch;
-import tern.words.play.PlayRules;
-import tern.words.play.PlayStep;
-import tern.words.situation.Completion;
-import tern.words.situation.Vocabulary;
 
 /// The functions that the page's JavaScript can call. Each returns JSON; a failure returns
 /// `{"problem": ...}` with a one-sentence message.

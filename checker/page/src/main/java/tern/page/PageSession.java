@@ -7,6 +7,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tern.checker.ceph.codec.ModelIdentifiers;
+import tern.checker.ceph.correction.Corrections;
+import tern.checker.ceph.describe.InFlight;
+import tern.checker.ceph.describe.RankView;
+import tern.checker.ceph.explain.TraceConclusions;
+import tern.checker.ceph.play.BrokenAssumption;
+import tern.checker.ceph.play.PlayRules;
+import tern.checker.ceph.play.PlaySession;
+import tern.checker.ceph.play.PlayStep;
+import tern.checker.ceph.reduce.KernelViolation;
+import tern.checker.ceph.waiting.WaitingReport;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.kernel.Event;
@@ -16,17 +27,6 @@ import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.tla.trace.ValuePath;
-import tern.words.causality.KernelViolation;
-import tern.words.codec.ModelIdentifiers;
-import tern.words.correction.Corrections;
-import tern.words.play.BrokenAssumption;
-import tern.words.play.PlayRules;
-import tern.words.play.PlaySession;
-import tern.words.play.PlayStep;
-import tern.words.story.InFlight;
-import tern.words.story.RankView;
-import tern.words.waiting.WaitingReport;
-import tern.words.why.TraceConclusions;
 
 /// The run that the page shows. Answers the page's queries about it with maps and lists, ready for
 /// [Json].

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import tern.checker.ceph.describe.Participant;
+import tern.checker.ceph.describe.TraceDescription;
+import tern.checker.ceph.explain.TraceConclusions;
+import tern.checker.ceph.play.BrokenAssumption;
 import tern.checker.value.Diff;
 import tern.checker.value.Value;
 import tern.tla.trace.Trace;
 import tern.tla.trace.ValuePath;
-import tern.words.play.BrokenAssumption;
-import tern.words.story.Participant;
-import tern.words.story.TraceDescription;
-import tern.words.why.TraceConclusions;
 
 /// Converts a trace to a plain list of steps for the page, each with the changes that it made. This
 /// form is used when the kernel cannot replay the trace.

@@ -6,17 +6,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tern.checker.ceph.codec.ClusterCodec;
+import tern.checker.ceph.describe.Actions;
+import tern.checker.ceph.describe.InFlight;
+import tern.checker.ceph.describe.Participant;
+import tern.checker.ceph.describe.StepDescriber;
+import tern.checker.ceph.describe.StepDescription;
+import tern.checker.ceph.play.BrokenAssumption;
+import tern.checker.ceph.play.PlaySession;
+import tern.checker.ceph.play.PlayStep;
 import tern.checker.value.Value;
 import tern.kernel.Event;
-import tern.words.codec.ClusterCodec;
-import tern.words.play.BrokenAssumption;
-import tern.words.play.PlaySession;
-import tern.words.play.PlayStep;
-import tern.words.story.Actions;
-import tern.words.story.InFlight;
-import tern.words.story.Participant;
-import tern.words.story.StepDescriber;
-import tern.words.story.StepDescription;
 
 /// The description of a run for the page. For each step, it holds a readable account
 /// ([StepDescription]) and the messages in flight afterwards.

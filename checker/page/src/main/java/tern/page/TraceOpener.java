@@ -7,6 +7,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tern.checker.binding.report.TraceConclusion;
+import tern.checker.ceph.codec.ConstantLines;
+import tern.checker.ceph.correction.StoredTrace;
+import tern.checker.ceph.describe.Actions;
+import tern.checker.ceph.explain.HeaderValidation;
+import tern.checker.ceph.format.EnabledRepairs;
+import tern.checker.ceph.format.TraceFile;
+import tern.checker.ceph.format.TraceFormat;
+import tern.checker.ceph.play.PlayRules;
 import tern.kernel.cluster.Model;
 import tern.tla.trace.Fields;
 import tern.tla.trace.Trace;
@@ -14,15 +23,6 @@ import tern.tla.trace.TraceFormatException;
 import tern.tla.trace.TraceReader;
 import tern.tla.trace.TraceReplay;
 import tern.tla.trace.TraceSpec;
-import tern.words.codec.ConstantLines;
-import tern.words.correction.StoredTrace;
-import tern.words.format.EnabledRepairs;
-import tern.words.format.TraceFile;
-import tern.words.format.TraceFormat;
-import tern.words.play.PlayRules;
-import tern.words.story.Actions;
-import tern.words.why.HeaderValidation;
-import tern.words.why.TraceConclusion;
 
 /// Converts the text of a trace into data for the page: a run of the kernel if the trace's model is
 /// known, or else a plain list of steps.

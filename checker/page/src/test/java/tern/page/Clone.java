@@ -1,9 +1,9 @@
 package tern.page;
 
 import java.nio.file.Path;
-import tern.checker.model.ModelFile;
-import tern.words.codec.ConstantLines;
-import tern.words.codec.ModelCodec;
+import tern.checker.ceph.codec.ConstantLines;
+import tern.checker.ceph.codec.ModelCodec;
+import tern.checker.ceph.model.ModelFile;
 
 /// Locates the files of the repository in which the tests run.
 final class Clone {

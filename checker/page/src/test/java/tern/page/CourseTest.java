@@ -16,15 +16,15 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import tern.checker.findings.Finding;
-import tern.checker.findings.Findings;
-import tern.checker.findings.Release;
-import tern.checker.lesson.Lesson;
-import tern.checker.lesson.Task;
-import tern.checker.userclass.Examples;
-import tern.words.play.HintSearch;
-import tern.words.play.PlayRules;
-import tern.words.play.PlaySession;
+import tern.checker.binding.userclass.Examples;
+import tern.checker.ceph.findings.Finding;
+import tern.checker.ceph.findings.Findings;
+import tern.checker.ceph.findings.Release;
+import tern.checker.ceph.play.HintSearch;
+import tern.checker.ceph.play.PlayRules;
+import tern.checker.ceph.play.PlaySession;
+import tern.checker.cli.lesson.Lesson;
+import tern.checker.cli.lesson.Task;
 
 /// Checks the words of the built-in lessons against the screen, the hints and the findings.
 final class CourseTest {

@@ -7,12 +7,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import tern.checker.ceph.codec.JavaType;
+import tern.checker.ceph.codec.KernelReflection;
 import tern.kernel.Event;
 import tern.kernel.Message;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Shape;
-import tern.words.codec.JavaType;
-import tern.words.codec.KernelReflection;
 
 /// Checks that the generated substitute for `KernelReflection` describes every type as reflection
 /// does.
@@ -31,15 +31,17 @@ final class KernelReflectionTest {
     }
     assertEquals(
         KernelReflection.isRecord(raw),
-        tern.page.instead.KernelReflection.isRecord(raw),
+        tern.page.substitutes.KernelReflection.isRecord(raw),
         raw.getName());
     if (KernelReflection.isRecord(raw)) {
       assertEquals(
-          shape(KernelReflection.parts(raw)), shape(tern.page.instead.KernelReflection.parts(raw)));
+          shape(KernelReflection.parts(raw)),
+          shape(tern.page.substitutes.KernelReflection.parts(raw)));
       KernelReflection.parts(raw).components().forEach(it -> compare(it.type()));
     } else {
       assertEquals(
-          KernelReflection.alternatives(raw), tern.page.instead.KernelReflection.alternatives(raw));
+          KernelReflection.alternatives(raw),
+          tern.page.substitutes.KernelReflection.alternatives(raw));
       KernelReflection.alternatives(raw).forEach(it -> compare(JavaType.of(it)));
     }
   }

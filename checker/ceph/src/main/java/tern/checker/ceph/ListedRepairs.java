@@ -3,16 +3,16 @@ package tern.checker.ceph;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tern.checker.binding.Installation;
+import tern.checker.ceph.describe.KernelMachine;
+import tern.checker.ceph.explain.TraceConclusions;
+import tern.checker.ceph.findings.Findings;
+import tern.checker.ceph.fuzz.RepairCauses;
+import tern.checker.ceph.model.Manifest;
+import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.engine.Step;
-import tern.checker.findings.Findings;
-import tern.checker.fuzz.RepairCauses;
-import tern.checker.model.Installation;
-import tern.checker.model.Manifest;
-import tern.checker.model.Manifest.Protocol;
 import tern.kernel.cluster.Model;
 import tern.tla.trace.ValuePath;
-import tern.words.story.KernelMachine;
-import tern.words.why.TraceConclusions;
 
 /// The repairs that `manifest.json` lists for the violations of a model.
 ///

@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import javax.lang.model.SourceVersion;
-import tern.checker.bind.JavaSources;
+import tern.checker.binding.JavaSources;
+import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.scenario.TestSource;
 import tern.checker.value.Str;
-import tern.tla.OutputFile;
 import tern.tla.UserError;
+import tern.tla.support.OutputFile;
 import tern.tla.trace.ValuePath;
-import tern.words.story.KernelMachine;
 
 /// Builds and writes a JUnit source file with one test for each added trace.
 public final class TestFile {

@@ -3,6 +3,8 @@ package tern.checker.explore;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import java.util.List;
+import tern.checker.ceph.codec.EventCodec;
+import tern.checker.ceph.codec.TypeCodec;
 import tern.checker.engine.Encoding;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Str;
@@ -21,8 +23,6 @@ import tern.kernel.cluster.Instance;
 import tern.kernel.cluster.Monitor;
 import tern.kernel.session.Call;
 import tern.kernel.session.Client;
-import tern.words.codec.EventCodec;
-import tern.words.codec.TypeCodec;
 
 /// Encodes the nodes, messages and events of a [ClusterSystem] as bytes, for checkpoints. Each is
 /// stored as a tag for its kind, followed by its TLA+ value.

@@ -8,11 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import tern.checker.ceph.codec.ClusterCodec;
 import tern.checker.engine.Explorer;
 import tern.checker.value.Value;
 import tern.kernel.Kernel;
-import tern.tla.Sha256;
-import tern.words.codec.ClusterCodec;
+import tern.tla.support.Sha256;
 
 /// Identifies the version of the code that determines which states are reachable, and how they are
 /// numbered and encoded. A checkpoint is resumed only by the version that wrote it.
@@ -28,7 +28,7 @@ public final class Code {
       add(Explorer.class, "tern/checker/engine", digest);
       add(Value.class, "tern/checker/value", digest);
       add(Code.class, "tern/checker/explore", digest);
-      add(ClusterCodec.class, "tern/words/codec", digest);
+      add(ClusterCodec.class, "tern/checker/ceph/codec", digest);
       return HexFormat.of().formatHex(digest.digest(), 0, 16);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -5,6 +5,10 @@ import io.vavr.collection.Vector;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tern.checker.ceph.correction.Attribution;
+import tern.checker.ceph.correction.Corrections;
+import tern.checker.ceph.describe.Actions;
+import tern.checker.ceph.reduce.KernelViolation;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
 import tern.kernel.KillPoint;
@@ -17,10 +21,6 @@ import tern.kernel.cluster.Cluster.Outcome;
 import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Shapes;
 import tern.kernel.session.Client;
-import tern.words.causality.KernelViolation;
-import tern.words.correction.Attribution;
-import tern.words.correction.Corrections;
-import tern.words.story.Actions;
 
 /// A test that applies a fixed sequence of events to the kernel, and checks the resulting state.
 ///

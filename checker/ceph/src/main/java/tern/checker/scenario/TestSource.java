@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.engine.Path;
 import tern.harness.Plain;
 import tern.kernel.Assertion;
@@ -25,7 +26,6 @@ import tern.kernel.cluster.Budget.Kind;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.session.Client;
-import tern.words.causality.KernelViolation;
 
 /// Generates the source of a JUnit test class that replays traces with [Scenario].
 public final class TestSource {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tern.checker.ceph.codec.SmallModel;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
@@ -17,7 +18,6 @@ import tern.checker.explore.ClusterSystem;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcPool;
 import tern.kernel.KillPoint;
-import tern.words.codec.SmallModel;
 
 /// Tests that the kernel and the spec have the same state graph when a rank crashes at each kill
 /// point.

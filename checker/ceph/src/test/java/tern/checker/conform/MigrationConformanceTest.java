@@ -14,6 +14,9 @@ import java.util.function.BiFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tern.checker.ceph.codec.ClusterCodec;
+import tern.checker.ceph.codec.EventCodec;
+import tern.checker.ceph.codec.SmallModel;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
@@ -23,9 +26,6 @@ import tern.checker.value.Value;
 import tern.kernel.Event;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Cluster;
-import tern.words.codec.ClusterCodec;
-import tern.words.codec.EventCodec;
-import tern.words.codec.SmallModel;
 
 /// Tests the graph comparison on the migration protocol, with bugs injected into the kernel or the
 /// spec.

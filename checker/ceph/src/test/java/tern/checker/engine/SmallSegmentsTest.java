@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tern.checker.ceph.codec.ModelCodec;
+import tern.checker.ceph.codec.SmallModel;
+import tern.checker.ceph.model.Manifest;
+import tern.checker.ceph.model.ModelFile;
 import tern.checker.explore.ClusterEncoding;
 import tern.checker.explore.ClusterSystem;
-import tern.checker.model.Manifest;
-import tern.checker.model.ModelFile;
-import tern.words.codec.ModelCodec;
-import tern.words.codec.SmallModel;
 
 /// Explores one of Ceph's models with tables whose segments are small.
 class SmallSegmentsTest {

@@ -9,19 +9,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tern.checker.ceph.codec.ModelCodec;
+import tern.checker.ceph.codec.SmallModel;
+import tern.checker.ceph.model.ModelFile;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
-import tern.checker.model.ModelFile;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
-import tern.words.codec.ModelCodec;
-import tern.words.codec.SmallModel;
 
 /// Tests that a cluster split into nodes, channels and a budget has the same transitions and
 /// property values as the kernel's whole `Cluster`.

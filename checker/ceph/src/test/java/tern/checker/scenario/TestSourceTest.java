@@ -19,6 +19,9 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tern.checker.ceph.codec.SmallModel;
+import tern.checker.ceph.describe.KernelMachine;
+import tern.checker.ceph.format.TraceFile;
 import tern.checker.engine.Step;
 import tern.kernel.Event;
 import tern.kernel.Repair;
@@ -26,9 +29,6 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Shapes;
 import tern.tla.trace.TraceReplay;
-import tern.words.codec.SmallModel;
-import tern.words.format.TraceFile;
-import tern.words.story.KernelMachine;
 
 final class TestSourceTest {
   private static final Path CHECKER = SmallModel.SPEC.resolveSibling("checker/ceph");

@@ -12,12 +12,12 @@ import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tern.checker.findings.Findings;
+import tern.checker.ceph.findings.Findings;
 import tern.checker.lab.crash.Crash;
 import tern.checker.lab.crash.CrashReport;
 import tern.checker.lab.crash.Diagnosis;
-import tern.checker.lab.evidence.Advice;
 import tern.checker.lab.log.Logs;
+import tern.checker.lab.report.Advice;
 import tern.harness.Plain;
 import tern.tla.UserError;
 

@@ -8,10 +8,10 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
+import tern.checker.ceph.findings.Release;
 import tern.checker.engine.Text;
-import tern.checker.findings.Release;
 import tern.checker.lab.host.Installer;
-import tern.tla.StatusLine;
+import tern.tla.support.StatusLine;
 
 /// The command `tern ceph install`, which unpacks a Ceph release into the user's cache directory.
 @Command(

@@ -6,15 +6,15 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tern.checker.findings.Findings;
+import tern.checker.ceph.findings.Findings;
 import tern.checker.lab.crash.Symptoms;
-import tern.checker.lab.follow.LogCheck;
 import tern.checker.lab.log.LogReport;
 import tern.checker.lab.log.Logs;
+import tern.checker.lab.validate.LogCheck;
 import tern.harness.Plain;
-import tern.tla.OutputFile;
-import tern.tla.StatusLine;
 import tern.tla.UserError;
+import tern.tla.support.OutputFile;
+import tern.tla.support.StatusLine;
 
 /// The command `tern ceph log`, which lists the migrations in the logs of metadata servers.
 @Command(

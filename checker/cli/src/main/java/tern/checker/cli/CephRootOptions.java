@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import tern.checker.findings.Release;
+import tern.checker.ceph.findings.Release;
 import tern.checker.lab.host.CephRoot;
 import tern.checker.lab.host.Installer;
 import tern.tla.UserError;

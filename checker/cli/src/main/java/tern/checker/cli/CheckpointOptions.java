@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import tern.checker.bind.Binding;
+import tern.checker.binding.Binding;
 import tern.checker.ceph.CephBinding;
 import tern.checker.engine.CheckpointFile;
 import tern.checker.engine.Checkpoints;
@@ -16,11 +16,11 @@ import tern.checker.explore.ClusterEncoding;
 import tern.checker.explore.Member;
 import tern.kernel.Event;
 import tern.kernel.Input;
-import tern.tla.Cleanup;
-import tern.tla.FilesInUse;
-import tern.tla.OutputFile;
-import tern.tla.StatusLine;
 import tern.tla.UserError;
+import tern.tla.support.Cleanup;
+import tern.tla.support.FilesInUse;
+import tern.tla.support.OutputFile;
+import tern.tla.support.StatusLine;
 import tern.tla.trace.TraceHeader;
 
 /// The options of `tern explore` that save an exploration to a checkpoint file and resume it.

@@ -7,12 +7,12 @@ import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
+import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.ceph.model.Repairs;
 import tern.checker.engine.Text;
-import tern.checker.model.Manifest.Protocol;
-import tern.checker.model.Repairs;
 import tern.kernel.Repair;
 import tern.tla.UserError;
-import tern.tla.config.Suggestions;
+import tern.tla.support.Suggestions;
 
 /// Parsers for option values, with error messages that do not mention Java types.
 final class Converters {

@@ -6,9 +6,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tern.checker.bind.Binding;
+import tern.checker.binding.Binding;
+import tern.checker.binding.report.Units;
+import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.ceph.CephBinding;
-import tern.checker.check.Units;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Guard;
@@ -17,10 +18,9 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
 import tern.checker.engine.Text;
-import tern.checker.userclass.ClassBinding;
-import tern.tla.OutputFile;
-import tern.tla.StatusLine;
 import tern.tla.UserError;
+import tern.tla.support.OutputFile;
+import tern.tla.support.StatusLine;
 
 /// The command `tern explore`, which checks the safety properties of a model in Java, without TLC.
 @Command(

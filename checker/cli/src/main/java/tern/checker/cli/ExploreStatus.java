@@ -2,12 +2,12 @@ package tern.checker.cli;
 
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
-import tern.checker.check.RateMeter;
-import tern.checker.check.ResidentSet;
-import tern.checker.check.Units;
+import tern.checker.binding.report.RateMeter;
+import tern.checker.binding.report.ResidentSet;
+import tern.checker.binding.report.Units;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Text;
-import tern.tla.StatusLine;
+import tern.tla.support.StatusLine;
 
 /// The terminal line that shows the progress of an exploration.
 final class ExploreStatus implements ExploreProgress {

@@ -6,12 +6,12 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
-import tern.checker.findings.Finding;
-import tern.checker.findings.Findings;
-import tern.checker.findings.ReplayedFinding;
-import tern.checker.run.Jvm;
-import tern.checker.run.TraceDriver;
-import tern.checker.run.WarmStart;
+import tern.checker.ceph.findings.Finding;
+import tern.checker.ceph.findings.Findings;
+import tern.checker.ceph.findings.ReplayedFinding;
+import tern.checker.ceph.run.Jvm;
+import tern.checker.ceph.run.TraceDriver;
+import tern.checker.ceph.run.WarmStart;
 import tern.kernel.Repair;
 import tools.jackson.databind.node.JsonNodeFactory;
 

@@ -9,16 +9,16 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import tern.checker.bind.TraceView;
+import tern.checker.binding.TraceView;
 import tern.checker.ceph.CephTrace;
-import tern.checker.page.Browser;
-import tern.checker.page.PageFile;
-import tern.checker.page.PageHint;
+import tern.checker.ceph.format.TraceFormat;
+import tern.checker.cli.html.Browser;
+import tern.checker.cli.html.PageFile;
+import tern.checker.cli.html.PageHint;
 import tern.harness.Paper;
-import tern.tla.OutputFile;
 import tern.tla.UserError;
+import tern.tla.support.OutputFile;
 import tern.tla.trace.Trace;
-import tern.words.format.TraceFormat;
 
 /// The options `--format`, `--output` and `--width` of the commands that print a trace.
 final class FormatOptions {

@@ -10,17 +10,17 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import tern.checker.ceph.format.TraceFormat;
+import tern.checker.ceph.fuzz.FindingBenchmark;
+import tern.checker.ceph.generated.LargeFuzz;
 import tern.checker.cli.StopOptions.Until;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.fuzz.CampaignSettings;
-import tern.checker.fuzz.FindingBenchmark;
-import tern.checker.large.LargeFuzz;
 import tern.harness.Fault;
-import tern.tla.OutputFile;
-import tern.tla.TextFiles;
 import tern.tla.UserError;
-import tern.words.format.TraceFormat;
+import tern.tla.support.OutputFile;
+import tern.tla.support.TextFiles;
 
 /// The options of `tern fuzz` that apply both to Ceph's models and to a user's class.
 final class FuzzOptions {

@@ -4,8 +4,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import tern.checker.large.ClusterSize;
-import tern.checker.large.LargeFuzz;
+import tern.checker.ceph.generated.ClusterSize;
+import tern.checker.ceph.generated.LargeFuzz;
 import tern.tla.UserError;
 
 /// The options of `tern fuzz --ranks`, which fuzzes a large generated cluster instead of a model.

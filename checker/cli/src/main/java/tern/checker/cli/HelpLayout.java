@@ -11,7 +11,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
-import tern.checker.bind.CommandResult;
+import tern.checker.binding.CommandResult;
 import tern.harness.Paper;
 
 /// Arranges the help: commands in groups, and options by topic.

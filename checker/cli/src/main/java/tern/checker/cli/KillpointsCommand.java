@@ -5,16 +5,16 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tern.checker.binding.report.Units;
 import tern.checker.ceph.CephBinding;
-import tern.checker.check.Units;
+import tern.checker.ceph.killpoints.ExpectedKillResults;
+import tern.checker.ceph.killpoints.KillMatrix;
+import tern.checker.ceph.killpoints.KillPointPair;
+import tern.checker.ceph.killpoints.MatrixText;
 import tern.checker.engine.Text;
-import tern.checker.killpoints.ExpectedKillResults;
-import tern.checker.killpoints.KillMatrix;
-import tern.checker.killpoints.KillPointPair;
-import tern.checker.killpoints.MatrixText;
 import tern.kernel.cluster.Model;
-import tern.tla.StatusLine;
 import tern.tla.UserError;
+import tern.tla.support.StatusLine;
 
 /// The command `tern killpoints`, which shows which server owns a subtree after crashes during its
 /// migration. A kill point is a place in Ceph's migration code where a test can crash the exporting

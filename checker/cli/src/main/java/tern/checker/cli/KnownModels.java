@@ -1,7 +1,7 @@
 package tern.checker.cli;
 
 import java.util.Iterator;
-import tern.checker.model.Manifest;
+import tern.checker.ceph.model.Manifest;
 
 /// The names of the built-in models listed in `manifest.json`, for shell completion.
 public final class KnownModels implements Iterable<String> {

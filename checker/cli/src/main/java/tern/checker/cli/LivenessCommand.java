@@ -11,10 +11,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.ceph.CephBinding;
-import tern.checker.liveness.FairSource;
-import tern.checker.liveness.LivenessReport;
-import tern.checker.model.Manifest.Protocol;
-import tern.checker.page.PageHint;
+import tern.checker.ceph.liveness.FairSource;
+import tern.checker.ceph.liveness.LivenessReport;
+import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.cli.html.PageHint;
 import tern.tla.trace.TraceHeader;
 
 /// The command `tern liveness`, which checks liveness properties under fairness.

@@ -21,12 +21,12 @@ import tern.checker.engine.TooLargeException;
 import tern.harness.OneLine;
 import tern.harness.Plain;
 import tern.runtime.StopException;
-import tern.tla.CheckedOutput;
-import tern.tla.Cleanup;
-import tern.tla.FilesInUse;
-import tern.tla.StatusLine;
 import tern.tla.UserError;
-import tern.tla.config.Suggestions;
+import tern.tla.support.CheckedOutput;
+import tern.tla.support.Cleanup;
+import tern.tla.support.FilesInUse;
+import tern.tla.support.StatusLine;
+import tern.tla.support.Suggestions;
 import tern.tla.trace.TraceFormatException;
 
 /// The entry point of `tern`. It runs the requested command, and reports any failure in one line.

@@ -3,7 +3,7 @@ package tern.checker.cli;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import tern.checker.model.Manifest;
+import tern.checker.ceph.model.Manifest;
 import tern.kernel.journal.Entry;
 
 /// The command `tern models`, which lists the built-in models.

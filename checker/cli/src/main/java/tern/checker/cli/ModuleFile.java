@@ -5,17 +5,17 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import tern.checker.ceph.format.ExplainedTrace;
+import tern.checker.ceph.format.TraceFormat;
+import tern.checker.ceph.format.TraceModule;
 import tern.checker.tlc.ModuleNames;
 import tern.harness.Paper;
-import tern.tla.FilesInUse;
-import tern.tla.OutputFile;
-import tern.tla.TextFiles;
 import tern.tla.UserError;
 import tern.tla.config.Config;
 import tern.tla.config.Config.Behaviours.Specification;
-import tern.words.format.ExplainedTrace;
-import tern.words.format.TraceFormat;
-import tern.words.format.TraceModule;
+import tern.tla.support.FilesInUse;
+import tern.tla.support.OutputFile;
+import tern.tla.support.TextFiles;
 
 /// The output files of `--format tla`: the trace as a module `NAME.tla`, and beside it the
 /// `NAME.cfg` with which TLC checks that module.

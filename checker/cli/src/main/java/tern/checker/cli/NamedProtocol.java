@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import tern.checker.model.Manifest.Protocol;
-import tern.checker.model.Repairs;
+import tern.checker.ceph.format.EnabledRepairs;
+import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.ceph.model.Repairs;
 import tern.kernel.Repair;
 import tern.tla.UserError;
-import tern.tla.config.Suggestions;
+import tern.tla.support.Suggestions;
 import tern.tla.trace.TraceHeader;
-import tern.words.format.EnabledRepairs;
 
 /// A variant of the protocol, written as one command-line word. `seed` has no repairs and `sound`
 /// has all; `seed+MatchCancel` adds one repair, and `sound-MatchCancel` removes one. A bare repair

@@ -5,9 +5,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import tern.checker.page.Browser;
-import tern.checker.page.PageFile;
-import tern.tla.OutputFile;
+import tern.checker.cli.html.Browser;
+import tern.checker.cli.html.PageFile;
+import tern.tla.support.OutputFile;
 
 /// The command `tern page`, which writes the browser lessons as one HTML file, or serves them.
 @Command(

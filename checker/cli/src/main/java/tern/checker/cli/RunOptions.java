@@ -1,13 +1,13 @@
 package tern.checker.cli;
 
-import static tern.checker.check.Units.within;
+import static tern.checker.binding.report.Units.within;
 
 import io.vavr.collection.TreeSet;
 import java.util.Optional;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import tern.checker.run.RunSettings;
+import tern.checker.ceph.run.RunSettings;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Shape;
 import tern.runtime.daemon.InjectedBug;

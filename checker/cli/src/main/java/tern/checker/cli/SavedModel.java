@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.codec.ModelCodec;
+import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.ceph.model.ModelPath;
 import tern.checker.explore.Code;
-import tern.checker.model.Manifest.Protocol;
-import tern.checker.model.ModelPath;
 import tern.tla.UserError;
-import tern.tla.config.Excerpt;
+import tern.tla.support.Excerpt;
 import tern.tla.trace.TraceHeader;
-import tern.words.codec.ModelCodec;
 
 /// The model of a checkpoint, rebuilt from the metadata that the checkpoint stores.
 ///

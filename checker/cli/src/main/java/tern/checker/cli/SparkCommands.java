@@ -2,12 +2,12 @@ package tern.checker.cli;
 
 import java.util.List;
 import java.util.function.Consumer;
-import tern.checker.bind.Binding;
+import tern.checker.binding.Binding;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.fuzz.RemoteBatch;
 import tern.harness.Fault;
-import tern.tla.StatusLine;
+import tern.tla.support.StatusLine;
 
 /// The parts of commands that run on Apache Spark. The optional module `spark` provides them
 /// through [java.util.ServiceLoader], so that this module does not depend on Spark.

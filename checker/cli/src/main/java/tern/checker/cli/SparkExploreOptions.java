@@ -4,12 +4,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import tern.checker.bind.Binding;
+import tern.checker.binding.Binding;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
-import tern.tla.Cleanup;
-import tern.tla.StatusLine;
 import tern.tla.UserError;
+import tern.tla.support.Cleanup;
+import tern.tla.support.StatusLine;
 
 /// The options that run `tern explore` on Spark.
 final class SparkExploreOptions {

@@ -8,17 +8,17 @@ import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import tern.checker.binding.report.Units;
 import tern.checker.ceph.CephBinding;
-import tern.checker.check.Units;
+import tern.checker.ceph.findings.Finding;
+import tern.checker.ceph.findings.Findings;
+import tern.checker.ceph.fuzz.ClusterTarget;
+import tern.checker.ceph.fuzz.RandomModel;
 import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.engine.fuzz.RawViolation;
 import tern.checker.engine.fuzz.Shrinker;
-import tern.checker.findings.Finding;
-import tern.checker.findings.Findings;
-import tern.checker.fuzz.ClusterTarget;
-import tern.checker.fuzz.RandomModel;
 import tern.tla.trace.TraceHeader;
 
 /// A run of `tern fuzz --swarm`, which fuzzes one random model after another.

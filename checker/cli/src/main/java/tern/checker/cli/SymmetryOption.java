@@ -1,7 +1,7 @@
 package tern.checker.cli;
 
 import picocli.CommandLine.Option;
-import tern.checker.userclass.ClassBinding;
+import tern.checker.binding.userclass.ClassBinding;
 
 /// The option `--symmetry`.
 final class SymmetryOption {

@@ -4,10 +4,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import tern.checker.check.Case;
-import tern.checker.check.Units;
-import tern.checker.model.Manifest;
-import tern.checker.model.RecordedTimes;
+import tern.checker.binding.report.Units;
+import tern.checker.ceph.check.Case;
+import tern.checker.ceph.model.Manifest;
+import tern.checker.ceph.model.RecordedTimes;
 
 /// Estimates the duration of `tern check` from the times recorded in `spec/models/seconds.json`.
 final class TimeEstimate {

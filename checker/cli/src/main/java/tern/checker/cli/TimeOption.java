@@ -3,7 +3,7 @@ package tern.checker.cli;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import tern.checker.check.Deadline;
+import tern.checker.binding.report.Deadline;
 import tern.checker.engine.Limits;
 
 /// The option `--time`, which limits the total running time of a command.

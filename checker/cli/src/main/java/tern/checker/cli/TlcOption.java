@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tern.checker.tlc.TlcJar;
-import tern.tla.FilesInUse;
+import tern.tla.support.FilesInUse;
 
 /// The option `--tlc`, which selects the TLC jar to run.
 public final class TlcOption {

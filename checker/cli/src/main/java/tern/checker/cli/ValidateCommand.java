@@ -12,22 +12,22 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.format.TraceFile;
+import tern.checker.ceph.generated.ClusterSize;
+import tern.checker.ceph.model.RootModule;
+import tern.checker.ceph.validate.SpecValidator;
+import tern.checker.ceph.validate.Validation;
+import tern.checker.ceph.validate.Validator;
+import tern.checker.ceph.validate.Validator.Mode;
 import tern.checker.engine.Text;
-import tern.checker.large.ClusterSize;
-import tern.checker.model.RootModule;
 import tern.checker.tlc.SpecService;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
-import tern.checker.validate.SpecValidator;
-import tern.checker.validate.Validation;
-import tern.checker.validate.Validator;
-import tern.checker.validate.Validator.Mode;
 import tern.harness.Plain;
-import tern.tla.StatusLine;
-import tern.tla.TextFiles;
 import tern.tla.UserError;
+import tern.tla.support.StatusLine;
+import tern.tla.support.TextFiles;
 import tern.tla.trace.LogReader;
-import tern.words.format.TraceFile;
 
 /// The command `tern validate`, which checks that the Java kernel and the TLA+ spec allow every
 /// step in a log from another implementation of the protocol. A line of the log may omit its

@@ -16,10 +16,10 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import tern.tla.Cleanup;
-import tern.tla.OutputFile;
-import tern.tla.TextFiles;
 import tern.tla.UserError;
+import tern.tla.support.Cleanup;
+import tern.tla.support.OutputFile;
+import tern.tla.support.TextFiles;
 
 /// The directory of `tern fuzz --output`. The files of one violation share a stem, which no other
 /// violation has, even if another campaign writes to the directory or the file system ignores case.

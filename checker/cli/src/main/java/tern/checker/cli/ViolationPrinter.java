@@ -3,13 +3,13 @@ package tern.checker.cli;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import tern.checker.bind.Binding;
-import tern.checker.bind.CommandResult;
+import tern.checker.binding.Binding;
+import tern.checker.binding.CommandResult;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.StateGraph;
 import tern.harness.Paper;
-import tern.tla.FoundSoFar;
-import tern.tla.StatusLine;
+import tern.tla.support.FoundSoFar;
+import tern.tla.support.StatusLine;
 
 /// Shows the progress of a search, and prints each violation as soon as the search finds it.
 final class ViolationPrinter<S, E> implements ExploreProgress {

@@ -4,12 +4,12 @@ import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.describe.KernelMachine;
+import tern.checker.ceph.waiting.WaitingJson;
+import tern.checker.ceph.waiting.WaitingReport;
+import tern.checker.ceph.waiting.WaitingText;
 import tern.tla.UserError;
 import tern.tla.trace.ValuePath;
-import tern.words.story.KernelMachine;
-import tern.words.waiting.WaitingJson;
-import tern.words.waiting.WaitingReport;
-import tern.words.waiting.WaitingText;
 
 /// The options `--waiting` and `--at` of the commands that print a trace. With `--waiting`, a
 /// command prints a report on one state of the trace instead of a sequence diagram. The report says

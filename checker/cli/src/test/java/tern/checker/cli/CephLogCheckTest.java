@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tern.checker.binding.report.TraceConclusion;
+import tern.checker.ceph.format.ExplainedTrace;
 import tern.tla.trace.TraceHeader;
-import tern.words.format.ExplainedTrace;
-import tern.words.why.TraceConclusion;
 import tools.jackson.databind.json.JsonMapper;
 
 final class CephLogCheckTest {

@@ -11,9 +11,9 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.checker.check.CaseVerdict;
+import tern.checker.binding.report.CaseVerdict;
+import tern.checker.binding.userclass.ClassPath;
 import tern.checker.engine.Step;
-import tern.checker.userclass.ClassPath;
 import tern.harness.StateMachine;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tern.checker.model.Installation;
-import tern.checker.userclass.Examples;
+import tern.checker.binding.Installation;
+import tern.checker.binding.userclass.Examples;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Runs commands on the examples that come with Tern.

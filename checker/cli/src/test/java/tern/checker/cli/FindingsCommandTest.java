@@ -10,8 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.checker.findings.Findings;
-import tern.checker.findings.ReplayedFinding;
+import tern.checker.ceph.findings.Findings;
+import tern.checker.ceph.findings.ReplayedFinding;
 import tern.kernel.Repair;
 import tools.jackson.databind.json.JsonMapper;
 

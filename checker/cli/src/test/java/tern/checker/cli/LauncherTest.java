@@ -33,7 +33,7 @@ final class LauncherTest {
           "checker/engine",
           "checker/tla",
           "checker/examples",
-          "checker/words",
+          "checker/binding",
           "checker/ceph",
           "checker/lab",
           "checker/cli",

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import tern.checker.page.PageFile;
+import tern.checker.cli.html.PageFile;
 
 /// Runs `tern page --lesson` with stand-ins for the two built pages.
 @Isolated

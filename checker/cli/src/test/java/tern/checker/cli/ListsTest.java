@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
-import tern.checker.liveness.LivenessProperties;
+import tern.checker.ceph.liveness.LivenessProperties;
 import tern.kernel.Assertion;
 import tern.kernel.Repair;
 import tern.kernel.invariant.Invariants;

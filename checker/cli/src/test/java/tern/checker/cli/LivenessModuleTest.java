@@ -9,8 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.words.TraceRun;
-import tern.words.codec.SmallModel;
+import tern.checker.ceph.TraceRun;
+import tern.checker.ceph.codec.SmallModel;
 
 /// Checks that TLC reproduces the counterexample in a module written by `tern liveness --format
 /// tla`, when run as the module's header describes.

@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
+import tern.checker.binding.report.TraceConclusion;
 import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.describe.KernelMachine;
+import tern.checker.ceph.explain.Reduction;
 import tern.tla.UserError;
 import tern.tla.trace.ValuePath;
-import tern.words.story.KernelMachine;
-import tern.words.why.Reduction;
-import tern.words.why.TraceConclusion;
 
 /// Checks that each option either preserves the loop of a liveness counterexample or explains why
 /// it does not apply.

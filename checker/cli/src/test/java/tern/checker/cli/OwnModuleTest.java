@@ -14,8 +14,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tern.checker.ceph.model.ModelFile;
 import tern.checker.cli.MainTest.Outcome;
-import tern.checker.model.ModelFile;
 import tern.kernel.cluster.Shapes;
 
 /// Tests a model whose topology and invariant are defined in a TLA+ module beside its `.cfg` file.

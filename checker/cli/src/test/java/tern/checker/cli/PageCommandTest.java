@@ -27,7 +27,7 @@ import tern.harness.Check;
 import tern.harness.Fault;
 import tern.harness.Fuzz;
 import tern.harness.Simulation;
-import tern.tla.TextFiles;
+import tern.tla.support.TextFiles;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tern.checker.ceph.format.TraceFile;
 import tern.checker.cli.MainTest.Outcome;
 import tern.kernel.Rank;
 import tern.runtime.Names;
@@ -31,7 +32,6 @@ import tern.runtime.local.FileStorage;
 import tern.runtime.local.Site;
 import tern.runtime.wire.Bytes;
 import tern.runtime.wire.Wire;
-import tern.words.format.TraceFile;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

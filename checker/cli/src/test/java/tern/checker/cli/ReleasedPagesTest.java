@@ -12,8 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tern.checker.model.Installation;
-import tern.checker.page.PageFile;
+import tern.checker.binding.Installation;
+import tern.checker.cli.html.PageFile;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Opens the lessons and saved traces of a released version, with stand-ins for the built pages.

@@ -11,10 +11,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tern.checker.ceph.format.EnabledRepairs;
 import tern.checker.value.Value;
 import tern.tla.UserError;
 import tern.tla.trace.TraceHeader;
-import tern.words.format.EnabledRepairs;
 
 final class SavedModelTest {
   private static final ModelOptions MODELS = new ModelOptions();

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.checker.fuzz.RandomModel;
+import tern.checker.ceph.fuzz.RandomModel;
 import tern.kernel.cluster.Budget;
 import tools.jackson.databind.json.JsonMapper;
 

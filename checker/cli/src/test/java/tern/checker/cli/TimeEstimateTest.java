@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.checker.check.CaseList;
-import tern.words.codec.SmallModel;
+import tern.checker.ceph.check.CaseList;
+import tern.checker.ceph.codec.SmallModel;
 
 final class TimeEstimateTest {
   private static final Path SPEC = SmallModel.SPEC;

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tern.checker.ceph.liveness.TraceEnding;
 import tern.checker.cli.MainTest.Outcome;
-import tern.checker.liveness.TraceEnding;
 import tern.tla.trace.TraceHeader;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -10,9 +10,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import tern.checker.check.Units;
+import tern.checker.binding.report.Units;
+import tern.checker.ceph.findings.RemedyResult;
 import tern.checker.engine.Text;
-import tern.checker.findings.RemedyResult;
 import tern.checker.lab.cluster.ClusterSetup;
 import tern.checker.lab.cluster.LabCluster;
 import tern.checker.lab.cluster.PlanBlockedException;
@@ -21,8 +21,8 @@ import tern.checker.lab.host.Programs;
 import tern.checker.lab.plans.Plans;
 import tern.checker.lab.plans.Remedy;
 import tern.checker.lab.plans.Scenarios;
-import tern.tla.TextFiles;
 import tern.tla.UserError;
+import tern.tla.support.TextFiles;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The first process in a cluster's namespaces. It runs one plan, and prints a line of JSON for

@@ -13,9 +13,9 @@ import tern.checker.lab.cluster.ClusterSetup;
 import tern.checker.lab.cluster.Sandbox;
 import tern.checker.lab.host.Programs;
 import tern.checker.lab.plans.Plan;
-import tern.tla.Cleanup;
-import tern.tla.TextFiles;
 import tern.tla.UserError;
+import tern.tla.support.Cleanup;
+import tern.tla.support.TextFiles;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Runs plans on the Ceph in a root file system. Each run has its own [Driver] and cluster, so

@@ -3,7 +3,7 @@ package tern.checker.lab;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import tern.checker.findings.RemedyResult;
+import tern.checker.ceph.findings.RemedyResult;
 import tern.checker.lab.crash.Crash;
 
 /// The outcome of one run of a plan on one cluster.

@@ -16,9 +16,9 @@ import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import tern.checker.lab.plans.Plan;
-import tern.tla.Cleanup;
-import tern.tla.TextFiles;
 import tern.tla.UserError;
+import tern.tla.support.Cleanup;
+import tern.tla.support.TextFiles;
 
 /// Runs plans and their controls, several at once.
 ///

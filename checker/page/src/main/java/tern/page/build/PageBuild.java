@@ -12,10 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.teavm.tooling.TeaVMToolException;
-import tern.checker.check.Futures;
-import tern.checker.page.BuiltPage;
-import tern.checker.page.PageFile;
-import tern.tla.OutputFile;
+import tern.checker.ceph.check.Futures;
+import tern.checker.cli.html.BuiltPage;
+import tern.checker.cli.html.PageFile;
+import tern.tla.support.OutputFile;
 
 /// Builds the page in three forms: a single HTML file that works offline; the same file without the
 /// kernel and the data, for other protocols; and separate files that a server can deliver under a

@@ -2,16 +2,16 @@ package tern.checker.spark;
 
 import java.util.List;
 import java.util.function.Consumer;
-import tern.checker.bind.Binding;
+import tern.checker.binding.Binding;
+import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.cli.SparkCommands;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.fuzz.RemoteBatch;
-import tern.checker.userclass.ClassBinding;
 import tern.harness.ActorSystem;
 import tern.harness.Fault;
-import tern.tla.StatusLine;
 import tern.tla.UserError;
+import tern.tla.support.StatusLine;
 
 /// Provides this module's services to the command line.
 public final class Commands implements SparkCommands {

@@ -14,7 +14,7 @@ import scala.Tuple2;
 import scala.collection.immutable.Seq;
 import scala.jdk.javaapi.CollectionConverters;
 import scala.reflect.ClassTag;
-import tern.checker.bind.Binding;
+import tern.checker.binding.Binding;
 import tern.checker.engine.DistributedSystem.Value;
 import tern.checker.engine.Footprint;
 import tern.checker.engine.Limits;
@@ -22,7 +22,7 @@ import tern.checker.engine.SharedCounts;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
 import tern.checker.engine.Text;
-import tern.tla.StatusLine;
+import tern.tla.support.StatusLine;
 
 /// The driver of an exact breadth-first search. Each level is one Spark job with one shuffle; see
 /// [LevelTasks]. A job reads only stored levels, so it has no lineage, and Spark can repeat any of

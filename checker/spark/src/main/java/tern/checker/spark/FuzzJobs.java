@@ -3,7 +3,7 @@ package tern.checker.spark;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
-import tern.checker.bind.Binding;
+import tern.checker.binding.Binding;
 import tern.checker.engine.Subject;
 import tern.checker.engine.fuzz.RemoteBatch;
 import tern.harness.Fault;

@@ -13,13 +13,13 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedMap;
-import tern.checker.bind.Binding;
+import tern.checker.binding.Binding;
+import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.ceph.CephBinding;
 import tern.checker.explore.Code;
-import tern.checker.userclass.ClassBinding;
 import tern.harness.Check;
-import tern.tla.Sha256;
 import tern.tla.UserError;
+import tern.tla.support.Sha256;
 
 /// Describes all that the stored levels of a search depend on.
 final class Identity {

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import tern.checker.cli.Main;
-import tern.tla.Cleanup;
+import tern.tla.support.Cleanup;
 
 /// The main class of the jar. It is compiled for Java 17, so that it can refuse an old Java.
 public final class Launch {

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.spark.SparkConf;
 import org.apache.spark.serializer.JavaSerializer;
-import tern.tla.Cleanup;
 import tern.tla.UserError;
+import tern.tla.support.Cleanup;
 
 /// Checks the address of a Spark master, and chooses the settings for it.
 final class Master {

@@ -16,9 +16,9 @@ import org.apache.spark.SparkConf;
 import org.apache.spark.SparkException;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.jspecify.annotations.Nullable;
-import tern.checker.bind.Binding;
-import tern.tla.Cleanup;
+import tern.checker.binding.Binding;
 import tern.tla.UserError;
+import tern.tla.support.Cleanup;
 
 /// The connection to Spark. A JVM has one, which lasts until it exits.
 final class SparkConnection {

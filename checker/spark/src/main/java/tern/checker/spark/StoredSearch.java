@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
-import tern.checker.bind.Binding;
+import tern.checker.binding.Binding;
 import tern.checker.ceph.CephBinding;
 import tern.checker.engine.DistributedSystem;
 import tern.checker.engine.DistributedSystem.Value;

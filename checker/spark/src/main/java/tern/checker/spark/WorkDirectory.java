@@ -26,7 +26,7 @@ import org.apache.hadoop.fs.LocalFileSystem;
 import org.apache.hadoop.fs.Path;
 import org.jspecify.annotations.Nullable;
 import tern.tla.UserError;
-import tern.tla.config.Excerpt;
+import tern.tla.support.Excerpt;
 
 /// The stored levels of a search, in any file system that Hadoop supports.
 ///

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.model.ModelFile;
 import tern.checker.cli.ModelOptions;
-import tern.checker.model.ModelFile;
 
 /// Tests that models and users' classes reach the executors.
 final class ShippedBindingTest {

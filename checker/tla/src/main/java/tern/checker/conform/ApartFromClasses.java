@@ -5,9 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import tern.tla.Cleanup;
-import tern.tla.TextFiles;
 import tern.tla.UserError;
+import tern.tla.support.Cleanup;
+import tern.tla.support.TextFiles;
 
 /// A TLA+ module in a directory where TLC can read it safely.
 ///

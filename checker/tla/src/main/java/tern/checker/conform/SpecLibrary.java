@@ -15,9 +15,9 @@ import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcSpec;
-import tern.tla.Cleanup;
-import tern.tla.TextFiles;
 import tern.tla.UserError;
+import tern.tla.support.Cleanup;
+import tern.tla.support.TextFiles;
 
 /// The library of a user's spec, in a form that the chosen TLC can load.
 ///

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import tern.checker.tlc.wire.KnownBug;
 import tern.checker.tlc.wire.KnownBugSite;
-import tern.tla.Cleanup;
+import tern.tla.support.Cleanup;
 
 /// Finds out which known bugs a TLC has, by running it on a tiny spec for each. A version number
 /// cannot tell, since the releases of TLC lack fixes that older nightly builds have.

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import tern.checker.tlc.child.ChildMain;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.FrameStream;
-import tern.tla.Cleanup;
 import tern.tla.UserError;
+import tern.tla.support.Cleanup;
 
 /// A child JVM that runs TLC, with its temporary working directory. The child is killed and the
 /// directory deleted on [#close], or when this JVM exits.

@@ -11,8 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
-import tern.tla.TextFiles;
 import tern.tla.UserError;
+import tern.tla.support.TextFiles;
 
 /// The jar file of the TLA+ tools, from which TLC is run.
 public record TlcJar(Path path) {

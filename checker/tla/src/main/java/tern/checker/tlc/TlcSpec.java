@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import tern.checker.tlc.wire.SpecLocation;
-import tern.tla.TextFiles;
 import tern.tla.UserError;
+import tern.tla.support.TextFiles;
 
 /// A TLA+ spec with the configuration that says what to check.
 ///

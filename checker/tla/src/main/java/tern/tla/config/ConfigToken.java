@@ -1,5 +1,7 @@
 package tern.tla.config;
 
+import tern.tla.support.Excerpt;
+
 /// A token of a TLC configuration.
 ///
 /// @param text the token as written

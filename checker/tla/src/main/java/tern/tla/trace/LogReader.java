@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tern.tla.TextFiles;
 import tern.tla.json.JacksonTokens;
+import tern.tla.support.TextFiles;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.JsonNode;
 

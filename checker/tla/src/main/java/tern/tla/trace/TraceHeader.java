@@ -6,8 +6,8 @@ import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import tern.tla.ReadOnly;
 import tern.tla.UserError;
+import tern.tla.support.ReadOnly;
 
 /// The header of a trace: the model and the settings that produced it.
 ///

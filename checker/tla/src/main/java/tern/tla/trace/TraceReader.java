@@ -3,7 +3,7 @@ package tern.tla.trace;
 import java.io.InputStream;
 import java.nio.file.Path;
 import tern.checker.engine.Text;
-import tern.tla.TextFiles;
+import tern.tla.support.TextFiles;
 
 /// Reads a trace of any spec, detecting its format.
 public final class TraceReader {

@@ -7,20 +7,20 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import tern.checker.bench.Bench;
-import tern.checker.bench.CommitBench;
-import tern.checker.bench.FuzzBench;
-import tern.checker.bench.Results;
-import tern.checker.bench.ResultsText;
 import tern.checker.cli.Main;
 import tern.checker.cli.ModelOptions;
 import tern.checker.cli.TlcOption;
 import tern.checker.cli.ToolCommand;
 import tern.checker.tlc.TlcPool;
-import tern.tla.FilesInUse;
-import tern.tla.OutputFile;
-import tern.tla.StatusLine;
+import tern.checker.tools.bench.Bench;
+import tern.checker.tools.bench.CommitBench;
+import tern.checker.tools.bench.FuzzBench;
+import tern.checker.tools.bench.Results;
+import tern.checker.tools.bench.ResultsText;
 import tern.tla.UserError;
+import tern.tla.support.FilesInUse;
+import tern.tla.support.OutputFile;
+import tern.tla.support.StatusLine;
 
 /// The command `tern bench`, which runs the benchmarks.
 @Command(

@@ -1,12 +1,12 @@
 package tern.checker.tools;
 
 import java.util.List;
+import tern.checker.ceph.model.Manifest.Size;
+import tern.checker.ceph.model.ModelFile;
 import tern.checker.cli.ModelOptions;
-import tern.checker.coverage.Coverage;
 import tern.checker.engine.Text;
-import tern.checker.model.Manifest.Size;
-import tern.checker.model.ModelFile;
-import tern.tla.StatusLine;
+import tern.checker.tools.coverage.Coverage;
+import tern.tla.support.StatusLine;
 
 /// Computes the coverage of models for the commands, and shows a progress line meanwhile.
 final class Coverages {

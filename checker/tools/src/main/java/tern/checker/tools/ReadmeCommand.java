@@ -7,12 +7,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tern.checker.binding.Installation;
 import tern.checker.cli.Main;
 import tern.checker.cli.ToolCommand;
-import tern.checker.docs.CoverageReports;
-import tern.checker.docs.Document;
-import tern.checker.docs.Documents;
-import tern.checker.model.Installation;
+import tern.checker.tools.docs.CoverageReports;
+import tern.checker.tools.docs.Document;
+import tern.checker.tools.docs.Documents;
 
 /// `tern readme`: checks or regenerates the generated parts of the manual.
 @Command(

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import tern.checker.cli.Main;
-import tern.checker.coverage.AllModels;
+import tern.checker.tools.coverage.AllModels;
 
 /// Tests the options and error handling of the maintainers' commands.
 final class CommandsTest {

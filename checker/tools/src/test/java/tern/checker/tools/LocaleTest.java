@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import tern.checker.model.Installation;
+import tern.checker.binding.Installation;
 
 /// Checks that no main source formats a number in the default locale. Even a plain `%d` has other
 /// digits in some locales.

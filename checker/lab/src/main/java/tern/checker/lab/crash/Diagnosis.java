@@ -7,10 +7,10 @@ import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import tern.checker.findings.Bug;
-import tern.checker.findings.Component;
-import tern.checker.findings.Evidence.Result;
-import tern.checker.findings.Findings;
+import tern.checker.ceph.findings.Bug;
+import tern.checker.ceph.findings.Component;
+import tern.checker.ceph.findings.Evidence.Result;
+import tern.checker.ceph.findings.Findings;
 import tern.kernel.KillPoint;
 import tern.kernel.KillPoint.Role;
 

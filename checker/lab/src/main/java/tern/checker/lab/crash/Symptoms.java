@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import tern.checker.findings.Bug;
-import tern.checker.findings.Findings;
+import tern.checker.ceph.findings.Bug;
+import tern.checker.ceph.findings.Findings;
 
 /// Searches the findings for a symptom. Each result is only a candidate, because most symptoms also
 /// have causes outside the model. The likeliest findings come first.

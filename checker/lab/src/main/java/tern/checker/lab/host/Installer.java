@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.ObjDoubleConsumer;
 import java.util.regex.Pattern;
-import tern.checker.findings.Release;
-import tern.tla.Cleanup;
-import tern.tla.TextFiles;
+import tern.checker.ceph.findings.Release;
 import tern.tla.UserError;
+import tern.tla.support.Cleanup;
+import tern.tla.support.TextFiles;
 
 /// Unpacks Debian's Ceph packages into a directory for each release. That directory appears only
 /// when it is complete.

@@ -4,7 +4,7 @@ import static tern.checker.lab.cluster.LabCluster.WATCH;
 
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import tern.checker.findings.RemedyResult;
+import tern.checker.ceph.findings.RemedyResult;
 import tern.checker.lab.cluster.Health;
 import tern.checker.lab.cluster.LabCluster;
 import tern.checker.lab.cluster.PlanBlockedException;

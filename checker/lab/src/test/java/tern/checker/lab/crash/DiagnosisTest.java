@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import tern.checker.findings.Bug;
-import tern.checker.findings.Findings;
-import tern.checker.model.Installation;
+import tern.checker.binding.Installation;
+import tern.checker.ceph.findings.Bug;
+import tern.checker.ceph.findings.Findings;
 
 final class DiagnosisTest {
   private static final Findings FINDINGS = Findings.of(Installation.spec());

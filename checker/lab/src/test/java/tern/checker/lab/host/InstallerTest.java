@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.checker.findings.Release;
+import tern.checker.ceph.findings.Release;
 import tern.checker.lab.FakePrograms;
 
 final class InstallerTest {

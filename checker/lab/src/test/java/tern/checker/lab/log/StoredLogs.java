@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import tern.checker.findings.Findings;
+import tern.checker.binding.Installation;
+import tern.checker.ceph.findings.Findings;
 import tern.checker.lab.crash.Symptoms;
-import tern.checker.model.Installation;
 
 /// Logs that the lab wrote, without the lines of most subsystems. `tern ceph reproduce` made
 /// `warned-stopped` and `denied-flush` on Reef. `tern ceph record` made `kill-export-9` on Nautilus

@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tern.checker.findings.Finding;
-import tern.checker.findings.Findings;
-import tern.checker.findings.ReplayedFinding;
+import tern.checker.binding.Installation;
+import tern.checker.ceph.describe.Actions;
+import tern.checker.ceph.findings.Finding;
+import tern.checker.ceph.findings.Findings;
+import tern.checker.ceph.findings.ReplayedFinding;
 import tern.checker.lab.cluster.PlanBlockedException;
 import tern.checker.lab.relay.MessageType;
 import tern.checker.lab.relay.Relay;
 import tern.checker.lab.relay.RelayLink;
-import tern.checker.model.Installation;
 import tern.kernel.Event;
 import tern.kernel.cluster.Enabled;
-import tern.tla.TextFiles;
-import tern.words.story.Actions;
+import tern.tla.support.TextFiles;
 import tools.jackson.databind.json.JsonMapper;
 
 final class PlansTest {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import tern.checker.tlc.wire.SpecLocation;
-import tern.tla.TextFiles;
+import tern.tla.support.TextFiles;
 import util.SimpleFilenameToStream;
 
 /// Finds a spec's modules for TLC: in the spec's directories, among the standard modules, and then

@@ -1,0 +1,163 @@
+package tern.checker.binding;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import tern.checker.conform.ComparisonOptions;
+import tern.checker.engine.Limits;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Path;
+import tern.checker.engine.Question;
+import tern.checker.engine.StateGraph;
+import tern.checker.engine.diff.Change;
+import tern.checker.tlc.TlcJar;
+import tern.harness.Fault;
+import tern.harness.Paper;
+import tern.tla.trace.Trace;
+import tern.tla.trace.TraceHeader;
+import tern.tla.trace.TraceReplay;
+import tern.tla.trace.ValuePath;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/// The interface through which commands use a protocol: either one of Ceph's models or a user's
+/// class.
+///
+/// @param <S> the type of a state
+/// @param <N> the type of one node's state
+/// @param <E> the type of an event
+public interface Binding<S, N, E> {
+  /// The largest number of states that [#dot] draws; a larger graph would be unreadable.
+  int MOST_DRAWN = 400;
+
+  /// Returns the name of the model or class.
+  String name();
+
+  /// Returns the name of the protocol's variant, or an empty string if it has no variants. For
+  /// example, `seed+MatchCancel` is the unrepaired protocol (`seed`) plus one repair.
+  String protocol();
+
+  /// Returns the word that printed messages use for the protocol's Java code, such as `kernel`.
+  String implementation();
+
+  /// Returns the header that identifies this protocol in a trace file.
+  TraceHeader head();
+
+  /// Returns the arguments that select this protocol on a command line.
+  String arguments();
+
+  NodeSystem<S, N, ?, E> system();
+
+  /// Returns the properties that the explorer evaluates on states and steps.
+  List<Question<S, N>> questions();
+
+  /// Returns the search limits that apply when the user gives none.
+  Limits limits();
+
+  /// Parses a predicate on states; throws a [tern.tla.UserError] if it is malformed.
+  Predicate<S> situation(String text);
+
+  /// Returns the verdicts on the properties, given a graph that was explored with [#questions].
+  ///
+  /// @param seconds the duration of the exploration
+  CommandResult evaluate(StateGraph<S, E> graph, Limits limits, double seconds);
+
+  /// Returns the text with which [#evaluate] will report a violation that a running search has
+  /// found.
+  String describe(String violation, StateGraph<S, E> graph, Paper paper);
+
+  /// Checks the liveness properties; throws a [tern.tla.UserError] if a limit is reached.
+  CommandResult liveness(Limits limits);
+
+  /// Compares the state graph with that of the TLA+ spec.
+  ///
+  /// @param module the TLA+ file for a user's class, or null to search the default locations
+  /// @param options the further options for a user's class
+  CommandResult conform(
+      TlcJar tlc, Duration time, java.nio.file.@Nullable Path module, ComparisonOptions options);
+
+  /// Prepares a run of the fuzzer.
+  ///
+  /// @param situation the state predicate to search for instead of violations; empty for none
+  /// @param faults the kinds of network fault to inject
+  /// @param times the maximum number of network faults in one trace
+  FuzzTarget fuzz(String situation, List<Fault> faults, int times);
+
+  /// Explores the protocol and returns its complete state graph, for comparison with the graph of
+  /// another variant of the same protocol.
+  default StateGraph<S, E> comparableGraph(Limits limits) {
+    return GoalSearch.all(name(), system(), List.of(), limits);
+  }
+
+  /// Translates a path of Java states and events to a sequence of TLA+ states and actions.
+  ValuePath behaviour(Path<S, E> path);
+
+  /// Explains one difference between the state graphs of this protocol and of `other`. The graphs
+  /// come from [#comparableGraph].
+  ///
+  /// @param labels the display names of this protocol and of `other`, in that order
+  /// @param first whether this is the first difference to be printed, and so needs a legend
+  TraceView view(Change<S, E> change, Binding<S, N, E> other, List<String> labels, boolean first);
+
+  /// Returns the state graph in Graphviz's DOT format; empty if it has too many states to draw.
+  Optional<String> dot();
+
+  /// Replays a trace up to the first step that the protocol does not allow.
+  TraceReplay.Outcome replay(Trace trace);
+
+  /// Returns a readable explanation of the steps of `trace` that were replayed. `outcome` is the
+  /// result of [#replay].
+  TraceView view(Trace trace, TraceReplay.Outcome outcome);
+
+  /// Returns a readable explanation of a path through the state graph, with `headline` as its
+  /// conclusion.
+  TraceView view(Path<S, E> path, String headline);
+
+  /// Explains a trace that [#replay] rejects, using the states recorded in the trace. Returns empty
+  /// if that is not possible.
+  default Optional<TraceView> viewRejected(Trace trace, String problem) {
+    return Optional.empty();
+  }
+
+  /// The size of a state graph.
+  record Size(long states, long transitions, int depth) {}
+
+  /// Returns the size of the state graph, if it is known before exploring.
+  default Optional<Size> expectedSize() {
+    return Optional.empty();
+  }
+
+  /// Returns the model's name followed by the protocol's variant in parentheses, such as `cancel
+  /// (seed)`.
+  default String title() {
+    return protocol().isEmpty() ? name() : name() + " (" + protocol() + ")";
+  }
+
+  /// Adds the names of the model and of the protocol's variant, if any, to `json`, and returns
+  /// `json`.
+  default ObjectNode identify(ObjectNode json) {
+    json.put("model", name());
+    return protocol().isEmpty() ? json : json.put("protocol", protocol());
+  }
+
+  /// Returns the system whose graph [#evaluate] expects: [#system], or a reduction of it.
+  default NodeSystem<S, N, ?, E> searched() {
+    return system();
+  }
+
+  /// Returns the JSON fields that describe an exploration, such as its counts of states and
+  /// transitions, without the verdicts on properties.
+  default ObjectNode describe(StateGraph<S, E> graph) {
+    var json = identify(JsonNodeFactory.instance.objectNode());
+    head().set().forEach(json.putObject("set")::put);
+    json.put("complete", graph.complete()).put("completeDepth", graph.completeDepth());
+    graph.stopped().ifPresent(why -> json.put("stopped", why.name().toLowerCase(Locale.ROOT)));
+    var counts = json.putObject("kernel").put("distinct", graph.extent().size());
+    counts.put("transitions", graph.transitions()).put("depth", graph.depth());
+    graph.actionCounts().forEach(json.putObject("actions")::put);
+    return json;
+  }
+}

@@ -1,0 +1,77 @@
+package tern.checker.binding;
+
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import tern.checker.engine.Subject;
+import tern.checker.engine.Text;
+import tern.checker.engine.fuzz.Campaign;
+import tern.checker.engine.fuzz.ShrunkViolation;
+import tern.checker.engine.fuzz.Triage;
+import tools.jackson.databind.node.ObjectNode;
+
+/// A protocol that is prepared for one run of the fuzzer.
+public interface FuzzTarget {
+  Subject subject();
+
+  /// Returns a new [Triage], which shrinks the violations of [#subject] and finds their causes.
+  Triage triage();
+
+  /// Returns the keys that identify the directory of the fuzzer's saved inputs (its corpus). Each
+  /// key is a different encoding of this run's settings, from which a directory name is derived.
+  /// The first key uses the current encoding. The others use the encodings of earlier releases, so
+  /// that older corpora are still found.
+  List<?> corpusKeys();
+
+  /// Returns the prefix for the names of output files.
+  String fileName();
+
+  /// Explains a schedule (a list of step names) that violates the property `name`.
+  ///
+  /// @param cause the repair that removes the violation; empty if none is known
+  TraceView view(String name, String cause, List<String> schedule);
+
+  /// Converts a schedule (a list of step names) to a trace in Tern's NDJSON format, to be written
+  /// to `file`.
+  String log(List<String> schedule, Path file);
+
+  /// Returns the coverage summary that ends the fuzzer's report, and adds the same data to `json`.
+  ///
+  /// @param early whether the run stopped at its first violation
+  List<String> coverage(Campaign campaign, boolean early, ObjectNode json);
+
+  /// Returns a sentence for each reason to doubt a campaign that has found nothing.
+  default List<String> warnings(Campaign campaign) {
+    return campaign.warning().stream().toList();
+  }
+
+  /// Returns a short description of the coverage so far, for the progress line.
+  default String progress(Campaign campaign) {
+    return Text.format("%,d novel states", campaign.corpus());
+  }
+
+  /// Whether the fuzzer is known to have taken every transition of the protocol.
+  default boolean isExhausted() {
+    return false;
+  }
+
+  /// Returns whether the property `name` is a reachability goal, and if so records that the goal
+  /// was reached. The fuzzer reports a reached goal in the same way as a violation, so callers use
+  /// this method to tell the two apart.
+  default boolean reachesGoal(String name) {
+    return false;
+  }
+
+  /// Returns the comparator that sorts the violations in the fuzzer's report. By default, the
+  /// shortest schedule comes first.
+  default Comparator<ShrunkViolation> order() {
+    return Comparator.comparingInt(found -> found.schedule().size());
+  }
+
+  /// Throws a `UserError` that says why, if no JUnit tests can be written to `directory`.
+  void requireTests(Path directory);
+
+  /// Writes a JUnit test for a schedule that violates the property `name`, if the schedule can be
+  /// expressed as a test.
+  void writeTest(Path file, String name, List<String> schedule);
+}

@@ -1,0 +1,90 @@
+package tern.checker.binding;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import tern.checker.engine.ExploreProgress;
+import tern.checker.engine.Explorer;
+import tern.checker.engine.Guard;
+import tern.checker.engine.Limits;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Path;
+import tern.checker.engine.Question;
+import tern.checker.engine.StateGraph;
+import tern.checker.engine.Text;
+import tern.tla.UserError;
+import tern.tla.support.StatusLine;
+
+/// The result of a breadth-first search for a state that satisfies a predicate. Searches use all
+/// processors, and show their progress on the terminal.
+///
+/// @param path a shortest path to such a state; empty if none is reachable
+/// @param states the number of states visited
+public record GoalSearch<S, E>(Optional<Path<S, E>> path, long states) {
+  /// Searches for a state that satisfies `goal`; throws a [UserError] if a limit is reached first.
+  public static <S, N, E> GoalSearch<S, E> find(
+      String name, NodeSystem<S, N, ?, E> system, Predicate<S> goal, Limits limits) {
+    try (var progress = new StatusLine()) {
+      var question = Question.<S, N>ofState("goal", Question.Kind.REACH, goal);
+      var graph =
+          explorer().search(Guard.of(system), question, limits, progressLine(name, progress));
+      var path = warn(graph).witness(0);
+      if (path.isEmpty() && !graph.complete()) {
+        throw new UserError(
+            Text.format(
+                "%s: the search reached a limit after %,d states without finding a matching state; use smaller bounds",
+                name, graph.expanded()));
+      }
+      return new GoalSearch<>(path, graph.expanded());
+    }
+  }
+
+  /// Explores states until a limit is reached. What a user's code throws is recorded in the graph.
+  public static <S, N, E> StateGraph<S, E> explore(
+      String name, NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, Limits limits) {
+    return explore(explorer().catching(), name, system, questions, limits);
+  }
+
+  private static <S, N, E> StateGraph<S, E> explore(
+      Explorer explorer,
+      String name,
+      NodeSystem<S, N, ?, E> system,
+      List<Question<S, N>> questions,
+      Limits limits) {
+    try (var progress = new StatusLine()) {
+      return explorer.explore(Guard.of(system), questions, limits, progressLine(name, progress));
+    }
+  }
+
+  /// Explores every state; throws if a limit is reached first, or if the protocol throws.
+  public static <S, N, E> StateGraph<S, E> all(
+      String name, NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, Limits limits) {
+    return warn(requireComplete(name, explore(explorer(), name, system, questions, limits)));
+  }
+
+  private static <S, E> StateGraph<S, E> warn(StateGraph<S, E> graph) {
+    graph.twinWarning(false).ifPresent(it -> System.err.println("Warning: " + it + "."));
+    return graph;
+  }
+
+  /// Returns `graph`, or throws a [UserError] if a limit has cut it short.
+  public static <S, E> StateGraph<S, E> requireComplete(String name, StateGraph<S, E> graph) {
+    if (!graph.complete()) {
+      throw new UserError(
+          Text.format(
+              "%s: the exploration reached a limit after %,d states; bound every counter and list, or raise the limit with --time",
+              name, graph.expanded()));
+    }
+    return graph;
+  }
+
+  private static Explorer explorer() {
+    return new Explorer(Runtime.getRuntime().availableProcessors());
+  }
+
+  private static ExploreProgress progressLine(String name, StatusLine progress) {
+    return (states, queued, transitions, depth) ->
+        progress.show(
+            () -> Text.format("%s: %,d states, %,d queued, depth %d", name, states, queued, depth));
+  }
+}

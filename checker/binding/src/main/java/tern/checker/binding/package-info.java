@@ -1,0 +1,8 @@
+/// The interface between the commands and a protocol. [tern.checker.binding.Binding] has one
+/// implementation for Ceph's models and one for a user's class.
+@Internal
+@NullMarked
+package tern.checker.binding;
+
+import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

@@ -1,0 +1,73 @@
+package tern.checker.binding.report;
+
+import java.util.ArrayList;
+import java.util.List;
+import tern.checker.engine.Footprint;
+import tern.checker.engine.StateGraph;
+import tern.checker.engine.Text;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/// The memory usage of an exploration, as text and as JSON.
+public final class MemoryReport {
+
+  /// The number of leading entries of `parts` that measure the storage of states. These entries are
+  /// the visited set, the index and the paths, which all grow with the number of states.
+  private static final int OF_STATES = 3;
+
+  private final List<Footprint> parts;
+  private final long states;
+  private final long heap;
+  private final long peak;
+
+  /// Measures the memory in use. Triggers a garbage collection.
+  public MemoryReport(StateGraph<?, ?> graph) {
+    this.parts = graph.footprints();
+    this.states = graph.extent().size();
+    System.gc();
+    this.heap = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    this.peak = ResidentSet.peak().orElse(0);
+  }
+
+  private long bytesOfStates() {
+    return parts.stream().limit(OF_STATES).mapToLong(Footprint::bytes).sum();
+  }
+
+  private double eachState() {
+    return (double) bytesOfStates() / states;
+  }
+
+  public List<String> lines() {
+    var table = new TextTable(1);
+    table.add("  ", "number", "bytes");
+    for (var part : parts) {
+      table.add(
+          "  " + part.part(), Text.format("%,d", part.entries()), Text.format("%,d", part.bytes()));
+    }
+    var lines = new ArrayList<>(table.lines());
+    lines.add(
+        Text.format(
+            "  visited set, index and paths: %.1f bytes per state; heap in use: %s%s",
+            eachState(),
+            Units.bytes(heap),
+            peak == 0 ? "" : "; peak resident set: " + Units.bytes(peak)));
+    return lines;
+  }
+
+  public JsonNode json() {
+    var json = JsonNodeFactory.instance.objectNode();
+    var list = json.putArray("parts");
+    for (var part : parts) {
+      list.addObject()
+          .put("part", part.part())
+          .put("number", part.entries())
+          .put("bytes", part.bytes());
+    }
+    json.put("bytesPerState", Math.round(eachState() * 100) / 100.0);
+    json.put("heap", heap);
+    if (peak > 0) {
+      json.put("peakResidentSet", peak);
+    }
+    return json;
+  }
+}

@@ -1,0 +1,26 @@
+package tern.checker.binding.report;
+
+import tern.checker.conform.ComparisonScope;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Formats a [ComparisonScope] as JSON, for Ceph's models and users' classes alike.
+public final class ScopeJson {
+  private ScopeJson() {}
+
+  /// Adds TLC's version and warnings to `json`, and the rest of the scope if the graphs are equal.
+  public static void add(ObjectNode json, ComparisonScope scope, boolean equal) {
+    if (equal) {
+      var covered = json.putObject("scope");
+      scope.compared().forEach(covered.putArray("compared")::add);
+      scope.javaOnly().forEach(covered.putArray("javaOnly")::add);
+      scope.specOnly().forEach(covered.putArray("specOnly")::add);
+      scope.temporal().forEach(covered.putArray("temporal")::add);
+      covered.put("fairnessCompared", false);
+      scope.checkedByTlc().forEach(covered.putArray("checkedByTlc")::add);
+      scope.notes().forEach(covered.putArray("notes")::add);
+    }
+    json.put("tlcVersion", scope.tlcVersion());
+    var warnings = json.putArray("tlcWarnings");
+    scope.warnings().forEach(warning -> warnings.add(warning.toString()));
+  }
+}

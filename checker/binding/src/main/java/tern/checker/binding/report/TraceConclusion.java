@@ -1,0 +1,96 @@
+package tern.checker.binding.report;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tern.checker.value.Diff;
+import tern.checker.value.Difference;
+import tern.tla.trace.Trace;
+import tern.tla.trace.TraceReplay;
+
+/// The outcome of a trace, as printed below its diagram.
+///
+/// @param bad whether the outcome is a violation
+/// @param headline the outcome in one line
+/// @param lines the explanation, and the repair if one is known
+/// @param violated the names of the violated assertions and properties
+/// @param fair the assumed fairness conditions, by their names in the module `Liveness`; empty if
+///   fairness does not matter
+public record TraceConclusion(
+    boolean bad, String headline, List<String> lines, List<String> violated, List<String> fair) {
+  private static final String UNCHECKED = " (unchecked): ";
+
+  public TraceConclusion {
+    lines = List.copyOf(lines);
+    violated = List.copyOf(violated);
+    fair = List.copyOf(fair);
+  }
+
+  /// Creates the outcome of a trace for which no fairness conditions are assumed.
+  public TraceConclusion(boolean bad, String headline, List<String> lines, List<String> violated) {
+    this(bad, headline, lines, violated, List.of());
+  }
+
+  /// Creates an outcome that has only a headline.
+  public TraceConclusion(boolean bad, String headline) {
+    this(bad, headline, List.of(), List.of());
+  }
+
+  /// Returns the outcome of a replay that failed because the model cannot take one of the trace's
+  /// steps.
+  public static TraceConclusion of(Trace trace, TraceReplay.Divergence divergence) {
+    var headline =
+        trace.file()
+            + ":"
+            + divergence.line()
+            + ": step "
+            + divergence.step()
+            + (divergence.correction() == null ? " cannot be taken: " : ": ")
+            + divergence.what();
+    return new TraceConclusion(true, headline)
+        .with(divergence.differences().stream().limit(20).map(Object::toString).toList())
+        .with(divergence.correction() == null ? List.of() : unchecked(trace, divergence));
+  }
+
+  /// Lists the steps of an older trace that a correction keeps the model from replaying.
+  private static List<String> unchecked(Trace trace, TraceReplay.Divergence divergence) {
+    int steps = trace.steps().size() - (trace.hasStates() ? 1 : 0);
+    return IntStream.range(divergence.behaviour().moves().size(), steps)
+        .mapToObj(i -> "step " + (i + 1) + UNCHECKED + recorded(trace, i))
+        .toList();
+  }
+
+  /// Returns the action of a step, or its changes if the trace records only states.
+  private static String recorded(Trace trace, int index) {
+    var step = trace.steps().get(trace.hasStates() ? index + 1 : index);
+    var before = trace.steps().get(index).state();
+    return step.call() != null || before == null || step.state() == null
+        ? String.valueOf(step.call())
+        : "changes " + Diff.between(before, step.state()).stream().map(Difference::path).toList();
+  }
+
+  /// Returns the lines that list the unchecked steps of an older trace.
+  public List<String> uncheckedSteps() {
+    return lines.stream().filter(it -> it.contains(UNCHECKED)).toList();
+  }
+
+  /// Returns a copy with `notes` appended to the lines.
+  public TraceConclusion with(List<String> notes) {
+    return new TraceConclusion(bad, headline, joined(lines, notes), violated, fair);
+  }
+
+  /// Merges this outcome with `other`, for a trace that has two violations. The result takes its
+  /// fairness conditions from `other`.
+  public TraceConclusion and(TraceConclusion other) {
+    return new TraceConclusion(
+        true,
+        headline + " " + other.headline,
+        joined(lines, other.lines),
+        joined(violated, other.violated),
+        other.fair);
+  }
+
+  private static List<String> joined(List<String> some, List<String> more) {
+    return Stream.concat(some.stream(), more.stream()).toList();
+  }
+}

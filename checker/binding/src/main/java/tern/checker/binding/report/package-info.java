@@ -1,0 +1,6 @@
+/// The parts of a command's report that are the same for every protocol: tables, units, verdicts
+/// and JUnit XML.
+@NullMarked
+package tern.checker.binding.report;
+
+import org.jspecify.annotations.NullMarked;

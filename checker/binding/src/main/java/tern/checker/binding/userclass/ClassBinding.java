@@ -1,0 +1,392 @@
+package tern.checker.binding.userclass;
+
+import java.lang.reflect.RecordComponent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.binding.Binding;
+import tern.checker.binding.CommandResult;
+import tern.checker.binding.FuzzTarget;
+import tern.checker.binding.GoalSearch;
+import tern.checker.binding.TraceView;
+import tern.checker.binding.report.TraceConclusion;
+import tern.checker.conform.ComparisonOptions;
+import tern.checker.engine.Limits;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Path;
+import tern.checker.engine.Question;
+import tern.checker.engine.StateGraph;
+import tern.checker.engine.Thrown;
+import tern.checker.engine.diff.Change;
+import tern.checker.tlc.TlcJar;
+import tern.checker.value.Diff;
+import tern.checker.value.Value;
+import tern.harness.Check;
+import tern.harness.Fault;
+import tern.harness.PageGraph;
+import tern.harness.Paper;
+import tern.harness.Plain;
+import tern.harness.Promises;
+import tern.harness.Property;
+import tern.harness.Property.Kind;
+import tern.harness.Walk;
+import tern.tla.UserError;
+import tern.tla.trace.Trace;
+import tern.tla.trace.TraceHeader;
+import tern.tla.trace.TraceReplay;
+import tern.tla.trace.ValuePath;
+
+/// The [Binding] for a protocol that a user has written as a Java class.
+///
+/// @param name the class name as given on the command line
+/// @param set the values of the class's record components, from `--set`
+/// @param system the instance of the class; its type arguments are unknown, so they appear as
+///   `Object`
+/// @param symmetry whether the search for violations is reduced by symmetry
+/// @param doubts the [warnings][Check#doubts] about changes to the instance since it was loaded
+public record ClassBinding(
+    String name,
+    ClassPath classPath,
+    SortedMap<String, String> set,
+    NodeSystem<Object, Object, Object, Object> system,
+    boolean symmetry,
+    Supplier<List<String>> doubts)
+    implements Binding<Object, Object, Object> {
+
+  public ClassBinding {
+    set = Collections.unmodifiableSortedMap(new TreeMap<>(set));
+  }
+
+  @SuppressWarnings("unchecked") // values are only passed between the class's own methods
+  public static ClassBinding load(String name, ClassPath classPath, SortedMap<String, String> set) {
+    var type = classPath.load(name);
+    if (!NodeSystem.class.isAssignableFrom(type)) {
+      throw new UserError(
+          name + " is not a protocol: it must implement StateMachine or NodeSystem");
+    }
+    var protocol =
+        (NodeSystem<Object, Object, Object, Object>) ProtocolFactory.create(name, type, set);
+    var doubts = Check.of(protocol).doubts(); // throws if the protocol is not pure
+    return new ClassBinding(name, classPath, set, protocol, false, doubts);
+  }
+
+  /// Returns this binding with symmetry reduction.
+  public ClassBinding withSymmetry() {
+    return new ClassBinding(name, classPath, set, system, true, doubts);
+  }
+
+  @Override
+  public NodeSystem<Object, Object, ?, Object> searched() {
+    return symmetry ? check().reduced() : system;
+  }
+
+  private Check<Object, Object> check() {
+    var check = Check.of(system).doubting(doubts);
+    return symmetry ? check.symmetry() : check;
+  }
+
+  /// Returns the TLA+ module that the user's class names as its specification, or an empty string
+  /// if it names none.
+  String module() {
+    return system instanceof Promises<?> promises ? promises.module() : "";
+  }
+
+  /// Returns the class name without its package.
+  String simpleName() {
+    return system.getClass().getSimpleName();
+  }
+
+  /// Returns the protocol's name on the browser page: the name as given, without its package.
+  public String heading() {
+    return name.replaceFirst(".*[.$]", "");
+  }
+
+  /// Returns the values from `--set` as the browser page has them, one on each line.
+  public String settings() {
+    return String.join("\n", set.entrySet().stream().map(Object::toString).toList());
+  }
+
+  /// Returns the error for a protocol that does not fit the page, with ways to make it smaller.
+  public UserError tooLarge(PageGraph.TooLarge cause) {
+    return new UserError(
+        "%s, start later with --steps, or show only a counterexample with tern check %s --format html"
+            .formatted(tooLarge(cause, "--set"), arguments()),
+        cause);
+  }
+
+  /// Says that the protocol does not fit the page, and names the values that `option` can change.
+  public String tooLarge(PageGraph.TooLarge cause, String option) {
+    var components =
+        system instanceof Record ? system.getClass().getRecordComponents() : new RecordComponent[0];
+    var values =
+        Stream.of(components).map(it -> it.getName() + "=" + ProtocolFactory.read(it, system));
+    return "%s is too large for the page: %s; %s"
+        .formatted(
+            name,
+            cause.getMessage(),
+            components.length == 0
+                ? "make it smaller or bound it"
+                : "limit any counter or retry that has no bound, choose smaller values with %s (it has %s)"
+                    .formatted(option, String.join(", ", values.toList())));
+  }
+
+  /// Returns the initial state, or the first if there are several.
+  Object initial() {
+    return new Walk<>(system).state();
+  }
+
+  @SuppressWarnings("unchecked") // a protocol's properties test its own state type
+  List<Property<Object>> properties() {
+    return system instanceof Promises<?> promises
+        ? ((Promises<Object>) promises).properties()
+        : List.of();
+  }
+
+  @Override
+  public String protocol() {
+    return "";
+  }
+
+  @Override
+  public String implementation() {
+    return "protocol";
+  }
+
+  @Override
+  public TraceHeader head() {
+    return new TraceHeader(name, null, List.of(), set, null);
+  }
+
+  @Override
+  public String arguments() {
+    var words = new StringBuilder(TraceHeader.quoted(name));
+    if (!classPath.text().equals(".")) {
+      words.append(" --class-path ").append(TraceHeader.quoted(classPath.text()));
+    }
+    set.forEach(
+        (key, value) -> words.append(" --set ").append(TraceHeader.quoted(key + "=" + value)));
+    return words + (symmetry ? " --symmetry" : "");
+  }
+
+  @Override
+  public List<Question<Object, Object>> questions() {
+    return Check.questions(properties());
+  }
+
+  /// Returns the default limits for exploring a user's class. They bound the states, time and
+  /// memory, because the class may have infinitely many states.
+  @Override
+  public Limits limits() {
+    return new Limits(10_000_000, Duration.ofMinutes(10), Runtime.getRuntime().maxMemory());
+  }
+
+  @Override
+  public Predicate<Object> situation(String text) {
+    var tests = new HashMap<String, Predicate<Object>>();
+    properties().stream()
+        .filter(it -> it.kind() != Kind.LEADS_TO && it.kind() != Kind.NO_DEADLOCK)
+        .forEach(it -> tests.put(it.name(), it.test()));
+    var predicate =
+        PredicateParser.parse(text, ClassSchemas.ofVariables(initial()).keySet(), tests);
+    return state -> predicate.test(new StateVariables(state));
+  }
+
+  /// Returns the verdicts on the class's properties, including liveness if the graph has every
+  /// state.
+  @Override
+  public CommandResult evaluate(StateGraph<Object, Object> graph, Limits limits, double seconds) {
+    if (graph.isExcerpt()) {
+      var safety = properties().stream().filter(it -> !it.kind().isLiveness()).toList();
+      return new ClassResult(this, safety, check().within(limits).withoutLiveness(), graph)
+          .forCommand();
+    }
+    return new ClassResult(this, properties(), check().within(limits), graph).forCommand();
+  }
+
+  @Override
+  public String describe(String violation, StateGraph<Object, Object> graph, Paper paper) {
+    var safety = properties().stream().filter(it -> !it.kind().isLiveness()).toList();
+    return new ClassResult(this, safety, check().withoutLiveness(), graph).text(violation, paper);
+  }
+
+  @Override
+  public CommandResult liveness(Limits limits) {
+    var wanted = liveness().toList();
+    if (wanted.isEmpty()) {
+      throw new UserError(
+          name + " has no liveness property: add eventually(...) or leadsTo(...) to properties()");
+    }
+    var graph =
+        GoalSearch.requireComplete(name, GoalSearch.explore(name, system, List.of(), limits));
+    return new ClassResult(this, wanted, Check.of(system).onlyLiveness().within(limits), graph)
+        .forCommand();
+  }
+
+  @Override
+  public FuzzTarget fuzz(String situation, List<Fault> faults, int times) {
+    return new ClassFuzzTarget(this, situation, faults, times);
+  }
+
+  @Override
+  public CommandResult conform(
+      TlcJar tlc, Duration time, java.nio.file.@Nullable Path module, ComparisonOptions options) {
+    return new ClassConformance(this, module, options).run(tlc, time);
+  }
+
+  /// Returns the state graph with states and events translated to TLA+ values, so that the graphs
+  /// of two classes can be compared.
+  @Override
+  public StateGraph<Object, Object> comparableGraph(Limits limits) {
+    var translated = TranslatedGraph.of(Binding.super.comparableGraph(limits));
+    return GoalSearch.all(name, translated, List.of(), limits);
+  }
+
+  @Override
+  public ValuePath behaviour(Path<Object, Object> path) {
+    return new ValuePath(
+        ClassSteps.state(path.initial()), path.steps().stream().map(ClassSteps::move).toList());
+  }
+
+  /// Returns the state graph in DOT format, with initial states in bold and states that violate an
+  /// invariant in red.
+  @Override
+  public Optional<String> dot() {
+    var graph =
+        GoalSearch.explore(
+            name, system, List.of(), new Limits(Binding.MOST_DRAWN, limits().time()));
+    if (!graph.complete()) {
+      return Optional.empty();
+    }
+    var text = new StringBuilder("digraph %s {\n  node [shape=box];\n".formatted(quoted(name)));
+    for (int number = 0; number < graph.size(); number++) {
+      int from = number;
+      var state = graph.state(from);
+      var style =
+          (from < graph.starts() ? ", style=bold" : "")
+              + (violated(state).findAny().isPresent() ? ", color=red" : "");
+      text.append("  %s [label=%s%s];\n".formatted(from, quoted(ClassSteps.state(state)), style));
+      graph.forEachStep(
+          from,
+          (event, to) ->
+              text.append(
+                  "  %s -> %s [label=%s];\n".formatted(from, to, quoted(ClassSteps.call(event)))));
+    }
+    return Optional.of(text + "}\n");
+  }
+
+  private static String quoted(Object label) {
+    return '"'
+        + Plain.of(label.toString()).replaceAll("[\"\\\\]", "\\\\$0").replace("&", "&amp;")
+        + '"';
+  }
+
+  /// Parses a trace; throws a `BadTrace` unless its states have the variables of this class.
+  public Trace parse(String file, String text) {
+    return new ClassTraceFile(this).parse(file, text);
+  }
+
+  @Override
+  public TraceReplay.Outcome replay(Trace trace) {
+    return TraceReplay.run(trace, new ClassMachine(this, trace));
+  }
+
+  @Override
+  public TraceView view(Trace trace, TraceReplay.Outcome outcome) {
+    var machine = new ClassMachine(this, trace);
+    var behaviour = TraceReplay.run(trace, machine).behaviour();
+    Predicate<Object> violating = state -> violated(state).findAny().isPresent();
+    var path = machine.path(violating, 0);
+    int repeated =
+        behaviour.repeated().isEmpty() ? -1 : machine.path(violating, behaviour.stem()).length();
+    var conclusion =
+        Stream.concat(violated(path.last()), halted(path)).map(it -> "✗ " + Plain.of(it)).toList();
+    if (outcome instanceof TraceReplay.Divergence divergence) {
+      var ending = TraceConclusion.of(trace, divergence);
+      conclusion = Stream.concat(Stream.of(ending.headline()), ending.lines().stream()).toList();
+    }
+    return new ClassTrace(this, path, repeated, !conclusion.isEmpty(), conclusion);
+  }
+
+  @Override
+  public TraceView view(Path<Object, Object> path, String headline) {
+    return new ClassTrace(
+        this, path, -1, violated(path.last()).findAny().isPresent(), List.of(headline));
+  }
+
+  @Override
+  public TraceView view(
+      Change<Object, Object> change,
+      Binding<Object, Object, Object> other,
+      List<String> labels,
+      boolean first) {
+    var lines = new ArrayList<String>();
+    if (change.instead().isPresent()) {
+      lines.add("Under %s, the last step gives different values:".formatted(labels.getLast()));
+      for (var it :
+          Diff.between((Value) change.way().last(), (Value) change.instead().get().next())) {
+        lines.add("  • %s: %s".formatted(it.path(), it.right() == null ? "absent" : it.right()));
+      }
+    }
+    var under = change.kind() == Change.Kind.NEW ? (ClassBinding) other : this;
+    return new ClassTrace(
+        under, ClassMachine.path(under, behaviour(change.way())), -1, false, lines);
+  }
+
+  /// Returns a sentence for each invariant that a state violates, and for each property that throws
+  /// in it.
+  private Stream<String> violated(Object state) {
+    return properties().stream()
+        .filter(it -> it.kind() != Kind.NO_DEADLOCK)
+        .flatMap(it -> {
+          try {
+            return it.test().test(state) || it.kind() != Kind.ALWAYS
+                ? Stream.of()
+                : Stream.of(it.name() + " does not hold at the end");
+          } catch (RuntimeException | Error e) {
+            return Stream.of(sentence(it.name(), e));
+          }
+        });
+  }
+
+  /// Returns a sentence about the deadlock, or the protocol's exception, at the end of a path.
+  private Stream<String> halted(Path<Object, Object> path) {
+    var walk = Walk.along(system, path);
+    try {
+      var _ = walk.steps();
+      return properties(Kind.NO_DEADLOCK)
+          .filter(it -> walk.isDeadEnd() && !it.test().test(path.last()))
+          .map(it -> it.name() + " does not hold at the end: no step is enabled")
+          .toList()
+          .stream();
+    } catch (RuntimeException | Error e) {
+      return Stream.of(sentence("The protocol", e));
+    }
+  }
+
+  private static String sentence(String subject, Throwable e) {
+    if (!Thrown.isViolation(e)) {
+      if (e instanceof Error error) {
+        throw error;
+      }
+      throw (RuntimeException) e;
+    }
+    return "%s throws at the end: %s".formatted(subject, Thrown.of("", e).description());
+  }
+
+  Stream<Property<Object>> liveness() {
+    return properties().stream().filter(it -> it.kind().isLiveness());
+  }
+
+  Stream<Property<Object>> properties(Kind kind) {
+    return properties().stream().filter(it -> it.kind() == kind);
+  }
+}

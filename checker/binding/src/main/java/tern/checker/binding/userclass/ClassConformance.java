@@ -1,0 +1,134 @@
+package tern.checker.binding.userclass;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tern.checker.binding.CommandResult;
+import tern.checker.binding.TraceView;
+import tern.checker.binding.report.ScopeJson;
+import tern.checker.conform.ComparisonOptions;
+import tern.checker.conform.ComparisonResult;
+import tern.checker.conform.Mismatch;
+import tern.checker.conform.Outcome;
+import tern.checker.conform.SpecComparison;
+import tern.checker.engine.Limits;
+import tern.checker.engine.Text;
+import tern.checker.tlc.TlcException;
+import tern.checker.tlc.TlcJar;
+import tern.checker.tlc.TlcSpec;
+import tern.checker.value.ValueJson;
+import tern.harness.SpecMapping;
+import tern.tla.UserError;
+import tern.tla.support.StatusLine;
+import tern.tla.support.TextFiles;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Compares the state graph of a user's class with that of its TLA+ module.
+final class ClassConformance {
+  private final ClassBinding binding;
+  private final SpecFile module;
+  private final ComparisonOptions options;
+  private final SpecComparison<Object, Object> comparison;
+
+  /// Prepares a comparison. Throws if a file is missing, or if the initial state has no TLA+ value.
+  ///
+  /// @param file the TLA+ module, or null to search the default locations
+  ClassConformance(ClassBinding binding, @Nullable Path file, ComparisonOptions options) {
+    this.binding = binding;
+    this.module = SpecFile.of(binding, file);
+    this.options = options;
+    var _ = TextFiles.read(module.path());
+    var _ = new TlcSpec(module.path(), "", options.library());
+    this.comparison = new SpecComparison<>(binding.system(), module.path(), options);
+    comparison.requireTranslatable(binding.initial());
+  }
+
+  /// Runs the comparison. Throws a [UserError] if a limit is reached first, or if the module's
+  /// variables or actions do not match the class.
+  CommandResult run(TlcJar tlc, Duration time) {
+    var result = compare(tlc, new Limits(binding.limits().states(), time, binding.limits().heap()));
+    if (result.outcome() instanceof Outcome.Unfinished(int states)) {
+      throw new UserError(
+          Text.format(
+              "%s: the comparison reached a limit after %,d equal states; %s, or raise the limit with --time",
+              binding.name(), states, comparison.adviceOnLimit()));
+    }
+    boolean ownNames = comparison.comparesNames() && !(binding.system() instanceof SpecMapping);
+    if (result.graphs() instanceof Outcome.Different(var mismatch, _)
+        && (ownNames || mismatch instanceof Mismatch.Beginning)) {
+      SpecNameCheck.rejectIfNamesDiffer(mismatch, result.actions(), binding, module);
+    }
+    return new CommandResult(
+        () -> result.outcome() instanceof Outcome.Equal,
+        _ -> result.text(binding.name() + " and " + module.name()) + "\n",
+        () -> json(result),
+        () -> trace(result),
+        "");
+  }
+
+  /// Returns the class's steps to the state in which the graphs differ.
+  @SuppressWarnings("unchecked") // the path is one of the class
+  private Optional<TraceView> trace(ComparisonResult result) {
+    var lines = result.text(binding.name() + " and " + module.name()).lines().toList();
+    return Optional.ofNullable((tern.checker.engine.Path<Object, Object>) result.approach())
+        .map(path -> new ClassTrace(binding, path, -1, true, lines));
+  }
+
+  private ComparisonResult compare(TlcJar tlc, Limits limits) {
+    try (var progress = new StatusLine()) {
+      return comparison.run(
+          tlc,
+          limits,
+          (done, _) -> {
+            progress.show(() -> Text.format("%s: compared %,d states", binding.name(), done));
+            return true;
+          });
+    } catch (TlcException e) {
+      throw new UserError(module.path() + ": " + e.getMessage(), e);
+    }
+  }
+
+  private ObjectNode json(ComparisonResult result) {
+    var json = binding.identify(JsonNodeFactory.instance.objectNode());
+    json.put("config", Objects.toString(options.config(), null));
+    var library = json.putArray("library");
+    options.library().forEach(place -> library.add(place.toString()));
+    json.put("namesCompared", comparison.comparesNames()).put("states", result.states());
+    boolean equal = result.graphs() instanceof Outcome.Equal;
+    if (result.graphs() instanceof Outcome.Equal(var it)) {
+      json.put("transitions", it.transitions()).put("graphHash", it.graphHash());
+      it.scope().compared().forEach(json.putArray("properties")::add);
+    } else if (result.graphs() instanceof Outcome.Different) {
+      result.difference().forEach(json.putArray("story")::add);
+    }
+    ScopeJson.add(json, result.scope(), equal);
+    var warnings = result.warnings();
+    if (!warnings.isEmpty()) {
+      warnings.forEach(json.putArray("warnings")::add);
+    }
+    var violation = result.violation();
+    if (violation != null) {
+      violation(json.putObject("specViolation"), violation);
+    }
+    return result.graphs() instanceof Outcome.Unfinished
+        ? json.putNull("equal")
+        : json.put("equal", equal);
+  }
+
+  private static void violation(ObjectNode json, Mismatch.Violation violation) {
+    violation.properties().forEach(json.putArray("properties")::add);
+    json.put("deadlock", violation.properties().isEmpty());
+    var trace = json.putArray("trace");
+    for (var step : violation.behaviour().steps()) {
+      var object = trace.addObject().put("action", step.action().toString());
+      object.set("state", ValueJson.toJson(step.state()));
+    }
+    var loop = violation.behaviour().loop();
+    if (loop != null) {
+      json.putObject("loop").put("action", loop.action().toString()).put("backTo", loop.backTo());
+    }
+  }
+}

@@ -1,0 +1,182 @@
+package tern.checker.binding.userclass;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.conform.ByName;
+import tern.checker.engine.Path;
+import tern.checker.engine.Step;
+import tern.checker.value.Value;
+import tern.harness.Walk;
+import tern.tla.trace.NamedCall;
+import tern.tla.trace.ReplayTarget;
+import tern.tla.trace.Trace;
+import tern.tla.trace.ValuePath;
+
+/// Adapts a user's class to the [ReplayTarget] interface, so that traces can be replayed on it. The
+/// adapter only moves forwards, with [#follow].
+///
+/// A trace may not determine the state of the class: `NodeSystem.state` may leave out the channels,
+/// and different Java values may have the same TLA+ value. So the adapter follows every path that
+/// fits the trace.
+final class ClassMachine implements ReplayTarget {
+  private final BiFunction<Object, Integer, Value> translation;
+  private final Value initial;
+  private boolean ofSpec;
+  private Value current;
+  private int followed;
+  private List<Candidate> candidates;
+  private @Nullable List<Candidate> successors;
+
+  /// The last step of a path that fits the trace so far.
+  ///
+  /// @param before the rest of the path; null in an initial state, where `step` has no event
+  /// @param number the number of the step in the trace
+  private record Candidate(
+      Walk<Object, Object, Object, Object> walk,
+      @Nullable Candidate before,
+      Step<Object, Object> step,
+      ValuePath.Move move,
+      int number) {}
+
+  /// Creates a machine that starts in `begin` if that is an initial state of the protocol, and
+  /// otherwise in the first initial state.
+  ClassMachine(ClassBinding protocol, @Nullable Value begin) {
+    var own = ClassSteps.translation(protocol, begin);
+    this(protocol, begin, (state, _) -> own.apply(state));
+  }
+
+  /// Creates a machine on which `trace` can be replayed.
+  ClassMachine(ClassBinding protocol, Trace trace) {
+    this(protocol, trace.steps().getFirst().state(), ClassSteps.translation(protocol, trace));
+    this.ofSpec = ClassSteps.isOfSpec(trace);
+  }
+
+  private ClassMachine(
+      ClassBinding protocol,
+      @Nullable Value begin,
+      BiFunction<Object, Integer, Value> translation) {
+    var starts = Walk.all(protocol.system());
+    this.translation = translation;
+    var values = starts.stream().map(walk -> translation.apply(walk.state(), 0)).toList();
+    this.initial = begin != null && values.contains(begin) ? begin : values.getFirst();
+    this.current = initial;
+    this.candidates =
+        starts.stream()
+            .filter(walk -> translation.apply(walk.state(), 0).equals(initial))
+            .map(walk ->
+                new Candidate(
+                    walk, null, new Step<>("", walk.state()), new ValuePath.Move(null, initial), 0))
+            .toList();
+  }
+
+  @Override
+  public Value initial() {
+    return initial;
+  }
+
+  @Override
+  public List<ValuePath.Move> moves(Value state) {
+    return moves(state, null);
+  }
+
+  @Override
+  public List<ValuePath.Move> moves(Value state, @Nullable NamedCall call) {
+    var named = named(call);
+    if (named.isEmpty()) {
+      var _ = candidates.getFirst().walk.steps(); // an exception here is why the step is missing
+    }
+    return named.stream().map(Candidate::move).distinct().toList();
+  }
+
+  /// Only a spec may have steps without effect that the class lacks.
+  @Override
+  public boolean mayStutter(Value state, NamedCall call) {
+    return ofSpec || named(call).stream().anyMatch(it -> it.move.next().equals(state));
+  }
+
+  /// Returns the successors whose action equals `call`, or else those that match its parameters.
+  private List<Candidate> named(@Nullable NamedCall call) {
+    if (successors == null) {
+      successors = candidates.stream().flatMap(this::successors).toList();
+    }
+    if (call == null) {
+      return successors;
+    }
+    var equal = successors.stream().filter(it -> call.equals(it.move.call())).toList();
+    return equal.isEmpty() ? successors.stream().filter(it -> matches(call, it)).toList() : equal;
+  }
+
+  /// Whether a step matches `call`, in which a spec may write records with its own tuples and tags.
+  private boolean matches(NamedCall call, Candidate step) {
+    var own = Objects.requireNonNull(step.move.call());
+    if (call.matches(own)) {
+      return true;
+    }
+    if (!ofSpec
+        || !call.action().equals(own.action())
+        || !(step.step.event() instanceof Record event)) {
+      return false;
+    }
+    var given = Value.record(call.named(List.copyOf(own.parameters().keySet())).parameters());
+    return call.parameters().containsKey("_1")
+        && ByName.inferring().apply(event, given).equals(given);
+  }
+
+  private Stream<Candidate> successors(Candidate before) {
+    return before.walk.successors().stream()
+        .map(it ->
+            new Candidate(
+                it.walk(),
+                before,
+                it.step(),
+                new ValuePath.Move(
+                    ClassSteps.call(it.step().event()),
+                    translation.apply(it.step().next(), followed + 1)),
+                followed + 1));
+  }
+
+  @Override
+  public void follow(@Nullable NamedCall call, Value next) {
+    var fitting = named(call).stream().filter(it -> it.move.next().equals(next)).toList();
+    boolean mayStutter = next.equals(current) && (call == null || fitting.isEmpty());
+    var distinct = new LinkedHashMap<Object, Candidate>();
+    Stream.concat(fitting.stream(), mayStutter ? candidates.stream() : Stream.of())
+        .forEach(it -> distinct.putIfAbsent(it.walk.configuration(), it));
+    candidates = distinct.values().stream().limit(Walk.MOST_ALTERNATIVES).toList();
+    successors = null;
+    current = next;
+    followed++;
+  }
+
+  /// Returns a path of Java states and events that fits the steps followed so far. It leaves out
+  /// stuttering steps that the class does not have.
+  ///
+  /// @param preferred selects among several such paths by their last state
+  /// @param after the number of the trace's steps before the path begins
+  Path<Object, Object> path(Predicate<Object> preferred, int after) {
+    var at =
+        candidates.stream()
+            .filter(it -> preferred.test(it.step.next()))
+            .findFirst()
+            .orElse(candidates.getFirst());
+    var steps = new ArrayList<Step<Object, Object>>();
+    for (; at.before != null && at.number > after; at = at.before) {
+      steps.add(at.step);
+    }
+    return new Path<>(at.step.next(), steps.reversed());
+  }
+
+  /// Converts a behaviour of the class, which consists of TLA+ values, to a path of its Java states
+  /// and events.
+  static Path<Object, Object> path(ClassBinding binding, ValuePath behaviour) {
+    var machine = new ClassMachine(binding, behaviour.initial());
+    behaviour.moves().forEach(move -> machine.follow(move.call(), move.next()));
+    return machine.path(_ -> true, 0);
+  }
+}

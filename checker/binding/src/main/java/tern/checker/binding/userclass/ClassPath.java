@@ -1,0 +1,130 @@
+package tern.checker.binding.userclass;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import tern.tla.UserError;
+import tern.tla.support.TextFiles;
+
+/// The class path from which a user's classes are loaded. It has the JVM's syntax: directories and
+/// jars, where `lib/*` stands for all jars in `lib`.
+///
+/// @param text the class path as the user gave it
+public record ClassPath(String text, List<Path> entries) {
+  private static final String IDENTIFIER =
+      "\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*";
+  private static final Pattern NAME = Pattern.compile(IDENTIFIER + "(?:\\." + IDENTIFIER + ")*");
+  private static final Pattern CLASS =
+      Pattern.compile("(?:" + IDENTIFIER + "\\.)+\\p{Lu}\\p{javaJavaIdentifierPart}*");
+  private static final String ALL_JARS = "*";
+
+  public ClassPath {
+    entries = List.copyOf(entries);
+  }
+
+  public static ClassPath parse(String text) {
+    var entries = new ArrayList<Path>();
+    for (var entry : text.split(Pattern.quote(File.pathSeparator), -1)) {
+      if (entry.equals(ALL_JARS) || entry.endsWith(File.separator + ALL_JARS)) {
+        entries.addAll(jars(Path.of(entry.substring(0, entry.length() - 1))));
+      } else {
+        entries.add(Path.of(entry));
+      }
+    }
+    return new ClassPath(text, entries);
+  }
+
+  private static List<Path> jars(Path directory) {
+    try (var jars = Files.newDirectoryStream(directory, "*.{jar,JAR}")) {
+      var found = new ArrayList<Path>();
+      jars.forEach(found::add);
+      return found.stream().sorted().toList();
+    } catch (IOException e) {
+      throw new UserError("cannot list the jars in " + directory + ": " + TextFiles.reason(e), e);
+    }
+  }
+
+  /// Whether a command-line argument names a class or one of the [Examples], rather than a model or
+  /// a file. A directory is neither, so it does not hide a class of the same name.
+  ///
+  /// @param expected true if the command expects a class at this position. A name without a package
+  ///   then counts as a class name too.
+  public static boolean isClassName(String word, boolean expected) {
+    return Examples.NAMES.contains(word)
+        || ((expected ? NAME : CLASS).matcher(word).matches()
+            && (!Files.exists(Path.of(word)) || Files.isDirectory(Path.of(word))));
+  }
+
+  /// Loads a class. The name of a nested class may use dots in place of `$`.
+  Class<?> load(String name) {
+    var loader = Examples.loader(urls());
+    for (var binary = Examples.className(name); !binary.isEmpty(); binary = nested(binary)) {
+      try {
+        return Class.forName(binary, true, loader);
+      } catch (ClassNotFoundException _) {
+        // Try again with the name of a nested class.
+      } catch (UnsupportedClassVersionError e) {
+        throw new UserError(
+            "%s was compiled for a newer Java than the running Java %s"
+                .formatted(name, Runtime.version().feature()),
+            e);
+      } catch (NoClassDefFoundError e) {
+        throw missing(name, e);
+      } catch (LinkageError e) {
+        throw UserCodeErrors.toUserError(name, e);
+      }
+    }
+    throw new UserError("no class %s in %s%s".formatted(name, shown(), hint()));
+  }
+
+  /// Returns the error for a `NoClassDefFoundError`: either a dependency is missing, or the class
+  /// file holds a class with a different name.
+  private UserError missing(String name, NoClassDefFoundError e) {
+    var message = String.valueOf(e.getMessage());
+    return message.contains("wrong name")
+        ? new UserError(
+            "%s is not the root of a package tree with the class %s; check --class-path and the package name"
+                .formatted(shown(), name),
+            e)
+        : UserCodeErrors.toUserError(name, e);
+  }
+
+  /// Converts a name such as `a.Outer.Inner` to `a.Outer$Inner`, by replacing its last dot. Returns
+  /// an empty string if the part before that dot does not look like a class name.
+  private static String nested(String name) {
+    int dot = name.lastIndexOf('.');
+    int before = name.lastIndexOf('.', dot - 1);
+    return dot > 0 && Character.isUpperCase(name.charAt(before + 1))
+        ? name.substring(0, dot) + "$" + name.substring(dot + 1)
+        : "";
+  }
+
+  private String shown() {
+    return text.isEmpty() || text.equals(".") ? "the working directory" : text;
+  }
+
+  private String hint() {
+    var missing = entries.stream().filter(entry -> !Files.exists(entry)).findFirst();
+    return missing
+        .map(entry -> ": " + entry + " does not exist")
+        .orElse("; compile the class, and give its location with --class-path");
+  }
+
+  private URL[] urls() {
+    var urls = new URL[entries.size()];
+    for (int i = 0; i < urls.length; i++) {
+      try {
+        urls[i] = entries.get(i).toUri().toURL();
+      } catch (MalformedURLException e) {
+        throw new UserError(entries.get(i) + " is not a valid class path entry", e);
+      }
+    }
+    return urls;
+  }
+}

@@ -1,0 +1,110 @@
+package tern.checker.binding.userclass;
+
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.math.BigInteger;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import tern.checker.conform.ByName;
+import tern.harness.Address;
+import tern.harness.World;
+import tern.tla.trace.ValueSchema;
+
+/// Describes the structure ([ValueSchema]) that the values of a Java type have in TLA+, as
+/// translated by [ByName]. Where a record type contains itself, the inner occurrence is described
+/// without fields.
+final class ClassSchemas {
+  private static final String TAG = "type";
+  private static final Set<Class<?>> WHOLE_NUMBERS =
+      Set.of(
+          int.class,
+          Integer.class,
+          long.class,
+          Long.class,
+          short.class,
+          Short.class,
+          byte.class,
+          Byte.class,
+          BigInteger.class);
+
+  private final Set<Class<?>> visiting = new HashSet<>();
+
+  private ClassSchemas() {}
+
+  /// Returns the TLA+ structure (`ValueSchema`) of each component of a record class, by component
+  /// name.
+  static Map<String, ValueSchema> of(Class<?> record) {
+    return new ClassSchemas().record(record).fields();
+  }
+
+  /// Returns the structure of variables, which are a record, a [World] or a map from their names.
+  /// In a map, the values show only whether a variable is a set.
+  static Map<String, ValueSchema> ofVariables(Object variables) {
+    if (variables instanceof World<?> world) {
+      return ofVariables(world.variables());
+    }
+    if (!(variables instanceof Map<?, ?> map)) {
+      return of(variables.getClass());
+    }
+    var forms = new HashMap<String, ValueSchema>();
+    map.forEach((name, value) ->
+        forms.put(
+            String.valueOf(name),
+            value instanceof Set
+                ? new ValueSchema.SetOf(ValueSchema.Atom.OTHER)
+                : ValueSchema.Atom.OTHER));
+    return forms;
+  }
+
+  private ValueSchema.RecordOf record(Class<?> type) {
+    var fields = new TreeMap<String, ValueSchema>();
+    if (type.isRecord() && visiting.add(type)) {
+      for (var component : type.getRecordComponents()) {
+        fields.put(component.getName(), form(component.getGenericType()));
+      }
+      visiting.remove(type);
+    }
+    return new ValueSchema.RecordOf(fields);
+  }
+
+  private ValueSchema form(Type type) {
+    return switch (type) {
+      case ParameterizedType generic when generic.getRawType() instanceof Class<?> raw ->
+          generic(raw, generic.getActualTypeArguments());
+      case Class<?> plain when WHOLE_NUMBERS.contains(plain) -> ValueSchema.Atom.NUMBER;
+      case Class<?> plain when plain.isRecord() && plain != Address.class -> record(plain);
+      case Class<?> plain when plain.isSealed() -> union(plain);
+      default -> ValueSchema.Atom.OTHER;
+    };
+  }
+
+  private ValueSchema generic(Class<?> raw, Type[] arguments) {
+    if (isA(raw, Map.class, io.vavr.collection.Map.class)) {
+      return new ValueSchema.MapOf(form(arguments[0]), form(arguments[1]));
+    }
+    if (isA(raw, Set.class, io.vavr.collection.Set.class)) {
+      return new ValueSchema.SetOf(form(arguments[0]));
+    }
+    if (isA(raw, Collection.class, io.vavr.collection.Traversable.class)) {
+      return new ValueSchema.ListOf(form(arguments[0]));
+    }
+    return form(raw);
+  }
+
+  private static boolean isA(Class<?> type, Class<?>... kinds) {
+    return Arrays.stream(kinds).anyMatch(kind -> kind.isAssignableFrom(type));
+  }
+
+  private ValueSchema union(Class<?> type) {
+    var alternatives = new HashMap<String, ValueSchema.RecordOf>();
+    for (var permitted : type.getPermittedSubclasses()) {
+      alternatives.put(ByName.tag(permitted), record(permitted));
+    }
+    return new ValueSchema.OneOf(TAG, alternatives);
+  }
+}

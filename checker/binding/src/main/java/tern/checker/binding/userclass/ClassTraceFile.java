@@ -1,0 +1,186 @@
+package tern.checker.binding.userclass;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Path;
+import tern.checker.value.Str;
+import tern.checker.value.Value;
+import tern.harness.SpecMapping;
+import tern.harness.Walk;
+import tern.harness.World;
+import tern.tla.trace.Fields;
+import tern.tla.trace.ItfTrace;
+import tern.tla.trace.NamedCall;
+import tern.tla.trace.NdjsonTrace;
+import tern.tla.trace.RecordedStep;
+import tern.tla.trace.Trace;
+import tern.tla.trace.TraceFormatException;
+import tern.tla.trace.TraceReader;
+import tern.tla.trace.TraceSpec;
+import tern.tla.trace.ValuePath;
+import tern.tla.trace.ValueSchema;
+
+/// Writes and reads the trace files of a user's class.
+///
+/// The formats require the names of actions and parameters to be TLA+ identifiers. Any other call
+/// is stored as the action `_`, with the parameters `action` and `params`.
+record ClassTraceFile(ClassBinding binding) {
+  private static final Pattern IDENTIFIER = Pattern.compile("\\w{1,100}");
+  private static final String ESCAPED = "_";
+  private static final String ACTION = "action";
+  private static final String PARAMS = "params";
+
+  /// The characters that a terminal does not show, or that UTF-8 cannot encode.
+  private static final Pattern INVISIBLE =
+      Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}&&[^\\n]]");
+
+  /// Returns a path as NDJSON. The text has the states only if the actions do not determine them.
+  ///
+  /// @param repeated the number of steps at the end that repeat forever; negative for none
+  String ndjson(Path<Object, Object> path, int repeated) {
+    var behaviour = behaviour(path, repeated);
+    var moves =
+        behaviour.moves().stream().map(it -> new ValuePath.Move(escaped(it.call()), it.next()));
+    return visible(
+        NdjsonTrace.write(
+            binding.head(),
+            new ValuePath(behaviour.initial(), moves.toList(), behaviour.repeated()),
+            needsStates(behaviour)));
+  }
+
+  private boolean needsStates(ValuePath behaviour) {
+    if (binding.system().starts().size() > 1 || behaviour.moves().isEmpty()) {
+      return true;
+    }
+    var machine = new ClassMachine(binding, behaviour.initial());
+    for (int i = 0; i < behaviour.moves().size(); i++) {
+      var move = behaviour.moves().get(i);
+      // A reader takes a first action named Init for the initial state.
+      if ((i == 0 && move.call() != null && move.call().action().equals(NamedCall.INIT))
+          || machine.moves(behaviour.state(i), move.call()).size() > 1) {
+        return true;
+      }
+      machine.follow(move.call(), move.next());
+    }
+    return false;
+  }
+
+  /// Returns a path in Apalache's Informal Trace Format.
+  ///
+  /// @param repeated the number of steps at the end that repeat forever; negative for none
+  String itf(Path<Object, Object> path, int repeated) {
+    var variables =
+        hasVariables(path)
+            ? ClassSchemas.ofVariables(path.initial())
+            : Map.<String, ValueSchema>of(ClassSteps.WHOLE, ValueSchema.Atom.OTHER);
+    return visible(ItfTrace.write(binding.head(), behaviour(path, repeated), variables));
+  }
+
+  private static ValuePath behaviour(Path<Object, Object> path, int repeated) {
+    Function<Object, Value> state = hasVariables(path) ? ClassSteps::state : ClassSteps::whole;
+    return new ValuePath(
+        state.apply(path.initial()),
+        path.steps().stream()
+            .map(it -> new ValuePath.Move(ClassSteps.call(it.event()), state.apply(it.next())))
+            .toList(),
+        repeated < 0 ? OptionalInt.empty() : OptionalInt.of(repeated));
+  }
+
+  /// Whether the components of a path's states can be the variables of a trace. All states must be
+  /// worlds, or records of one class, which is not one of several alternatives.
+  private static boolean hasVariables(Path<Object, Object> path) {
+    var type = path.initial().getClass();
+    return (type.isRecord() || type == World.class)
+        && Stream.of(type.getInterfaces()).noneMatch(Class::isSealed)
+        && !ClassSchemas.ofVariables(path.initial()).containsKey(TraceSpec.COUNTER)
+        && path.steps().stream().allMatch(it -> it.next().getClass() == type);
+  }
+
+  /// Replaces the invisible characters in JSON text with escape sequences.
+  private static String visible(String json) {
+    return INVISIBLE
+        .matcher(json)
+        .replaceAll(it ->
+            Matcher.quoteReplacement(
+                it.group().chars().mapToObj("\\u%04x"::formatted).collect(joining())));
+  }
+
+  private static @Nullable NamedCall escaped(@Nullable NamedCall call) {
+    return call == null
+            || Stream.concat(Stream.of(call.action()), call.parameters().keySet().stream())
+                .allMatch(IDENTIFIER.asMatchPredicate())
+        ? call
+        : NamedCall.of(
+            ESCAPED,
+            List.of(ACTION, PARAMS),
+            List.of(Value.of(call.action()), Value.record(call.parameters())));
+  }
+
+  private static @Nullable NamedCall unescaped(@Nullable NamedCall call) {
+    var stored = call == null ? null : call.parameters().get(PARAMS);
+    if (call == null
+        || !call.action().equals(ESCAPED)
+        || !(call.parameters().get(ACTION) instanceof Str action)
+        || stored == null
+        || !Fields.isFunction(stored)) {
+      return call;
+    }
+    var parameters = new LinkedHashMap<String, Value>();
+    Fields.mappings(stored)
+        .forEach((name, value) -> parameters.put(NamedCall.show("", name), value));
+    return new NamedCall(action.text(), parameters);
+  }
+
+  /// Parses a trace; throws a [TraceFormatException] unless its first state has the variables of
+  /// the class.
+  Trace parse(String file, String text) {
+    var actions = new HashSet<>(ClassSteps.actions(binding));
+    actions.remove("Next"); // TLC also gives this name to steps that the class names more closely
+    var spec = new TraceSpec(ClassSchemas.ofVariables(binding.initial()), actions::contains);
+    var trace = TraceReader.parse(file, text, spec);
+    if (binding.system() instanceof SpecMapping && ClassSteps.isOfSpec(trace)) {
+      // The spec's actions are not the class's events, so the states alone determine the steps.
+      var variables =
+          ClassSchemas.ofVariables(ClassSteps.variables(binding).apply(binding.initial()));
+      trace = TraceReader.parse(file, text, new TraceSpec(variables, _ -> false));
+    }
+    var first = trace.steps().getFirst();
+    if (first.state() != null) {
+      requireVariables(file, first.line(), first.state(), ClassSteps.translation(binding, trace));
+    }
+    var steps =
+        trace.steps().stream()
+            .map(it -> new RecordedStep(it.line(), unescaped(it.call()), it.state()));
+    return new Trace(file, trace.line(), trace.head(), steps.toList(), trace.repeated());
+  }
+
+  private void requireVariables(
+      String file, int line, Value state, BiFunction<Object, Integer, Value> translation) {
+    var given = SpecNameCheck.variables(state);
+    var expected =
+        Walk.all(binding.system()).stream()
+            .map(walk -> SpecNameCheck.variables(translation.apply(walk.state(), 0)))
+            .toList();
+    if (!expected.contains(given)) {
+      throw new TraceFormatException(
+          file,
+          line,
+          "not a state of %s: the trace has the variables %s, but the class has %s"
+              .formatted(
+                  binding.name(),
+                  String.join(", ", given),
+                  String.join(", ", expected.getFirst())));
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package tern.checker.binding.userclass;
+
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tern.checker.binding.Installation;
+import tern.tla.support.Suggestions;
+
+/// The example protocols that come with Tern. A command takes them by a short name, in place of a
+/// class name.
+public final class Examples {
+  private static final String PACKAGE = "tern.examples.";
+  private static final Map<String, String> CLASSES =
+      Map.of(
+          "two-phase-commit", "actors.TwoPhase",
+          "paxos", "actors.Paxos",
+          "raft-election", "actors.RaftElection",
+          "abd-register", "actors.AbdRegister");
+
+  /// The short names, in alphabetical order.
+  public static final List<String> NAMES = CLASSES.keySet().stream().sorted().toList();
+
+  private Examples() {}
+
+  /// Returns the short name that `word` abbreviates or misspells, if there is one.
+  public static Optional<String> nearest(String word) {
+    return NAMES.stream()
+        .filter(name -> name.startsWith(word + "-") || name.equalsIgnoreCase(word))
+        .findFirst()
+        .or(() -> Suggestions.to(word, NAMES).stream().findFirst());
+  }
+
+  /// Returns the class name for a short name. Returns any other name unchanged.
+  static String className(String name) {
+    return CLASSES.containsKey(name) ? PACKAGE + CLASSES.get(name) : name;
+  }
+
+  /// Returns the directory with the TLA+ modules of the examples, if `type` is an example.
+  static Optional<Path> specs(Class<?> type) {
+    return type.getName().startsWith(PACKAGE)
+        ? Optional.of(Installation.home().resolve("checker/examples/src/main/tla"))
+        : Optional.empty();
+  }
+
+  /// Returns a loader for a user's class path. A user's own build of an example takes precedence
+  /// over the one that comes with Tern.
+  static ClassLoader loader(URL[] classPath) {
+    return new URLClassLoader(classPath, Examples.class.getClassLoader()) {
+      @Override
+      protected synchronized Class<?> loadClass(String name, boolean resolve)
+          throws ClassNotFoundException {
+        boolean isOwn =
+            name.startsWith(PACKAGE)
+                && findLoadedClass(name) == null
+                && findResource(name.replace('.', '/') + ".class") != null;
+        return isOwn ? findClass(name) : super.loadClass(name, resolve);
+      }
+    };
+  }
+}

@@ -1,0 +1,229 @@
+package tern.checker.binding.userclass;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import tern.checker.conform.ByName;
+import tern.checker.value.Value;
+import tern.harness.OneLine;
+import tern.tla.UserError;
+import tern.tla.support.Suggestions;
+import tern.tla.trace.ValueReader;
+
+/// Parses a predicate on the states of a user's class. Values are written in TLA+ syntax.
+///
+/// ```text
+/// predicate = atom | ( predicate ) | not predicate
+///           | predicate and predicate | predicate or predicate
+/// atom      = term (= | # | < | > | <= | >= | \in | \notin) term | term | PROPERTY (fails | holds)
+/// term      = VARIABLE { "[" term "]" | "." FIELD } | value
+/// ```
+///
+/// `~`, `/\` and `\/` are synonyms for `not`, `and` and `or`.
+final class PredicateParser {
+  private static final Pattern NAME = Pattern.compile("[\\p{L}_]\\w*");
+  private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+(E-?\\d{1,9})?)|-?\\d{10,}");
+  private static final List<String> RELATIONS =
+      List.of("\\notin", "\\in", "/=", "<=", "=<", ">=", "=", "#", "<", ">");
+  private static final Set<String> BOOLEANS = Set.of("TRUE", "FALSE");
+
+  private final String text;
+  private final ValueReader values;
+  private final Set<String> variables;
+  private final Map<String, Predicate<Object>> properties;
+  private int position;
+
+  /// Whether the last term is a value with a string, whose text must then match exactly.
+  private boolean quoted;
+
+  private PredicateParser(
+      String text, Set<String> variables, Map<String, Predicate<Object>> properties) {
+    this.text = text;
+    this.values = new ValueReader(text, 0);
+    this.variables = variables;
+    this.properties = properties;
+  }
+
+  /// Parses a predicate; throws a [UserError] if it is malformed.
+  ///
+  /// @param variables the names of the state's variables
+  /// @param properties the protocol's properties, by name
+  static Predicate<StateVariables> parse(
+      String text, Set<String> variables, Map<String, Predicate<Object>> properties) {
+    var parser = new PredicateParser(text, variables, properties);
+    var predicate = parser.disjunction();
+    if (parser.skipWhitespace() < text.length()) {
+      throw parser.expected("'and', 'or' or the end");
+    }
+    return predicate;
+  }
+
+  private Predicate<StateVariables> disjunction() {
+    var predicate = conjunction();
+    while (accept("\\/") || acceptWord("or")) {
+      predicate = predicate.or(conjunction());
+    }
+    return predicate;
+  }
+
+  private Predicate<StateVariables> conjunction() {
+    var predicate = unary();
+    while (accept("/\\") || acceptWord("and")) {
+      predicate = predicate.and(unary());
+    }
+    return predicate;
+  }
+
+  private Predicate<StateVariables> unary() {
+    if (accept("~") || acceptWord("not")) {
+      return unary().negate();
+    }
+    if (accept("(")) {
+      var predicate = disjunction();
+      expect(")");
+      return predicate;
+    }
+    int start = skipWhitespace();
+    var property = properties.get(name());
+    if (property != null) {
+      boolean fails = acceptWord("fails");
+      if (!fails && !acceptWord("holds")) {
+        throw expected("'fails' or 'holds'");
+      }
+      return view -> property.test(view.state()) != fails;
+    }
+    position = start;
+    return comparison();
+  }
+
+  private Predicate<StateVariables> comparison() {
+    var left = term();
+    for (var relation : RELATIONS) {
+      if (accept(relation)) {
+        boolean leftQuoted = quoted;
+        var right = term();
+        var relations = new Relations(leftQuoted || quoted);
+        return view -> relations.test(relation, left.of(view), right.of(view));
+      }
+    }
+    return view -> Relations.truth(left.of(view));
+  }
+
+  private StateVariables.Term term() {
+    int start = skipWhitespace();
+    var name = name();
+    if (name.isEmpty() || BOOLEANS.contains(name)) {
+      position = start;
+      var value = value();
+      quoted = text.substring(start, position).contains("\"");
+      return _ -> value;
+    }
+    if (variables.isEmpty()) {
+      throw new UserError(
+          "no variable %s: the state is not a record, so a predicate can only be PROPERTY holds or PROPERTY fails"
+              .formatted(OneLine.name(name)));
+    }
+    if (!variables.contains(name)) {
+      throw new UserError(
+          "no variable %s%s (for a string, write \"%s\")"
+              .formatted(
+                  OneLine.name(name),
+                  Suggestions.hint(name, variables, "the state record has"),
+                  name));
+    }
+    StateVariables.Term term = view -> view.variable(name);
+    while (true) {
+      var function = term;
+      if (accept("[")) {
+        var key = term();
+        expect("]");
+        var relations = new Relations(quoted);
+        term = view -> relations.at(function.of(view), key.of(view));
+      } else if (accept(".")) {
+        skipWhitespace();
+        var field = Value.of(name());
+        term = view -> new Relations(true).at(function.of(view), field);
+      } else {
+        quoted = false;
+        return term;
+      }
+    }
+  }
+
+  private Value value() {
+    if (skipWhitespace() == text.length()) {
+      throw expected("a value");
+    }
+    var number = NUMBER.matcher(text).region(position, text.length());
+    if (number.lookingAt()) { // TLA+ may not have it
+      position = number.end();
+      return ByName.total()
+          .value(
+              number.group(1) == null
+                  ? new BigInteger(number.group())
+                  : new BigDecimal(number.group()));
+    }
+    try {
+      values.moveTo(position);
+      var value = values.read();
+      position = values.position();
+      return value;
+    } catch (ValueReader.BadText e) {
+      position = e.position();
+      throw new UserError(at(String.valueOf(e.getMessage())), e);
+    }
+  }
+
+  private int skipWhitespace() {
+    while (position < text.length() && Character.isWhitespace(text.charAt(position))) {
+      position++;
+    }
+    return position;
+  }
+
+  private String name() {
+    var name = NAME.matcher(text).region(skipWhitespace(), text.length());
+    if (!name.lookingAt()) {
+      return "";
+    }
+    position = name.end();
+    return name.group();
+  }
+
+  private boolean accept(String token) {
+    if (text.startsWith(token, skipWhitespace())) {
+      position += token.length();
+      return true;
+    }
+    return false;
+  }
+
+  private boolean acceptWord(String word) {
+    int start = skipWhitespace();
+    if (name().equals(word)) {
+      return true;
+    }
+    position = start;
+    return false;
+  }
+
+  private void expect(String token) {
+    if (!accept(token)) {
+      throw expected(token);
+    }
+  }
+
+  private UserError expected(String what) {
+    int at = skipWhitespace();
+    var rest = OneLine.name(text.substring(at));
+    return new UserError(at("expected " + what + ", found " + (rest.isEmpty() ? "the end" : rest)));
+  }
+
+  private String at(String problem) {
+    return "in the predicate, character %s: %s".formatted(position + 1, problem);
+  }
+}

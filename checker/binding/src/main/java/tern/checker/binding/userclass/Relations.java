@@ -1,0 +1,177 @@
+package tern.checker.binding.userclass;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import tern.checker.conform.ByName;
+import tern.checker.value.Bool;
+import tern.checker.value.Fn;
+import tern.checker.value.Int;
+import tern.checker.value.SetOf;
+import tern.checker.value.Str;
+import tern.checker.value.Tuple;
+import tern.checker.value.Value;
+import tern.tla.UserError;
+import tern.tla.support.Excerpt;
+import tern.tla.support.Suggestions;
+import tern.tla.trace.Fields;
+
+/// Evaluates TLA+ operators on values. An operand of the wrong type is an error, as in TLC. A
+/// number that TLA+ does not have, such as 0.5, is a string that holds its text.
+///
+/// @param quoted whether an operand was written with strings, which then equal only the same text
+record Relations(boolean quoted) {
+  private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?(E[-+]?\\d{1,9})?");
+  private static final Pattern INFINITE = Pattern.compile("-?Infinity|NaN");
+  private static final Value NULL = ByName.total().value(null);
+
+  boolean test(String relation, Value left, Value right) {
+    return switch (relation) {
+      case "=" -> isEqual(left, right);
+      case "#", "/=" -> !isEqual(left, right);
+      case "\\in" -> isIn(left, right);
+      case "\\notin" -> !isIn(left, right);
+      case "<" -> compare(left, right) < 0;
+      case ">" -> compare(left, right) > 0;
+      case "<=", "=<" -> compare(left, right) <= 0;
+      case ">=" -> compare(left, right) >= 0;
+      default -> throw new IllegalArgumentException(relation);
+    };
+  }
+
+  private boolean isEqual(Value left, Value right) {
+    requireComparable(left, right);
+    return isSame(left, right);
+  }
+
+  private boolean isIn(Value element, Value set) {
+    if (!(set instanceof SetOf elements)) {
+      throw new UserError(set + " is not a set");
+    }
+    if (!parts(set).isEmpty() && parts(set).stream().noneMatch(it -> isComparable(element, it))) {
+      requireComparable(element, parts(set).getFirst());
+    }
+    return elements.elements().stream().anyMatch(it -> isSame(element, it));
+  }
+
+  /// Whether two values are equal, apart from the ways in which their numbers are written.
+  private boolean isSame(Value left, Value right) {
+    if (left.equals(right)) {
+      return true;
+    }
+    if (isNumber(left) && isNumber(right)) {
+      return !(quoted && left instanceof Str && right instanceof Str) && compare(left, right) == 0;
+    }
+    if (left instanceof SetOf && right instanceof SetOf) {
+      return isAmong(parts(left), parts(right)) && isAmong(parts(right), parts(left));
+    }
+    return Fields.isFunction(left)
+        && Fields.isFunction(right)
+        && parts(left).size() == parts(right).size()
+        && Fields.mappings(left).entrySet().stream()
+            .allMatch(it ->
+                get(right, it.getKey()).filter(value -> isSame(it.getValue(), value)).isPresent());
+  }
+
+  private boolean isAmong(List<Value> some, List<Value> all) {
+    return some.stream().allMatch(one -> all.stream().anyMatch(it -> isSame(one, it)));
+  }
+
+  private static void requireComparable(Value left, Value right) {
+    if (!isComparable(left, right)) {
+      throw new UserError("%s and %s cannot be compared".formatted(left, right));
+    }
+  }
+
+  /// Whether one variable could have both values. Two collections need a pair of such parts.
+  private static boolean isComparable(Value left, Value right) {
+    if (isAlternative(left, right) || isAlternative(right, left)) {
+      return true;
+    }
+    if (Fields.isFunction(left) ? !Fields.isFunction(right) : left.getClass() != right.getClass()) {
+      return isNumber(left) && isNumber(right);
+    }
+    var others = parts(right);
+    return others.isEmpty()
+        || parts(left).isEmpty()
+        || parts(left).stream()
+            .anyMatch(one -> others.stream().anyMatch(it -> isComparable(one, it)));
+  }
+
+  /// Whether `value` is null, or is a tagged record and `other` may be an enum constant of the same
+  /// sealed interface.
+  private static boolean isAlternative(Value value, Value other) {
+    return value instanceof Fn record
+        && (record.equals(NULL)
+            || (other instanceof Str
+                && Fields.get(record, "type").filter(it -> !it.equals(other)).isPresent()));
+  }
+
+  /// Returns the elements of a set, or the values of a function.
+  private static List<Value> parts(Value value) {
+    return switch (value) {
+      case SetOf set -> set.elements();
+      case Tuple tuple -> tuple.elements();
+      case Fn function -> function.values();
+      default -> List.of();
+    };
+  }
+
+  private static boolean isNumber(Value value) {
+    return value instanceof Int
+        || (value instanceof Str(var text)
+            && (NUMBER.matcher(text).matches() || INFINITE.matcher(text).matches()));
+  }
+
+  /// Compares two numbers, in the order of [Double#compare] if one of them is not finite.
+  private static int compare(Value left, Value right) {
+    if (left instanceof Int(int first) && right instanceof Int(int second)) {
+      return Integer.compare(first, second);
+    }
+    var first = digits(left);
+    var second = digits(right);
+    return INFINITE.matcher(first).matches() || INFINITE.matcher(second).matches()
+        ? Double.compare(Double.parseDouble(first), Double.parseDouble(second))
+        : new BigDecimal(first).compareTo(new BigDecimal(second));
+  }
+
+  private static String digits(Value number) {
+    if (!isNumber(number)) {
+      throw new UserError(number + " is not a number");
+    }
+    return number instanceof Str(var text) ? text : number.toString();
+  }
+
+  static boolean truth(Value value) {
+    if (value instanceof Bool bool) {
+      return bool.truth();
+    }
+    throw new UserError(value + " is not a boolean: compare it with a value");
+  }
+
+  /// Returns `function[key]`, where `function` may also be a record or a sequence.
+  Value at(Value function, Value key) {
+    var found = Fields.isFunction(function) ? get(function, key) : Optional.<Value>empty();
+    if (found.isEmpty()
+        && function instanceof Fn fn
+        && fn.isRecord()
+        && key instanceof Str(var name)) {
+      var fields = fn.keys().stream().map(it -> ((Str) it).text()).toList();
+      throw new UserError(
+          "no field " + Excerpt.of(name) + Suggestions.hint(name, fields, "tern page shows"));
+    }
+    return found.orElseThrow(
+        () -> new UserError("no key, index or field %s in %s".formatted(key, function)));
+  }
+
+  private Optional<Value> get(Value function, Value key) {
+    return Fields.get(function, key)
+        .or(() ->
+            Fields.mappings(function).entrySet().stream()
+                .filter(it -> isSame(it.getKey(), key))
+                .map(Map.Entry::getValue)
+                .findFirst());
+  }
+}

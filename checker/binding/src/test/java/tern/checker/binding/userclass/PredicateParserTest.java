@@ -1,0 +1,157 @@
+package tern.checker.binding.userclass;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tern.tla.UserError;
+
+class PredicateParserTest {
+  private record Client(boolean asking, int left) {}
+
+  private record State(
+      Map<Integer, String> phase, Set<Integer> granted, Client client, List<Integer> queue) {}
+
+  private static final State STATE =
+      new State(Map.of(1, "HELD", 2, "FREE"), Set.of(1, 3), new Client(true, 2), List.of(2, 1));
+
+  private static boolean test(String text) {
+    return PredicateParser.parse(
+            text,
+            Set.of("phase", "granted", "client", "queue"),
+            Map.of("Small", state -> ((State) state).granted().size() < 2))
+        .test(new StateVariables(STATE));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "phase[1] = \"HELD\"",
+        "phase[1] # \"FREE\" and phase[2] = \"FREE\"",
+        "phase = <<\"HELD\", \"FREE\">>",
+        "granted = {3, 1}",
+        "3 \\in granted /\\ 2 \\notin granted",
+        "client.asking and not client.left < 2",
+        "client = [asking |-> TRUE, left |-> 2]",
+        "client.left \\in 1..2 and client.left >= 2 and client.left <= 2 and client.left > 1",
+        "phase[queue[2]] = phase[1]",
+        "1 = 2 or 1 = 1 and 2 = 2",
+        "~(1 = 2 \\/ 2 = 3)",
+        "Small fails and not Small holds",
+        "queue[1] = 1 and queue[7] = 1 or TRUE",
+      })
+  void isTrue(String text) {
+    assertTrue(test(text));
+  }
+
+  private sealed interface Role {}
+
+  private record Idle() implements Role {}
+
+  private record Mixed(
+      BigDecimal price,
+      BigDecimal cost,
+      float rate,
+      long big,
+      Set<Double> weights,
+      Map<Double, Integer> counts,
+      String version,
+      Optional<Integer> owner,
+      @Nullable String leader,
+      Role role,
+      List<Integer> queue) {}
+
+  private static boolean testMixed(String text) {
+    var state =
+        new Mixed(
+            new BigDecimal("1.50"),
+            new BigDecimal("1.5"),
+            1e10f,
+            (1L << 53) + 1,
+            Set.of(1.0, 0.0001),
+            Map.of(0.0001, 3),
+            "1.1",
+            Optional.of(1),
+            null,
+            new Idle(),
+            List.of(1));
+    return PredicateParser.parse(text, ClassSchemas.ofVariables(state).keySet(), Map.of())
+        .test(new StateVariables(state));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "price = 1.5 and price = 1.500 and price = \"1.50\"",
+        "price = cost",
+        "price < 1.50000000000000000001",
+        "rate = 10000000000 and rate = 1.0E10",
+        "big = 9007199254740993.0 and big > 9007199254740992.5",
+        "1 \\in weights and 0.0001 \\in weights and 2 \\notin weights",
+        "weights = {1, \"1.0E-4\"}",
+        "counts[0.00010] = 3",
+        "version # \"1.10\" and version \\notin {\"1.10\"}",
+        "leader # \"a\" and leader \\notin {1} and role # \"BUSY\"",
+        "owner # {} and queue # <<>> and 2 \\notin {1, \"a\"}",
+      })
+  void numbersAreComparedByValueAndStringsByText(String text) {
+    assertTrue(testMixed(text));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "owner = 1",
+        "owner = {\"a\"}",
+        "queue = {}",
+        "queue # 1",
+        "queue = <<TRUE>>",
+        "\"a\" \\in owner",
+        "role = \"Idle\"",
+        "role \\in {\"Idle\"}",
+      })
+  void aTypeMismatchIsAnError(String text) {
+    var error = assertThrows(UserError.class, () -> testMixed(text));
+    assertTrue(String.valueOf(error.getMessage()).endsWith("cannot be compared"), text);
+  }
+
+  private static String refusal(String text) {
+    return String.valueOf(assertThrows(UserError.class, () -> test(text)).getMessage());
+  }
+
+  @Test
+  void anInvalidPredicateIsRejectedWithAnExplanation() {
+    assertEquals(
+        "no variable phse, did you mean phase? (for a string, write \"phse\")",
+        refusal("phse = 1"));
+    assertEquals("in the predicate, character 9: expected ], found = 1", refusal("phase[1 = 1"));
+    assertEquals(
+        "in the predicate, character 10: expected 'and', 'or' or the end, found x",
+        refusal("1 = 1    x"));
+    assertEquals(
+        "in the predicate, character 7: expected 'fails' or 'holds', found the end",
+        refusal("Small "));
+    assertEquals("\"HELD\" and 1 cannot be compared", refusal("phase[1] = 1"));
+    assertEquals(
+        "no key, index or field 3 in <<\"HELD\", \"FREE\">>", refusal("phase[3] = \"HELD\""));
+    assertEquals("2 is not a boolean: compare it with a value", refusal("client.left"));
+  }
+
+  @Test
+  void aStateWithoutVariablesIsReportedAsSuch() {
+    var error =
+        assertThrows(UserError.class, () -> PredicateParser.parse("x = 1", Set.of(), Map.of()));
+    assertEquals(
+        "no variable x: the state is not a record, so a predicate can only be PROPERTY holds or PROPERTY fails",
+        error.getMessage());
+  }
+}

@@ -1,0 +1,230 @@
+package tern.checker.ceph.check;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import tern.checker.binding.report.Deadline;
+import tern.checker.ceph.codec.ClusterCodec;
+import tern.checker.ceph.codec.EventCodec;
+import tern.checker.conform.Certificate;
+import tern.checker.conform.ConformProgress;
+import tern.checker.conform.Conformance;
+import tern.checker.conform.GraphDigest;
+import tern.checker.conform.Outcome;
+import tern.checker.conform.Translation;
+import tern.checker.engine.ExploreProgress;
+import tern.checker.engine.Explorer;
+import tern.checker.engine.Limits;
+import tern.checker.engine.StateGraph;
+import tern.checker.engine.Text;
+import tern.checker.explore.ClusterQuestions;
+import tern.checker.explore.ClusterSystem;
+import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.TlcException;
+import tern.checker.tlc.TlcResult;
+import tern.checker.tlc.Verdict;
+import tern.checker.value.Value;
+import tern.kernel.Event;
+import tern.kernel.cluster.Cluster;
+import tern.tla.UserError;
+import tern.tla.support.FoundSoFar;
+
+/// Checks one [Case]: explores the kernel, then compares the kernel's state graph with the spec's.
+/// If a cached TLC result has the same graph hashes, TLC is not run. Otherwise the graphs are
+/// compared state by state while TLC runs.
+final class CaseJob {
+  private final Case work;
+  private final SpecJob spec;
+  private final int threads;
+  private final Deadline deadline;
+  private final ProgressLine progressLine;
+  private final EventCodec events = new EventCodec();
+
+  /// The results of the spec and of the kernel for one case.
+  record Found(SpecResults spec, KernelResults kernel) {}
+
+  private record Compared(TlcResult tlc, Outcome outcome, GraphDigest digest) {}
+
+  CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, ProgressLine progressLine) {
+    this.work = work;
+    this.spec = spec;
+    this.threads = threads;
+    this.deadline = deadline;
+    this.progressLine = progressLine;
+  }
+
+  Found run(TlcUse use, TlcInputs inputs) {
+    long begin = System.nanoTime();
+    var graph =
+        new Explorer(threads)
+            .explore(
+                new ClusterSystem(work.kernel()),
+                ClusterQuestions.all(work.kernel()),
+                new Limits(Integer.MAX_VALUE, deadline.left()),
+                new Exploring());
+    var counts = new Counts(graph.size(), graph.transitions(), graph.depth(), secondsSince(begin));
+    return new Found(
+        use instanceof TlcUse.Never
+            ? withoutTlc(graph, TlcOnlyResults.skipped(work))
+            : withTlc(graph, use, inputs),
+        new KernelResults(
+            counts,
+            graph.complete(),
+            graph.actionCounts(),
+            PropertyResults.properties(graph),
+            PropertyResults.violations(graph, events)));
+  }
+
+  private SpecResults withoutTlc(StateGraph<Cluster, Event> graph, TlcOnlyResults named) {
+    boolean pinned = work.expected() != null && !work.expected().graphHash().isEmpty();
+    if (!graph.complete() || (work.large() && !pinned)) {
+      return SpecResults.none(notCompared(graph), "", named);
+    }
+    return digest(graph)
+        .map(digest -> SpecResults.none(new Outcome.Alone(), digest.graphHash(), named))
+        .orElseGet(() -> SpecResults.none(new Outcome.Unfinished(0), "", named));
+  }
+
+  private SpecResults withTlc(StateGraph<Cluster, Event> graph, TlcUse use, TlcInputs inputs) {
+    if (!graph.complete() || work.large()) {
+      return withoutTlc(graph, checkNamed(graph));
+    }
+    var slot = CacheSlot.of(use, inputs, spec.runs());
+    return slot.flatMap(CacheSlot::read)
+        .flatMap(entry -> fromCache(graph, entry))
+        .orElseGet(() -> fromTlc(graph, entry -> slot.ifPresent(it -> it.write(entry))));
+  }
+
+  private static Outcome notCompared(StateGraph<Cluster, Event> graph) {
+    return graph.complete() ? new Outcome.Alone() : new Outcome.Unfinished(0);
+  }
+
+  /// Returns the spec's results from a cache entry. Returns empty unless the entry describes the
+  /// same graph as `graph`, with the same values of all predicates.
+  private Optional<SpecResults> fromCache(StateGraph<Cluster, Event> graph, TlcCache.Entry entry) {
+    long begin = System.nanoTime();
+    if (!digest(graph).equals(Optional.of(entry.digest()))) {
+      return Optional.empty();
+    }
+    var hash = entry.digest().graphHash();
+    var actions = graph.actionCounts();
+    var certificate =
+        new Certificate(
+            graph.size(), graph.transitions(), entry.repeated(), actions, actions, hash);
+    return Optional.of(
+        new SpecResults(
+            entry.result(secondsSince(begin)),
+            true,
+            new Outcome.Equal(certificate),
+            hash,
+            TlcOnlyResults.holding(work, graph.size())));
+  }
+
+  private Optional<GraphDigest> digest(StateGraph<Cluster, Event> graph) {
+    return GraphDigest.of(graph, new AsInSpec(events), progress("hashing"));
+  }
+
+  /// Runs TLC, and passes the result to `cache` if the graphs of spec and kernel are equal and
+  /// every property holds. A result with a warning is not cached, so the warning is always shown.
+  private SpecResults fromTlc(StateGraph<Cluster, Event> graph, Consumer<TlcCache.Entry> cache) {
+    var compared = compare(graph);
+    var outcome = compared.outcome();
+    var named = outcome instanceof Outcome.Different ? TlcOnlyResults.NONE : checkNamed(graph);
+    if (outcome instanceof Outcome.Equal(var certificate)
+        && compared.tlc().verdict() instanceof Verdict.Holds
+        && named.complete()
+        && named.violations().isEmpty()
+        && spec.warnings().isEmpty()) {
+      cache.accept(TlcCache.Entry.of(compared.tlc(), certificate.repeated(), compared.digest()));
+    }
+    return SpecResults.of(compared.tlc(), outcome, named);
+  }
+
+  /// Runs TLC on the properties that the model file names and the kernel does not define. Stops at
+  /// the deadline.
+  private TlcOnlyResults checkNamed(StateGraph<Cluster, Event> graph) {
+    if (work.properties().all().isEmpty()) {
+      return TlcOnlyResults.NONE;
+    }
+    progressLine.show(work, () -> "TLC is checking " + work.properties().names());
+    return TlcOnlyResults.of(work, spec, graph.size());
+  }
+
+  private Compared compare(StateGraph<Cluster, Event> graph) {
+    try {
+      var first = compare(graph, spec);
+      if (!isCutShort(first)) {
+        return first;
+      }
+      // TLC stops at a violation, so compare the remaining states in a run without properties.
+      var second = compare(graph, spec.withoutProperties());
+      return new Compared(first.tlc(), second.outcome(), second.digest());
+    } catch (TlcException e) {
+      throw new UserError(work.model() + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static boolean isCutShort(Compared compared) {
+    return compared.outcome() instanceof Outcome.Unfinished
+        && !(compared.tlc().verdict() instanceof Verdict.Cancelled);
+  }
+
+  private Compared compare(StateGraph<Cluster, Event> graph, SpecJob job) {
+    var conformance = new Conformance<>(graph, new AsInSpec(events), progress("comparing"));
+    var result = job.run(conformance, graph.size());
+    return new Compared(result, conformance.outcome(result.verdict()), conformance.digest());
+  }
+
+  private ConformProgress progress(String activity) {
+    return (done, all) -> {
+      progressLine.show(work, () -> Text.format("%s %,d of %,d states", activity, done, all));
+      return !deadline.isOver();
+    };
+  }
+
+  private static double secondsSince(long nanos) {
+    return (System.nanoTime() - nanos) / 1e9;
+  }
+
+  /// Shows the progress of the exploration, and the violations that the manifest does not expect.
+  private final class Exploring implements ExploreProgress {
+    private final FoundSoFar found = new FoundSoFar();
+
+    @Override
+    public void at(int states, int waiting, long transitions, int depth) {
+      found.at(states);
+      progressLine.show(
+          work, () -> Text.format("exploring %,d states, %,d queued", states, waiting));
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // the graph is that of the kernel
+    public void found(String violation, StateGraph<?, ?> graph) {
+      var expected = work.expected();
+      if (expected == null
+          || expected.violations().stream().noneMatch(it -> it.property().equals(violation))) {
+        var text = ExploreReport.describe(violation, (StateGraph<Cluster, Event>) graph);
+        found.add(text.isEmpty() ? "" : work + ": " + text);
+      }
+    }
+  }
+
+  /// Translates the kernel's states and events to the spec's values and actions.
+  private static final class AsInSpec implements Translation<Cluster, Event> {
+    private final ClusterCodec clusters = ClusterCodec.remembering();
+    private final EventCodec events;
+
+    AsInSpec(EventCodec events) {
+      this.events = events;
+    }
+
+    @Override
+    public Value state(Cluster cluster) {
+      return clusters.encode(cluster);
+    }
+
+    @Override
+    public ActionCall action(Event event) {
+      return events.encode(event);
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package tern.checker.ceph.check;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import tern.checker.binding.report.CaseVerdict;
+import tern.checker.binding.report.PropertyReport;
+import tern.checker.ceph.model.Manifest;
+import tern.checker.conform.Mismatch;
+import tern.checker.tlc.TlcWarning;
+
+/// The result of checking one case.
+///
+/// @param spec the size of TLC's graph; null if TLC did not run
+/// @param kernel the size of the kernel's graph
+/// @param equal whether spec and kernel have the same steps and property values in every state
+/// @param cached whether TLC's result comes from the cache
+/// @param actions the number of transitions of each action
+/// @param graphHash the hash of the graph, if spec and kernel are equal or only the kernel was
+///   requested; otherwise empty
+/// @param differences the unexpected results, one sentence each
+/// @param seconds the time taken by TLC and the kernel together
+/// @param mismatch the first difference between spec and kernel; null if they are equal or were not
+///   compared
+/// @param tlcVersion the version of the TLC that produced the results; null if TLC was not used
+/// @param tlcWarnings the constructs of the spec on which that TLC has known bugs
+public record CaseReport(
+    Case work,
+    @Nullable Counts spec,
+    Counts kernel,
+    boolean equal,
+    boolean cached,
+    SortedMap<String, Long> actions,
+    String graphHash,
+    List<PropertyReport> properties,
+    List<Counterexample> violations,
+    List<String> differences,
+    double seconds,
+    @Nullable Mismatch mismatch,
+    CaseVerdict verdict,
+    @Nullable String tlcVersion,
+    List<TlcWarning> tlcWarnings) {
+  public CaseReport {
+    actions = Collections.unmodifiableSortedMap(new TreeMap<>(actions));
+    properties = List.copyOf(properties);
+    violations = List.copyOf(violations);
+    differences = List.copyOf(differences);
+    tlcWarnings = List.copyOf(tlcWarnings);
+  }
+
+  /// Whether the comparison with the spec was skipped on request, so that only the kernel was
+  /// explored. False for a model that is too large for TLC anyway.
+  public boolean kernelOnly() {
+    return spec == null && !graphHash.isEmpty() && !work.large();
+  }
+
+  /// Returns the entry of `manifest.json` that lists this violation as expected, or empty if there
+  /// is none.
+  public Optional<Manifest.Violation> known(Counterexample violation) {
+    var expected = work.expected();
+    return expected == null
+        ? Optional.empty()
+        : expected.violations().stream()
+            .filter(known -> known.property().equals(violation.property()))
+            .findFirst();
+  }
+
+  /// Returns the name of the repair that removes a violation, or an empty string if none is known.
+  public String repair(Counterexample violation) {
+    return known(violation).map(Manifest.Violation::repair).orElse("");
+  }
+}

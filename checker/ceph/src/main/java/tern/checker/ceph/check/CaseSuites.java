@@ -1,0 +1,180 @@
+package tern.checker.ceph.check;
+
+import java.util.ArrayList;
+import java.util.List;
+import tern.checker.binding.report.CaseVerdict;
+import tern.checker.binding.report.JUnitXml;
+import tern.checker.binding.report.JUnitXml.Suite;
+import tern.checker.binding.report.PropertyCase;
+import tern.checker.binding.report.PropertyCase.Outcome;
+import tern.checker.binding.report.PropertyReport;
+import tern.checker.binding.report.Units;
+import tern.checker.ceph.model.Manifest;
+import tern.checker.engine.Text;
+
+/// Converts the reports of `tern check` to JUnit suites. Each combination of model and protocol
+/// variant is a suite, with one test case for each property. A violation that is listed as expected
+/// in `manifest.json` counts as passed. A final test case covers the other expected results, such
+/// as the number of states.
+public final class CaseSuites {
+  /// The name of the test case that covers the report as a whole, that is, the checks that belong
+  /// to no single property.
+  private static final String WHOLE = "as the manifest says";
+
+  private static final String NO_ASSERTION = "NoAssertionInv";
+
+  private CaseSuites() {}
+
+  /// Returns the XML with a suite for each report.
+  public static String xml(List<CaseReport> reports) {
+    return JUnitXml.of(reports.stream().map(CaseSuites::suite).toList());
+  }
+
+  private static Suite suite(CaseReport report) {
+    var work = report.work();
+    return new Suite(
+        work.model() + " under " + work.protocol(),
+        work.model() + "." + work.protocol(),
+        report.seconds(),
+        cases(report));
+  }
+
+  /// Returns the test cases of a report: one for each property, one for each assertion that failed
+  /// or was expected to fail, and one for the report as a whole.
+  static List<PropertyCase> cases(CaseReport report) {
+    var cases = new ArrayList<PropertyCase>();
+    for (var property : report.properties()) {
+      cases.add(
+          property.decided()
+              ? property.isReach() ? reach(report, property) : holding(report, property)
+              : skipped(property.name(), undecided(report, property)));
+    }
+    for (var violation : report.violations()) {
+      if (cases.stream().noneMatch(it -> it.name().equals(violation.property()))) {
+        cases.add(violated(report, violation));
+      }
+    }
+    missing(report).forEach(cases::add);
+    cases.add(whole(report));
+    return cases;
+  }
+
+  private static PropertyCase passed(String name, String message) {
+    return new PropertyCase(name, Outcome.PASSED, message);
+  }
+
+  private static PropertyCase failure(String name, String message) {
+    return new PropertyCase(name, Outcome.FAILURE, message);
+  }
+
+  private static PropertyCase skipped(String name, String message) {
+    return new PropertyCase(name, Outcome.SKIPPED, message);
+  }
+
+  private static String undecided(CaseReport report, PropertyReport property) {
+    if (report.kernelOnly()) {
+      return "not checked: it needs TLC";
+    }
+    return switch (property.kind()) {
+      case PropertyReport.REACH -> "out of time; not found so far";
+      case "temporal" -> "not checked: TLC did not finish";
+      default -> "out of time; not violated so far";
+    };
+  }
+
+  /// Returns the test case for a property that should be true in some reachable state. If no such
+  /// state was found, the test case fails only if `manifest.json` requires this model to reach one.
+  private static PropertyCase reach(CaseReport report, PropertyReport property) {
+    if (property.holds()) {
+      return passed(property.name(), "");
+    }
+    return report.work().reaches().contains(property.name())
+        ? failure(property.name(), "not reached, but the manifest expects it")
+        : skipped(property.name(), "not reached; the manifest does not require it in this model");
+  }
+
+  private static PropertyCase holding(CaseReport report, PropertyReport property) {
+    if (property.holds()) {
+      return passed(property.name(), "");
+    }
+    if (property.name().equals(NO_ASSERTION)) {
+      return passed(NO_ASSERTION, "violated: see the test cases of the assertions that failed");
+    }
+    return report.violations().stream()
+        .filter(violation -> violation.property().equals(property.name()))
+        .findFirst()
+        .map(violation -> violated(report, violation))
+        .orElseGet(() -> failure(property.name(), "violated"));
+  }
+
+  private static PropertyCase violated(CaseReport report, Counterexample violation) {
+    var how = "violated in " + Units.count(violation.steps(), "step");
+    return report
+        .known(violation)
+        .map(known -> expected(known, violation, how))
+        .orElseGet(() -> failure(violation.property(), how + ", which is not expected"));
+  }
+
+  private static PropertyCase expected(
+      Manifest.Violation known, Counterexample violation, String how) {
+    return known.steps() == violation.steps()
+        ? passed(violation.property(), how + ", as expected; repaired by " + known.repair())
+        : failure(
+            violation.property(), how + ", but the manifest expects %s".formatted(known.steps()));
+  }
+
+  /// Returns a test case for each violation that is expected in `manifest.json` but was not found.
+  private static List<PropertyCase> missing(CaseReport report) {
+    var expected = report.work().expected();
+    if (expected == null) {
+      return List.of();
+    }
+    return expected.violations().stream()
+        .filter(known -> report.violations().stream().noneMatch(it -> isOf(known, it.property())))
+        .filter(known ->
+            report.properties().stream().noneMatch(it -> !it.decided() && isOf(known, it.name())))
+        .map(known -> missing(report, known))
+        .toList();
+  }
+
+  private static boolean isOf(Manifest.Violation known, String property) {
+    return known.property().equals(property);
+  }
+
+  private static PropertyCase missing(CaseReport report, Manifest.Violation known) {
+    return report.verdict() == CaseVerdict.UNFINISHED
+        ? skipped(
+            known.property(),
+            "out of time; not violated so far, but the manifest expects a violation in %s steps"
+                .formatted(known.steps()))
+        : failure(
+            known.property(),
+            "not violated, but the manifest expects a violation in %s steps"
+                .formatted(known.steps()));
+  }
+
+  private static PropertyCase whole(CaseReport report) {
+    if (report.verdict() == CaseVerdict.UNFINISHED) {
+      return new PropertyCase(WHOLE, Outcome.ERROR, "out of time");
+    }
+    return report.differences().isEmpty()
+        ? passed(
+            WHOLE,
+            Text.format(
+                "%,d states, %,d steps, depth %d; %s",
+                report.kernel().distinct(),
+                report.kernel().transitions(),
+                report.kernel().depth(),
+                comparison(report)))
+        : failure(WHOLE, String.join("; ", report.differences()));
+  }
+
+  private static String comparison(CaseReport report) {
+    if (report.spec() != null) {
+      return "spec and kernel are equal" + (report.cached() ? " (cached)" : "");
+    }
+    return report.kernelOnly()
+        ? "not compared with the spec"
+        : "too large to compare the kernel with the spec";
+  }
+}

@@ -1,0 +1,112 @@
+package tern.checker.ceph.check;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import tern.checker.binding.report.Deadline;
+import tern.checker.tlc.TlcJar;
+import tern.checker.tlc.TlcPool;
+import tern.checker.tlc.TlcWarning;
+import tern.tla.support.StatusLine;
+
+/// Checks several `Case`s in parallel. Each processor core runs one case at a time.
+public final class Checker {
+  private final TlcJar tlc;
+  private final TlcUse use;
+  private final int cores;
+  private final Deadline deadline;
+  private final StatusLine progress;
+
+  public Checker(TlcJar tlc, TlcUse use, int cores, Deadline deadline, StatusLine progress) {
+    this.tlc = tlc;
+    this.use = use;
+    this.cores = cores;
+    this.deadline = deadline;
+    this.progress = progress;
+  }
+
+  /// The results of a finished case.
+  ///
+  /// @param number the index of the case, from 0
+  private record Done(int number, CaseJob.Found found, List<TlcWarning> warnings) {}
+
+  /// Checks all cases and returns their reports in the same order.
+  ///
+  /// @param first receives each report as soon as it is ready
+  /// @param inOrder receives the reports in the order of `cases`, each as early as possible
+  public List<CaseReport> check(
+      List<Case> cases, Consumer<CaseReport> first, Consumer<CaseReport> inOrder) {
+    var progressLine =
+        new ProgressLine(progress, cases.size(), cases.stream().mapToLong(Case::cost).sum());
+    var waiting = new HashMap<Integer, CaseReport>();
+    var reports = new ArrayList<CaseReport>();
+    var workers =
+        Executors.newFixedThreadPool(
+            cores, Thread.ofPlatform().daemon().name("check-", 1).factory());
+    try (var pool = SpecJob.pool(tlc, cases, cores)) {
+      var jobs = submit(cases, pool, workers, progressLine);
+      // The cache is keyed by the jar, so this is also the version of a cached result.
+      var version = tlc.version();
+      while (reports.size() < cases.size()) {
+        var done = Futures.await(jobs);
+        var work = cases.get(done.number());
+        var report = ManifestCheck.check(work, done.found(), version, done.warnings());
+        progressLine.finish(work, work.cost());
+        progress.clear();
+        first.accept(report);
+        waiting.put(done.number(), report);
+        for (var next = waiting.get(reports.size());
+            next != null;
+            next = waiting.get(reports.size())) {
+          inOrder.accept(next);
+          reports.add(next);
+        }
+      }
+    } finally {
+      workers.shutdownNow();
+    }
+    return reports;
+  }
+
+  private CompletionService<Done> submit(
+      List<Case> cases, TlcPool pool, ExecutorService workers, ProgressLine progressLine) {
+    var inputs = TlcInputs.of(tlc);
+    var left = new AtomicInteger(cases.size());
+    var jobs = new ExecutorCompletionService<Done>(workers);
+    for (int i = 0; i < cases.size(); i++) {
+      int number = i;
+      var work = cases.get(i);
+      var spec = SpecJob.checking(work, pool, deadline);
+      jobs.submit(
+          counted(
+              left,
+              () -> {
+                var job = new CaseJob(work, spec, threads(left.get()), deadline, progressLine);
+                return new Done(number, job.run(use, inputs), spec.warnings());
+              }));
+    }
+    return jobs;
+  }
+
+  /// Returns the number of threads that a job may use when `jobs` jobs are unfinished.
+  private int threads(int jobs) {
+    return Math.max(1, cores / Math.max(1, Math.min(cores, jobs)));
+  }
+
+  private static <T> Callable<T> counted(AtomicInteger jobs, Callable<T> job) {
+    return () -> {
+      try {
+        return job.call();
+      } finally {
+        jobs.decrementAndGet();
+      }
+    };
+  }
+}

@@ -1,0 +1,186 @@
+package tern.checker.ceph.check;
+
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.partitioningBy;
+import static java.util.stream.Collectors.toList;
+import static tern.checker.binding.report.Units.number;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import tern.checker.binding.CommandResult;
+import tern.checker.binding.report.Deadline;
+import tern.checker.binding.report.PropertyReport;
+import tern.checker.binding.report.ScopeJson;
+import tern.checker.binding.report.TextTable;
+import tern.checker.binding.report.Units;
+import tern.checker.ceph.describe.Actions;
+import tern.checker.ceph.model.SpecProperties.Named;
+import tern.checker.conform.Certificate;
+import tern.checker.conform.ComparisonScope;
+import tern.checker.conform.MismatchStory;
+import tern.checker.conform.Outcome;
+import tern.checker.engine.Text;
+import tern.checker.tlc.TlcJar;
+import tern.checker.tlc.TlcWarning;
+import tern.harness.Plain;
+import tern.tla.UserError;
+import tern.tla.support.StatusLine;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Runs `tern conform` on one case: compares the kernel with the spec and formats the result.
+public final class ConformReport {
+  private static final String DEADLOCK =
+      "deadlock was not checked, since a bounded model has last states; the invariant RestInv finds a stuck migration";
+
+  private final Case work;
+  private final KernelResults findings;
+  private final Outcome outcome;
+  private final TlcOnlyResults named;
+  private final ComparisonScope scope;
+  private final double seconds;
+
+  private ConformReport(
+      Case work, CaseJob.Found found, TlcJar tlc, List<TlcWarning> warnings, double seconds) {
+    this.work = work;
+    this.findings = found.kernel();
+    this.outcome = found.spec().outcome();
+    this.named = found.spec().named();
+    this.scope = scope(tlc, warnings);
+    this.seconds = seconds;
+  }
+
+  private ComparisonScope scope(TlcJar tlc, List<TlcWarning> warnings) {
+    var ofSteps =
+        findings.properties().stream()
+            .collect(
+                partitioningBy(
+                    property -> property.kind().equals("step"),
+                    mapping(PropertyReport::name, toList())));
+    return new ComparisonScope(
+        tlc.version(),
+        ofSteps.getOrDefault(false, List.of()),
+        List.of(),
+        work.properties().all().stream().map(Named::name).toList(),
+        ofSteps.getOrDefault(true, List.of()),
+        named.properties().stream()
+            .filter(PropertyReport::holds)
+            .map(PropertyReport::name)
+            .toList(),
+        outcome instanceof Outcome.Equal && work.config().deadlocks()
+            ? List.of(DEADLOCK)
+            : List.of(),
+        warnings);
+  }
+
+  /// Compares the kernel with the spec, on all processors.
+  public static CommandResult run(Case work, TlcJar tlc, Deadline deadline) {
+    long begin = System.nanoTime();
+    int threads = Runtime.getRuntime().availableProcessors();
+    try (var progress = new StatusLine();
+        var pool = SpecJob.pool(tlc, List.of(work), 1)) {
+      var spec = SpecJob.checking(work, pool, deadline).withoutProperties();
+      var job = new CaseJob(work, spec, threads, deadline, new ProgressLine(progress, 1, 1));
+      var found = job.run(new TlcUse.Uncached(), TlcInputs.of(tlc));
+      var it =
+          new ConformReport(work, found, tlc, spec.warnings(), (System.nanoTime() - begin) / 1e9);
+      var page = Counterexample.pageCommand(work.words(), it.named.violations());
+      return new CommandResult(
+          it::holds, _ -> CommandResult.text(it.lines()), it::json, Optional::empty, page);
+    }
+  }
+
+  private boolean holds() {
+    if (!(outcome instanceof Outcome.Different
+        || (outcome instanceof Outcome.Equal && named.complete()))) {
+      throw new UserError("the comparison ran out of time; raise the limit with --time");
+    }
+    return outcome instanceof Outcome.Equal && named.violations().isEmpty();
+  }
+
+  /// Returns the lines of the report. They begin with the size of the state graph if spec and
+  /// kernel are equal, and otherwise with an explanation of the first difference. The results of
+  /// the properties that only TLC checks follow.
+  private List<String> lines() {
+    var lines = new ArrayList<>(compared());
+    for (var property : named.properties()) {
+      if (property.holds()) {
+        lines.add(property.name() + " holds");
+      }
+    }
+    named.violations().forEach(violation -> lines.addAll(violation.lines()));
+    return lines.stream().map(Plain::of).toList();
+  }
+
+  private List<String> compared() {
+    return switch (outcome) {
+      case Outcome.Equal(var certificate) -> certificate(certificate);
+      case Outcome.Different(var mismatch, var states) -> {
+        var lines = new ArrayList<String>();
+        lines.add(Text.format("%s: spec and kernel differ, after %,d equal states", work, states));
+        lines.addAll(MismatchStory.tell(mismatch, "kernel", Actions::text));
+        lines.addAll(scope.caveats());
+        yield lines;
+      }
+      case Outcome.Alone _ -> List.of(work + ": not compared");
+      case Outcome.Unfinished(var states) ->
+          List.of(Text.format("%s: out of time after %,d equal states", work, states));
+    };
+  }
+
+  private List<String> certificate(Certificate certificate) {
+    var table = new TextTable(1);
+    table.add("", "spec", "kernel");
+    table.add("states", number(certificate.states()), number(findings.counts().distinct()));
+    table.add(
+        "transitions",
+        number(certificate.specActions().values().stream().mapToLong(count -> count).sum()),
+        number(certificate.transitions()));
+    var names = new TreeSet<>(certificate.specActions().keySet());
+    names.addAll(certificate.kernelActions().keySet());
+    for (var name : names) {
+      table.add(
+          "  " + name,
+          number(certificate.specActions().getOrDefault(name, 0L)),
+          number(certificate.kernelActions().getOrDefault(name, 0L)));
+    }
+    var lines = new ArrayList<String>();
+    lines.add(work + ": spec and kernel have the same steps and property values in every state");
+    lines.addAll(table.lines());
+    lines.addAll(scope.lines("kernel"));
+    lines.add("graph hash " + certificate.graphHash());
+    lines.add(Text.format("%.1f s", seconds));
+    return lines;
+  }
+
+  /// Returns the result as a JSON object.
+  private ObjectNode json() {
+    var json = JsonNodeFactory.instance.objectNode();
+    json.put("model", work.model()).put("protocol", work.protocol());
+
+    switch (outcome) {
+      case Outcome.Equal(var certificate) -> {
+        json.put("states", certificate.states()).put("transitions", certificate.transitions());
+        json.set("specActions", ReportJson.actions(certificate.specActions()));
+        json.set("kernelActions", ReportJson.actions(certificate.kernelActions()));
+        json.put("graphHash", certificate.graphHash());
+      }
+      case Outcome.Different(var mismatch, var states) -> {
+        json.put("states", states);
+        var story = json.putArray("story");
+        MismatchStory.tell(mismatch).forEach(story::add);
+      }
+      case Outcome.Alone _ -> {}
+      case Outcome.Unfinished(var states) -> json.put("states", states);
+    }
+    if (!work.properties().all().isEmpty()) {
+      json.set("properties", ReportJson.properties(named.properties()));
+      json.set("violations", ReportJson.violations(named.violations(), _ -> ""));
+    }
+    ScopeJson.add(json, scope, outcome instanceof Outcome.Equal);
+    return json.put("equal", outcome instanceof Outcome.Equal)
+        .put("seconds", Units.rounded(seconds));
+  }
+}

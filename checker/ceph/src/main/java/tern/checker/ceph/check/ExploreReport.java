@@ -1,0 +1,128 @@
+package tern.checker.ceph.check;
+
+import static java.util.stream.Collectors.joining;
+import static tern.checker.binding.report.Units.number;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tern.checker.binding.report.MemoryReport;
+import tern.checker.binding.report.PropertyReport;
+import tern.checker.binding.report.TextTable;
+import tern.checker.binding.report.Units;
+import tern.checker.ceph.codec.EventCodec;
+import tern.checker.engine.Path;
+import tern.checker.engine.StateGraph;
+import tern.checker.engine.Text;
+import tern.harness.Plain;
+import tern.kernel.Event;
+import tern.kernel.cluster.Cluster;
+import tools.jackson.databind.node.ObjectNode;
+
+/// The report of `tern explore` on one model, as text and as JSON.
+public final class ExploreReport {
+
+  private final StateGraph<Cluster, Event> graph;
+  private final StateGraph.Extent extent;
+  private final double seconds;
+  private final List<PropertyReport> properties;
+  private final List<Counterexample> violations;
+  private final MemoryReport memory;
+
+  public ExploreReport(StateGraph<Cluster, Event> graph, double seconds) {
+    this.graph = graph;
+    this.extent = graph.extent();
+    this.seconds = seconds;
+    this.properties = PropertyResults.properties(graph);
+    this.violations = PropertyResults.violations(graph, new EventCodec());
+    this.memory = new MemoryReport(graph);
+  }
+
+  /// Returns the text of one violation, as it appears among the [#lines], or an empty string if
+  /// they omit it.
+  public static String describe(String property, StateGraph<Cluster, Event> graph) {
+    return PropertyResults.violations(graph, new EventCodec()).stream()
+        .filter(it -> it.property().equals(property))
+        .map(it -> it.lines().stream().map(Plain::of).collect(joining("\n", "", "\n\n")))
+        .findFirst()
+        .orElse("");
+  }
+
+  /// Returns the violations, shortest trace first.
+  public List<Counterexample> violations() {
+    return violations;
+  }
+
+  /// Returns the path to the first of the [#violations].
+  public Optional<Path<Cluster, Event>> counterexample() {
+    return violations.stream()
+        .findFirst()
+        .map(it -> PropertyResults.paths(graph).get(it.property()));
+  }
+
+  /// Returns the report as lines of text. The first line begins with `name`, the name of the model.
+  public List<String> lines(String name) {
+    var lines = new ArrayList<String>();
+    lines.add(
+        Text.format(
+            "%s: %,d states, %,d transitions, depth %d, %s",
+            name, extent.size(), graph.transitions(), graph.depth(), completeness()));
+    for (var violation : violations) {
+      lines.add("");
+      lines.addAll(violation.lines());
+    }
+    var claims = new TextTable(0);
+    for (var property : properties) {
+      claims.add(
+          "  " + property.name(), property.kind(), outcome(property), number(property.states()));
+    }
+    section(lines, "Properties, with the number of states in which each is true", claims.lines());
+    var actions = new TextTable(0);
+    graph.actionCounts().forEach((action, count) -> actions.add("  " + action, number(count)));
+    section(lines, "Actions", actions.lines());
+    section(lines, "Memory", memory.lines());
+    lines.add("");
+    lines.add(pace());
+    return lines.stream().map(Plain::of).toList();
+  }
+
+  private String pace() {
+    return extent.resumed() == 0
+        ? Text.format("%.1f s, %,.0f states per second", seconds, extent.size() / seconds)
+        : Text.format(
+            "%.1f s, %,d states resumed from the checkpoint and %,d new",
+            seconds, extent.resumed(), extent.size() - extent.resumed());
+  }
+
+  private static void section(List<String> lines, String title, List<String> content) {
+    lines.add("");
+    lines.add(title);
+    lines.addAll(content);
+  }
+
+  private static String outcome(PropertyReport property) {
+    var outcome =
+        property.isReach()
+            ? property.holds() ? "found" : "not found"
+            : property.holds() ? "holds" : "VIOLATED";
+    return property.decided() ? outcome : outcome + " so far";
+  }
+
+  private String completeness() {
+    return graph.complete()
+        ? "complete"
+        : Text.format(
+            "stopped: complete to depth %d, %,d states not expanded",
+            graph.completeDepth(), extent.size() - extent.expanded());
+  }
+
+  /// Adds this report's duration, property results, memory usage and violations to `json`, and
+  /// returns `json`.
+  public ObjectNode addTo(ObjectNode json) {
+    json.withObjectProperty("kernel").put("seconds", Units.rounded(seconds));
+    json.put("livenessChecked", false);
+    json.set("properties", ReportJson.properties(properties));
+    json.set("memory", memory.json());
+    return json.set("violations", ReportJson.violations(violations, _ -> ""));
+  }
+}

@@ -1,0 +1,62 @@
+package tern.checker.ceph.check;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+import tern.checker.engine.Text;
+import tern.tla.support.StatusLine;
+
+/// The progress line of a check: the number of finished cases, the estimated time left, and the
+/// activity of each running case.
+final class ProgressLine {
+  private final StatusLine progress;
+  private final long all;
+  private final Map<String, Supplier<String>> running = new LinkedHashMap<>();
+  private final long begin = System.nanoTime();
+  private final int cases;
+  private long done;
+  private int finished;
+  private double lastFinish;
+
+  /// Creates a progress line.
+  ///
+  /// @param cases the number of cases to check
+  /// @param all the sum of the estimated costs of those cases
+  ProgressLine(StatusLine progress, int cases, long all) {
+    this.progress = progress;
+    this.cases = cases;
+    this.all = all;
+  }
+
+  /// Sets the current activity of a case.
+  synchronized void show(Case work, Supplier<String> what) {
+    running.put(work.toString(), what);
+    progress.show(this::line);
+  }
+
+  /// Removes a finished case from the line and counts its cost, `weight`, as done.
+  synchronized void finish(Case work, long weight) {
+    running.remove(work.toString());
+    done += weight;
+    finished++;
+    lastFinish = seconds();
+    progress.show(this::line);
+  }
+
+  private synchronized String line() {
+    var line = new StringBuilder();
+    line.append("%s of %s done%s".formatted(finished, cases, left()));
+    running.forEach(
+        (work, what) -> line.append(" | ").append(work).append(": ").append(what.get()));
+    return line.toString();
+  }
+
+  private String left() {
+    double left = done == 0 ? 0 : lastFinish * (all - done) / done - (seconds() - lastFinish);
+    return left <= 0 ? "" : Text.format(", about %.0f s left", left);
+  }
+
+  private double seconds() {
+    return (System.nanoTime() - begin) / 1e9;
+  }
+}

@@ -1,0 +1,64 @@
+package tern.checker.ceph.check;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import tern.checker.binding.report.PropertyReport;
+import tern.checker.ceph.codec.EventCodec;
+import tern.checker.engine.Path;
+import tern.checker.engine.Question;
+import tern.checker.engine.StateGraph;
+import tern.checker.engine.Step;
+import tern.kernel.Event;
+import tern.kernel.cluster.Cluster;
+
+/// Extracts property results and counterexamples from the kernel's state graph.
+final class PropertyResults {
+  /// The invariant that no assertion fails. Its violations are reported under the names of the
+  /// assertions.
+  private static final String NO_ASSERTION = "NoAssertionInv";
+
+  private PropertyResults() {}
+
+  static List<PropertyReport> properties(StateGraph<Cluster, Event> graph) {
+    return graph.verdicts().stream()
+        .map(verdict ->
+            new PropertyReport(
+                verdict.name(),
+                verdict.kind().name().toLowerCase(Locale.ROOT),
+                verdict.holds(),
+                verdict.states(),
+                graph.complete() || verdict.holds() == (verdict.kind() == Question.Kind.REACH)))
+        .toList();
+  }
+
+  /// Returns a shortest path to each violation, by the name of its property or assertion.
+  static Map<String, Path<Cluster, Event>> paths(StateGraph<Cluster, Event> graph) {
+    var paths = new TreeMap<String, Path<Cluster, Event>>();
+    graph.failures().forEach((name, state) -> paths.put(name, graph.path(state)));
+    var verdicts = graph.verdicts();
+    for (int i = 0; i < verdicts.size(); i++) {
+      var verdict = verdicts.get(i);
+      if (verdict.kind() != Question.Kind.REACH && !verdict.name().equals(NO_ASSERTION)) {
+        graph
+            .witness(i)
+            .filter(_ -> !verdict.holds())
+            .ifPresent(path -> paths.put(verdict.name(), path));
+      }
+    }
+    return paths;
+  }
+
+  /// Returns the violations, shortest trace first.
+  static List<Counterexample> violations(StateGraph<Cluster, Event> graph, EventCodec events) {
+    return paths(graph).entrySet().stream()
+        .map(it ->
+            new Counterexample(
+                it.getKey(),
+                it.getValue().steps().stream().map(Step::event).map(events::encode).toList()))
+        .sorted(Comparator.comparingInt(Counterexample::steps))
+        .toList();
+  }
+}

@@ -1,0 +1,106 @@
+package tern.checker.ceph.check;
+
+import java.util.List;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+import tern.checker.binding.report.Units;
+import tern.checker.ceph.model.Manifest.Expected;
+import tern.checker.engine.Text;
+import tern.harness.Plain;
+
+/// Formats reports as the rows of a table. Column widths are computed in advance from the expected
+/// counts in `manifest.json`, so each row can be printed as soon as its report is ready.
+public final class ReportTable {
+  private static final String MODEL = "model, protocol";
+  private static final String LARGEST = "999,999";
+  private static final String UNKNOWN = "?";
+
+  private final int model;
+  private final int states;
+  private final int steps;
+  private boolean begun;
+
+  public ReportTable(List<Case> cases) {
+    model = cases.stream().mapToInt(work -> name(work).length()).reduce(MODEL.length(), Math::max);
+    states = width(cases, Expected::distinct);
+    steps = width(cases, Expected::transitions);
+  }
+
+  private static int width(List<Case> cases, ToLongFunction<Expected> count) {
+    return cases.stream()
+        .mapToInt(work -> number(work.expected(), count).length())
+        .reduce("states".length(), Math::max);
+  }
+
+  private static String number(@Nullable Expected expected, ToLongFunction<Expected> count) {
+    return expected == null ? LARGEST : Units.number(count.applyAsLong(expected));
+  }
+
+  /// Returns the row of a report, preceded by the header if it is the first row.
+  public List<String> next(CaseReport report) {
+    var row = row(report);
+    if (begun) {
+      return List.of(row);
+    }
+    begun = true;
+    return List.of(line(MODEL, "states", "steps", "depth", "equal", "s", "result"), row);
+  }
+
+  private String row(CaseReport report) {
+    var kernel = report.kernel();
+    return line(
+        name(report.work()),
+        Units.number(kernel.distinct()),
+        Units.number(kernel.transitions()),
+        Units.number(kernel.depth()),
+        equal(report),
+        Text.format("%.1f", report.seconds()),
+        result(report) + (report.cached() ? " (cached)" : ""));
+  }
+
+  private String line(
+      String name,
+      String distinct,
+      String transitions,
+      String depth,
+      String equal,
+      String seconds,
+      String result) {
+    var format = "%%-%ss  %%%ds  %%%ds  %%5s  %%-5s  %%5s  %%s".formatted(model, states, steps);
+    return format
+        .formatted(name, distinct, transitions, depth, equal, seconds, result)
+        .stripTrailing();
+  }
+
+  private static String name(Case work) {
+    return Plain.of(work.toString());
+  }
+
+  /// Returns the cell that shows whether spec and kernel are equal: `yes`, `no`, `?` if the
+  /// comparison is incomplete, or empty if they were not compared.
+  private static String equal(CaseReport report) {
+    if (report.spec() == null) {
+      return "";
+    }
+    if (report.equal()) {
+      return "yes";
+    }
+    return report.mismatch() == null ? UNKNOWN : "no";
+  }
+
+  private static String result(CaseReport report) {
+    int violations = report.violations().size();
+    return switch (report.verdict()) {
+      case AS_EXPECTED ->
+          violations == 0 ? holding(report) : Units.count(violations, "known violation");
+      case HOLDS -> holding(report);
+      case VIOLATED -> Units.count(violations, "violation");
+      case DIFFERENT, UNFINISHED -> report.verdict().toString();
+    };
+  }
+
+  private static String holding(CaseReport report) {
+    long holding = report.properties().stream().filter(it -> !it.isReach() && it.holds()).count();
+    return holding == 1 ? "1 property holds" : "%s properties hold".formatted(holding);
+  }
+}

@@ -1,0 +1,195 @@
+package tern.checker.ceph.check;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tern.checker.binding.Installation;
+import tern.checker.binding.report.CaseVerdict;
+import tern.checker.binding.report.PropertyReport;
+import tern.checker.binding.report.TextTable;
+import tern.checker.binding.report.Units;
+import tern.checker.ceph.describe.Actions;
+import tern.checker.conform.MismatchStory;
+import tern.harness.Plain;
+
+/// Formats the text below the table of `tern check`: violations, unexpected results and a summary.
+public final class ReportText {
+  private static final String NOT_COMPARED =
+      "Not compared with the manifest: unlisted models, or changed bounds or repairs.";
+
+  private final List<CaseReport> reports;
+  private final List<String> lines = new ArrayList<>();
+
+  private ReportText(List<CaseReport> reports) {
+    this.reports = reports;
+  }
+
+  /// Returns the lines that `tern check` prints below its table of `reports`.
+  public static List<String> of(List<CaseReport> reports) {
+    var text = new ReportText(reports);
+    text.violations();
+    text.undecided();
+    text.differences();
+    text.warnings();
+    text.summary();
+    return text.lines.stream().map(Plain::of).toList();
+  }
+
+  private void violations() {
+    var found = new ArrayList<String>();
+    for (var report : reports) {
+      if (!report.violations().isEmpty()) {
+        found.add("  " + report.work());
+        found.addAll(violations(report));
+      }
+    }
+    section("Violations", found);
+    reports.stream()
+        .filter(report -> !report.violations().isEmpty())
+        .map(ReportText::hint)
+        .flatMap(Optional::stream)
+        .findFirst()
+        .ifPresent(command -> lines.addAll(List.of("To see a counterexample:", command)));
+    for (var report : reports) {
+      report.violations().stream()
+          .filter(violation -> report.work().properties().has(violation.property()))
+          .forEach(violation ->
+              section(
+                  report.work() + ": " + violation.lines().getFirst(),
+                  violation.lines().subList(1, violation.steps() + 1)));
+    }
+  }
+
+  private static List<String> violations(CaseReport report) {
+    var table = new TextTable(0);
+    for (var violation : report.violations()) {
+      var repair = report.repair(violation);
+      table.add(
+          "    " + violation.property(),
+          Units.count(violation.steps(), "step"),
+          repair.isEmpty() ? "" : "repair " + repair);
+    }
+    return table.lines();
+  }
+
+  /// Returns a `tern find` command line that reproduces the report's first violation. Violations of
+  /// properties that only TLC checks are skipped.
+  private static Optional<String> hint(CaseReport report) {
+    return report.violations().stream()
+        .filter(violation -> !report.work().properties().has(violation.property()))
+        .findFirst()
+        .flatMap(Counterexample::situation)
+        .map(it -> "  %s find %s '%s'".formatted(Installation.COMMAND, report.work().words(), it));
+  }
+
+  /// Adds the section that lists the cases that ran out of time.
+  private void undecided() {
+    var found = new ArrayList<String>();
+    for (var report : reports) {
+      if (report.verdict() == CaseVerdict.UNFINISHED) {
+        var all = report.properties();
+        long open = all.stream().filter(property -> !property.decided()).count();
+        found.add(
+            "  %s: %s"
+                .formatted(
+                    report.work(),
+                    open == 0
+                        ? "the comparison of spec and kernel is incomplete"
+                        : "%s of %s properties are undecided".formatted(open, all.size())));
+      }
+    }
+    section("Out of time", found);
+  }
+
+  private void differences() {
+    var found = new ArrayList<String>();
+    for (var report : reports) {
+      for (var difference : report.differences()) {
+        found.add("  " + report.work() + ": " + difference);
+      }
+      if (report.mismatch() != null) {
+        MismatchStory.tell(report.mismatch(), "kernel", Actions::text)
+            .forEach(line -> found.add("    " + line));
+      }
+    }
+    section("Unexpected results", found);
+    if (reports.stream().anyMatch(report -> report.work().expected() == null)) {
+      section("", List.of(NOT_COMPARED));
+    }
+  }
+
+  private void warnings() {
+    var warnings = reports.stream().flatMap(report -> report.tlcWarnings().stream());
+    section("Warnings", warnings.distinct().map(warning -> "  " + warning).toList());
+  }
+
+  private void section(String title, List<String> content) {
+    if (!content.isEmpty()) {
+      lines.add("");
+      if (!title.isEmpty()) {
+        lines.add(title);
+      }
+      lines.addAll(content);
+    }
+  }
+
+  private void summary() {
+    var verdicts =
+        Arrays.stream(CaseVerdict.values())
+            .filter(verdict -> of(verdict).findAny().isPresent())
+            .map(verdict -> of(verdict).count() + " " + verdict + known(verdict))
+            .collect(Collectors.joining(", "));
+    section("", List.of(verdicts));
+    goals();
+    reports.stream()
+        .flatMap(report -> Stream.ofNullable(report.tlcVersion()))
+        .findFirst()
+        .ifPresent(version -> lines.add("Checked with TLC " + version));
+    withoutTlc();
+  }
+
+  /// Adds a note if TLC was skipped, because of the cache or because only the kernel was requested.
+  private void withoutTlc() {
+    long cached = reports.stream().filter(CaseReport::cached).count();
+    if (cached > 0) {
+      lines.add(
+          "%s of %s used TLC's cached result; --fresh runs TLC again"
+              .formatted(cached, reports.size()));
+    }
+    if (reports.stream().anyMatch(CaseReport::kernelOnly)) {
+      lines.add("Kernel only: the spec and the properties that need TLC were not checked");
+    }
+  }
+
+  /// Returns a suffix such as ` (2 known violations)`, which counts the violations in all cases
+  /// with this verdict. Returns an empty string if there are none, or if the verdict is not
+  /// `AS_EXPECTED`.
+  private String known(CaseVerdict verdict) {
+    int known = of(verdict).mapToInt(report -> report.violations().size()).sum();
+    return verdict == CaseVerdict.AS_EXPECTED && known > 0
+        ? " (" + Units.count(known, "known violation") + ")"
+        : "";
+  }
+
+  /// Adds a line that counts the reachability goals (properties that should be true in some state)
+  /// reached by at least one case.
+  private void goals() {
+    var goals =
+        reports.stream()
+            .flatMap(report -> report.properties().stream())
+            .filter(PropertyReport::isReach)
+            .collect(
+                Collectors.toMap(PropertyReport::name, PropertyReport::holds, Boolean::logicalOr));
+    long reached = goals.values().stream().filter(it -> it).count();
+    if (!goals.isEmpty()) {
+      lines.add("%s of %s reached".formatted(reached, Units.count(goals.size(), "goal")));
+    }
+  }
+
+  private Stream<CaseReport> of(CaseVerdict verdict) {
+    return reports.stream().filter(report -> report.verdict() == verdict);
+  }
+}

@@ -1,0 +1,151 @@
+package tern.checker.ceph.check;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import tern.checker.binding.report.Deadline;
+import tern.checker.ceph.model.Manifest;
+import tern.checker.ceph.model.RootModule;
+import tern.checker.ceph.model.SpecProperties.Named;
+import tern.checker.tlc.GraphListener;
+import tern.checker.tlc.TlcJar;
+import tern.checker.tlc.TlcPool;
+import tern.checker.tlc.TlcResult;
+import tern.checker.tlc.TlcRun;
+import tern.checker.tlc.TlcSpec;
+import tern.checker.tlc.TlcWarning;
+import tern.kernel.invariant.Invariants;
+import tern.kernel.invariant.Property;
+import tern.kernel.invariant.Property.Kind;
+import tern.tla.config.Config;
+import tern.tla.config.Config.Behaviours.Specification;
+
+/// Runs TLC on the spec for one case. TLC counts the states, streams its graph to a listener, and
+/// checks the properties that are expected to hold.
+final class SpecJob {
+  /// The specification with fairness, against which temporal properties are checked.
+  private static final Specification FAIR = new Specification("FairSpec");
+
+  private final Case work;
+  private final TlcPool tlc;
+  private final Deadline deadline;
+  private final RootModule root;
+  private final Config config;
+  private final Set<TlcWarning> warnings;
+
+  private SpecJob(
+      Case work,
+      TlcPool tlc,
+      Deadline deadline,
+      RootModule root,
+      Config config,
+      Set<TlcWarning> warnings) {
+    this.work = work;
+    this.tlc = tlc;
+    this.deadline = deadline;
+    this.root = root;
+    this.config = config;
+    this.warnings = warnings;
+  }
+
+  /// Creates the pool of TLC processes that will check `cases`.
+  ///
+  /// @param parallel the number of cases that run at the same time
+  static TlcPool pool(TlcJar jar, List<Case> cases, int parallel) {
+    long states = cases.stream().filter(work -> !work.large()).mapToLong(Case::cost).sum();
+    boolean known = cases.stream().allMatch(work -> work.expected() != null);
+    return known ? new TlcPool(jar, states / Math.min(parallel, cases.size())) : new TlcPool(jar);
+  }
+
+  /// Creates a job that checks the properties that are expected to hold.
+  static SpecJob checking(Case work, TlcPool tlc, Deadline deadline) {
+    var root = RootModule.of(work.spec(), work.properties().module(), work.config().definitions());
+    return new SpecJob(work, tlc, deadline, root, checked(work), new LinkedHashSet<>());
+  }
+
+  /// Returns a copy of this job that checks no properties.
+  SpecJob withoutProperties() {
+    return new SpecJob(
+        work, tlc, deadline, root, work.config().checking(List.of(), List.of()), warnings);
+  }
+
+  /// Returns the inputs of the TLC runs that this case needs, assuming that no property is
+  /// violated. There is one main run, plus a second if the model file names properties that only
+  /// TLC can check.
+  List<TlcSpec> runs() {
+    var named = work.properties().all();
+    return named.isEmpty()
+        ? List.of(root.with(config.text()))
+        : List.of(root.with(config.text()), only(named));
+  }
+
+  private TlcSpec only(List<Named> properties) {
+    return root.with(work.properties().only(properties, work.config()).text());
+  }
+
+  /// Runs TLC on only the given properties of the model file. Like [#run], it uses a single worker
+  /// thread.
+  TlcResult check(List<Named> properties, long states) {
+    return await(tlc.startSized(only(properties), states, null));
+  }
+
+  /// Runs TLC on the spec, and streams TLC's state graph to `graph`. TLC gets a single worker
+  /// thread, so that it reports the exact depth of the graph and a shortest counterexample.
+  ///
+  /// @param states the number of states in the kernel's graph
+  TlcResult run(GraphListener graph, long states) {
+    return await(tlc.startSized(root.with(config.text()), states, graph));
+  }
+
+  /// Returns the warnings of all runs so far, of this job and its copies.
+  List<TlcWarning> warnings() {
+    return List.copyOf(warnings);
+  }
+
+  private TlcResult await(TlcRun started) {
+    try (var run = started) {
+      var watch = deadline.watch(run::cancel);
+      var result = run.await();
+      watch.interrupt();
+      warnings.addAll(result.warnings());
+      return result;
+    }
+  }
+
+  private static Config checked(Case work) {
+    var temporal = temporal(work);
+    var properties = new ArrayList<>(temporal);
+    if (work.sound()) {
+      properties.addAll(supposed(work, Kind.PROP));
+    }
+    var config =
+        work.config().checking(work.sound() ? supposed(work, Kind.INV) : List.of(), properties);
+    return temporal.isEmpty() ? config : config.over(FAIR);
+  }
+
+  /// Returns the names of the temporal properties that `manifest.json` lists for this case. Only
+  /// TLC can check them.
+  static List<String> temporal(Case work) {
+    var expected = work.expected();
+    var ours = Invariants.all().map(Property::name).toJavaSet();
+    return expected == null
+        ? List.of()
+        : expected.properties().stream().filter(name -> !ours.contains(name)).toList();
+  }
+
+  /// Returns the names of the properties of this kind that TLC should check. Properties with a
+  /// known violation are left out, because TLC would stop at the violation.
+  private static List<String> supposed(Case work, Kind kind) {
+    var violated = new HashSet<String>();
+    var expected = work.expected();
+    if (expected != null) {
+      expected.violations().stream().map(Manifest.Violation::property).forEach(violated::add);
+    }
+    return Invariants.mustHold()
+        .filter(property -> property.kind() == kind && !violated.contains(property.name()))
+        .map(Property::name)
+        .asJava();
+  }
+}

@@ -1,0 +1,31 @@
+package tern.checker.ceph.check;
+
+import org.jspecify.annotations.Nullable;
+import tern.checker.conform.Outcome;
+import tern.checker.tlc.TlcResult;
+
+/// The results of checking the TLA+ spec for one case, and of comparing the spec with the kernel.
+///
+/// @param tlc TLC's result; null if TLC did not search the model
+/// @param cached whether TLC's result comes from the cache
+/// @param graphHash the hash to compare with the expected hash in `manifest.json`; empty if there
+///   is none
+/// @param named the results for the model file's additional properties, which only TLC can check
+record SpecResults(
+    @Nullable TlcResult tlc,
+    boolean cached,
+    Outcome outcome,
+    String graphHash,
+    TlcOnlyResults named) {
+
+  /// Returns the results of a run of TLC.
+  static SpecResults of(@Nullable TlcResult tlc, Outcome outcome, TlcOnlyResults named) {
+    var hash = outcome instanceof Outcome.Equal(var certificate) ? certificate.graphHash() : "";
+    return new SpecResults(tlc, false, outcome, hash, named);
+  }
+
+  /// Returns the results of a case whose graph was not compared with the spec.
+  static SpecResults none(Outcome outcome, String graphHash, TlcOnlyResults named) {
+    return new SpecResults(null, false, outcome, graphHash, named);
+  }
+}

@@ -1,0 +1,125 @@
+package tern.checker.ceph.check;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import tern.checker.binding.report.PropertyReport;
+import tern.checker.ceph.model.SpecProperties.Named;
+import tern.checker.tlc.Behaviour;
+import tern.checker.tlc.Verdict;
+import tern.checker.tlc.wire.Fault;
+import tern.tla.UserError;
+import tern.tla.support.Excerpt;
+
+/// The results for a model file's additional properties: those that the kernel does not define, so
+/// that only TLC can check them.
+///
+/// @param complete false if TLC ran out of time
+record TlcOnlyResults(
+    List<PropertyReport> properties, List<Counterexample> violations, boolean complete) {
+  /// The maximum length of a quoted TLC error, which may contain whole states.
+  private static final int LONGEST = 250;
+
+  static final TlcOnlyResults NONE = new TlcOnlyResults(List.of(), List.of(), true);
+
+  TlcOnlyResults {
+    properties = List.copyOf(properties);
+    violations = List.copyOf(violations);
+  }
+
+  /// Checks the model file's additional properties with TLC. One run is enough if they all hold.
+  ///
+  /// TLC stops at the first violation, so after a violation it is run again on the remaining
+  /// properties. TLC does not report which of several temporal properties is violated, so in that
+  /// case each is checked alone. Throws a [UserError] with the position in the model file if TLC
+  /// cannot evaluate a property.
+  ///
+  /// @param states the number of states of the model
+  static TlcOnlyResults of(Case work, SpecJob spec, long states) {
+    var reports = new ArrayList<PropertyReport>();
+    var violations = new ArrayList<Counterexample>();
+    var open = new ArrayDeque<List<Named>>();
+    add(open, work.properties().all());
+    while (!open.isEmpty()) {
+      var asked = open.remove();
+      var verdict = spec.check(asked, states).verdict();
+      if (verdict instanceof Verdict.Cancelled) {
+        open.add(asked);
+        open.forEach(left -> left.forEach(named -> reports.add(report(named, false, 0))));
+        return new TlcOnlyResults(reports, violations, false);
+      }
+      if (verdict instanceof Verdict.Holds) {
+        asked.forEach(named -> reports.add(report(named, true, states)));
+        continue;
+      }
+      var violated = asked.stream().filter(named -> isAbout(verdict, named, asked)).toList();
+      if (violated.size() != 1) {
+        asked.forEach(named -> add(open, List.of(named)));
+        continue;
+      }
+      var named = violated.getFirst();
+      reports.add(report(named, false, 0));
+      violations.add(
+          new Counterexample(named.name(), ManifestCheck.trace(behaviour(verdict, named))));
+      add(open, asked.stream().filter(other -> !other.equals(named)).toList());
+    }
+    return new TlcOnlyResults(reports, violations, true);
+  }
+
+  /// Returns results in which every additional property of the model file holds, without running
+  /// TLC. Use this when an earlier run of TLC has already checked them.
+  static TlcOnlyResults holding(Case work, long states) {
+    var reports = work.properties().all().stream().map(named -> report(named, true, states));
+    return new TlcOnlyResults(reports.toList(), List.of(), true);
+  }
+
+  /// Returns the results for a case that is checked without TLC: no property is decided.
+  static TlcOnlyResults skipped(Case work) {
+    var reports =
+        work.properties().all().stream()
+            .map(named -> new PropertyReport(named.name(), kind(named), false, 0, false));
+    return new TlcOnlyResults(reports.toList(), List.of(), true);
+  }
+
+  private static void add(ArrayDeque<List<Named>> open, List<Named> properties) {
+    if (!properties.isEmpty()) {
+      open.add(properties);
+    }
+  }
+
+  /// Whether TLC's verdict is known to be about the property `named`. That is so if the verdict
+  /// names the property, or if no other property was checked.
+  private static boolean isAbout(Verdict verdict, Named named, List<Named> asked) {
+    return asked.size() == 1
+        || switch (verdict) {
+          case Verdict.InvariantViolated(var name, _) -> name.equals(named.name());
+          case Verdict.StepPropertyViolated(var name, _) -> name.equals(named.name());
+          default -> false;
+        };
+  }
+
+  private static Behaviour behaviour(Verdict verdict, Named named) {
+    return switch (verdict) {
+      case Verdict.InvariantViolated(_, var behaviour) -> behaviour;
+      case Verdict.StepPropertyViolated(_, var behaviour) -> behaviour;
+      case Verdict.TemporalViolated(_, var behaviour) -> behaviour;
+      case Verdict.Deadlock(var behaviour) -> behaviour;
+      case Verdict.Failed(var fault, _) -> throw refused(named, fault);
+      case Verdict.Holds _, Verdict.Cancelled _ -> Behaviour.NONE;
+    };
+  }
+
+  private static UserError refused(Named named, Fault fault) {
+    return new UserError(
+        "%s: TLC cannot check %s: %s"
+            .formatted(named.place(), named.name(), Excerpt.of(fault.toString(), LONGEST)));
+  }
+
+  private static PropertyReport report(Named named, boolean holds, long states) {
+    return new PropertyReport(named.name(), kind(named), holds, states);
+  }
+
+  private static String kind(Named named) {
+    return named.invariant() ? "invariant" : "temporal";
+  }
+}

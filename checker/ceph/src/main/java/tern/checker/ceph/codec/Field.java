@@ -1,0 +1,47 @@
+package tern.checker.ceph.codec;
+
+import org.jspecify.annotations.Nullable;
+import tern.checker.ceph.codec.KernelReflection.Component;
+import tern.checker.value.Fn;
+import tern.checker.value.Str;
+import tern.checker.value.Value;
+import tern.tla.trace.ValueSchema;
+
+/// One component of a Java record, with the codec for its type.
+///
+/// @param absent the default value of an optional field, or null if the field is required. The TLA+
+///   record omits a field that has its default value
+record Field(Component component, Codec codec, @Nullable Value absent) {
+
+  String name() {
+    return component.name();
+  }
+
+  ValueSchema form() {
+    return codec.form();
+  }
+
+  /// Whether this field is optional and `record` omits it.
+  boolean isLeftOut(Fn record) {
+    return absent != null && record.get(new Str(name())).isEmpty();
+  }
+
+  Value encode(Object owner) {
+    return codec.encode(component.accessor().apply(owner));
+  }
+
+  /// Returns the encoded value of this field in `owner`, or null if the TLA+ record omits the
+  /// field.
+  @Nullable Value encodeIfPresent(Object owner) {
+    var value = encode(owner);
+    return value.equals(absent) ? null : value;
+  }
+
+  @Nullable Object decode(Value value) {
+    try {
+      return codec.decode(value);
+    } catch (CodecException e) {
+      throw e.under(name());
+    }
+  }
+}

@@ -1,0 +1,411 @@
+package tern.checker.ceph.correction;
+
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.Vector;
+import java.util.Locale;
+import tern.kernel.Dir;
+import tern.kernel.Event;
+import tern.kernel.Mds;
+import tern.kernel.MdsMap.State;
+import tern.kernel.Message;
+import tern.kernel.Rank;
+import tern.kernel.Repair;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Cluster.Outcome;
+import tern.kernel.cluster.Enabled;
+import tern.kernel.cluster.Model;
+import tern.kernel.cluster.Network;
+import tern.kernel.recovery.SnapTable;
+
+/// A change to the model after a release, made because real Ceph behaves differently.
+///
+/// The kernel does not keep the earlier behaviour. The corrections of revision 1 recognise the
+/// steps of an older trace that they forbid or change. A later correction overrides no method: Tern
+/// lists it whenever a trace that predates it fails.
+public enum Correction {
+  NEWEST_MAP(
+      1,
+      "The monitor grants a state only to a rank that has seen its newest map.",
+      "",
+      "monitor.asked") {
+    @Override
+    boolean forbids(Model model, Cluster state, Event event) {
+      return requires("~Behind(", model, state, event);
+    }
+
+    // The monitor drops the request of a crashed rank.
+    @Override
+    boolean changes(Model model, Cluster before, Event event, Cluster after) {
+      var map = after.monitor().map();
+      return before
+          .monitor()
+          .asked()
+          .keysIterator()
+          .exists(r ->
+              !after.monitor().asked().containsKey(r)
+                  && map.stateOf(r) == before.monitor().map().stateOf(r)
+                  && map.isUp(r));
+    }
+
+    @Override
+    boolean disturbs(Cluster state, Event event) {
+      return (event instanceof Event.PublishWanted(var r) && mds(state, r).halted())
+          || (event instanceof Event.PublishStopped(var q) && mds(state, q).halted());
+    }
+  },
+
+  ALWAYS_RECONNECT(
+      1,
+      "A recovering rank passes through the state reconnect even if it has no sessions.",
+      "resolveDone",
+      "monitor.asked") {
+    @Override
+    boolean changes(Model model, Cluster before, Event event, Cluster after) {
+      return event instanceof Event.AtRank at
+          && mds(after, at.r()).recovery().resolveDone()
+          && (event instanceof Event.BootStart || !mds(before, at.r()).recovery().resolveDone())
+          && mds(after, at.r()).sessionMap().sessions().isEmpty();
+    }
+
+    // The step needs the rank to be one state further. With other ranks, the first such step takes
+    // a message of the rejoin. A rank that recovers alone may be expected to be active.
+    @Override
+    boolean disturbs(Cluster state, Event event) {
+      return switch (event) {
+        case Event.HandleCacheRejoin(_, var p) -> reconnects(state, p);
+        case Event.HandleOpenIno(_, var p) -> reconnects(state, p);
+        case Event.DropStale(_, var p) -> reconnects(state, p);
+        default ->
+            mds(state, Rank.ROOT).recovery().recoverySet().isEmpty()
+                && Vector.of(mds(state, Rank.ROOT).map(), state.monitor().map())
+                    .exists(map -> map.stateOf(Rank.ROOT) == State.REJOIN);
+      };
+    }
+
+    private static boolean reconnects(Cluster state, Rank sender) {
+      return Vector.of(mds(state, sender).map(), state.monitor().map())
+          .flatMap(map -> map.state().values())
+          .exists(it -> it == State.RECONNECT || it == State.FAILED);
+    }
+  },
+
+  SNAPSHOT_TABLE(
+      1,
+      "A rank asks rank 0 for the snapshot table before it sends a survivor's resolve or leaves reconnect.",
+      "snapTable HandleTableQuery HandleTableQueryReply",
+      "net monitor.asked .recovery.resolvesPending") {
+    @Override
+    boolean forbids(Model model, Cluster state, Event event) {
+      return switch (event) {
+        case Event.PublishWanted(var r) ->
+            mds(state, r).state() == State.RECONNECT
+                && mds(state, r).sessionMap().reconnectGather().isEmpty()
+                && table(state, r).awaited();
+        case Event.HandleResolve(var r, var p) when table(state, p).resolves() -> !r.equals(p);
+        case Event.Delivery it -> overtakes(state, it, Message.MMDSTableQuery.class);
+        default ->
+            event instanceof Event.SendSnapUpdate
+                && requires("m.map.state[RootRank]", model, state, event);
+      };
+    }
+
+    @Override
+    boolean changes(Model model, Cluster before, Event event, Cluster after) {
+      return event instanceof Event.AtRank at
+          && table(after, at.r()).awaited()
+          && !table(after, at.r()).equals(table(before, at.r()));
+    }
+  },
+
+  RECOVERED_ROOT(
+      1,
+      "A recovered rank that owns no subtree has no root dirfrag, and discovers it once it is active.",
+      "",
+      ".cache[/]") {
+    @Override
+    boolean changes(Model model, Cluster before, Event event, Cluster after) {
+      return event instanceof Event.AtRank at
+          && mds(after, at.r()).state().isRecovering()
+          && !mds(after, at.r()).holds(Dir.ROOT)
+          && (event instanceof Event.BootStart || mds(before, at.r()).holds(Dir.ROOT));
+    }
+  },
+
+  RECONNECTED_CAP(
+      1,
+      "A recovering rank sends no import message for a cap that a client has reconnected.",
+      "ReissueCaps",
+      "calls .sessionMap") {
+    @Override
+    boolean changes(Model model, Cluster before, Event event, Cluster after) {
+      return event instanceof Event.AtRank at
+          && mds(after, at.r()).state() == State.REJOIN
+          && mds(before, at.r())
+              .sessionMap()
+              .reconnected()
+              .keysIterator()
+              .exists(d -> !mds(after, at.r()).sessionMap().reconnected().containsKey(d));
+    }
+
+    @Override
+    boolean disturbs(Cluster state, Event event) {
+      return event instanceof Event.Listening it && mds(state, it.r()).incarnation() > 1;
+    }
+  },
+
+  PENDING_DISCOVERS(
+      1,
+      "A rank keeps each discover, and the inode at which it starts, until the reply arrives, and repeats it to a rank that can answer again.",
+      "discovers",
+      "net") {
+    // The step trims an inode that only a discover pins.
+    @Override
+    boolean forbids(Model model, Cluster state, Event event) {
+      var unpinned =
+          new Cluster(
+              state.mds().mapValues(m -> m.withDiscovers(TreeMap.empty())),
+              state.net(),
+              state.maps(),
+              state.monitor(),
+              state.clients(),
+              state.calls(),
+              state.budget());
+      return unpinned.apply(model, event) instanceof Outcome.Happened;
+    }
+
+    @Override
+    boolean changes(Model model, Cluster before, Event event, Cluster after) {
+      return event instanceof Event.HandleMdsMap(var r, _)
+          && mds(before, r)
+              .discovers()
+              .keysIterator()
+              .exists(q ->
+                  Network.channel(after.net(), r, q).count(Message.MDiscover.class::isInstance)
+                      > Network.channel(before.net(), r, q)
+                          .count(Message.MDiscover.class::isInstance));
+    }
+
+    @Override
+    boolean disturbs(Cluster state, Event event) {
+      return event instanceof Event.Delivery it && overtakes(state, it, Message.MDiscover.class);
+    }
+  },
+
+  SPLIT_LOCK(
+      1, "A split waits for an answer from every rank that holds the directory's inode.", "", "") {
+    @Override
+    boolean forbids(Model model, Cluster state, Event event) {
+      return requires("LocksWithout(", model, state, event);
+    }
+  },
+
+  UNKNOWN_SESSION(
+      1,
+      "A session that its client does not know of goes stale, and the client is evicted.",
+      "",
+      "") {
+    @Override
+    boolean adds(Cluster state, Event event) {
+      return event instanceof Event.FindIdleSessions(_, var c)
+          && !state.clients().get(c).get().gone();
+    }
+  },
+
+  EMPTY_RESOLVE(
+      1,
+      "A resolve without other ranks ends only with the repair FinishEmptyResolve, which was a part of ForgetStopped.",
+      "",
+      "monitor.asked") {
+    @Override
+    boolean changes(Model model, Cluster before, Event event, Cluster after) {
+      return event instanceof Event.HandleMdsMap(var r, _)
+          && model.repairs().contains(Repair.ForgetStopped)
+          && mds(before, r).state() == State.REPLAY
+          && waitsForNobody(mds(after, r));
+    }
+
+    @Override
+    boolean disturbs(Cluster state, Event event) {
+      return event instanceof Event.PublishWanted(var r) && waitsForNobody(mds(state, r));
+    }
+
+    private static boolean waitsForNobody(Mds m) {
+      return m.state() == State.RESOLVE
+          && m.recovery().resolveGather().isEmpty()
+          && !m.recovery().resolveDone();
+    }
+  },
+
+  REJOIN_NONCES(
+      1,
+      "A recovering rank raises the nonce of every replica when it answers the rejoins.",
+      "",
+      ""),
+
+  REJOIN_ENDS_ONCE(
+      1, "A recovering rank aborts if its rejoin ends a second time.", "rejoinEnded", ""),
+
+  LATE_SYNC(
+      1, "A journal entry may complete before an exporter's earlier sync of the journal.", "", ""),
+
+  EARLY_TRIM(
+      1,
+      "A rank may trim its cache within the step that reverses an import or ends an export.",
+      "HandleMdsMapAndTrim HandleResolveAndTrim HandleExportNotifyAckAndTrim",
+      ""),
+
+  FENCED_CLIENT(
+      2,
+      "A recovering rank that owns a subtree must evict a silent client, and EvictionInv allows that. SpareForcedSessions applies only to other ranks, and closes the session.",
+      "",
+      "") {
+    @Override
+    boolean concerns(Model model) {
+      return model.bounds().failures() > 0 && !model.shape().clients().isEmpty();
+    }
+  },
+
+  RESUMED_QUEUE(
+      2,
+      "ResumeAfterCancel processes the export queue only when the cluster is not degraded.",
+      "",
+      "") {
+    @Override
+    boolean concerns(Model model) {
+      return model.bounds().failures() > 0 && model.repairs().contains(Repair.ResumeAfterCancel);
+    }
+  },
+
+  REEF_RECOVERY_SET(2, "Reef computes the recovery set when a rank enters resolve.", "", "") {
+    @Override
+    boolean concerns(Model model) {
+      return model.bounds().failures() > 0 && model.reef();
+    }
+  },
+
+  SINGLE_FLUSH(
+      2,
+      "The flush before an export ends once, even if both named and anonymous clients have caps.",
+      "",
+      "") {
+    @Override
+    boolean concerns(Model model) {
+      return !model.shape().caps().isEmpty() && !model.shape().clients().isEmpty();
+    }
+  },
+
+  NARROWER_INVARIANTS(
+      2,
+      "CapsInv, ClientCapsInv, QuietRecoveryInv, ReplicaMapInv, RestInv and StopEndsInv demand no more than Ceph promises.",
+      "",
+      "CapsInv QuietRecoveryInv ReplicaMapInv RestInv StopEndsInv") {
+    @Override
+    boolean concerns(Model model) {
+      return false;
+    }
+  };
+
+  private final int revision;
+  private final String sentence;
+  private final String additions;
+  private final String parts;
+
+  /// Creates a correction.
+  ///
+  /// @param revision the first revision of the model that has the correction
+  /// @param additions the optional fields and the actions that it adds, separated by spaces
+  /// @param parts pieces of the paths at which a changed step leaves another state, or the names of
+  ///   the changed properties, separated by spaces
+  Correction(int revision, String sentence, String additions, String parts) {
+    this.revision = revision;
+    this.sentence = sentence;
+    this.additions = additions;
+    this.parts = parts;
+  }
+
+  /// Returns the corrections that a revision of the model lacks.
+  static Vector<Correction> after(int revision) {
+    return Vector.of(values()).filter(it -> it.revision > revision);
+  }
+
+  public int revision() {
+    return revision;
+  }
+
+  /// Returns one sentence that says how the corrected model behaves.
+  public String sentence() {
+    return sentence;
+  }
+
+  /// Returns the names of the optional fields and the actions that this correction adds.
+  Vector<String> additions() {
+    return words(additions);
+  }
+
+  /// Whether a step that this correction changes can leave another value at `path` in the state.
+  boolean touches(String path) {
+    return words(parts).exists(path::contains);
+  }
+
+  /// Whether this correction can change any step of `model`.
+  boolean concerns(Model model) {
+    return true;
+  }
+
+  /// Whether this correction is the reason why `event` is disabled in `state`.
+  boolean forbids(Model model, Cluster state, Event event) {
+    return false;
+  }
+
+  /// Whether a step had another result before this correction, apart from the added fields.
+  boolean changes(Model model, Cluster before, Event event, Cluster after) {
+    return false;
+  }
+
+  /// Whether `event` can be disabled in `state` because this correction has changed an earlier
+  /// step.
+  boolean disturbs(Cluster state, Event event) {
+    return false;
+  }
+
+  /// Whether this correction has enabled `event`, which must happen eventually. A trace that came
+  /// to rest in `state` is then no longer at its end.
+  boolean adds(Cluster state, Event event) {
+    return false;
+  }
+
+  /// Returns the name that users see, such as `newest-map`.
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  private static Vector<String> words(String text) {
+    return Vector.of(text.split(" ", -1)).reject(String::isEmpty);
+  }
+
+  /// Whether the first false conjunct of an event's guard begins with `guard`.
+  private static boolean requires(String guard, Model model, Cluster state, Event event) {
+    return state.apply(model, event) instanceof Outcome.Disabled(var conjunct)
+        && conjunct.startsWith(guard);
+  }
+
+  /// Whether a delivery is that of the first message behind messages of the given type.
+  private static boolean overtakes(
+      Cluster state, Event.Delivery event, Class<? extends Message> type) {
+    var channel = Network.channel(state.net(), event.p(), event.r());
+    return channel.headOption().exists(type::isInstance)
+        && channel
+            .dropWhile(type::isInstance)
+            .headOption()
+            .exists(next -> Enabled.deliveries(event.r(), event.p(), next).contains(event));
+  }
+
+  private static Mds mds(Cluster state, Rank r) {
+    return state.mds().get(r).get();
+  }
+
+  private static SnapTable table(Cluster state, Rank r) {
+    return mds(state, r).recovery().snapTable();
+  }
+}

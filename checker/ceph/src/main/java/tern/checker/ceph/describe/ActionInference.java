@@ -1,0 +1,141 @@
+package tern.checker.ceph.describe;
+
+import io.vavr.collection.Vector;
+import io.vavr.control.Option;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tern.checker.value.Value;
+import tern.kernel.Event;
+import tern.kernel.Mds;
+import tern.kernel.MdsMap;
+import tern.kernel.Message;
+import tern.kernel.Rank;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Enabled;
+import tern.kernel.journal.Entry;
+import tern.kernel.session.Call.Accept;
+import tern.kernel.session.Call.FromClient;
+import tern.kernel.session.Call.OfCap;
+import tern.kernel.session.Call.Reconnect;
+import tern.kernel.session.Client;
+import tern.tla.trace.NamedCall;
+
+/// Deduces the action of a step from its effect, for traces that do not name their actions. TLC's
+/// text output labels a step only with a helper operator of the spec, usually `Receive`, and traces
+/// in the ITF format have no labels at all.
+///
+/// The action can be deduced if the step receives a message, runs a queued callback, completes a
+/// journal entry, crashes a rank, or is taken by a client.
+final class ActionInference {
+  private ActionInference() {}
+
+  /// Returns the action of a step, with its parameters. If the trace supplies both in `given`,
+  /// returns `given`. Otherwise deduces as much as possible from the states before and after the
+  /// step.
+  static Optional<NamedCall> call(
+      @Nullable NamedCall given,
+      Cluster before,
+      Cluster after,
+      Participant actor,
+      DeliveryLog.Delivery delivery) {
+    var names = given == null ? List.<String>of() : Actions.parameters(given.action());
+    if (given != null && (!given.parameters().isEmpty() || names.isEmpty())) {
+      return Optional.of(given);
+    }
+    boolean trims = after.budget().trims() < before.budget().trims();
+    var deduced =
+        Optional.ofNullable(event(before, after, actor, delivery))
+            .map(it ->
+                Actions.call(trims ? Option.<Event>narrow(Enabled.andTrim(it)).getOrElse(it) : it));
+    if (given == null) {
+      return deduced;
+    }
+    boolean ofActor = !actor.isMonitor() && names.equals(List.of(actor.isClient() ? "c" : "r"));
+    var value = actor.isClient() ? Value.of(actor.client()) : Value.of(actor.rank());
+    return deduced
+        .filter(given::matches)
+        .or(() -> Optional.of(ofActor ? Actions.call(given.action(), List.of(value)) : given));
+  }
+
+  private static @Nullable Event event(
+      Cluster before, Cluster after, Participant actor, DeliveryLog.Delivery delivery) {
+    if (actor.isMonitor()) {
+      return null;
+    }
+    if (actor.isClient()) {
+      return atClient(before, after, actor, delivery);
+    }
+    var was = actor.mds(before);
+    var taken = delivery.taken();
+    if (taken == null) {
+      return internal(was, actor.mds(after));
+    }
+    var from = new Rank(taken.from().rank());
+    return switch (taken.message()) {
+      case MdsMap _ ->
+          Enabled.map(
+              was, 1 + (int) delivery.lost().stream().filter(it -> it.from().isMonitor()).count());
+      case Message it when isStale(was, from, it) -> new Event.DropStale(was.rank(), from);
+      case Message it -> Enabled.deliveries(was.rank(), from, it).head();
+      case FromClient it -> Enabled.hear(was.rank(), new Client(taken.from().client()), it);
+      default -> null;
+    };
+  }
+
+  /// Whether a received message is stale: its sender or addressee is down in the receiver's map, or
+  /// the message is from or for an earlier incarnation of a rank.
+  private static boolean isStale(Mds mds, Rank from, Message message) {
+    return !mds.map().isUp(from)
+        || !mds.map().isUp(mds.rank())
+        || message.receiver() != mds.incarnation()
+        || message.sender() < mds.map().incarnationOf(from);
+  }
+
+  private static @Nullable Event internal(Mds was, Mds is) {
+    if (is.halted()) {
+      return was.halted() ? new Event.SurviveJournal(is.rank()) : new Event.Halt(is.rank());
+    }
+    if (was.contexts().take(1).exists(head -> lost(head, was.contexts(), is.contexts()))) {
+      return Enabled.run(is.rank(), was.contexts().head());
+    }
+    return Entry.due(was.journal())
+        .find(entry -> lost(entry, was.journal(), is.journal()))
+        .map(entry -> Enabled.complete(is.rank(), entry))
+        .getOrNull();
+  }
+
+  private static <T> boolean lost(T item, Vector<T> was, Vector<T> is) {
+    return !is.startsWith(was) && is.startsWith(was.remove(item));
+  }
+
+  private static Event atClient(
+      Cluster before, Cluster after, Participant actor, DeliveryLog.Delivery delivery) {
+    var c = new Client(actor.client());
+    var taken = delivery.taken();
+    var sent = delivery.sent();
+    if (taken != null) {
+      var r = new Rank(taken.from().rank());
+      boolean reset = sent.stream().anyMatch(it -> it.message() instanceof Accept);
+      return switch (taken.message()) {
+        case Object _ when actor.isHalted(before) -> new Event.DropCall(c, r);
+        case Object _ when reset -> new Event.ResetSession(c, r);
+        case OfCap _ -> new Event.ClientHandleCaps(c, r);
+        case Reconnect _ -> new Event.ClientReconnect(c, r);
+        default -> new Event.ClientHandleSession(c, r);
+      };
+    }
+    if (actor.clientState(after).blacklisted() && !actor.clientState(before).blacklisted()) {
+      return new Event.BlacklistClient(c);
+    }
+    if (before.budget().unmounts() != after.budget().unmounts()) {
+      return new Event.ClientUnmount(c);
+    }
+    if (actor.clientState(before).unmounting() && before.budget().gone() == after.budget().gone()) {
+      return new Event.UnmountTimeout(c);
+    }
+    return sent.isEmpty()
+        ? new Event.ClientGone(c)
+        : new Event.ClientConnect(c, new Rank(sent.getFirst().to().rank()));
+  }
+}

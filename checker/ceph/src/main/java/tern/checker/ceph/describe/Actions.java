@@ -1,0 +1,150 @@
+package tern.checker.ceph.describe;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import tern.checker.ceph.codec.CodecException;
+import tern.checker.ceph.codec.EventCodec;
+import tern.checker.ceph.codec.KernelReflection;
+import tern.checker.tlc.ActionCall;
+import tern.checker.value.Value;
+import tern.kernel.Event;
+import tern.tla.support.Suggestions;
+import tern.tla.trace.NamedCall;
+
+/// The catalogue of the spec's actions, indexed by name. It serves traces that record only an
+/// action's name and parameters, and no [Event] object.
+///
+/// The names and parameters are those of the kernel's events. A test compares them with the spec's
+/// next-state relation, `Next`.
+public final class Actions {
+  /// An action of the spec, with the texts that describe it to a user.
+  public static final class Action {
+    private final String name;
+    private final List<String> parameters;
+    private final Labels.ActionLabel texts;
+
+    private Action(Class<?> type) {
+      var parts = KernelReflection.parts(type);
+      var blanks = parts.components().stream().map(it -> it.type().raw() == int.class ? 0 : null);
+      name = type.getSimpleName();
+      parameters = EVENTS.parameters(name);
+      texts = Labels.of((Event) parts.constructor().apply(blanks.toArray()));
+    }
+
+    public String name() {
+      return name;
+    }
+
+    /// Returns the names of the parameters, in the spec's order.
+    public List<String> parameters() {
+      return parameters;
+    }
+
+    /// Returns a sentence that says what this action does and why.
+    ///
+    /// @param refused whether the step sends or receives a refusal or a cancellation
+    String reason(boolean refused) {
+      return refused ? texts.refusal() : texts.reason();
+    }
+  }
+
+  private static final EventCodec EVENTS = new EventCodec();
+  private static final Map<String, Action> ACTIONS = new TreeMap<>();
+
+  static {
+    KernelReflection.alternatives(Event.class)
+        .forEach(it -> ACTIONS.put(it.getSimpleName(), new Action(it)));
+  }
+
+  private Actions() {}
+
+  /// Returns all actions, sorted by name.
+  public static Collection<Action> all() {
+    return Collections.unmodifiableCollection(ACTIONS.values());
+  }
+
+  public static Optional<Action> find(String name) {
+    return Optional.ofNullable(ACTIONS.get(name));
+  }
+
+  /// Returns the parameter names of an action, or an empty list if there is no such action.
+  public static List<String> parameters(String name) {
+    return EVENTS.parameters(name);
+  }
+
+  /// Returns the error message for an unknown action name.
+  public static String unknown(String name) {
+    return "unknown action " + name + Suggestions.suggestion(name, ACTIONS.keySet());
+  }
+
+  /// Returns a [NamedCall] of the named action. `parameters` holds the values in the order in which
+  /// the spec declares them.
+  public static NamedCall call(String action, List<Value> parameters) {
+    return NamedCall.of(action, parameters(action), parameters);
+  }
+
+  /// Returns the action name and parameters with which a trace records `event`.
+  public static NamedCall call(Event event) {
+    return KernelMachine.call(EVENTS, event);
+  }
+
+  /// Converts an action name with its parameters to the kernel's event. The result is empty if a
+  /// parameter is missing, or if the kernel has no such event.
+  public static Optional<Event> event(NamedCall call) {
+    var values =
+        parameters(call.action()).stream().map(call.parameters()::get).filter(Objects::nonNull);
+    try {
+      return Optional.of(EVENTS.decode(new ActionCall(call.action(), values.toList())));
+    } catch (CodecException _) {
+      return Optional.empty();
+    }
+  }
+
+  /// Formats a call as diagrams print it, such as `ExportDir(r0, /a, r1)`.
+  public static String text(ActionCall call) {
+    return call(call.name(), call.parameters()).toString();
+  }
+
+  /// Describes an action and its parameters in a few everyday words, such as `Hand /a over to r1`.
+  /// The result is empty if the action is unknown, or if `call` lacks a parameter that the text
+  /// needs.
+  public static String label(NamedCall call) {
+    return find(call.action()).map(action -> filled(action.texts.label(), call)).orElse("");
+  }
+
+  /// Returns a sentence that says what an action does and why. If the action has a simpler sentence
+  /// that avoids Ceph's terms, returns that sentence.
+  ///
+  /// @param refused whether the step sends or receives a message that declines or cancels
+  public static String plainly(NamedCall call, boolean refused) {
+    var action = ACTIONS.get(call.action());
+    if (action == null) {
+      return "";
+    }
+    var plain = refused ? action.texts.plainRefusal() : action.texts.plain();
+    return plain.isEmpty() ? action.reason(refused) : filled(plain, call);
+  }
+
+  /// Replaces each placeholder `{name}` in `text` with the value of the call's parameter `name`.
+  /// Returns an empty string if the call lacks one of these parameters.
+  private static String filled(String text, NamedCall call) {
+    var filled = new StringBuilder();
+    int end = 0;
+    for (int open = text.indexOf('{'); open >= 0; open = text.indexOf('{', end)) {
+      filled.append(text, end, open);
+      end = text.indexOf('}', open) + 1;
+      var name = text.substring(open + 1, end - 1);
+      var value = call.parameters().get(name);
+      if (value == null) {
+        return "";
+      }
+      filled.append(NamedCall.show(name, value));
+    }
+    return filled.append(text.substring(end)).toString();
+  }
+}

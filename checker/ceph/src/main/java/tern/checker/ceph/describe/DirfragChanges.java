@@ -1,0 +1,52 @@
+package tern.checker.ceph.describe;
+
+import java.util.List;
+import tern.kernel.Dir;
+import tern.kernel.cache.Dirfrag;
+
+/// Describes how one step has changed a dirfrag in a rank's cache.
+
+final class DirfragChanges extends Changes<Dirfrag> {
+  private DirfragChanges(Dirfrag before, Dirfrag after) {
+    super(before, after);
+  }
+
+  static List<String> between(Dir dir, Dirfrag before, Dirfrag after) {
+    return new DirfragChanges(before, after).describe(dir);
+  }
+
+  private List<String> describe(Dir dir) {
+    sayIf(
+        differs(Dirfrag::dirAuth),
+        "authority of "
+            + dir
+            + ": "
+            + Phrases.auth(before.dirAuth())
+            + " → "
+            + Phrases.auth(after.dirAuth()));
+    sayIf(differs(Dirfrag::auth), (after.auth() ? "sets" : "clears") + " its auth bit for " + dir);
+    var root =
+        !after.inFreeze() || after.freeze().equals(dir) ? "" : " as part of " + after.freeze();
+    sayIf(differs(DirfragChanges::freeze), dir + " " + freeze(after) + root);
+    sayChange("auth pins on " + dir, before.authPins(), after.authPins());
+    for (var rank : added(it -> it.replicas().keySet())) {
+      say("adds r" + rank + " to the replica map of " + dir);
+    }
+    for (var rank : removed(it -> it.replicas().keySet())) {
+      say("removes r" + rank + " from the replica map of " + dir);
+    }
+    for (var it : added(Dirfrag::replicas).filter(it -> before.replicas().containsKey(it._1))) {
+      say("r" + it._1 + "'s replica of " + dir + " gets nonce " + it._2);
+    }
+    for (var flag : List.of(Dirfrag.Flag.EXPORTBOUND, Dirfrag.Flag.IMPORTBOUND)) {
+      sayIf(added(Dirfrag::state).contains(flag), dir + " is pinned as a bound of the subtree");
+      sayIf(removed(Dirfrag::state).contains(flag), dir + " is no longer pinned as a bound");
+    }
+    sayIf(after.isEmpty() && !before.isEmpty(), dir + " is now empty");
+    return lines;
+  }
+
+  private static String freeze(Dirfrag dirfrag) {
+    return !dirfrag.inFreeze() ? "unfreezes" : dirfrag.frozen() ? "is frozen" : "begins to freeze";
+  }
+}

@@ -1,0 +1,110 @@
+package tern.checker.ceph.describe;
+
+import io.vavr.collection.Vector;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import tern.kernel.Dir;
+import tern.kernel.Mds;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.journal.Replay;
+
+/// The state of one rank, as the browser page shows it.
+///
+/// @param state the rank's state in its own MDS map, or `halted`
+/// @param instance the rank's incarnation
+/// @param epoch the epoch of the rank's MDS map
+/// @param died the assertion that has failed at the rank, or an empty string
+/// @param dirs the rank's view of each directory
+/// @param waiting the blocked requests and the queued exports, one per line
+/// @param durable the dirfrags that the rank owns or imports according to its durable journal
+/// @param journal the journal entries that are not durable yet
+
+public record RankView(
+    Participant rank,
+    String state,
+    int instance,
+    int epoch,
+    String died,
+    List<OfDir> dirs,
+    List<Migration> exports,
+    List<Migration> imports,
+    List<String> waiting,
+    List<String> durable,
+    List<String> journal) {
+
+  /// A directory in the cache of a rank.
+  ///
+  /// @param auth whether the rank has the directory's auth bit
+  /// @param own whether the directory is the root of a subtree
+  /// @param owner the authority as the rank sees it: `(0)`, `(0,1)`, or `?` if unknown
+  /// @param freeze `freezing`, `frozen` or an empty string
+  /// @param pins the number of auth pins, which keep the directory from freezing
+  /// @param request whether a client's request holds one of the pins
+  /// @param copies the ranks in the directory's replica map
+  public record Cached(
+      boolean auth,
+      boolean own,
+      String owner,
+      String freeze,
+      int pins,
+      boolean request,
+      List<String> copies) {}
+
+  /// A rank's view of a directory; `cached` is empty if the directory is not in its cache.
+  public record OfDir(String dir, Optional<Cached> cached) {}
+
+  /// A migration that the rank takes part in.
+  public record Migration(String dir, Participant peer, String phase) {}
+
+  /// Returns the state of every rank, with its view of the given directories.
+  public static List<RankView> in(Cluster state, List<String> dirs) {
+    return state.mds().values().map(mds -> of(mds, dirs)).toJavaList();
+  }
+
+  /// Describes the monitor's current MDS map in everyday words.
+  public static String map(Cluster state) {
+    return Labels.of(state.monitor().map()).says();
+  }
+
+  private static RankView of(Mds mds, List<String> dirs) {
+    var paused = mds.exportQueue().maxSize() == 0 ? " (paused)" : "";
+    var queued = mds.exportQueue().entries().map(it -> it.dir() + " waits in the queue" + paused);
+    var blocked =
+        mds.requests().map(it -> "the request in " + it._1 + " waits for a pin from r" + it._2);
+    return new RankView(
+        Participant.of(mds.rank()),
+        RankQueries.state(mds),
+        mds.incarnation(),
+        mds.map().epoch(),
+        Objects.toString(mds.assertion(), ""),
+        dirs.stream().map(dir -> new OfDir(dir, cached(mds, new Dir(dir)))).toList(),
+        migrations(MigrationSide.EXPORT.all(mds)),
+        migrations(MigrationSide.IMPORT.all(mds)),
+        blocked.appendAll(queued).toJavaList(),
+        mds.durable()
+            .map(it -> it._2 == Replay.Standing.OWNED ? it._1 + " is mine" : "I am taking " + it._1)
+            .toJavaList(),
+        mds.journal().map(entry -> Labels.of(entry).says()).toJavaList());
+  }
+
+  private static Optional<Cached> cached(Mds mds, Dir dir) {
+    return mds.cache()
+        .get(dir)
+        .toJavaOptional()
+        .map(it ->
+            new Cached(
+                it.auth(),
+                it.isSubtreeRoot(),
+                RankQueries.authority(mds, dir),
+                RankQueries.freeze(mds, dir),
+                it.authPins(),
+                RankQueries.works(mds, dir),
+                it.replicas().map(replica -> "r" + replica._1).toJavaList()));
+  }
+
+  private static List<Migration> migrations(Vector<MigrationSide.Migration> all) {
+    return all.map(it -> new Migration(it.dir().path(), Participant.of(it.peer()), it.phase()))
+        .toJavaList();
+  }
+}

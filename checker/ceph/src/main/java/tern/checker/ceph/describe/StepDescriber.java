@@ -1,0 +1,146 @@
+package tern.checker.ceph.describe;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.ceph.codec.ClusterCodec;
+import tern.checker.value.Value;
+import tern.kernel.MdsMap;
+import tern.kernel.cluster.Cluster;
+import tern.tla.trace.NamedCall;
+import tern.tla.trace.ValuePath;
+
+/// Describes the steps of a run one after the other, and keeps track of the messages in flight.
+///
+/// The spec does not model network faults. If the caller reorders or duplicates a message, it must
+/// call [#overtake] or [#repeat] before it passes the step that receives the message.
+
+public final class StepDescriber {
+  /// The title of a step whose action is unknown.
+  static final String UNNAMED = "(unknown action)";
+
+  private static final ClusterCodec CLUSTERS = new ClusterCodec();
+
+  private final DeliveryLog log;
+  private int steps;
+
+  public StepDescriber(Cluster initial) {
+    log = new DeliveryLog(initial);
+  }
+
+  /// Creates a commentary that starts at the state `initial`, which is given as a TLA+ value.
+  public StepDescriber(Value initial) {
+    this(CLUSTERS.decode(initial));
+  }
+
+  /// Describes the next step, whose states are encoded as TLA+ values.
+  public StepDescription follow(Value before, ValuePath.Move move) {
+    return follow(CLUSTERS.decode(before), move.call(), CLUSTERS.decode(move.next()));
+  }
+
+  /// Describes the next step.
+  ///
+  /// @param given the action that the trace names; null or incomplete if it must be deduced
+  public StepDescription follow(Cluster before, @Nullable NamedCall given, Cluster after) {
+    var event = given == null ? null : Actions.event(given).orElse(null);
+    var delivery = log.follow(++steps, event, after);
+    var taken = delivery.taken();
+    var actor = taken != null ? taken.to() : actor(before, after, delivery);
+    var call = ActionInference.call(given, before, after, actor, delivery);
+    boolean refused =
+        Stream.concat(Optional.ofNullable(taken).stream(), delivery.sent().stream())
+            .anyMatch(message -> message.label().refuses());
+    var changes = new ArrayList<>(changes(before, after, actor));
+    for (var lost : delivery.lost()) {
+      boolean skipped = lost.from().isMonitor() && taken != null && !actor.isHalted(after);
+      changes.add(lost.title() + (skipped ? " is skipped" : " is lost"));
+    }
+    var sent =
+        delivery.sent().stream()
+            .filter(message -> !message.from().isMonitor())
+            .map(message -> "sends " + message.title() + " to " + message.to())
+            .toList();
+    return new StepDescription(
+        steps,
+        call.map(NamedCall::toString).orElse(UNNAMED),
+        call.map(Actions::label).orElse(""),
+        call.map(it -> Actions.plainly(it, refused)).orElse(""),
+        call.flatMap(it -> Actions.find(it.action())).map(it -> it.reason(refused)).orElse(""),
+        actor,
+        taken,
+        changes.isEmpty() && sent.isEmpty() ? List.of(TraceDescription.NOTHING) : changes,
+        sent,
+        fate(after, actor));
+  }
+
+  /// Returns the node that took a step. The candidates are, in order of preference: the first node
+  /// whose state changed, the sender of a new message, the node at which the event happened, and
+  /// the monitor. A step that only spends budget thus falls to the monitor, unless the trace names
+  /// its action.
+  private static Participant actor(Cluster before, Cluster after, DeliveryLog.Delivery delivery) {
+    var nodes = Participant.all(before);
+    Predicate<Participant> changed =
+        node ->
+            node.isClient()
+                ? !node.clientState(before).equals(node.clientState(after))
+                : !node.mds(before).equals(node.mds(after));
+    return nodes.stream()
+        .filter(changed)
+        .findFirst()
+        .or(() -> delivery.sent().stream().map(InFlight::from).findFirst())
+        .or(() ->
+            Optional.ofNullable(delivery.event()).map(Participant::at).filter(nodes::contains))
+        .orElse(Participant.MONITOR);
+  }
+
+  private static List<String> changes(Cluster before, Cluster after, Participant actor) {
+    if (actor.isMonitor()) {
+      return before.monitor().equals(after.monitor())
+          ? List.of()
+          : List.of(Phrases.map(after.monitor().map()));
+    }
+    return actor.isClient()
+        ? ClientChanges.between(actor.clientState(before), actor.clientState(after))
+        : RankChanges.between(before, after, actor);
+  }
+
+  private static StepDescription.Fate fate(Cluster state, Participant actor) {
+    if (!actor.isMonitor() && actor.assertion(state) != null) {
+      return StepDescription.Fate.DIED;
+    }
+    if (actor.isHalted(state)) {
+      return StepDescription.Fate.HALTED;
+    }
+    boolean stopped = actor.rank() >= 0 && actor.mds(state).state() == MdsMap.State.STOPPED;
+    return stopped ? StepDescription.Fate.STOPPED : StepDescription.Fate.LIVES;
+  }
+
+  /// Moves a message to the head of its channel.
+  ///
+  /// @param place the position of the message in the channel, from 1
+  public void overtake(Participant from, Participant to, int place) {
+    var queue = log.queue(from, to);
+    queue.addFirst(queue.remove(place - 1));
+  }
+
+  /// Duplicates the message at the head of a channel.
+  public void repeat(Participant from, Participant to) {
+    var queue = log.queue(from, to);
+    queue.addFirst(queue.getFirst());
+  }
+
+  /// Simulates the loss of the oldest message in a channel, and returns that message. The loss
+  /// takes up one step number.
+  public InFlight lose(Participant from, Participant to) {
+    steps++;
+    return log.queue(from, to).removeFirst();
+  }
+
+  /// Returns all messages in flight, channel by channel, oldest first.
+  public List<InFlight> inFlight() {
+    return log.inFlight();
+  }
+}

@@ -1,0 +1,15 @@
+/// Describes the steps of a trace for a reader.
+///
+/// ```text
+/// file ──TraceFile──▶ Trace ──Replay──▶ Behaviour ──Story──▶ Scene ... ──TraceFormat──▶ text
+/// ```
+///
+/// [tern.checker.ceph.describe.TraceDescription] decodes the states of a trace into the kernel's
+/// types, whichever tool wrote it. [tern.checker.ceph.describe.DeliveryLog] follows the messages,
+/// and [tern.checker.ceph.describe.Labels] holds the text for every action and message.
+@Internal
+@NullMarked
+package tern.checker.ceph.describe;
+
+import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

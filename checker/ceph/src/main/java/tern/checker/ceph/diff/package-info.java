@@ -1,0 +1,7 @@
+/// Formats the differences between two protocols for `tern diff`.
+@Internal
+@NullMarked
+package tern.checker.ceph.diff;
+
+import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

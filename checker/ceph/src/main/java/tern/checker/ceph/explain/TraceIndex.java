@@ -1,0 +1,169 @@
+package tern.checker.ceph.explain;
+
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.Vector;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import tern.checker.ceph.codec.EventCodec;
+import tern.checker.ceph.describe.Actions;
+import tern.checker.ceph.describe.InFlight;
+import tern.checker.ceph.describe.Labels;
+import tern.checker.ceph.describe.Participant;
+import tern.checker.ceph.describe.Phrases;
+import tern.checker.ceph.describe.StepDescriber;
+import tern.checker.ceph.describe.StepDescription;
+import tern.checker.engine.Path;
+import tern.kernel.Dir;
+import tern.kernel.Event;
+import tern.kernel.Mds;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Enabled;
+import tern.kernel.journal.Entry;
+import tern.tla.trace.Fields;
+
+/// A trace with the queries that explanations need, such as which directory a step concerned, or in
+/// which step a value last changed.
+///
+/// Steps are numbered from 1; state 0 is the initial state.
+///
+/// @param inFlight the messages in flight in the last state
+
+record TraceIndex(
+    Path<Cluster, Event> path, List<StepDescription> scenes, List<InFlight> inFlight) {
+  static TraceIndex of(Path<Cluster, Event> path) {
+    var commentary = new StepDescriber(path.initial());
+    var scenes = new ArrayList<StepDescription>();
+    var before = path.initial();
+    for (var step : path.steps()) {
+      scenes.add(commentary.follow(before, Actions.call(step.event()), step.next()));
+      before = step.next();
+    }
+    return new TraceIndex(path, scenes, commentary.inFlight());
+  }
+
+  StepDescription scene(int step) {
+    return scenes.get(step - 1);
+  }
+
+  Event event(int step) {
+    return path.steps().get(step - 1).event();
+  }
+
+  /// Returns the state after the given number of steps.
+  Cluster state(int steps) {
+    return steps == 0 ? path.initial() : path.steps().get(steps - 1).next();
+  }
+
+  /// Returns the last step that changed one detail of the cluster's state, or 0 if no step did. The
+  /// function `reading` extracts that detail. Only the first `steps` steps are considered.
+  int since(int steps, Function<Cluster, ?> reading) {
+    var now = reading.apply(state(steps));
+    int since = steps;
+    while (since > 0 && now.equals(reading.apply(state(since - 1)))) {
+      since--;
+    }
+    return since;
+  }
+
+  /// Returns the steps up to `last` that `actor` took, in order.
+  Vector<Integer> stepsOf(Participant actor, int last) {
+    return Vector.rangeClosed(1, last).filter(step -> scene(step).actor().equals(actor));
+  }
+
+  /// Returns the messages that node `to` received from node `from`, keyed by the number of the
+  /// receiving step.
+  TreeMap<Integer, InFlight> received(Participant to, Participant from) {
+    var received = TreeMap.<Integer, InFlight>empty();
+    for (int step : stepsOf(to, path.length())) {
+      var arrival = scene(step).arrival();
+      received =
+          arrival != null && arrival.from().equals(from) ? received.put(step, arrival) : received;
+    }
+    return received;
+  }
+
+  /// Formats a reference to a step, such as `step 3 (FindStaleExportFreeze)`, or `the start` for
+  /// step 0.
+  String cite(int step) {
+    return step == 0 ? "the start" : cite(Vector.of(step));
+  }
+
+  /// Formats a reference to several steps, such as `steps 1 (ExportDir) and 2 (RemoteWaiter)`.
+  String cite(Vector<Integer> steps) {
+    var cited = steps.map(step -> step + " (" + EventCodec.name(event(step)) + ")");
+    return (steps.size() == 1 ? "step " : "steps ") + Phrases.and(cited);
+  }
+
+  /// Formats a reference to a step and to the message that it received, such as `step 42
+  /// (ClientHandleSession), which received SessionClose from r1, sent in step 39
+  /// (HandleClientReconnect)`.
+  String cause(int step) {
+    return cite(step)
+        + message(step)
+            .map(it ->
+                ", which received "
+                    + it.title()
+                    + " from "
+                    + it.from()
+                    + (it.sentIn() == 0 ? "" : ", sent in " + cite(it.sentIn())))
+            .orElse("");
+  }
+
+  /// Returns the message that a step received from a rank or a client. The result is empty if there
+  /// is no such message, or for step 0.
+  Optional<InFlight> message(int step) {
+    var arrival = step == 0 ? null : scene(step).arrival();
+    return Optional.ofNullable(arrival).filter(it -> !it.from().isMonitor());
+  }
+
+  /// Returns the dirfrag that a step concerns, or [Dir#NONE] if there is none. The dirfrag is taken
+  /// from the action's parameter `d`, or else from the message, callback or journal entry that the
+  /// step processes.
+  Dir subject(int step) {
+    var dir = Actions.call(event(step)).parameters().get("d");
+    return switch (event(step)) {
+      case Event _ when dir != null -> new Dir(Fields.text(dir));
+      case Event.Delivery _ -> message(step).map(it -> it.label().dir()).orElse(Dir.NONE);
+      case Event.RunsContext it -> Labels.dir(before(it, step).contexts().head());
+      case Event.Completes it -> Labels.of(Enabled.completedBy(before(it, step), it).get()).dir();
+      default -> Dir.NONE;
+    };
+  }
+
+  private Mds before(Event.AtRank event, int step) {
+    return Participant.of(event.r()).mds(state(step - 1));
+  }
+
+  /// A journal entry and the step that submitted it.
+  record Written(String title, int step) {}
+
+  /// Returns the journal entry that a step makes durable. The result is empty if the step completes
+  /// no entry, or if the entry was already pending in the initial state.
+  Optional<Written> completed(int step) {
+    if (!(event(step) instanceof Event.Completes event)) {
+      return Optional.empty();
+    }
+    var entry = Enabled.completedBy(before(event, step), event).get();
+    // Syncs complete in order, and so do the other entries.
+    IntFunction<Vector<Entry>> queue =
+        at ->
+            before(event, at)
+                .journal()
+                .filter(it -> (it instanceof Entry.ExportGo) == (entry instanceof Entry.ExportGo));
+    int place = 0;
+    for (int written = step - 1; written > 0; written--) {
+      var earlier = queue.apply(written);
+      while (!queue.apply(written + 1).startsWith(earlier)) {
+        earlier = earlier.tail();
+      }
+      if (place >= earlier.size()) {
+        return Optional.of(new Written(Labels.of(entry).title(), written));
+      }
+      place += queue.apply(written).size() - earlier.size();
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,257 @@
+package tern.checker.ceph.explain;
+
+import io.vavr.collection.Vector;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import tern.checker.ceph.describe.InFlight;
+import tern.checker.ceph.describe.MigrationSide;
+import tern.checker.ceph.describe.Participant;
+import tern.checker.ceph.describe.Phrases;
+import tern.checker.ceph.reduce.Causality;
+import tern.kernel.Assertion;
+import tern.kernel.Dir;
+import tern.kernel.Mds;
+
+/// An explanation of a failed assertion. It describes the message that triggered the assertion, why
+/// and when that message was sent, and the state of the failing node (a rank or a client). It also
+/// lists the failing node's steps that the message's sender could not have known about.
+
+final class WhyAborted extends Paragraph {
+  /// The most steps of the trace that one sentence of the explanation may cite.
+  private static final int MOST = 3;
+
+  /// The rank or client at which the assertion fails.
+  private final Participant node;
+
+  /// The message that the failing node receives in the trace's last step, or null.
+  private final @Nullable InFlight fatal;
+
+  /// The dirfrag that the last step concerns, or [Dir#NONE].
+  private final Dir dir;
+
+  /// The history of the failing node, up to the state before the trace's last step. It is valid
+  /// only if that node is a rank.
+  private final RankHistory history;
+
+  WhyAborted(TraceIndex trace) {
+    super(trace);
+    node = trace.scene(last).actor();
+    fatal = trace.scene(last).arrival();
+    dir = node.isClient() && fatal != null ? fatal.label().dir() : trace.subject(last);
+    history = new RankHistory(trace, node, last - 1);
+  }
+
+  List<String> explain(Assertion assertion) {
+    var receives =
+        fatal == null
+            ? ""
+            : ", when it receives " + fatal.title() + " from " + fatal.from() + fatal.sent();
+    say(
+        "%s aborts in %s%s: %s.",
+        node, trace.cite(last), receives, Why.clause(assertion.sentence()));
+    var causality = Causality.of(trace.path());
+    var sentIn = causality.sentIn(last);
+    if (node.isClient()) {
+      for (var rank : end.monitor().map().down()) {
+        int since = trace.since(last, state -> state.monitor().map().isUp(rank));
+        say("r%s has been down since %s.", rank, trace.cite(since));
+      }
+    } else {
+      state();
+      if (sentIn.isEmpty() || !isRecovery(sentIn.getAsInt())) {
+        earlier();
+      }
+      trace.completed(last).ifPresent(this::journal);
+    }
+    sentIn.ifPresent(this::sender);
+    sentIn.ifPresent(step -> crossing(step, causality.lastKnown(node, step)));
+    inFlight();
+    return sentences;
+  }
+
+  /// Returns the dirfrag that the last step concerns. If there is none, returns all dirfrags that
+  /// the failing rank is migrating.
+  private Vector<Dir> dirs() {
+    return dir.equals(Dir.NONE) && !node.isClient() ? migrating() : Vector.of(dir);
+  }
+
+  private Vector<Dir> migrating() {
+    return MigrationSide.both(history.mds()).map(MigrationSide.Migration::dir).distinct().sorted();
+  }
+
+  /// Describes the failing rank's migrations, MDS map and client sessions as they were just before
+  /// the trace's last step.
+  private void state() {
+    var mds = history.mds();
+    var facts = new ArrayList<String>();
+    for (var about : dirs()) {
+      for (var side : MigrationSide.values()) {
+        if (history.has(side, about) || (about.equals(dir) && absenceMatters(side))) {
+          facts.add(history.migration(side, about));
+        }
+      }
+      history.uncached(about).ifPresent(facts::add);
+    }
+    var own = mds.state().isRecovering() ? Optional.of(history.own()) : history.view(mds.rank());
+    own.ifPresent(facts::add);
+    for (var peer :
+        MigrationSide.both(mds).map(MigrationSide.Migration::peer).distinct().sorted()) {
+      history.view(peer).ifPresent(facts::add);
+    }
+    facts.addAll(history.sessions());
+    if (!facts.isEmpty()) {
+      say("%s %s.", node, Phrases.and(facts));
+    }
+  }
+
+  /// Whether the explanation should mention that the failing rank is not exporting, or not
+  /// importing, `dir`. `side` selects which of the two. It is mentioned if the rank had such a
+  /// migration earlier. A missing import is also mentioned if the rank never exported `dir`.
+  private boolean absenceMatters(MigrationSide side) {
+    return history.everHad(side, dir)
+        || (side == MigrationSide.IMPORT && !history.everHad(MigrationSide.EXPORT, dir));
+  }
+
+  /// Describes one earlier step of the rank that fails the assertion. If a message triggered the
+  /// failure, this is the step in which the rank received the previous message with the same sender
+  /// and dirfrag. Otherwise it is the last step in which the rank sent a message about one of its
+  /// current migrations.
+  private void earlier() {
+    var steps =
+        fatal != null
+            ? trace
+                .received(node, fatal.from())
+                .keySet()
+                .remove(last)
+                .toVector()
+                .filter(step -> trace.subject(step).equals(dir))
+            : trace
+                .stepsOf(node, last - 1)
+                .filter(step -> migrating().contains(trace.subject(step)))
+                .filter(step -> String.join(" ", trace.scene(step).sent()).contains("MExportDir"));
+    for (int step : steps.takeRight(1)) {
+      var scene = trace.scene(step);
+      var arrival = scene.arrival();
+      if (arrival == null) {
+        say(
+            "Its last step concerning %s was %s: \"%s\"",
+            trace.subject(step), trace.cite(step), scene.reason());
+      } else {
+        say(
+            "Earlier, in %s, it received %s%s: \"%s\"",
+            trace.cite(step), arrival.title(), arrival.sent(), scene.reason());
+      }
+    }
+  }
+
+  /// Describes the journal entry that becomes durable in the failing step. Also says which state
+  /// the failing rank was in when it submitted the entry, if that state has changed since.
+  private void journal(TraceIndex.Written entry) {
+    say(
+        "The last step makes %s durable. %s had submitted that entry in %s.",
+        entry.title(), node, trace.cause(entry.step()));
+    var then = node.mds(trace.state(entry.step())).state();
+    var now = history.mds();
+    if (then != now.state()) {
+      Predicate<Integer> asks =
+          step -> trace.state(step).monitor().asked().get(now.rank()).contains(now.state());
+      var asked =
+          Vector.range(1, last)
+              .findLast(step -> asks.test(step) && !asks.test(step - 1))
+              .map(step -> ", as it had requested in " + trace.cite(step));
+      say(
+          "It was %s at that time, but %s%s.",
+          Phrases.state(then), history.own(), asked.getOrElse(""));
+    }
+  }
+
+  /// Explains why the message that triggered the assertion was sent. Describes step number
+  /// `sentIn`, which sent it, and what led to that step.
+  private void sender(int sentIn) {
+    var scene = trace.scene(sentIn);
+    var sender = scene.actor();
+    var grounds =
+        trace
+            .stepsOf(sender, sentIn - 1)
+            .filter(step -> sender.isMonitor() || trace.subject(step).equals(dir))
+            .takeRight(MOST);
+    var after = grounds.isEmpty() ? "" : ", after " + trace.cite(grounds);
+    var when = isRecovery(sentIn) ? trace.cause(sentIn) : trace.cite(sentIn) + after;
+    say(
+        "%s sent %s in %s: \"%s\"",
+        subject(sender), fatal == null ? "" : fatal.name(), when, scene.reason());
+    if (isRecovery(sentIn) && !sender.isClient()) {
+      var theirs = new RankHistory(trace, sender, sentIn);
+      var facts = new ArrayList<>(List.of(theirs.own()));
+      if (!sender.equals(node) && !node.isClient()) {
+        theirs.view(history.mds().rank()).ifPresent(facts::add);
+      }
+      say(
+          "The effects of that step at %s: %s. As of step %s, %s %s.",
+          sender, String.join("; ", scene.changes()), sentIn, sender, Phrases.and(facts));
+    }
+  }
+
+  private static String subject(Participant sender) {
+    return sender.isMonitor() ? "The monitor" : sender.toString();
+  }
+
+  /// Whether the message that triggered the assertion looks like a recovery message: it concerns no
+  /// dirfrag, and is not an MDS map.
+  private boolean isRecovery(int sentIn) {
+    return dir.equals(Dir.NONE) && !trace.scene(sentIn).actor().isMonitor();
+  }
+
+  /// Lists what the failing node did concurrently with the message that triggered the assertion.
+  /// These are the node's steps that the message's sender could not have known about.
+  ///
+  /// @param sentIn the step in which the message was sent
+  /// @param known the failing node's last step that causally precedes `sentIn`
+  private void crossing(int sentIn, int known) {
+    var sender = trace.scene(sentIn).actor();
+    var unknown =
+        trace
+            .stepsOf(node, last - 1)
+            .filter(step -> step > known && (!isRecovery(sentIn) || progresses(step)));
+    if (!sender.equals(node) && !unknown.isEmpty()) {
+      var many =
+          unknown.size() > MOST
+              ? "the last " + unknown.size() + " steps of " + node + ", such as "
+              : node + "'s ";
+      say(
+          "%s could not have known of %s%s.",
+          subject(sender), many, trace.cite(unknown.takeRight(MOST)));
+    }
+  }
+
+  /// Whether a step changed the failing rank's exports, imports or MDS state (such as `REJOIN`).
+  /// Always true if the assertion fails at a client instead of a rank.
+  private boolean progresses(int step) {
+    Function<Mds, Object> progress = mds -> List.of(mds.state(), mds.exports(), mds.imports());
+    return node.isClient() || trace.since(step, state -> progress.apply(node.mds(state))) == step;
+  }
+
+  /// Lists the migration messages that are still in flight and concern the dirfrags involved in the
+  /// failure.
+  private void inFlight() {
+    var messages =
+        Vector.ofAll(trace.inFlight())
+            .filter(it -> it.isOfMigration() && dirs().contains(it.label().dir()))
+            .map(it ->
+                it.name()
+                    + " from "
+                    + it.from()
+                    + " to "
+                    + it.to()
+                    + " (sent in step "
+                    + it.sentIn()
+                    + ")");
+    if (!messages.isEmpty()) {
+      say("Still in flight: %s.", Phrases.and(messages));
+    }
+  }
+}

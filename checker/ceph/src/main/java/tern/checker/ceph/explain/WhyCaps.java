@@ -1,0 +1,171 @@
+package tern.checker.ceph.explain;
+
+import io.vavr.collection.Seq;
+import io.vavr.collection.Vector;
+import java.util.List;
+import java.util.function.Function;
+import tern.checker.ceph.describe.InFlight;
+import tern.checker.ceph.describe.Participant;
+import tern.checker.ceph.describe.Phrases;
+import tern.checker.ceph.describe.RankQueries;
+import tern.kernel.Dir;
+import tern.kernel.Mds;
+import tern.kernel.Rank;
+import tern.kernel.client.ClientState;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+import tern.kernel.session.Client;
+import tern.kernel.session.Session;
+
+/// Describes where a client and the ranks disagree on a cap, or where the client has lost a cap,
+/// and which steps brought each side into its state.
+
+final class WhyCaps extends Paragraph {
+  /// A cap as recorded by either the rank that issued it or the client that holds it. [#NONE]
+  /// stands for no cap.
+  private record Copy(int capId, int mseq, boolean importing) {
+    static final Copy NONE = new Copy(0, 0, false);
+
+    boolean exists() {
+      return !equals(NONE);
+    }
+
+    /// Formats this cap, such as `cap 1` or `no cap`. `other` is the same cap as recorded at the
+    /// other end of the session. If both exist, the text adds how often this cap has migrated.
+    String name(Copy other) {
+      var migrated = other.exists() ? " (migrated " + Phrases.times(mseq) + ")" : "";
+      return exists() ? "cap " + capId + migrated : "no cap";
+    }
+  }
+
+  /// The cap of one client on the file in `dir`, issued by one rank.
+  private record Issue(Participant rank, Client client, Dir dir) {
+    Copy atRank(Cluster state) {
+      var cap = rank.mds(state).sessionMap().capsOn(dir).get(client);
+      return cap.map(it -> new Copy(it.capId(), it.mseq(), it.importing())).getOrElse(Copy.NONE);
+    }
+
+    Copy atClient(Cluster state) {
+      var caps = Participant.of(client).clientState(state).caps().get(dir);
+      var cap = caps.flatMap(it -> it.get(new Rank(rank.rank())));
+      return cap.map(it -> new Copy(it.capId(), it.mseq(), false)).getOrElse(Copy.NONE);
+    }
+
+    boolean agrees(Cluster state) {
+      return atRank(state).equals(atClient(state));
+    }
+  }
+
+  private final Seq<Mds> serving;
+
+  WhyCaps(TraceIndex trace) {
+    super(trace);
+    serving =
+        end.mds().values().filter(it -> !it.halted() && it.map().isActiveOrStopping(it.rank()));
+  }
+
+  List<String> explain(Model model) {
+    for (var client : end.clients().filterValues(ClientState::isMounted).keySet()) {
+      // A session with queued messages, or one that is being killed, has not settled yet.
+      var sessions = serving.flatMap(mds -> mds.sessionMap().sessions().get(client));
+      if (sessions.forAll(it -> it.outbox().isEmpty() && it.state() != Session.State.KILLING)) {
+        model.shape().clients().get(client).get().dirs().forEach(dir -> file(model, client, dir));
+      }
+    }
+    return sentences;
+  }
+
+  private void file(Model model, Client client, Dir dir) {
+    var all = serving.map(mds -> new Issue(Participant.of(mds.rank()), client, dir));
+    var issued = all.filter(it -> it.atRank(end).exists());
+    var onReplica = Vector.ofAll(model.shape().onReplica(dir)).map(Participant::of);
+    var owners = issued.map(Issue::rank).removeAll(onReplica);
+    if (owners.size() > 1) {
+      say(
+          "More than one rank has issued a cap on the file in %s to %s: %s.",
+          dir, client, Phrases.and(owners));
+    }
+    var wrong =
+        all.filter(it -> !it.agrees(end) || (owners.size() > 1 && owners.contains(it.rank())));
+    wrong.forEach(this::disagreement);
+    if (wrong.isEmpty()
+        && issued.isEmpty()
+        && !Participant.of(client).clientState(end).unheard().contains(dir)) {
+      say("No rank has a cap on the file in %s for %s, and %s has none.", dir, client, client);
+      all.forEach(this::loss);
+    }
+  }
+
+  private void disagreement(Issue it) {
+    var issued = it.atRank(end);
+    var held = it.atClient(end);
+    if (!it.agrees(end)) {
+      say(
+          "%s has %s on the file in %s for %s; %s has %s from %s.",
+          it.rank(),
+          issued.name(held),
+          it.dir(),
+          it.client(),
+          it.client(),
+          held.name(issued),
+          it.rank());
+    }
+    history(it.rank(), it::atRank, "for " + it.client());
+    history(Participant.of(it.client()), it::atClient, "from " + it.rank());
+  }
+
+  /// Explains why a client no longer has a cap from a rank. Says when each of the two dropped its
+  /// record of the cap, if it ever had one. Also reports if the rank is the file's authority but
+  /// has no session with the client.
+  private void loss(Issue it) {
+    var rank = it.rank().mds(end);
+    Function<Mds, Boolean> session = mds -> mds.sessionMap().sessions().containsKey(it.client());
+    if (RankQueries.owns(rank, it.dir()) && !session.apply(rank)) {
+      int since = since(rank, session);
+      say(
+          since == 0
+              ? "%s, the authority of %s, has never had a session with %s."
+              : "%s, the authority of %s, has had no session with %s since %s.",
+          it.rank(),
+          it.dir(),
+          it.client(),
+          trace.cite(since));
+    }
+    if (trace.since(last, it::atRank) > 0) {
+      history(it.rank(), it::atRank, "for " + it.client());
+    }
+    if (trace.since(last, it::atClient) > 0) {
+      history(Participant.of(it.client()), it::atClient, "from " + it.rank());
+    }
+  }
+
+  /// Describes the last change to one node's record of a cap: the step that changed it, and the cap
+  /// that the node had before. The node is a rank or a client.
+  private void history(Participant node, Function<Cluster, Copy> cap, String whose) {
+    Function<Cluster, Integer> id = state -> cap.apply(state).capId();
+    int step = trace.since(last, id);
+    boolean has = cap.apply(end).exists();
+    if (step == 0) {
+      say("%s has %s %s.", node, has ? "always had its cap" : "never had a cap", whose);
+      return;
+    }
+    int old = id.apply(trace.state(step - 1));
+    var now = has ? "has had its cap" : "has had no cap";
+    var begin = trace.cause(trace.since(step - 1, id));
+    var change =
+        old == 0
+            ? now + " " + whose
+            : "had cap %s %s since %s. It %s".formatted(old, whose, begin, now);
+    int origin = trace.message(step).map(InFlight::sentIn).filter(it -> it > 0).orElse(step);
+    say(
+        "%s %s since %s. The reason for step %s: \"%s\"",
+        node, change, trace.cause(step), origin, trace.scene(origin).reason());
+    trace
+        .message(origin)
+        .filter(it -> origin != step && it.sentIn() > 0)
+        .ifPresent(it ->
+            say(
+                "In that step, %s received %s from %s, sent in %s.",
+                it.to(), it.name(), it.from(), trace.cite(it.sentIn())));
+  }
+}

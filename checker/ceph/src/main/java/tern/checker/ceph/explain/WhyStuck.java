@@ -1,0 +1,222 @@
+package tern.checker.ceph.explain;
+
+import io.vavr.Tuple;
+import io.vavr.collection.TreeSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import tern.checker.ceph.describe.MigrationSide;
+import tern.checker.ceph.describe.Participant;
+import tern.checker.ceph.describe.Phrases;
+import tern.kernel.Dir;
+import tern.kernel.Event;
+import tern.kernel.Mds;
+import tern.kernel.MdsMap;
+import tern.kernel.Rank;
+import tern.kernel.cluster.Instance;
+import tern.kernel.exporting.Export;
+import tern.kernel.pinning.Grant;
+import tern.kernel.session.Client;
+import tern.kernel.session.Session;
+
+/// Explains why a migration or a recovery never ends: its phase, the node that it waits for, and
+/// what happened to that node and its messages.
+final class WhyStuck extends Paragraph {
+  WhyStuck(TraceIndex trace) {
+    super(trace);
+  }
+
+  List<String> explain() {
+    var ranks = end.mds().values();
+    boolean recovers = ranks.exists(mds -> mds.state().isRecovering());
+    boolean migrates = ranks.exists(mds -> !MigrationSide.both(mds).isEmpty());
+    say(
+        "No weakly fair action is enabled, but a %s.",
+        recovers
+            ? "recovery is still in progress"
+            : migrates ? "migration is still in progress" : "request still holds auth pins");
+    for (var rank : ranks.filter(mds -> Instance.of(mds) == Instance.RUNS)) {
+      recovery(rank);
+      for (var pin : rank.remoteRequests().granted().toVector().sortBy(Grant::dir)) {
+        var since = trace.cite(since(rank, mds -> mds.remoteRequests().granted().contains(pin)));
+        say(
+            "r%s has held an auth pin on %s since %s, for export t%s of r%s.",
+            rank.rank(), pin.dir(), since, pin.tid(), pin.rank());
+      }
+      for (var side : MigrationSide.values()) {
+        side.all(rank).forEach(migration -> migration(rank, side, migration));
+      }
+    }
+    return sentences;
+  }
+
+  private RankHistory history(Rank rank) {
+    return new RankHistory(trace, Participant.of(rank), last);
+  }
+
+  /// Describes what a recovering rank is waiting for. For any rank, also reports if it is delaying
+  /// its resolve messages until its migrations end.
+  private void recovery(Mds mds) {
+    var rank = mds.rank();
+    var recovery = mds.recovery();
+    if (mds.state().isRecovering()) {
+      say("r%s has been in %s since %s.", rank, mds.state(), trace.cite(since(mds, Mds::state)));
+    }
+    if (mds.state() == MdsMap.State.RESOLVE) {
+      gather(rank, recovery.resolveGather(), "resolves");
+    }
+    if (mds.state() == MdsMap.State.REJOIN) {
+      gather(rank, recovery.rejoinGather(), "rejoins");
+      gather(rank, recovery.rejoinAckGather(), "rejoin acks");
+      if (recovery.rejoinAckGather().contains(rank)) {
+        say("r%s acknowledges rejoins only once its clients' sessions are open.", rank);
+      }
+    }
+    if (recovery.snapTable().awaited()) {
+      say("r%s waits for the snapshot table from r0.", rank);
+    }
+    if (recovery.resolvesPending()) {
+      say("r%s delays its resolves until its migrations end.", rank);
+    }
+  }
+
+  private void gather(Rank rank, TreeSet<Rank> gather, String messages) {
+    if (!gather.remove(rank).isEmpty()) {
+      say("r%s waits for %s from %s.", rank, messages, Phrases.ranks(gather.remove(rank)));
+    }
+  }
+
+  private void migration(Mds rank, MigrationSide side, MigrationSide.Migration migration) {
+    var dir = migration.dir();
+    say("r%s %s.", rank.rank(), history(rank.rank()).migration(side, dir));
+    var export = export(rank, side, dir);
+    var locks = rank.locked().keySet().filter(lock -> blocks(lock, export, dir));
+    if (!locks.isEmpty()) {
+      // In a final state, only an unanswered cap revocation can still hold a lock.
+      say(
+          "It waits for the lock of %s, which waits for a client that does not return its cap.",
+          Phrases.and(locks));
+      return;
+    }
+    var clients = flushing(rank, side, dir);
+    clients.forEach(client -> flush(rank, dir, client));
+    for (var other : clients.isEmpty() ? awaited(rank, side, dir) : unacknowledged(export)) {
+      waitsFor(rank, side, migration, other);
+    }
+  }
+
+  private static @Nullable Export export(Mds mds, MigrationSide side, Dir dir) {
+    return side == MigrationSide.EXPORT ? mds.exports().get(dir).getOrNull() : null;
+  }
+
+  /// Whether a locked inode blocks an export in the export's current phase.
+  ///
+  /// @param lock the dirfrag whose inode is locked
+  /// @param dir the root of the subtree that is being exported
+  private static boolean blocks(Dir lock, @Nullable Export export, Dir dir) {
+    boolean below = lock.path().startsWith(dir + "/");
+    return export instanceof Export.Locking
+        ? below || (dir + "/").startsWith(lock + "/")
+        : below && export instanceof Export.Freezing;
+  }
+
+  /// Returns the clients that have yet to acknowledge the session flush of the export of `dir`. The
+  /// result is empty for an import.
+  private static TreeSet<Client> flushing(Mds mds, MigrationSide side, Dir dir) {
+    if (!(export(mds, side, dir) instanceof Export.Warned export
+        && export.warningAckWaiting().contains(Rank.NONE))) {
+      return TreeSet.empty();
+    }
+    Predicate<Session.Waiting> ofExport = it -> it.dir().equals(dir) && it.tid() == export.tid();
+    return TreeSet.ofAll(
+        mds.sessionMap().sessions().filterValues(it -> it.flushes().exists(ofExport)).keySet());
+  }
+
+  /// Says how long the export of `dir` has waited for `client` to acknowledge a session flush. Also
+  /// describes the exporter's last message to that client.
+  private void flush(Mds rank, Dir dir, Client client) {
+    int since = since(rank, mds -> flushing(mds, MigrationSide.EXPORT, dir).contains(client));
+    say(
+        "It has been waiting for %s to acknowledge a session flush since %s.",
+        client, trace.cite(since));
+    var received = trace.received(Participant.of(client), Participant.of(rank.rank()));
+    if (received.isEmpty()) {
+      say("%s has received nothing from r%s.", client, rank.rank());
+      return;
+    }
+    var step = trace.cite(received.last()._1);
+    var message = received.last()._2.name() + " (sent in step " + received.last()._2.sentIn() + ")";
+    switch (trace.event(received.last()._1)) {
+      case Event.ResetSession _ ->
+          say("The connection of %s broke in %s, and %s was lost.", client, step, message);
+      case Event.DropCall _ -> say("%s was gone when %s arrived, in %s.", client, message, step);
+      default ->
+          say(
+              "The last message that %s received from r%s was %s, in %s.",
+              client, rank.rank(), message, step);
+    }
+  }
+
+  /// Returns the ranks that a migration waits for: the bystanders that have yet to acknowledge a
+  /// notification or, if there are none, the migration's peer.
+  private static TreeSet<Rank> awaited(Mds mds, MigrationSide side, Dir dir) {
+    var bystanders = unacknowledged(export(mds, side, dir));
+    return bystanders.isEmpty()
+        ? side.of(mds, dir).map(it -> bystanders.add(it.peer())).orElse(bystanders)
+        : bystanders;
+  }
+
+  private static TreeSet<Rank> unacknowledged(@Nullable Export export) {
+    var ranks =
+        export instanceof Export.Notified it ? it.notifyAckWaiting() : TreeSet.<Rank>empty();
+    return (export instanceof Export.Warned it ? ranks.addAll(it.warningAckWaiting()) : ranks)
+        .filter(Rank::isSomebody);
+  }
+
+  private void waitsFor(
+      Mds rank, MigrationSide side, MigrationSide.Migration migration, Rank other) {
+    var dir = migration.dir();
+    var theirs = history(other);
+    boolean isPeer = migration.peer().equals(other);
+    if (isPeer && theirs.has(side.other(), dir)) {
+      say("It waits for r%s, which is also waiting.", other);
+      return;
+    }
+    int since = since(rank, mds -> awaited(mds, side, dir).contains(other));
+    say("It has been waiting for r%s since %s.", other, trace.cite(since));
+    history(rank.rank()).view(other).ifPresent(fact -> say("r%s %s.", rank.rank(), fact));
+    var facts = new ArrayList<String>();
+    if (isPeer) {
+      facts.add(theirs.migration(side.other(), dir));
+    }
+    theirs.view(other).ifPresent(facts::add);
+    if (!facts.isEmpty()) {
+      say("r%s %s.", other, Phrases.and(facts));
+    }
+    messages(Participant.of(rank.rank()), Participant.of(other), dir);
+    messages(Participant.of(other), Participant.of(rank.rank()), dir);
+  }
+
+  /// Describes what became of the messages from node `from` to node `to` about the migration of
+  /// `dir`. Lists the messages that `to` dropped as stale or, if there are none, the last message
+  /// that it received.
+  private void messages(Participant to, Participant from, Dir dir) {
+    var received =
+        trace
+            .received(to, from)
+            .filterValues(it -> it.isOfMigration() && it.label().dir().equals(dir))
+            .map((step, it) ->
+                Tuple.of(step, it.name() + " (sent in step " + it.sentIn() + ") in step " + step));
+    var dropped = received.filterKeys(step -> trace.event(step) instanceof Event.DropStale);
+    if (!dropped.isEmpty()) {
+      say("%s dropped messages from %s as stale: %s.", to, from, Phrases.and(dropped.values()));
+    } else if (received.isEmpty()) {
+      say("%s has received nothing from %s about %s.", to, from, dir);
+    } else {
+      say(
+          "The last message that %s received from %s about %s was %s.",
+          to, from, dir, received.last()._2);
+    }
+  }
+}

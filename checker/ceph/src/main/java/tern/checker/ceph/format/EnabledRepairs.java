@@ -1,0 +1,85 @@
+package tern.checker.ceph.format;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
+import tern.kernel.Repair;
+import tern.kernel.cluster.Model;
+
+/// A set of enabled repairs (protocol fixes), with a label for printing. The label lists the
+/// enabled repairs, or the disabled repairs if those are fewer.
+///
+/// @param reef whether the repairs apply to Ceph Reef instead of Nautilus
+public record EnabledRepairs(EnumSet<Repair> repairs, boolean reef) {
+  /// Returns the repairs of a model, and the release to which they apply.
+  public static EnabledRepairs of(Model model) {
+    return new EnabledRepairs(of(model.repairs()).repairs, model.reef());
+  }
+
+  /// Returns an instance in which exactly the given repairs apply to Nautilus.
+  public static EnabledRepairs of(Iterable<Repair> repairs) {
+    var set = EnumSet.noneOf(Repair.class);
+    repairs.forEach(set::add);
+    return new EnabledRepairs(set, false);
+  }
+
+  /// Returns the repairs of the fully repaired protocol (`sound`) in each earlier version of Tern,
+  /// from the newest version back to the first release. Each list is a prefix of the names in
+  /// [Repair], because new repairs are appended to that enum.
+  public static List<List<String>> formerlySound() {
+    var names = Arrays.stream(Repair.values()).map(Repair::toString).toList();
+    var former = new ArrayList<List<String>>();
+    int released = names.indexOf(Repair.EndRequestsOfStopped.toString()) + 1;
+    for (int count = names.size() - 1; count >= released; count--) {
+      former.add(names.subList(0, count));
+    }
+    return former;
+  }
+
+  /// Whether every repair is in force.
+  public boolean isAll() {
+    return missing().isEmpty();
+  }
+
+  private EnumSet<Repair> missing() {
+    return EnumSet.complementOf(repairs);
+  }
+
+  private boolean isMost() {
+    return missing().size() < repairs.size();
+  }
+
+  /// Names this set of repairs in the syntax of `tern diff`. `seed` means no repairs and `sound`
+  /// means all of them; `seed+MatchCancel` adds one repair, and `sound-MatchCancel` removes one.
+  /// For Reef, the names are `reef` and `reef+all`.
+  public String word() {
+    return isMost()
+        ? String.join("-", names(reef ? "reef+all" : "sound", missing()))
+        : String.join("+", names(reef ? "reef" : "seed", repairs));
+  }
+
+  /// Names this set of repairs for use in a sentence, such as `protocol seed` (no repairs),
+  /// `protocol seed with MatchCancel` or `all repairs but MatchCancel`.
+  public String words() {
+    if (isAll()) {
+      return reef ? "protocol reef with all repairs" : "protocol sound";
+    }
+    if (isMost()) {
+      return (reef ? "protocol reef with " : "") + "all repairs but " + list(missing());
+    }
+    return (reef ? "protocol reef" : "protocol seed")
+        + (repairs.isEmpty() ? "" : " with " + list(repairs));
+  }
+
+  private static String list(Collection<Repair> repairs) {
+    return String.join(", ", repairs.stream().map(Repair::toString).toList());
+  }
+
+  private static List<String> names(String first, Collection<Repair> repairs) {
+    var names = new ArrayList<>(List.of(first));
+    repairs.forEach(repair -> names.add(repair.toString()));
+    return names;
+  }
+}

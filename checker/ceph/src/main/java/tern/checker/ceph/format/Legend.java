@@ -1,0 +1,111 @@
+package tern.checker.ceph.format;
+
+import io.vavr.collection.Vector;
+import java.util.ArrayList;
+import java.util.List;
+import tern.checker.ceph.describe.KernelMachine;
+import tern.checker.ceph.describe.Phrases;
+import tern.kernel.Dir;
+import tern.kernel.Mds;
+import tern.kernel.cache.Dirfrag;
+import tern.kernel.client.ClientState;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.session.Client;
+import tern.tla.trace.TraceHeader;
+import tern.tla.trace.ValuePath;
+
+/// The lines above a diagram: the model, the participants, and how to read the notation.
+public final class Legend {
+  private Legend() {}
+
+  /// Returns the legend of a trace.
+  ///
+  /// @param purpose the description of the model; may be empty
+  public static List<String> of(TraceHeader head, String purpose, ValuePath behaviour) {
+    var states = Vector.ofAll(KernelMachine.states(behaviour));
+    var lines = new ArrayList<>(List.of(model(head, purpose)));
+    if (states.isEmpty()) {
+      lines.add(
+          "The states of this trace do not match the kernel's, perhaps because the spec was edited. Each step lists the fields that change.");
+      return lines;
+    }
+    lines.add(
+        "Ranks r0, r1, ... are metadata servers. To migrate a subtree of directories, the exporter"
+            + " freezes it, warns the bystanders (other ranks with a replica) and sends it to the"
+            + " importer. Both journal the migration.");
+    var clients = states.head().clients();
+    if (!clients.isEmpty()) {
+      lines.add(
+          "Clients c1, ... need a cap to use a file: a permission from the authority of the file's"
+              + " directory. Caps migrate with the directory, and both ranks notify the client. "
+              + clients.map(it -> caps(it._1, it._2)).mkString(" "));
+    }
+    var ranks = states.flatMap(state -> state.mds().values());
+    var exports =
+        ranks.flatMap(mds ->
+            mds.exports()
+                .map(it -> "r" + mds.rank() + " exports " + it._1 + " to r" + it._2.peer()));
+    lines.add(
+        owners(states.head())
+            + (exports.isEmpty()
+                ? ""
+                : exports.distinct().mkString(" In this trace, ", ", ", ".")));
+    lines.add(
+        "Notation: ● is a step, and ──▶ the message that it receives. ExportDir(r0, ...) is an action"
+            + " of r0; t1 numbers an export attempt. The authority (owner) of a directory is (0): r0;"
+            + " (0,1): r0 or r1, during a migration; (0,0): r0, which has frozen it;"
+            + (ranks.exists(mds -> mds.incarnation() > 1) ? " (?): unknown;" : "")
+            + " inherited: the same as its parent's.");
+    return lines;
+  }
+
+  /// Describes who owns each dirfrag, and who holds replicas and caps, at the start of a trace.
+  public static String start(Cluster state) {
+    return state.clients().map(it -> caps(it._1, it._2)).prepend(owners(state)).mkString(" ");
+  }
+
+  private static String caps(Client client, ClientState state) {
+    var caps =
+        state
+            .caps()
+            .toVector()
+            .flatMap(on -> on._2.map(it -> "a cap on the file in " + on._1 + " from r" + it._1));
+    return client + " starts with " + (caps.isEmpty() ? "no cap" : Phrases.and(caps)) + ".";
+  }
+
+  private static String model(TraceHeader head, String purpose) {
+    if (ExplainedTrace.hasOwnTree(head)) {
+      return "A trace with its own directory tree, " + ExplainedTrace.inForce(head).words() + ".";
+    }
+    var line =
+        new StringBuilder(
+            head.model() == null ? "A trace of the migration protocol" : "Model " + head.model());
+    if (head.protocol() != null) {
+      line.append(", ").append(ExplainedTrace.inForce(head).words());
+    }
+    head.set().forEach((name, value) -> line.append(", ").append(name).append(" = ").append(value));
+    return purpose.isEmpty() ? line.toString() : line + ": " + purpose;
+  }
+
+  /// Lists the dirfrags that each rank owns, and the ranks that hold a replica of each. Replicas of
+  /// the root directory are omitted.
+  private static String owners(Cluster state) {
+    var parts = new ArrayList<String>();
+    var ranks = state.mds().values();
+    for (var mds : ranks.filter(it -> it.cache().values().exists(Dirfrag::auth))) {
+      parts.add("r" + mds.rank() + " owns " + owned(mds).mkString(" and "));
+    }
+    for (var dir : ranks.flatMap(Legend::owned).distinct().sorted().remove(Dir.ROOT)) {
+      var holders = ranks.filter(mds -> mds.holds(dir) && !mds.dirfrag(dir).auth());
+      if (!holders.isEmpty()) {
+        var names = holders.map(mds -> "r" + mds.rank()).mkString(" and ");
+        parts.add(names + (holders.size() == 1 ? " holds" : " hold") + " a replica of " + dir);
+      }
+    }
+    return "At the start, " + String.join("; ", parts) + ".";
+  }
+
+  private static Vector<Dir> owned(Mds mds) {
+    return mds.cache().filterValues(Dirfrag::auth).keySet().toVector();
+  }
+}

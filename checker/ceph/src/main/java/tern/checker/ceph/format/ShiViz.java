@@ -1,0 +1,64 @@
+package tern.checker.ceph.format;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import tern.checker.ceph.describe.KernelMachine;
+import tern.checker.ceph.describe.Participant;
+import tern.checker.ceph.describe.StepDescription;
+import tern.checker.ceph.describe.TraceDescription;
+import tern.checker.ceph.reduce.Causality;
+import tern.harness.Plain;
+import tern.tla.trace.ValuePath;
+
+/// Writes a trace as a log for ShiViz, a tool that draws the causal order of events.
+///
+/// The log's first line is the regular expression for ShiViz's parser. The second line is reserved
+/// for a delimiter between executions, and is empty because the log has only one execution. Each
+/// step then takes two lines, the second of which has the step's vector clock.
+final class ShiViz {
+  static final String PARSER =
+      "(?<step>\\d+) (?<event>.*)\\n(?<host>\\S+) (?<clock>\\{.*?\\}) (?<changes>.*)";
+
+  private ShiViz() {}
+
+  static String of(ValuePath behaviour) {
+    TraceDescription story = TraceDescription.of(behaviour);
+    Causality causality = Causality.of(KernelMachine.path(behaviour));
+    StringBuilder log = new StringBuilder(PARSER).append("\n\n");
+    for (StepDescription scene : story.scenes()) {
+      List<String> changes = new ArrayList<>(scene.changes());
+      changes.addAll(scene.sent());
+      forEver(story, scene.number()).ifPresent(changes::add);
+      log.append(scene.number()).append(' ').append(Plain.of(scene.title())).append('\n');
+      log.append(scene.actor()).append(' ');
+      log.append(clock(causality, scene.number())).append(' ');
+      log.append(Plain.of(String.join("; ", changes))).append('\n');
+    }
+    return log.toString();
+  }
+
+  /// Returns the note that follows the last step of an infinite trace: either which steps repeat
+  /// forever, or that nothing more happens. The result is empty for any other step, and for a
+  /// finite trace.
+  private static Optional<String> forEver(TraceDescription story, int step) {
+    if (story.forEver().isEmpty() || step < story.scenes().size()) {
+      return Optional.empty();
+    }
+    int next = story.forEver().getAsInt() + 1;
+    return Optional.of(
+        next > step
+            ? "∞ from here on, nothing more happens"
+            : "∞ steps " + next + " to " + step + " repeat forever");
+  }
+
+  private static String clock(Causality causality, int step) {
+    var order = Comparator.comparing(Participant::client).thenComparingInt(Participant::rank);
+    return causality.clock(step).entrySet().stream()
+        .sorted((a, b) -> order.compare(a.getKey(), b.getKey()))
+        .map(entry -> "\"%s\":%s".formatted(entry.getKey(), entry.getValue()))
+        .collect(Collectors.joining(", ", "{", "}"));
+  }
+}

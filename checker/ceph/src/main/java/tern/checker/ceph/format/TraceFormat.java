@@ -1,0 +1,64 @@
+package tern.checker.ceph.format;
+
+import java.util.Locale;
+import tern.checker.ceph.describe.TraceDescription;
+import tern.harness.Paper;
+import tern.tla.trace.ItfTrace;
+import tern.tla.trace.NdjsonTrace;
+
+/// The output formats for a trace.
+public enum TraceFormat {
+  /// A sequence diagram for a terminal.
+  TERMINAL,
+  /// A Mermaid `sequenceDiagram`, for Markdown.
+  MERMAID,
+  /// Tern's own format: one line of JSON for each step.
+  NDJSON,
+  /// Apalache's Informal Trace Format: every state as JSON.
+  ITF,
+  /// A log with vector clocks, for ShiViz.
+  SHIVIZ,
+  /// A TLA+ module and its configuration, which make TLC replay the trace.
+  TLA,
+  /// The browser page with the trace embedded. For this format, [#text] returns only the trace to
+  /// embed.
+  HTML;
+
+  /// The maximum number of steps in a trace that the page opens. Each step adds a row to the
+  /// diagram and lengthens the page's URL.
+  public static final int MAX_PAGE_STEPS = 2_000;
+
+  /// Whether the format can be written for a trace whose model is unknown.
+  public boolean isForAnyModel() {
+    return this != SHIVIZ && this != TLA;
+  }
+
+  /// Returns a trace in this format.
+  ///
+  /// @param name the module name; used only by [#TLA]
+  /// @param paper the width and colours; used only by [#TERMINAL]
+  public String text(ExplainedTrace account, String name, Paper paper) {
+    return switch (this) {
+      case TERMINAL ->
+          Diagram.of(
+              TraceDescription.of(account.behaviour()), account.legend(), account.ending(), paper);
+      case MERMAID -> Mermaid.of(TraceDescription.of(account.behaviour()), account.ending());
+      case NDJSON ->
+          NdjsonTrace.write(
+              account.head(), account.behaviour(), account.behaviour().moves().isEmpty());
+      case HTML -> NdjsonTrace.write(account.head(), account.behaviour(), true);
+      case ITF -> itf(account);
+      case SHIVIZ -> ShiViz.of(account.behaviour());
+      case TLA -> TraceModule.module(name, account);
+    };
+  }
+
+  static String itf(ExplainedTrace account) {
+    return ItfTrace.write(account.head(), account.behaviour(), TraceFile.SPEC.variables());
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

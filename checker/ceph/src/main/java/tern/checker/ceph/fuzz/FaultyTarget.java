@@ -1,0 +1,199 @@
+package tern.checker.ceph.fuzz;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tern.checker.ceph.codec.ClusterCodec;
+import tern.checker.ceph.describe.Participant;
+import tern.checker.ceph.describe.StepDescriber;
+import tern.checker.ceph.describe.StepDescription;
+import tern.checker.ceph.describe.TraceDescription;
+import tern.checker.ceph.findings.Finding;
+import tern.checker.ceph.reduce.KernelViolation;
+import tern.checker.engine.Outline;
+import tern.checker.engine.Question;
+import tern.checker.engine.Subject;
+import tern.checker.engine.Walker;
+import tern.checker.engine.fuzz.Causes;
+import tern.checker.explore.ClusterSystem;
+import tern.checker.explore.Member;
+import tern.checker.value.Value;
+import tern.harness.Fault;
+import tern.harness.Unreliable;
+import tern.harness.Unreliable.Act;
+import tern.harness.Unreliable.Host;
+import tern.harness.Unreliable.OfNetwork;
+import tern.harness.Unreliable.OfProtocol;
+import tern.kernel.Event;
+import tern.kernel.Input;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+import tern.tla.trace.NamedCall;
+import tern.tla.trace.ValuePath;
+
+/// A fuzzing target whose channels between ranks are [Unreliable].
+public final class FaultyTarget implements Target {
+  private static final String REASON = "A network fault.";
+
+  private final Model model;
+  private final ClusterOutline names = new ClusterOutline();
+  private final Walker<Cluster, Host<Member, Input>, Input, Act<Event>> walker;
+
+  /// Creates a target that injects at most `times` network faults into a trace.
+  public FaultyTarget(
+      Model model, List<Question<Cluster, Member>> questions, List<Fault> faults, int times) {
+    this.model = model;
+    int ranks = model.shape().ranks();
+    var system =
+        Unreliable.of(new ClusterSystem(model), times, faults.toArray(Fault[]::new))
+            .on(link -> link.from() < ranks && link.to() < ranks);
+    var plain = names.outline();
+    var outline =
+        new Outline<Host<Member, Input>, Input, Act<Event>>(
+            host ->
+                plain.node().apply(host.node())
+                    + host.held().stream()
+                        .map(Unreliable.Held::message)
+                        .map(plain.message())
+                        .toList(),
+            host -> plain.detail().apply(host.node()),
+            plain.message(),
+            act -> call(act).toString());
+    this.walker =
+        new Walker<>(
+            system,
+            questions.stream().map(it -> it.<Host<Member, Input>>through(Host::node)).toList(),
+            outline,
+            null);
+  }
+
+  private NamedCall call(Act<Event> act) {
+    return switch (act) {
+      case OfProtocol<Event>(var event, _) -> names.call(event);
+      case OfNetwork<Event>(var fault, int from, int to) ->
+          NamedCall.of(fault.action(), List.of("p", "r"), List.of(Value.of(from), Value.of(to)));
+    };
+  }
+
+  @Override
+  public Subject subject() {
+    return walker;
+  }
+
+  @Override
+  public int searchLimit() {
+    return 200_000;
+  }
+
+  /// Returns the first network fault of a schedule.
+  public static Optional<Fault> fault(List<String> schedule) {
+    return schedule.stream()
+        .flatMap(step -> Stream.of(Fault.values()).filter(it -> step.startsWith(it.action() + "(")))
+        .findFirst();
+  }
+
+  /// Returns a classifier that attributes a violation to the first network fault among its steps,
+  /// or to a repair if there is no fault. After reduction, every remaining fault is necessary for
+  /// the violation, so preventing the first fault is enough to remove it.
+  @Override
+  public Causes causes(List<Finding> findings) {
+    var repairs = new RepairCauses(model, findings, names::events);
+    return new Causes() {
+      @Override
+      public String of(String name, List<String> schedule) {
+        return fault(schedule).map(it -> "no " + it).orElseGet(() -> repairs.of(name, schedule));
+      }
+
+      @Override
+      public boolean removes(String change, String name, List<String> schedule) {
+        return fault(schedule).isPresent()
+            ? of(name, schedule).equals(change)
+            : !change.startsWith("no ") && repairs.removes(change, name, schedule);
+      }
+    };
+  }
+
+  @Override
+  public ValuePath behaviour(List<String> schedule) {
+    var path = walker.path(schedule);
+    var codec = ClusterCodec.remembering();
+    return new ValuePath(
+        codec.encode(path.initial()),
+        path.steps().stream()
+            .map(step -> new ValuePath.Move(call(step.event()), codec.encode(step.next())))
+            .toList());
+  }
+
+  /// Replays `schedule`, a list of step names, and returns the violations at its end.
+  public List<KernelViolation> breaches(List<String> schedule) {
+    return KernelViolation.at(model, walker.path(schedule));
+  }
+
+  /// Explains a sequence of steps, one by one. Each network fault is shown as a step of its own.
+  public TraceDescription story(List<String> schedule) {
+    var behaviour = behaviour(schedule);
+    var commentary = new StepDescriber(behaviour.initial());
+    var scenes = new ArrayList<StepDescription>();
+    for (var step : walker.path(schedule).steps()) {
+      var before = behaviour.state(scenes.size());
+      var move = behaviour.moves().get(scenes.size());
+      if (step.event() instanceof OfProtocol<Event>(Event.Delivery event, boolean overtakes)
+          && overtakes) {
+        commentary.overtake(
+            new Participant(event.p().number()), new Participant(event.r().number()), 2);
+      }
+      scenes.add(
+          step.event() instanceof OfNetwork<Event> fault
+              ? scene(fault, commentary, before, move)
+              : commentary.follow(before, move));
+    }
+    var nodes = new TreeSet<Participant>();
+    IntStream.range(0, model.shape().ranks()).mapToObj(Participant::new).forEach(nodes::add);
+    scenes.forEach(scene -> nodes.add(scene.actor()));
+    return new TraceDescription(
+        behaviour.initial(),
+        List.copyOf(nodes),
+        scenes,
+        commentary.inFlight(),
+        OptionalInt.empty());
+  }
+
+  private static StepDescription scene(
+      OfNetwork<Event> act, StepDescriber commentary, Value before, ValuePath.Move move) {
+    var from = new Participant(act.from());
+    var to = new Participant(act.to());
+    var message =
+        commentary.inFlight().stream()
+            .filter(it -> it.from().equals(from) && it.to().equals(to))
+            .findFirst()
+            .orElseThrow();
+    if (act.fault() == Fault.DUPLICATION) {
+      commentary.repeat(from, to);
+    }
+    var fate =
+        switch (act.fault()) {
+          case REORDER -> "is delayed: later messages may overtake it";
+          case LOSS -> "is lost";
+          case DUPLICATION -> "will arrive twice";
+          case RESET -> "is lost, with every other message in flight between the two ranks";
+        };
+    var change =
+        "%s from %s to %s, sent in step %s, %s"
+            .formatted(message.name(), from, to, message.sentIn(), fate);
+    return new StepDescription(
+        commentary.follow(before, move).number(),
+        String.valueOf(move.call()),
+        "network: " + act.fault(),
+        REASON,
+        REASON,
+        to,
+        null,
+        List.of(change),
+        List.of(),
+        StepDescription.Fate.LIVES);
+  }
+}

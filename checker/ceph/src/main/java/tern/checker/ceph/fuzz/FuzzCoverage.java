@@ -1,0 +1,46 @@
+package tern.checker.ceph.fuzz;
+
+import java.util.List;
+import java.util.Map;
+import tern.checker.ceph.codec.EventCodec;
+import tern.checker.ceph.model.Manifest;
+import tern.checker.engine.Census;
+import tern.checker.engine.fuzz.Campaign;
+
+/// The coverage of a fuzzing campaign, measured against an exhaustive search of the same model.
+///
+/// @param actions the actions that the exhaustive search took
+public record FuzzCoverage(Census census, Manifest.Expected searched, List<String> actions) {
+  /// Starts measuring the fuzzer's coverage of a model that is listed in `manifest.json`.
+  public static FuzzCoverage of(Manifest.Entry entry, Manifest.Expected searched) {
+    Map<String, Integer> names = new EventCodec().names();
+    return new FuzzCoverage(
+        new Census(), searched, entry.reaches().stream().filter(names::containsKey).toList());
+  }
+
+  /// Whether the campaign has taken every transition of the model.
+  public boolean isAll() {
+    return census.steps() >= searched.transitions();
+  }
+
+  /// Returns the actions that no walk has taken.
+  public List<String> never(Campaign campaign) {
+    return actions.stream().filter(action -> !campaign.hasTaken(action)).toList();
+  }
+
+  /// Returns the coverage as text, such as `41 % of the model's states, 63 % of its steps`,
+  /// followed by the actions never taken.
+  public String text(Campaign campaign) {
+    var never = never(campaign);
+    var missed =
+        never.size() == 1
+            ? "; 1 action never taken: "
+            : "; " + never.size() + " actions never taken: ";
+    return "%s%s %% of the model's states, %s %% of its steps%s"
+        .formatted(
+            census.isClosed() ? "at least " : "",
+            100L * census.states() / searched.distinct(),
+            100L * census.steps() / Math.max(1, searched.transitions()),
+            never.isEmpty() ? "" : missed + String.join(", ", never));
+  }
+}

@@ -1,0 +1,107 @@
+package tern.checker.ceph.fuzz;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import tern.checker.ceph.findings.Finding;
+import tern.checker.ceph.reduce.KernelViolation;
+import tern.checker.engine.fuzz.Causes;
+import tern.kernel.Event;
+import tern.kernel.Repair;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+
+/// Finds the repair that removes a violation, by replaying the violation's events with each repair
+/// switched on. A repair may add or disable steps. The replay therefore skips disabled events, and
+/// finishes by taking the weakly fair steps that are still enabled.
+public final class RepairCauses implements Causes {
+  private static final int MOST_FAIR_STEPS = 60;
+
+  private final Model model;
+  private final Cluster initial;
+  private final List<Finding> findings;
+  private final Function<List<String>, List<Event>> events;
+  private final Map<Repair, Model> repaired = new EnumMap<>(Repair.class);
+
+  public RepairCauses(
+      Model model, List<Finding> findings, Function<List<String>, List<Event>> events) {
+    this.model = model;
+    this.initial = Cluster.initial(model);
+    this.findings = findings;
+    this.events = events;
+  }
+
+  /// Returns the name of the repair that removes a violation. If several repairs do, prefers those
+  /// that are documented as fixing this property. Among the remaining candidates, picks the repair
+  /// that leaves the longest prefix of the trace unchanged.
+  @Override
+  public String of(String name, List<String> schedule) {
+    return last(true, name, schedule)
+        .or(() -> last(false, name, schedule))
+        .map(Repair::name)
+        .orElse(UNKNOWN);
+  }
+
+  private Optional<Repair> last(boolean known, String name, List<String> schedule) {
+    return Arrays.stream(Repair.values())
+        .filter(repair -> isKnown(repair, name) == known && !model.repairs().contains(repair))
+        .filter(repair -> removes(repair.name(), name, schedule))
+        .max(Comparator.comparingInt(repair -> agreement(repair, schedule)));
+  }
+
+  private boolean isKnown(Repair repair, String name) {
+    return findings.stream().anyMatch(it -> it.repair() == repair && it.property().equals(name));
+  }
+
+  /// Counts the steps at the start of `schedule` that have the same result with and without
+  /// `repair`.
+  private int agreement(Repair repair, List<String> schedule) {
+    var cluster = initial;
+    int steps = 0;
+    for (var event : events.apply(schedule)) {
+      var outcome = cluster.apply(model, event);
+      if (!(outcome instanceof Cluster.Outcome.Happened(var next))
+          || !outcome.equals(cluster.apply(with(repair), event))) {
+        break;
+      }
+      cluster = next;
+      steps++;
+    }
+    return steps;
+  }
+
+  private Model with(Repair repair) {
+    return repaired.computeIfAbsent(repair, _ -> model.repairedBy(model.repairs().add(repair)));
+  }
+
+  @Override
+  public boolean removes(String change, String name, List<String> schedule) {
+    var other = with(Repair.valueOf(change));
+    var breach = KernelViolation.named(name).orElse(null);
+    if (breach == null) {
+      return false;
+    }
+    var before = initial;
+    var cluster = initial;
+    for (var event : events.apply(schedule)) {
+      if (cluster.apply(other, event) instanceof Cluster.Outcome.Happened(var next)) {
+        before = cluster;
+        cluster = next;
+      }
+    }
+    for (int i = 0; !breach.isIn(other, before, cluster); i++) {
+      var last = cluster;
+      var fair = last.steps(other).find(step -> last.isOwed(step.event()));
+      if (fair.isEmpty() || i == MOST_FAIR_STEPS) {
+        return true;
+      }
+      before = cluster;
+      cluster = fair.get().next();
+    }
+    return false;
+  }
+}

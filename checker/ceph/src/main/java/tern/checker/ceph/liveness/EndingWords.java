@@ -1,0 +1,182 @@
+package tern.checker.ceph.liveness;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import tern.checker.binding.report.TraceConclusion;
+import tern.checker.ceph.codec.EventCodec;
+import tern.checker.ceph.describe.Actions;
+import tern.checker.ceph.reduce.KernelViolation;
+import tern.checker.engine.Path;
+import tern.checker.engine.liveness.Obligation;
+import tern.checker.engine.liveness.QuiescenceResult;
+import tern.kernel.Event;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+
+/// Builds the sentences of a [TraceEnding].
+final class EndingWords {
+  static final String ALL_END = "no export, import, recovery or stop stays in progress forever.";
+
+  private static final String FAIR =
+      "The cycle is weakly fair: each fair source of steps either takes a step in it or is disabled in one of its states.";
+
+  private final Model model;
+  private final Set<FairSource> without;
+  private final EventCodec events = new EventCodec();
+
+  EndingWords(Model model, Set<FairSource> without) {
+    this.model = model;
+    this.without = without;
+  }
+
+  /// Describes the earliest safety violation on a path, ignoring the path's last step. Returns
+  /// empty if there is none.
+  Optional<TraceConclusion> before(Path<Cluster, Event> path) {
+    var before = path.initial();
+    for (int step = 1; step < path.length(); step++) {
+      var next = path.steps().get(step - 1).next();
+      var breaches = KernelViolation.in(model, before, next);
+      if (!breaches.isEmpty()) {
+        var names = breaches.stream().map(KernelViolation::name).collect(Collectors.joining(", "));
+        return Optional.of(
+            new TraceConclusion(
+                true,
+                "✗ The last state violates nothing, but step %s violates %s."
+                    .formatted(step, names),
+                List.of("Use --reduce to end the trace at that step."),
+                List.of()));
+      }
+      before = next;
+    }
+    return Optional.empty();
+  }
+
+  /// Describes a stuck state, from which the cluster can reach neither quiescence nor an assertion
+  /// failure.
+  TraceConclusion stuck(Cluster last) {
+    return new TraceConclusion(
+        true,
+        "✗ "
+            + QuiescenceResult.PROPERTY
+            + " does not hold: the cluster cannot come to rest from this state.",
+        List.of(
+            "At rest, either every export and import has ended and no message is in flight, or a rank has"
+                + " failed permanently and all unfinished work waits for it.",
+            possible("Enabled here", last)),
+        List.of(QuiescenceResult.PROPERTY));
+  }
+
+  /// Describes a liveness violation.
+  ///
+  /// @param endless the exports, imports, recoveries and stops that never end
+  /// @param steps the number of steps at the end of `path` that repeat forever
+  TraceConclusion violated(List<Obligation> endless, Path<Cluster, Event> path, int steps) {
+    var headlines = new ArrayList<String>();
+    for (var property : propertiesOf(endless)) {
+      var tasks = endless.stream().filter(task -> task.property().equals(property.toString()));
+      headlines.add("✗ %s does not hold: %s.".formatted(property, neverEnd(tasks.toList())));
+    }
+    return new TraceConclusion(
+        true,
+        String.join(" ", headlines),
+        meaning(endless, path, steps),
+        propertiesOf(endless).stream().map(LivenessProperties.Property::toString).toList(),
+        TraceEnding.conditions(without));
+  }
+
+  /// Returns sentences that explain a liveness violation: which properties are violated because the
+  /// tasks in `endless` never end, and why the trace is weakly fair.
+  List<String> meaning(List<Obligation> endless, Path<Cluster, Event> path, int steps) {
+    var lines = new ArrayList<String>();
+    for (var property : propertiesOf(endless)) {
+      lines.add(property + ": " + property.sentence());
+      lines.add("Without it: " + property.withoutIt());
+    }
+    if (steps == 0) {
+      lines.add(possible("Enabled here, but not under weak fairness", path.last()));
+    } else {
+      lines.add(where(path.length(), steps) + " " + FAIR);
+    }
+    if (!without.isEmpty()) {
+      lines.add(
+          "Fairness is not assumed for: "
+              + without.stream()
+                  .sorted()
+                  .map(FairSource::toString)
+                  .collect(Collectors.joining(", "))
+              + ".");
+    }
+    return lines;
+  }
+
+  /// Returns sentences that explain why a trace violates no liveness property, although the tasks
+  /// in `endless` never end. The trace is not weakly fair: the actions in `denied` stay enabled but
+  /// are never taken.
+  List<String> unfair(List<Obligation> endless, List<Event> denied) {
+    return List.of(
+        "In this trace %s, but only because a fair action stays enabled and is never taken: %s."
+            .formatted(neverEnd(endless), calls(denied)),
+        "With --without %s the trace violates %s."
+            .formatted(TraceCycle.kinds(denied), properties(endless)));
+  }
+
+  /// Describes the tasks that are still in progress at the end of a trace, and the enabled fair
+  /// actions.
+  String goingOn(List<Obligation> tasks, List<Event> owed) {
+    var names = tasks.stream().map(Obligation::what).collect(Collectors.joining(", "));
+    return "Still in progress: "
+        + names
+        + (owed.isEmpty() ? "." : "; enabled fair actions: " + calls(owed) + ".");
+  }
+
+  private String possible(String what, Cluster last) {
+    var steps = last.steps(model).map(Cluster.Step::event).asJava();
+    return steps.isEmpty() ? "No action is enabled here." : what + ": " + calls(steps) + ".";
+  }
+
+  private String calls(List<Event> some) {
+    return some.stream()
+        .map(events::encode)
+        .map(call -> Actions.call(call.name(), call.parameters()).toString())
+        .collect(Collectors.joining(", "));
+  }
+
+  /// Returns a sentence that says which steps of a trace repeat forever.
+  ///
+  /// @param length the length of the trace
+  /// @param steps the number of repeating steps at the end of the trace
+  static String where(int length, int steps) {
+    return steps == 0
+        ? "No further step is taken."
+        : "The state after step %s equals the state %s, and these steps repeat forever: %s to %s."
+            .formatted(length, after(length - steps), length - steps + 1, length);
+  }
+
+  static String after(int steps) {
+    return steps == 0 ? "at the start" : "after step " + steps;
+  }
+
+  /// Returns a clause such as `r0's export of /a to r1 (attempt 1) never ends`.
+  static String neverEnd(List<Obligation> tasks) {
+    return tasks.stream().map(Obligation::what).collect(Collectors.joining(" and "))
+        + (tasks.size() == 1 ? " never ends" : " never end");
+  }
+
+  /// Returns the names of the properties that require these tasks to end.
+  static String properties(List<Obligation> tasks) {
+    return propertiesOf(tasks).stream()
+        .map(LivenessProperties.Property::toString)
+        .collect(Collectors.joining(" and "));
+  }
+
+  private static List<LivenessProperties.Property> propertiesOf(List<Obligation> tasks) {
+    return Arrays.stream(LivenessProperties.Property.values())
+        .filter(property ->
+            tasks.stream().anyMatch(task -> task.property().equals(property.toString())))
+        .toList();
+  }
+}

@@ -1,0 +1,219 @@
+package tern.checker.ceph.liveness;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tern.checker.binding.report.TextTable;
+import tern.checker.binding.report.Units;
+import tern.checker.engine.Text;
+import tern.checker.engine.liveness.Lasso;
+import tern.checker.engine.liveness.Liveness;
+import tern.checker.engine.liveness.LivenessAnswer;
+import tern.checker.engine.liveness.QuiescenceResult;
+import tern.checker.engine.liveness.TerminationResult;
+import tern.harness.Paper;
+import tern.kernel.Event;
+import tern.kernel.cluster.Cluster;
+import tern.tla.trace.NdjsonTrace;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/// The report of `tern liveness` on one model under one protocol.
+///
+/// @param model the model's name
+/// @param without the kinds of sources for which fairness was not assumed
+/// @param seconds the duration of the check, including the exploration
+/// @param story explains the counterexamples
+public record LivenessReport(
+    String model,
+    String protocol,
+    Set<FairSource> without,
+    Liveness<Cluster, Event> liveness,
+    double seconds,
+    LivenessStory story) {
+  /// Whether every liveness property holds without exception. False if a property is violated in
+  /// any behaviour, even one in which a rank aborts.
+  public boolean holds() {
+    return liveness.answers().stream().allMatch(LivenessAnswer.HOLDS::equals);
+  }
+
+  /// Returns a table with one row for each report.
+  public static List<String> table(List<LivenessReport> reports) {
+    var table = new TextTable(1);
+    table.add(
+        "model",
+        "protocol",
+        "states",
+        "rest",
+        "exports",
+        "imports",
+        "recovery",
+        "stops",
+        "s",
+        "weakly fair");
+    for (var report : reports) {
+      var cells = new ArrayList<>(List.of(report.model, report.protocol));
+      cells.add(Text.format("%,d", report.liveness.states()));
+      report.liveness.answers().forEach(answer -> cells.add(mark(answer)));
+      cells.add(Text.format("%.1f", report.seconds));
+      cells.add(report.without.isEmpty() ? "all sources" : "all but " + names(report.without));
+      table.add(cells.toArray(new String[0]));
+    }
+    var lines = new ArrayList<>(table.lines());
+    if (reports.stream().anyMatch(report -> report.has(LivenessAnswer.UNLESS_FAILED))) {
+      lines.add("* " + words(LivenessAnswer.UNLESS_FAILED));
+    }
+    return lines;
+  }
+
+  private boolean has(LivenessAnswer answer) {
+    return liveness.answers().contains(answer);
+  }
+
+  private static String mark(LivenessAnswer answer) {
+    return answer == LivenessAnswer.UNLESS_FAILED ? "holds*" : words(answer);
+  }
+
+  /// Returns the words that report the result for one liveness property, such as `holds` or
+  /// `VIOLATED`.
+  public static String words(LivenessAnswer answer) {
+    return switch (answer) {
+      case HOLDS -> "holds";
+      case UNLESS_FAILED -> "unless a rank aborts";
+      case VIOLATED -> "VIOLATED";
+    };
+  }
+
+  /// Returns the JSON value for the result of one liveness property. Other programs depend on these
+  /// values.
+  private static String value(LivenessAnswer answer) {
+    return answer == LivenessAnswer.UNLESS_FAILED ? "unless a rank dies" : words(answer);
+  }
+
+  /// Returns the detailed text of this report.
+  public List<String> lines() {
+    var lines = new ArrayList<String>();
+    lines.add(Text.format("%s %s%s: %,d states", model, protocol, unfair(), liveness.states()));
+    var table = new TextTable(0);
+    var rest = liveness.rest();
+    table.add("  " + QuiescenceResult.PROPERTY, words(rest.answer()), sentence(rest));
+    for (var ends : liveness.ends()) {
+      table.add("  " + ends.property(), words(ends.answer()), sentence(ends));
+    }
+    lines.addAll(table.lines());
+    lines.addAll(Paper.wrap("Liveness assumes " + fairness() + ".", Paper.LEAST, 2));
+    return lines;
+  }
+
+  /// Returns the fairness assumption in words.
+  private String fairness() {
+    var fair = Stream.of(FairSource.values()).filter(kind -> !without.contains(kind)).toList();
+    return fair.isEmpty()
+        ? "no fairness"
+        : "weak fairness of each source of steps in " + names(fair);
+  }
+
+  private static String names(Collection<FairSource> kinds) {
+    return kinds.stream().map(FairSource::toString).collect(Collectors.joining(", "));
+  }
+
+  private String unfair() {
+    return without.isEmpty() ? "" : " without fair " + names(without);
+  }
+
+  private String sentence(QuiescenceResult<Cluster, Event> rest) {
+    if (rest.answer() == LivenessAnswer.HOLDS) {
+      return "The cluster can come to rest from every state" + waiting(rest) + ".";
+    }
+    var parts = new ArrayList<String>();
+    parts.add(
+        Text.format(
+            "The cluster can come to rest from %,d of %,d states", rest.can(), liveness.states()));
+    if (rest.failed() > 0) {
+      parts.add(
+          Text.format(
+              "in %,d a rank has aborted, and %,d lead only to an abort",
+              rest.failed(), rest.doomed()));
+    }
+    if (rest.stuck() > 0) {
+      parts.add(Text.format("from %,d it cannot", rest.stuck()));
+    }
+    return String.join("; ", parts) + waiting(rest) + ".";
+  }
+
+  private static String waiting(QuiescenceResult<Cluster, Event> rest) {
+    return rest.waiting() == 0
+        ? ""
+        : Text.format(
+            "; in %,d states that count as rest, a rank has failed permanently", rest.waiting());
+  }
+
+  private static String sentence(TerminationResult<Cluster, Event> ends) {
+    var dead =
+        ends.failed() == 0
+            ? ""
+            : Text.format(
+                "In %,d states one is still in progress after a rank has aborted. ", ends.failed());
+    return dead
+        + ends.lasso()
+            .map(LivenessReport::sentence)
+            .orElseGet(() -> dead.isEmpty() ? "Each one ends." : "Otherwise each one ends.");
+  }
+
+  private static String sentence(Lasso<Cluster, Event> lasso) {
+    int steps = lasso.stem().length();
+    return "After %s step%s %s stays in progress forever, %s."
+        .formatted(
+            steps,
+            steps == 1 ? "" : "s",
+            lasso.task().what(),
+            lasso.cycle().isEmpty()
+                ? "because no fair action is enabled"
+                : "in a cycle of %s steps".formatted(lasso.cycle().size()));
+  }
+
+  /// Returns this report as a JSON object.
+  public ObjectNode json() {
+    var json = JsonNodeFactory.instance.objectNode();
+    json.put("model", model).put("protocol", protocol).put("states", liveness.states());
+    var unfair = json.putArray("without");
+    without.forEach(kind -> unfair.add(kind.toString()));
+    json.put("fairness", fairness());
+    var properties = json.putArray("properties");
+    rest(properties.addObject());
+    liveness.ends().forEach(ends -> ends(properties.addObject(), ends));
+    json.put("seconds", Units.rounded(seconds));
+    return json;
+  }
+
+  private void rest(ObjectNode json) {
+    var rest = liveness.rest();
+    answer(json, QuiescenceResult.PROPERTY, rest.answer());
+    json.put("reachedFrom", rest.can()).put("died", rest.failed());
+    json.put("leadToDeath", rest.doomed()).put("leadToNeither", rest.stuck());
+    rest.witness().ifPresent(path -> steps(json, "trace", story.behaviour(path)));
+  }
+
+  private void ends(ObjectNode json, TerminationResult<Cluster, Event> ends) {
+    answer(json, ends.property(), ends.answer());
+    json.put("died", ends.failed());
+    ends.lasso()
+        .ifPresent(lasso -> {
+          json.put("task", lasso.task().what());
+          steps(json, "stem", story.behaviour(lasso.stem()));
+          steps(json, "cycle", story.cycle(lasso));
+        });
+  }
+
+  private static void answer(ObjectNode json, String property, LivenessAnswer answer) {
+    json.put("name", property).put("answer", value(answer));
+  }
+
+  private static void steps(ObjectNode json, String name, tern.tla.trace.ValuePath behaviour) {
+    var steps = json.putArray(name);
+    NdjsonTrace.steps(behaviour).forEach(steps::add);
+  }
+}

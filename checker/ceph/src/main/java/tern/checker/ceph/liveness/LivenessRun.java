@@ -1,0 +1,73 @@
+package tern.checker.ceph.liveness;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import tern.checker.binding.report.Deadline;
+import tern.checker.engine.Explorer;
+import tern.checker.engine.Limits;
+import tern.checker.engine.StateGraph;
+import tern.checker.engine.Text;
+import tern.checker.engine.liveness.Liveness;
+import tern.checker.explore.ClusterSystem;
+import tern.kernel.Event;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+
+/// Explores a model and checks its liveness properties.
+///
+/// @param without the kinds of sources for which fairness is not assumed
+/// @param deadline the time by which the check must finish
+/// @param threads the number of threads for the exploration; the liveness check uses one
+public record LivenessRun(
+    Set<FairSource> without, Deadline deadline, int threads, Progress progress) {
+
+  /// Displays the progress of the check.
+  @FunctionalInterface
+  public interface Progress {
+    Progress NONE = _ -> {};
+
+    void show(Supplier<String> line);
+  }
+
+  /// Checks a model and returns the report, or empty if the deadline passed.
+  ///
+  /// @param name the model's name
+  /// @param protocol the protocol's name
+  public Optional<LivenessReport> of(String name, String protocol, Model model) {
+    long begin = System.nanoTime();
+    return explore(model)
+        .flatMap(graph ->
+            Liveness.check(
+                graph,
+                LivenessProperties.demands(model, without),
+                done -> goOn(done, graph.size())))
+        .map(liveness ->
+            new LivenessReport(
+                name,
+                protocol,
+                without,
+                liveness,
+                (System.nanoTime() - begin) / 1e9,
+                new LivenessStory(model, without)));
+  }
+
+  private boolean goOn(int done, int all) {
+    progress.show(() -> Text.format("checking %,d of %,d states", done, all));
+    return !deadline.isOver();
+  }
+
+  private Optional<StateGraph<Cluster, Event>> explore(Model model) {
+    var limits = new Limits(Limits.NONE.states(), deadline.left());
+    var graph =
+        new Explorer(threads)
+            .explore(
+                new ClusterSystem(model),
+                List.of(),
+                limits,
+                (states, waiting, _, _) ->
+                    progress.show(() -> Text.format("%,d states, %,d queued", states, waiting)));
+    return graph.complete() ? Optional.of(graph) : Optional.empty();
+  }
+}

@@ -1,0 +1,73 @@
+package tern.checker.ceph.liveness;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import tern.checker.binding.report.TraceConclusion;
+import tern.checker.ceph.describe.KernelMachine;
+import tern.checker.ceph.explain.TraceConclusions;
+import tern.checker.engine.Path;
+import tern.checker.engine.liveness.Lasso;
+import tern.checker.engine.liveness.Liveness;
+import tern.kernel.Event;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+import tern.tla.trace.ValuePath;
+
+/// Explains the counterexamples to liveness properties.
+public final class LivenessStory {
+  private final Model model;
+  private final KernelMachine machine;
+  private final Set<FairSource> without;
+
+  /// Creates an explainer for the counterexamples of `model`.
+  ///
+  /// @param without the kinds of step for which weak fairness was not assumed
+  public LivenessStory(Model model, Set<FairSource> without) {
+    this.model = model;
+    this.machine = new KernelMachine(model);
+    this.without = without;
+  }
+
+  /// A behaviour with the explanation of its violation.
+  public record Counterexample(ValuePath behaviour, TraceConclusion ending) {}
+
+  /// Returns the shortest counterexample in which no rank aborts; the first one if there is a tie.
+  public Optional<Counterexample> shortest(
+      Liveness<Cluster, Event> liveness, TraceConclusions.Repairs repairs) {
+    return counterexamples(liveness, repairs).stream()
+        .min(Comparator.comparingInt(counterexample -> counterexample.behaviour().moves().size()));
+  }
+
+  /// Returns a counterexample for each violated property. Violations that occur only if a rank
+  /// aborts are left out.
+  List<Counterexample> counterexamples(
+      Liveness<Cluster, Event> liveness, TraceConclusions.Repairs repairs) {
+    var endings = new TraceEnding(model, without, repairs);
+    var counterexamples = new ArrayList<Counterexample>();
+    liveness
+        .rest()
+        .witness()
+        .map(machine::behaviour)
+        .ifPresent(behaviour ->
+            counterexamples.add(new Counterexample(behaviour, endings.ofStuck(behaviour))));
+    for (var ends : liveness.ends()) {
+      ends.lasso()
+          .map(lasso -> machine.behaviour(lasso.stem(), lasso.cycle()))
+          .ifPresent(behaviour ->
+              counterexamples.add(new Counterexample(behaviour, endings.of(behaviour))));
+    }
+    return counterexamples;
+  }
+
+  ValuePath behaviour(Path<Cluster, Event> path) {
+    return machine.behaviour(path);
+  }
+
+  /// Returns the steps of a lasso that repeat forever.
+  ValuePath cycle(Lasso<Cluster, Event> lasso) {
+    return machine.behaviour(new Path<>(lasso.stem().last(), lasso.cycle()));
+  }
+}

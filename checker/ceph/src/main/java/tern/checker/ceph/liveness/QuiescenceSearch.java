@@ -1,0 +1,82 @@
+package tern.checker.ceph.liveness;
+
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+import tern.kernel.invariant.Invariants;
+import tern.kernel.invariant.Property;
+import tern.kernel.invariant.QuietInvariants;
+
+/// Searches for a path from one state to a quiescent state. [Rest] answers the same question for
+/// all states of a graph. The search is depth-first and tries weakly fair steps first, because they
+/// lead towards quiescence.
+final class QuiescenceSearch {
+  /// The maximum number of states to visit.
+  private static final int MOST = 5_000;
+
+  private static final Property AT_REST =
+      Invariants.mustHold().find(property -> property.name().equals("RestInv")).get();
+
+  /// The result of a search for a quiescent state.
+  enum Found {
+    REST,
+    /// An assertion failure is reachable, but no quiescent state is.
+    FAILURE,
+    /// Neither a quiescent state nor an assertion failure is reachable.
+    NOTHING,
+    /// The search reached its limit of states.
+    UNKNOWN
+  }
+
+  private final Model model;
+  private final Set<Cluster> seen = new HashSet<>();
+  private final ArrayDeque<Cluster> ahead = new ArrayDeque<>();
+  private boolean fails;
+
+  private QuiescenceSearch(Model model) {
+    this.model = model;
+  }
+
+  static Found from(Model model, Cluster cluster) {
+    var search = new QuiescenceSearch(model);
+    search.add(cluster);
+    return search.run();
+  }
+
+  private Found run() {
+    while (!ahead.isEmpty()) {
+      if (seen.size() > MOST) {
+        return Found.UNKNOWN;
+      }
+      if (isRestOrGoesOn(ahead.pop())) {
+        return Found.REST;
+      }
+    }
+    return fails ? Found.FAILURE : Found.NOTHING;
+  }
+
+  private boolean isRestOrGoesOn(Cluster cluster) {
+    if (!cluster.isAlive()) {
+      fails = true;
+      return false;
+    }
+    var steps = cluster.steps(model);
+    var owed = steps.filter(step -> cluster.isOwed(step.event()));
+    if (QuietInvariants.isQuiet(cluster) || (owed.isEmpty() && AT_REST.holds(model, cluster))) {
+      return true;
+    }
+    for (var some : List.of(steps.removeAll(owed), owed)) {
+      some.forEach(step -> add(step.next()));
+    }
+    return false;
+  }
+
+  private void add(Cluster cluster) {
+    if (seen.add(cluster)) {
+      ahead.push(cluster);
+    }
+  }
+}

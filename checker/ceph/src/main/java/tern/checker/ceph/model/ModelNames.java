@@ -1,0 +1,195 @@
+package tern.checker.ceph.model;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tern.checker.ceph.model.SpecProperties.Named;
+import tern.checker.value.Value;
+import tern.kernel.invariant.Invariants;
+import tern.kernel.invariant.Property;
+import tern.tla.UserError;
+import tern.tla.config.Config.Behaviours;
+import tern.tla.config.ConfigFile;
+import tern.tla.config.ConfigSubset;
+import tern.tla.config.ConfigToken;
+import tern.tla.support.Suggestions;
+
+/// Resolves the operator names that a model file uses. An operator is defined either in the spec,
+/// or in a module beside the model file with the same base name. The TLA+ Toolbox writes such
+/// pairs, as `MC.cfg` and `MC.tla`. Modules are read only when needed.
+final class ModelNames {
+  private static final Set<String> CHECKED =
+      Invariants.mustHold()
+          .toJavaStream()
+          .map(Property::name)
+          .collect(Collectors.toCollection(TreeSet::new));
+
+  private final Path spec;
+  private final CompanionModule own;
+  private final IntFunction<String> place;
+  private @Nullable SpecModules modules;
+
+  /// Creates a resolver for one model file.
+  ///
+  /// @param spec the directory of the spec
+  /// @param beside the module next to the model file, which need not exist
+  /// @param place given a line number, returns the prefix for an error message about that line
+  ModelNames(Path spec, Path beside, IntFunction<String> place) {
+    this.spec = spec;
+    this.own = new CompanionModule(spec, beside);
+    this.place = place;
+  }
+
+  private SpecModules modules() {
+    SpecModules known = modules == null ? SpecModules.in(spec) : modules;
+    modules = known;
+    return known;
+  }
+
+  /// Returns the value of an operator that is defined in the module next to the model file. A
+  /// simple literal is read directly; any other definition is evaluated with TLC.
+  Value value(ConfigToken name) {
+    if (!own.exists()) {
+      throw error(
+          name,
+          "%s must be defined in %s, which does not exist".formatted(name.shown(), own.file()));
+    }
+    var definition = own.modules().operator(name.text());
+    if (definition == null) {
+      throw error(
+          name,
+          "%s does not define %s%s"
+              .formatted(
+                  own.file(),
+                  name.shown(),
+                  Suggestions.suggestion(name.text(), own.modules().names())));
+    }
+    try {
+      return ConfigSubset.literal("", definition.body());
+    } catch (UserError _) {
+      return evaluate(name);
+    }
+  }
+
+  private Value evaluate(ConfigToken name) {
+    try {
+      return own.value(name.text());
+    } catch (UserError e) {
+      throw new UserError(place.apply(name.line()) + ": " + e.getMessage(), e);
+    }
+  }
+
+  /// Returns the properties that a model file names and that only TLC can check. Throws a
+  /// [UserError] if the file names an undefined operator, or if the behaviours that it specifies
+  /// differ from those of Tern's spec.
+  SpecProperties of(ConfigFile file) {
+    var behaviours = behaviours(file);
+    var all = new ArrayList<Named>();
+    file.after("INVARIANT", "INVARIANTS").forEach(token -> add(all, token, true));
+    file.after("PROPERTY", "PROPERTIES").forEach(token -> add(all, token, false));
+    boolean needed = all.stream().anyMatch(it -> modules().operator(it.name()) == null);
+    return new SpecProperties(behaviours, all, needed ? own.file() : null);
+  }
+
+  private void add(List<Named> all, ConfigToken token, boolean invariant) {
+    requireOneMeaning(token);
+    var name = CHECKED.contains(token.text()) ? token.text() : operator(token);
+    boolean known = CHECKED.contains(name) || all.stream().anyMatch(it -> it.name().equals(name));
+    if (!known) {
+      all.add(new Named(name, invariant, place.apply(token.line())));
+    }
+  }
+
+  /// Rejects a name that has different definitions in the model's own module and in the spec.
+  /// Otherwise the spec's definition would silently be checked instead of the user's.
+  private void requireOneMeaning(ConfigToken token) {
+    var definition = own.exists() ? own.modules().operator(token.text()) : null;
+    var other = definition == null ? null : modules().operator(token.text());
+    if (definition != null && other != null && !other.isLike(definition)) {
+      throw error(
+          token,
+          "%s has different definitions in %s and in the spec; choose another name"
+              .formatted(token.text(), own.file()));
+    }
+  }
+
+  /// Resolves a name in the model file to an operator, and returns the operator's name. Looks in
+  /// the spec first, and then in the module next to the model file.
+  private String operator(ConfigToken token) {
+    var operator = modules().operator(token.text());
+    if (operator != null && operator.parameters()) {
+      throw error(token, token.text() + " has parameters: name an operator without parameters");
+    }
+    if (operator != null) {
+      return token.text();
+    }
+    var definition = own.exists() ? own.modules().operator(token.text()) : null;
+    if (definition == null) {
+      var all = new TreeSet<>(modules().names());
+      if (own.exists()) {
+        all.addAll(own.modules().names());
+      }
+      boolean near = !Suggestions.to(token.text(), all).isEmpty();
+      var names = near ? all : CHECKED;
+      throw error(
+          token,
+          "the spec does not define "
+              + token.shown()
+              + Suggestions.hint(
+                  token.text(),
+                  names,
+                  "the modules " + spec.resolve("PropertiesOf") + "*.tla define"));
+    }
+    if (definition.parameters()) {
+      throw error(token, token.text() + " has parameters: name an operator without parameters");
+    }
+    return isOfSpec(definition.body()) ? definition.body() : token.text();
+  }
+
+  /// Whether a name denotes an operator of the spec, wherever the model's own modules use it.
+  private boolean isOfSpec(String name) {
+    var known = modules().parsed().declarations(name);
+    return modules().names().contains(name)
+        && own.modules().parsed().declarations(name).stream()
+            .allMatch(it -> known.stream().anyMatch(it::isLike));
+  }
+
+  private Behaviours behaviours(ConfigFile file) {
+    var formula = file.after("SPECIFICATION");
+    return formula.isEmpty()
+        ? new Behaviours.InitNext(
+            same("INIT", "Init", file.after("INIT").getFirst()),
+            same("NEXT", "Next", file.after("NEXT").getFirst()))
+        : new Behaviours.Specification(same("SPECIFICATION", "Spec", formula.getFirst()));
+  }
+
+  /// Checks that `token`, a name in the model file, denotes an operator equivalent to the spec's
+  /// operator `own`. Returns the name of the denoted operator, or throws a `UserError` if the two
+  /// differ.
+  ///
+  /// @param keyword the keyword that precedes the name in the file
+  /// @param own the name of the spec's operator, such as `Spec`
+  private String same(String keyword, String own, ConfigToken token) {
+    if (token.is(own)) {
+      return own;
+    }
+    var name = operator(token);
+    boolean same = own.equals("Spec") ? modules().sameBehaviours(name) : modules().same(name, own);
+    if (!same) {
+      throw error(
+          token,
+          "%s %s differs from the behaviour that the kernel implements; use %1$s %s"
+              .formatted(keyword, token.text(), own));
+    }
+    return name;
+  }
+
+  private UserError error(ConfigToken at, String message) {
+    return new UserError(place.apply(at.line()) + ": " + message);
+  }
+}

@@ -1,0 +1,51 @@
+package tern.checker.ceph.model;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tern.tla.config.Config;
+import tern.tla.config.Config.Behaviours;
+
+/// The properties that a model's `.cfg` file names and that only TLC can check, because the kernel
+/// does not define them. The kernel's own properties are checked in every model, whether the file
+/// names them or not.
+///
+/// @param behaviours the specification formula that the file names; it must include fairness if a
+///   liveness property is checked
+/// @param all the properties in the order of the file, invariants first
+/// @param module the module beside the `.cfg` file, or null if it defines none of the properties
+public record SpecProperties(Behaviours behaviours, List<Named> all, @Nullable Path module) {
+  /// The value for a model file that names no additional properties and uses the specification
+  /// `Spec`.
+  public static final SpecProperties NONE =
+      new SpecProperties(new Behaviours.Specification("Spec"), List.of(), null);
+
+  /// A property that a `.cfg` file names.
+  ///
+  /// @param invariant true for an invariant, false for a temporal property
+  /// @param place the position of the name, as `file:line`
+  public record Named(String name, boolean invariant, String place) {}
+
+  public SpecProperties {
+    all = List.copyOf(all);
+  }
+
+  public boolean has(String name) {
+    return all.stream().anyMatch(property -> property.name().equals(name));
+  }
+
+  /// Returns the names of the properties, separated by commas.
+  public String names() {
+    return all.stream().map(Named::name).collect(Collectors.joining(", "));
+  }
+
+  /// Returns a copy of the configuration `model` that checks only the given properties.
+  public Config only(List<Named> some, Config model) {
+    return model
+        .over(behaviours)
+        .checking(
+            some.stream().filter(Named::invariant).map(Named::name).toList(),
+            some.stream().filter(property -> !property.invariant()).map(Named::name).toList());
+  }
+}

@@ -1,0 +1,93 @@
+package tern.checker.ceph.play;
+
+import io.vavr.collection.Vector;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import tern.kernel.Event;
+import tern.kernel.Message;
+import tern.kernel.Rank;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Cluster.Outcome;
+import tern.kernel.cluster.Enabled;
+import tern.kernel.cluster.Model;
+
+/// Generates the steps of an unreliable network, which reorders, loses or duplicates messages
+/// between ranks. The kernel assumes a reliable network, so this class first edits the channel and
+/// then applies an ordinary event.
+///
+/// @param broken the rules that are switched off
+record FaultyNetwork(Set<Assumption> broken) {
+  /// Returns the steps that are possible only because a network rule is switched off.
+  List<PlayStep> moves(Model model, Cluster cluster) {
+    var moves = new ArrayList<PlayStep>();
+    for (var row : cluster.net()) {
+      for (var channel : row._2) {
+        addRuleBreaches(model, cluster, new Channel(row._1, channel._1, channel._2), moves);
+      }
+    }
+    return moves;
+  }
+
+  /// The messages in flight from one rank to another, in delivery order.
+  private record Channel(Rank from, Rank to, Vector<Message> messages) {
+
+    /// Returns `cluster` with this channel's messages replaced by `others`.
+    Cluster with(Cluster cluster, Vector<Message> others) {
+      var row = cluster.net().get(from).get().put(to, others);
+      return new Cluster(
+          cluster.mds(),
+          cluster.net().put(from, row),
+          cluster.maps(),
+          cluster.monitor(),
+          cluster.clients(),
+          cluster.calls(),
+          cluster.budget());
+    }
+  }
+
+  private void addRuleBreaches(
+      Model model, Cluster cluster, Channel channel, List<PlayStep> moves) {
+    var messages = channel.messages();
+    for (int i = 1; i < messages.size() && broken.contains(Assumption.ORDER); i++) {
+      var first = messages.get(i);
+      var from = channel.with(cluster, messages.removeAt(i).prepend(first));
+      deliver(
+          model,
+          channel,
+          first,
+          new BrokenAssumption(BrokenAssumption.Kind.OVERTAKES, i + 1),
+          from,
+          moves);
+    }
+    if (messages.isEmpty()) {
+      return;
+    }
+    var head = messages.head();
+    if (broken.contains(Assumption.LOSS)) {
+      var event = Enabled.deliveries(channel.to(), channel.from(), head).head();
+      var next = channel.with(cluster, messages.tail());
+      moves.add(
+          new PlayStep(event, new BrokenAssumption(BrokenAssumption.Kind.LOST, 1), cluster, next));
+    }
+    if (broken.contains(Assumption.DUPLICATION)) {
+      var from = channel.with(cluster, messages.prepend(head));
+      deliver(
+          model, channel, head, new BrokenAssumption(BrokenAssumption.Kind.AGAIN, 1), from, moves);
+    }
+  }
+
+  private static void deliver(
+      Model model,
+      Channel channel,
+      Message head,
+      BrokenAssumption ruleBreach,
+      Cluster from,
+      List<PlayStep> moves) {
+    for (Event event : Enabled.deliveries(channel.to(), channel.from(), head)) {
+      if (from.apply(model, event) instanceof Outcome.Happened(var next)) {
+        moves.add(new PlayStep(event, ruleBreach, from, next));
+      }
+    }
+  }
+}

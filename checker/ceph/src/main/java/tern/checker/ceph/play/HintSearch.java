@@ -1,0 +1,86 @@
+package tern.checker.ceph.play;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import tern.kernel.cluster.Cluster;
+
+/// A breadth-first search for a shortest path from a state to any state that satisfies a goal.
+public final class HintSearch {
+  /// The most states that the page expands to find a hint, as in `tutor.js`.
+  public static final int LIMIT = 20_000;
+
+  /// The number of states that a search expands between two progress reports.
+  private static final int INTERVAL = 250;
+
+  /// The result of a search for a goal state.
+  ///
+  /// @param found whether the search reached a goal state
+  /// @param path the steps that lead to the goal state; empty if none was reached
+  /// @param states the number of distinct states that the search has seen
+  /// @param complete whether the search has expanded every reachable state
+  public record Result(boolean found, List<PlayStep> path, int states, boolean complete) {
+    public Result {
+      path = List.copyOf(path);
+    }
+  }
+
+  /// A callback for the progress of a search. It receives the number of states expanded so far
+  /// (`done`) and the number of distinct states seen (`found`).
+  @FunctionalInterface
+  public interface Progress {
+    void update(int done, int found);
+  }
+
+  /// A state that was found, with the index of its predecessor and the step from there.
+  private record Reached(Cluster cluster, int before, @Nullable PlayStep by) {}
+
+  private final List<Reached> states = new ArrayList<>();
+
+  private HintSearch() {}
+
+  /// Searches from `start` for a state that satisfies `goal`.
+  ///
+  /// @param limit the maximum number of states to expand
+  public static Result find(
+      PlayRules setting, Cluster start, Predicate<Cluster> goal, int limit, Progress progress) {
+    return new HintSearch().run(setting, start, goal, limit, progress);
+  }
+
+  private Result run(
+      PlayRules setting, Cluster start, Predicate<Cluster> goal, int limit, Progress progress) {
+    var seen = new HashSet<Cluster>();
+    seen.add(start);
+    states.add(new Reached(start, -1, null));
+    for (int i = 0; i < states.size(); i++) {
+      var cluster = states.get(i).cluster();
+      if (goal.test(cluster)) {
+        return new Result(true, path(i), states.size(), false);
+      }
+      if (i >= limit) {
+        return new Result(false, List.of(), states.size(), false);
+      }
+      for (var move : setting.moves(cluster)) {
+        if (seen.add(move.next())) {
+          states.add(new Reached(move.next(), i, move));
+        }
+      }
+      if (i % INTERVAL == INTERVAL - 1) {
+        progress.update(i + 1, states.size());
+      }
+    }
+    return new Result(false, List.of(), states.size(), true);
+  }
+
+  private List<PlayStep> path(int end) {
+    var path = new ArrayList<PlayStep>();
+    for (var at = states.get(end); at.by() != null; at = states.get(at.before())) {
+      path.add(at.by());
+    }
+    Collections.reverse(path);
+    return path;
+  }
+}

@@ -1,0 +1,120 @@
+package tern.checker.ceph.reduce;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import tern.checker.engine.Path;
+import tern.kernel.Event;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+
+/// Shortens a counterexample by dropping the steps that its violation does not need. Each shortened
+/// trace is replayed on the kernel, and is kept only if it ends in the same violations.
+///
+/// The reducer first drops the steps that did not causally lead to the violation, together with the
+/// steps that depend on them. If the violation is a failed assertion, only the last step and its
+/// causal past remain. The reducer then drops ever shorter runs of steps, as in delta debugging
+/// (Zeller and Hildebrandt), until no single step can be dropped. The result is deterministic.
+public final class Reducer {
+
+  /// A shortened counterexample, with the number of steps that were dropped from it.
+  ///
+  /// @param path the shortened trace
+  /// @param breaches the violations that both the original and the shortened trace have
+  /// @param outside the number of steps that were dropped because they did not causally lead to the
+  ///   violations
+  /// @param unneeded the number of other dropped steps
+  public record Reduced(
+      Path<Cluster, Event> path, List<KernelViolation> breaches, int outside, int unneeded) {
+    public Reduced {
+      breaches = List.copyOf(breaches);
+    }
+  }
+
+  private final Model model;
+  private final List<KernelViolation> breaches;
+  private Path<Cluster, Event> path;
+
+  private Reducer(Model model, Path<Cluster, Event> path, List<KernelViolation> breaches) {
+    this.model = model;
+    this.path = path;
+    this.breaches = breaches;
+  }
+
+  /// Shortens a trace to the steps that are needed to reproduce the violations at its end. If there
+  /// is no violation at the end, the earliest violations in the trace are used instead. Returns
+  /// empty if the trace has no violation at all.
+  public static Optional<Reduced> reduce(Model model, Path<Cluster, Event> path) {
+    return wrong(model, path).map(breaches -> new Reducer(model, path, breaches).reduced());
+  }
+
+  private static Optional<List<KernelViolation>> wrong(Model model, Path<Cluster, Event> path) {
+    var atEnd = KernelViolation.at(model, path);
+    if (!atEnd.isEmpty()) {
+      return Optional.of(atEnd);
+    }
+    var before = path.initial();
+    for (var step : path.steps()) {
+      var here = KernelViolation.in(model, before, step.next());
+      if (!here.isEmpty()) {
+        return Optional.of(here);
+      }
+      before = step.next();
+    }
+    return Optional.empty();
+  }
+
+  private Reduced reduced() {
+    int all = path.length();
+    if (all > 0) {
+      dropOutside();
+    }
+    int inside = path.length();
+    dropUnneeded();
+    return new Reduced(path, breaches, all - inside, inside - path.length());
+  }
+
+  /// Tries to drop all steps outside the causal past of the last step. Then tries to drop each
+  /// remaining step, together with the steps that causally depend on it.
+  private void dropOutside() {
+    var past = new Rerun(model, path, breaches).causality().past(path.length());
+    var others = new BitSet();
+    others.set(1, path.length() + 1);
+    others.andNot(past);
+    tryWithout(others);
+    for (int step = path.length(); step > 0; step--) {
+      if (step <= path.length()) {
+        tryWithout(new Rerun(model, path, breaches).causality().future(step));
+      }
+    }
+  }
+
+  /// Drops ever shorter runs of steps, until no single step can be dropped.
+  private void dropUnneeded() {
+    for (int size = path.length() / 2; size > 1; size /= 2) {
+      dropRuns(size);
+    }
+    while (dropRuns(1)) {
+      // Dropping one step may make an earlier attempt succeed, so repeat.
+    }
+  }
+
+  private boolean dropRuns(int size) {
+    boolean dropped = false;
+    for (int end = path.length(); end > 0; end = Math.min(end - size, path.length())) {
+      var run = new BitSet();
+      run.set(Math.max(1, end - size + 1), end + 1);
+      dropped |= tryWithout(run);
+    }
+    return dropped;
+  }
+
+  private boolean tryWithout(BitSet steps) {
+    var shorter =
+        new Rerun(model, path, breaches)
+            .without(steps)
+            .filter(left -> left.length() < path.length());
+    shorter.ifPresent(left -> path = left);
+    return shorter.isPresent();
+  }
+}

@@ -1,0 +1,69 @@
+package tern.checker.ceph.run;
+
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.Vector;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import tern.kernel.Dir;
+import tern.kernel.Event;
+import tern.kernel.Mds;
+import tern.kernel.cluster.Cluster;
+import tern.runtime.Access;
+
+/// Statistics about a run of real processes, gathered while its logged steps are replayed. They
+/// record how long each migration before the first crash kept a directory unwritable. They also
+/// count the crashes by the phase that the crashed rank was in.
+final class FreezeStats {
+  private final Dir dir;
+  private final int handovers;
+  private final List<Double> millis = new ArrayList<>();
+  private TreeMap<String, Integer> phases = TreeMap.empty();
+  private long since = -1;
+
+  FreezeStats(Dir dir, int handovers) {
+    this.dir = dir;
+    this.handovers = handovers;
+  }
+
+  void step(long nanos, Event event, Cluster before, Cluster after) {
+    if (event instanceof Event.Halt(var r)) {
+      phases(before.mds().get(r).get())
+          .forEach(phase -> phases = phases.put(phase, 1, Integer::sum));
+    }
+    if (phases.isEmpty() && millis.size() < handovers) {
+      boolean served = after.mds().exists(m -> Access.of(m._2, dir) == Access.HERE);
+      if (!served && since < 0) {
+        since = nanos;
+      } else if (served && since >= 0) {
+        millis.add((nanos - since) / 1e6);
+        since = -1;
+      }
+    }
+  }
+
+  private static Vector<String> phases(Mds m) {
+    var all =
+        m.exports()
+            .values()
+            .map(it -> "export " + name(it))
+            .appendAll(m.imports().values().map(it -> "import " + name(it)))
+            .toVector()
+            .distinct();
+    return all.isEmpty() ? Vector.of(m.state().toString()) : all;
+  }
+
+  private static String name(Object phase) {
+    return phase.getClass().getSimpleName().toUpperCase(Locale.ROOT);
+  }
+
+  /// Returns the duration of each freeze in milliseconds, in ascending order.
+  List<Double> millis() {
+    return millis.stream().sorted().toList();
+  }
+
+  Map<String, Integer> phases() {
+    return phases.toJavaMap();
+  }
+}

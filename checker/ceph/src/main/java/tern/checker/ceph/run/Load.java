@@ -1,0 +1,191 @@
+package tern.checker.ceph.run;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Random;
+import java.util.function.Consumer;
+import tern.kernel.Dir;
+import tern.kernel.Rank;
+import tern.runtime.Answer;
+import tern.runtime.Names;
+import tern.runtime.Operation;
+import tern.runtime.daemon.Setup;
+import tern.runtime.local.Caller;
+import tern.runtime.local.FileStorage;
+import tern.runtime.wire.Bytes;
+
+/// The write load of a run. Each writer reads a file, checks it, and writes the next number to it.
+/// A file must contain the last acknowledged number, or a later number whose reply was lost.
+final class Load {
+  static final int WRITERS = 8;
+
+  /// The number of files to create in each directory that is written to. The exception is the
+  /// busiest directory, `plan.first()`, which gets `plan.files()` files.
+  private static final int FEW = 20;
+
+  private static final long RETRY_NANOS = 10_000_000;
+
+  private static final class Tracked {
+    final Dir dir;
+    final String name;
+    long acknowledged;
+    long tried;
+    boolean busy;
+    boolean wrong;
+
+    Tracked(Dir dir, String name) {
+      this.dir = dir;
+      this.name = name;
+    }
+  }
+
+  private record Retry(long since, Runnable again) {}
+
+  private final Caller caller;
+  private final Path root;
+  private final Random random;
+  private final List<Tracked> files = new ArrayList<>();
+  private final Map<Dir, Rank> owners = new HashMap<>();
+  private final Queue<Retry> retries = new ArrayDeque<>();
+  private final List<String> wrong = new ArrayList<>();
+  private final int many;
+  private boolean running;
+  private int busy;
+  private long writes;
+
+  /// Creates the load and the files that it will write to. Each file initially contains the number
+  /// 0.
+  Load(RunSettings plan, Path home, Caller caller) throws IOException {
+    this.caller = caller;
+    root = Setup.files(home);
+    random = new Random(plan.seed());
+    many = plan.files();
+    create(plan.first(), many);
+    for (var d : plan.watched().remove(plan.first())) {
+      create(d, FEW);
+    }
+  }
+
+  /// Creates `count` files in directory `d`, skipping the names of its subdirectories.
+  private void create(Dir d, int count) throws IOException {
+    int wanted = files.size() + count;
+    for (int i = 0; files.size() < wanted; i++) {
+      var file = new Tracked(d, i + ".txt");
+      if (!Files.isDirectory(path(file))) {
+        files.add(file);
+        Files.writeString(path(file), "0");
+      }
+    }
+  }
+
+  private Path path(Tracked file) {
+    return FileStorage.path(root, file.dir).resolve(file.name);
+  }
+
+  void setRunning(boolean running) {
+    this.running = running;
+  }
+
+  boolean isIdle() {
+    return busy == 0;
+  }
+
+  long writes() {
+    return writes;
+  }
+
+  int size() {
+    return files.size();
+  }
+
+  /// Returns a description of each file that had wrong contents.
+  List<String> wrong() {
+    return List.copyOf(wrong);
+  }
+
+  /// Retries failed requests, and assigns a file to each idle writer. Three in four writes go to
+  /// `plan.first()`, the directory that migrates most often.
+  void proceed() {
+    while (!retries.isEmpty() && System.nanoTime() - retries.element().since() > RETRY_NANOS) {
+      retries.remove().again().run();
+    }
+    while (running && busy < Math.min(WRITERS, files.size())) {
+      var file =
+          files.get(
+              random.nextInt(4) > 0 || many == files.size()
+                  ? random.nextInt(many)
+                  : random.nextInt(many, files.size()));
+      if (!file.busy) {
+        file.busy = true;
+        busy++;
+        read(file);
+      }
+    }
+  }
+
+  private void read(Tracked file) {
+    ask(
+        file,
+        new Operation.Read(file.dir, Bytes.of(file.name)),
+        0,
+        found -> {
+          check(file, found.toString());
+          ask(
+              file,
+              new Operation.Write(
+                  file.dir, FileStorage.write(file.name, Bytes.of(Long.toString(++file.tried)))),
+              0,
+              _ -> {
+                file.acknowledged = file.tried;
+                file.busy = false;
+                busy--;
+                writes++;
+              });
+        });
+  }
+
+  private void ask(Tracked file, Operation operation, int hops, Consumer<Bytes> then) {
+    caller.ask(
+        Names.of(owners.getOrDefault(file.dir, Rank.ROOT)),
+        operation,
+        answer -> {
+          if (answer instanceof Answer.Elsewhere(var hint)) {
+            owners.put(file.dir, hint);
+          }
+          switch (answer) {
+            case Answer.Done(var result) -> then.accept(result);
+            case Answer.Elsewhere _ when hops < 3 -> ask(file, operation, hops + 1, then);
+            case Answer.Refused(var why) when !answer.equals(Caller.NOBODY) ->
+                throw new RunFailure("a request in " + file.dir + " is refused: " + why);
+            default -> retries.add(new Retry(System.nanoTime(), () -> read(file)));
+          }
+        });
+  }
+
+  private void check(Tracked file, String text) {
+    long number = text.matches("\\d{1,18}") ? Long.parseLong(text) : -1;
+    if (number >= file.acknowledged && number <= file.tried) {
+      file.acknowledged = number;
+    } else if (!file.wrong) {
+      file.wrong = true;
+      wrong.add(
+          "%s contained write %s, although write %s had been acknowledged"
+              .formatted(Path.of(file.dir.path(), file.name), text, file.acknowledged));
+    }
+  }
+
+  /// Checks the contents of the files on disk. Call this after the ranks have written all files
+  /// back.
+  void readBack() throws IOException {
+    for (var file : files) {
+      check(file, Files.readString(path(file)));
+    }
+  }
+}

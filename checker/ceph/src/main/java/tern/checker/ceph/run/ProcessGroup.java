@@ -1,0 +1,222 @@
+package tern.checker.ceph.run;
+
+import io.vavr.collection.Vector;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import tern.runtime.Answer;
+import tern.runtime.Operation;
+import tern.runtime.daemon.ControlCommand;
+import tern.runtime.daemon.Daemon;
+import tern.runtime.daemon.ProcessStatus;
+import tern.runtime.daemon.Setup;
+import tern.runtime.local.Caller;
+import tern.runtime.local.Disk;
+import tern.runtime.local.Site;
+import tern.runtime.wire.Wire;
+import tern.tla.UserError;
+import tern.tla.support.Cleanup;
+import tern.tla.support.TextFiles;
+
+/// Manages the processes of a run: starts them, kills them, and sends them requests. A run has a
+/// single thread, so it must do all its waiting in this class, which polls the sockets meanwhile.
+final class ProcessGroup implements AutoCloseable {
+  /// The number of ticks that a wait may last, on a disk that is not slowed down.
+  private static final int TIMEOUT = 450;
+
+  private final Path home;
+  private final Function<String, Jvm> jvms;
+  private final StallTimeout patience;
+  private final Caller caller;
+  private final Map<String, Process> processes = new LinkedHashMap<>();
+
+  /// The processes that have been started, but have not replied to any request yet.
+  private final Set<String> starting = new HashSet<>();
+
+  private Runnable whileWaiting = () -> {};
+
+  /// Writes the cluster's configuration to `home`, but starts no process.
+  ProcessGroup(Setup setup, Path home, Function<String, Jvm> jvms) throws IOException {
+    this.home = home;
+    this.jvms = jvms;
+    patience = new StallTimeout(TIMEOUT + setup.slowDisk(), () -> System.nanoTime() / 1_000_000);
+    setup.write(home);
+    // Ignore warnings, because killed processes leave truncated messages.
+    caller =
+        new Site(
+                setup.model(),
+                home,
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                Disk.PLAIN,
+                _ -> {})
+            .caller();
+  }
+
+  Caller caller() {
+    return caller;
+  }
+
+  /// Sets a task to run repeatedly whenever a method of this class is waiting.
+  void whileWaiting(Runnable task) {
+    whileWaiting = task;
+  }
+
+  void start(String name) {
+    try {
+      processes.put(
+          name,
+          Cleanup.start(
+              jvms.apply(name)
+                  .command(Daemon.class, home.toString(), name)
+                  .redirectErrorStream(true)
+                  .redirectOutput(errors(name).toFile())));
+      starting.add(name);
+    } catch (IOException e) {
+      throw new UserError("cannot start " + name + ": " + TextFiles.reason(e), e);
+    }
+  }
+
+  /// Starts the successor of a rank that has exited because the monitor gave it up.
+  void replace(String name) {
+    patience.givenUp(name);
+    start(name);
+  }
+
+  private Path errors(String name) {
+    return home.resolve(name + ".err");
+  }
+
+  private Process process(String name) {
+    return Objects.requireNonNull(processes.get(name));
+  }
+
+  long pid(String name) {
+    return process(name).pid();
+  }
+
+  /// Kills a process with `kill -9`, and waits for it to exit.
+  void kill(String name) {
+    process(name).destroyForcibly().onExit().join();
+    processes.remove(name);
+    starting.remove(name);
+    caller.poll(0);
+  }
+
+  /// Shuts a process down cleanly by closing its standard input.
+  void shutDown(String name) throws IOException {
+    process(name).getOutputStream().close();
+    process(name).onExit().join();
+    processes.remove(name);
+  }
+
+  void signal(String name, String signal) {
+    try {
+      new ProcessBuilder("sh", "-c", "kill -" + signal + " " + pid(name)).start().onExit().join();
+    } catch (IOException e) {
+      throw new UserError("cannot pause " + name + ": " + TextFiles.reason(e), e);
+    }
+  }
+
+  /// Returns the names of the processes that have exited without being killed.
+  List<String> ended() {
+    return processes.keySet().stream().filter(name -> !process(name).isAlive()).toList();
+  }
+
+  /// Returns one line that says why a process has exited.
+  String whyEnded(String name) {
+    return whyEnded(name, process(name).exitValue(), TextFiles.peek(errors(name)));
+  }
+
+  /// Returns one line that says why a process has exited, given its exit code and output. A process
+  /// that stops itself exits with code 2 after such a line. Any other output is from the JVM.
+  static String whyEnded(String name, int code, String output) {
+    var lines =
+        Vector.ofAll(output.lines())
+            .reject(
+                line -> line.isBlank() || line.startsWith("\t") || line.startsWith(Daemon.WARNING));
+    if (code == 2 && !lines.isEmpty()) {
+      return lines.last();
+    }
+    return "%s exited with code %s".formatted(name, code)
+        + (lines.isEmpty() ? " and no error message" : lines.take(4).mkString(": ", "; ", ""));
+  }
+
+  void await(String what, BooleanSupplier done) {
+    int start = patience.now();
+    while (!done.getAsBoolean()) {
+      starting.forEach(patience::starting);
+      patience.check(start, what);
+      caller.poll(1);
+      whileWaiting.run();
+    }
+  }
+
+  void sleep(double millis) {
+    long start = System.nanoTime();
+    await("time to pass", () -> System.nanoTime() - start >= millis * 1e6);
+  }
+
+  /// Sends a request without waiting for the answer. A late answer is a sign of a slow machine.
+  void ask(String to, Operation operation, Consumer<Answer> then) {
+    int asked = patience.now();
+    caller.ask(
+        to,
+        operation,
+        answer -> {
+          if (answer instanceof Answer.Done) {
+            starting.remove(to);
+            patience.replied(to, asked);
+          }
+          then.accept(answer);
+        });
+  }
+
+  Answer ask(String to, Operation operation) {
+    var answers = new ArrayList<Answer>();
+    ask(to, operation, answers::add);
+    await("a reply from " + to, () -> !answers.isEmpty());
+    return answers.getFirst();
+  }
+
+  /// Sends a command (`order`) to a process repeatedly, until the process has carried it out and
+  /// reports a status that satisfies `wanted`.
+  ProcessStatus retryUntil(
+      String to, ControlCommand order, String what, Predicate<ProcessStatus> wanted) {
+    var found = new ArrayList<ProcessStatus>();
+    await(
+        what,
+        () -> {
+          status(ask(to, order.operation()))
+              .filter(wanted)
+              .ifPresentOrElse(found::add, () -> sleep(3));
+          return !found.isEmpty();
+        });
+    return found.getFirst();
+  }
+
+  static Optional<ProcessStatus> status(Answer answer) {
+    return answer instanceof Answer.Done(var result)
+        ? Optional.of(Wire.read(ProcessStatus.class, result))
+        : Optional.empty();
+  }
+
+  @Override
+  public void close() {
+    processes.values().forEach(Process::destroyForcibly);
+    processes.values().forEach(process -> process.onExit().join());
+    caller.close();
+  }
+}

@@ -1,0 +1,40 @@
+package tern.checker.ceph.run;
+
+import tern.checker.ceph.codec.EventCodec;
+import tern.checker.ceph.describe.KernelMachine;
+import tern.kernel.Event;
+import tern.kernel.cluster.Cluster;
+import tern.runtime.Names;
+import tern.runtime.wire.Wire;
+
+/// Helper methods for the events of a run. They give an event's name in a trace, the process that
+/// executes the event, and the expected digest of that process's state.
+final class RunEvents {
+  private static final EventCodec EVENTS = new EventCodec();
+
+  private RunEvents() {}
+
+  static String title(Event event) {
+    return KernelMachine.call(EVENTS, event).toString();
+  }
+
+  /// Returns the name of the process that takes an event.
+  static String place(Event event) {
+    return switch (event) {
+      case Event.AtRank at -> Names.of(at.r());
+      case Event.AtClient at -> at.c().name();
+      case Event.AtMonitor _ -> Names.MONITOR;
+    };
+  }
+
+  /// Returns a digest of the state in `cluster` of the rank, client or monitor that executes
+  /// `event`.
+  static int digest(Event event, Cluster cluster) {
+    return Wire.digest(
+        switch (event) {
+          case Event.AtRank at -> cluster.mds().get(at.r()).get();
+          case Event.AtClient at -> cluster.clients().get(at.c()).get();
+          case Event.AtMonitor _ -> cluster.monitor().map();
+        });
+  }
+}

@@ -1,0 +1,187 @@
+package tern.checker.ceph.run;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tern.checker.ceph.fuzz.EventLog;
+import tern.checker.engine.Text;
+import tern.kernel.Event;
+import tern.runtime.daemon.InjectedBug;
+import tern.tla.trace.TraceHeader;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/// The verdict of a run.
+public final class RunResult {
+  private final RunSettings plan;
+  private final Load load;
+  private final Optional<String> failure;
+  private final Optional<String> tooSlow;
+  private final String owners;
+  private final LogReplay.Result replay;
+  private final FreezeStats freezes;
+
+  RunResult(
+      RunSettings plan,
+      Load load,
+      Optional<String> failure,
+      Optional<String> tooSlow,
+      String owners,
+      LogReplay.Result replay,
+      FreezeStats freezes) {
+    this.plan = plan;
+    this.load = load;
+    this.tooSlow = tooSlow;
+    this.failure = failure;
+    this.owners = owners;
+    this.replay = replay;
+    this.freezes = freezes;
+  }
+
+  /// Whether the run has tested the cluster, and every check has passed.
+  public boolean isWell() {
+    return nothingFailed() && inconclusive().isEmpty();
+  }
+
+  /// Returns the reason why the run proves nothing, although no check has failed.
+  public Optional<String> inconclusive() {
+    return nothingFailed() ? tooSlow.or(this::untested) : Optional.empty();
+  }
+
+  private Optional<String> untested() {
+    boolean disturbed =
+        plan.monitorKills() + replay.treeChanges() > 0
+            || occurred(Event.ExportLoggedFinish.class)
+            || occurred(Event.Halt.class)
+            || occurred(Event.PublishStopping.class);
+    if (!disturbed || load.writes() == 0) {
+      return Optional.of(
+          "the run tested nothing: %s; raise --handovers or --kill"
+              .formatted(disturbed ? "no write was acknowledged" : "nothing migrated or failed"));
+    }
+    return plan.setup().fault().toJavaOptional().flatMap(this::unexercised);
+  }
+
+  /// Returns the reason why a fault could not have shown in this run, if there is one.
+  private Optional<String> unexercised(InjectedBug fault) {
+    boolean needsMigration =
+        fault == InjectedBug.THAWED
+            || fault == InjectedBug.EMPTY_EXPORT
+            || fault == InjectedBug.LOSSY
+            || fault == InjectedBug.EMPTY_IMPORT;
+    boolean needsFailure = !needsMigration || fault == InjectedBug.EMPTY_IMPORT;
+    if (needsMigration && !occurred(Event.ExportLoggedFinish.class)) {
+      return Optional.of("the fault %s needs a migration; raise --handovers".formatted(fault));
+    }
+    return needsFailure && !occurred(Event.Halt.class)
+        ? Optional.of("the fault %s needs a rank to fail; raise --kill".formatted(fault))
+        : Optional.empty();
+  }
+
+  private boolean occurred(Class<? extends Event> action) {
+    return replay.events().stream().anyMatch(action::isInstance);
+  }
+
+  private boolean nothingFailed() {
+    return failure.isEmpty()
+        && load.wrong().isEmpty()
+        && replay.violations().isEmpty()
+        && replay.divergence().isEmpty();
+  }
+
+  /// Returns the replayed steps as an NDJSON trace.
+  public String trace(TraceHeader head) {
+    return EventLog.text(head, replay.events());
+  }
+
+  /// Returns the verdict as lines of text.
+  public List<String> lines() {
+    var rows = new LinkedHashMap<String, String>();
+    var wrong = load.wrong();
+    var early = failure.or(() -> tooSlow.map(_ -> "the run ended early"));
+    rows.put(
+        "files",
+        Text.format(
+            "%,d writes acknowledged; %s; %s",
+            load.writes(),
+            early.isEmpty() ? Text.format("%,d files read back", load.size()) : "not read back",
+            wrong.isEmpty()
+                ? "none wrong"
+                : Text.format("%,d WRONG: %s", wrong.size(), wrong.getFirst())));
+    rows.put("owners", early.map(why -> "unknown: " + why).orElse(owners));
+    rows.put(
+        "replay",
+        replay
+            .divergence()
+            .map(where -> "DIVERGES " + where)
+            .orElse(
+                Text.format(
+                    "%,d steps, all allowed by the kernel; %,d process states match the model",
+                    replay.events().size(), replay.compared())));
+    if (replay.treeChanges() + replay.unsent() > 0) {
+      rows.put(
+          "not in spec",
+          Text.format(
+              "directory tree changes: %,d; messages to clients lost in a kill: %,d",
+              replay.treeChanges(), replay.unsent()));
+    }
+    rows.put(
+        "invariants",
+        replay.violations().isEmpty()
+            ? Text.format("all hold in %,d states", replay.checked())
+            : "VIOLATED: " + String.join(", ", replay.violations()));
+    var millis = freezes.millis();
+    if (!millis.isEmpty()) {
+      rows.put(
+          "frozen",
+          Text.format(
+              "per migration: median %.1f ms, 90 %% within %.1f ms, longest %.1f ms",
+              millis.get(millis.size() / 2),
+              millis.get((millis.size() * 9 - 1) / 10),
+              millis.getLast()));
+    }
+    if (!freezes.phases().isEmpty()) {
+      rows.put(
+          "killed in",
+          freezes.phases().entrySet().stream()
+              .map(it -> it.getKey() + ": " + it.getValue())
+              .collect(joining(", ")));
+    }
+    return Stream.concat(
+            rows.entrySet().stream().map(row -> "%-12s%s".formatted(row.getKey(), row.getValue())),
+            Stream.of(summary()))
+        .toList();
+  }
+
+  private String summary() {
+    if (inconclusive().isPresent()) {
+      return "The run is INCONCLUSIVE.";
+    }
+    return isWell() ? "All checks passed." : "At least one check FAILED.";
+  }
+
+  /// Returns the verdict as one JSON object.
+  public String json() {
+    var all =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("well", isWell())
+            .put("writes", load.writes())
+            .put("files", load.size())
+            .put("wrongFiles", load.wrong().size())
+            .put("steps", replay.events().size())
+            .put("compared", replay.compared())
+            .put("checked", replay.checked())
+            .put("treeChanges", replay.treeChanges())
+            .put("unsent", replay.unsent());
+    failure.ifPresent(why -> all.put("failure", why));
+    inconclusive().ifPresent(why -> all.put("inconclusive", why));
+    replay.divergence().ifPresent(where -> all.put("divergence", where));
+    replay.violations().forEach(all.putArray("violations")::add);
+    freezes.millis().forEach(all.putArray("frozenMillis")::add);
+    freezes.phases().forEach(all.putObject("diedIn")::put);
+    return all.toString();
+  }
+}

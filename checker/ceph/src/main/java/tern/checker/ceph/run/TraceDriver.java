@@ -1,0 +1,213 @@
+package tern.checker.ceph.run;
+
+import io.vavr.collection.TreeSet;
+import io.vavr.collection.Vector;
+import io.vavr.control.Option;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import tern.checker.ceph.reduce.KernelViolation;
+import tern.kernel.Assertion;
+import tern.kernel.Event;
+import tern.kernel.Input;
+import tern.kernel.Rank;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Enabled;
+import tern.kernel.cluster.Model;
+import tern.kernel.journal.Entry;
+import tern.runtime.Names;
+import tern.runtime.daemon.ControlCommand;
+import tern.runtime.daemon.ProcessStatus;
+import tern.runtime.daemon.Setup;
+import tern.tla.UserError;
+
+/// Makes real processes take the steps of a trace, one by one. Messages travel over sockets. A
+/// journal entry is synced to disk at the step that makes it durable in the trace. A crash (the
+/// event `Halt`, or a kill point) is carried out with `kill -9`. After each step, the state of the
+/// process must equal its state in the model.
+public final class TraceDriver {
+  private static final ControlCommand LOOK = new ControlCommand.Look(TreeSet.empty());
+
+  /// The result of running a trace.
+  ///
+  /// @param faithful whether the processes behaved like the model
+  /// @param violated the names of the assertions and properties that fail at the end
+  /// @param words a one-line description of the result
+  public record Ending(boolean faithful, List<String> violated, String words) {}
+
+  private final Model model;
+  private final List<Event> events;
+  private final ProcessGroup fleet;
+  private final Consumer<String> out;
+  private Cluster cluster;
+  private int bulletin = 1;
+
+  private TraceDriver(Model model, List<Event> events, ProcessGroup fleet, Consumer<String> out) {
+    this.model = model;
+    this.events = events;
+    this.fleet = fleet;
+    this.out = out;
+    cluster = Cluster.initial(model);
+  }
+
+  /// Runs the events on new processes, up to the first event that the model does not allow.
+  ///
+  /// @param home an empty directory for the files of the processes
+  /// @param out receives one line for each step
+  public static Ending along(
+      Model model, List<Event> events, Path home, Jvm jvm, Consumer<String> out)
+      throws IOException {
+    var setup =
+        new Setup(
+            model.shape(),
+            model.kills(),
+            model.repairs(),
+            true,
+            0,
+            0,
+            Option.none(),
+            model.bounds().unmounts() > 0,
+            model.reef());
+    try (var fleet = new ProcessGroup(setup, home, _ -> jvm)) {
+      setup.names().forEach(fleet::start);
+      fleet.whileWaiting(() ->
+          fleet
+              .ended()
+              .forEach(name -> {
+                var words = fleet.whyEnded(name);
+                throw words.contains("aborts on assertion")
+                    ? new RunFailure(words)
+                    : new UserError(words);
+              }));
+      var lead = new TraceDriver(model, events, fleet, out);
+      setup.names().forEach(lead::awaitReady);
+      return lead.run();
+    } catch (RunFailure e) {
+      return new Ending(false, List.of(), "DIVERGES: " + e.getMessage());
+    } catch (StallTimeout.TooSlow e) {
+      throw new UserError(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private Ending run() {
+    var before = cluster;
+    for (int i = 0; i < events.size(); i++) {
+      var event = events.get(i);
+      if (!(cluster.apply(model, event) instanceof Cluster.Outcome.Happened(var next))) {
+        return ending(
+            before, "step %s, %s, is not enabled".formatted(i + 1, RunEvents.title(event)));
+      }
+      out.accept(
+          "%3s  pid %-7s  %s%s"
+              .formatted(
+                  i + 1,
+                  fleet.pid(place(event)),
+                  RunEvents.title(event),
+                  event instanceof Event.Halt ? ": kill -9" : ""));
+      if (!next.isAlive()) {
+        return abort(event, KernelViolation.deaths(next).getFirst(), i + 1);
+      }
+      take(i, next);
+      before = cluster;
+      cluster = next;
+    }
+    return ending(before, events.size() + " steps, each matching the model's state");
+  }
+
+  /// Returns the name of the process that executes an event. The event `DropCall` is attributed to
+  /// the monitor, because it discards a message to a client whose process may not exist.
+  private static String place(Event event) {
+    return event instanceof Event.DropCall ? Names.MONITOR : RunEvents.place(event);
+  }
+
+  private Ending ending(Cluster before, String how) {
+    var violated =
+        KernelViolation.in(model, before, cluster).stream().map(KernelViolation::name).toList();
+    return new Ending(
+        true,
+        violated,
+        how + "; violated: " + (violated.isEmpty() ? "nothing" : String.join(", ", violated)));
+  }
+
+  private Ending abort(Event event, Assertion assertion, int step) {
+    var words = place(event) + " aborts on assertion " + assertion;
+    try {
+      order(place(event), event);
+    } catch (RunFailure e) {
+      if (words.equals(e.getMessage())) {
+        return new Ending(
+            true,
+            List.of(assertion.toString()),
+            "the process dies in step %s: %s".formatted(step, words));
+      }
+      throw e;
+    }
+    throw new RunFailure(
+        place(event) + " did not abort in " + RunEvents.title(event) + ", but the model does");
+  }
+
+  private void take(int index, Cluster next) {
+    var event = events.get(index);
+    switch (event) {
+      case Event.Halt(var r) -> halt(r, index);
+      case Event.SurviveJournal _, Event.DropCall _ -> {}
+      case Event.AtClient last when next.clients().get(last.c()).get().gone() -> {
+        fleet.kill(last.c().name());
+        order(Names.MONITOR, new Event.ClientGone(last.c()));
+      }
+      default -> {
+        if (order(place(event), event).digest() != RunEvents.digest(event, next)) {
+          throw new RunFailure(
+              "after "
+                  + RunEvents.title(event)
+                  + " the state of the process differs from the model");
+        }
+        if (event instanceof Event.AtRank at && next.mds().get(at.r()).get().halted()) {
+          halt(at.r(), index);
+        }
+      }
+    }
+  }
+
+  private ProcessStatus order(String to, Event event) {
+    int epoch = 0;
+    if (event instanceof Event.AtRank at) {
+      epoch = cluster.input(at) instanceof Input.Published(var map) ? map.epoch() : 0;
+      if (Enabled.completedBy(cluster.mds().get(at.r()).get(), at)
+          .exists(entry -> !(entry instanceof Entry.ExportGo))) {
+        save(to, 1);
+      }
+    }
+    awaitReady(to);
+    var status =
+        fleet.retryUntil(
+            to, new ControlCommand.Take(event, epoch), RunEvents.title(event), _ -> true);
+    bulletin = Math.max(bulletin, status.seen());
+    return status;
+  }
+
+  private void awaitReady(String name) {
+    fleet.retryUntil(name, LOOK, name + " to be ready", it -> it.idle() && it.seen() >= bulletin);
+  }
+
+  private void save(String rank, int entries) {
+    fleet.ask(rank, new ControlCommand.Save(entries).operation());
+  }
+
+  /// Kills and restarts rank `r`, for the `Halt` event at `index` in the trace. Before the kill,
+  /// syncs to disk those of the rank's pending journal entries that survive the crash in the trace.
+  private void halt(Rank r, int index) {
+    var name = Names.of(r);
+    save(
+        name,
+        Vector.ofAll(events)
+            .drop(index + 1)
+            .takeUntil(it -> it instanceof Event.BootStart boot && boot.r().equals(r))
+            .count(new Event.SurviveJournal(r)::equals));
+    awaitReady(name);
+    fleet.kill(name);
+    fleet.start(name);
+    awaitReady(name);
+  }
+}

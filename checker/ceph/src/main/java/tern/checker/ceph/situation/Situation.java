@@ -1,0 +1,67 @@
+package tern.checker.ceph.situation;
+
+import java.util.function.Predicate;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+
+/// A predicate on states, written in the language of `tern find`.
+///
+/// @param text the source text
+/// @param test the compiled predicate
+public record Situation(String text, Predicate<PredicateInput> test) {
+
+  /// The grammar of the language, for `--help`.
+  public static final String GRAMMAR =
+      """
+      predicate = claim | ( predicate ) | not predicate
+                | predicate and predicate | predicate or predicate
+                  (precedence, highest first: not, and, or)
+      claim     = RANK [not] exporting DIR [to RANK] [is PHASE]
+                | RANK [not] importing DIR [from RANK] [is PHASE]
+                | RANK sees DIR as (0) | (0,1) | inherited | (?)
+                                               RANK's view of authority; (?): unknown
+                | RANK holds DIR               RANK has DIR in its cache
+                | RANK owns DIR                RANK has the auth bit of DIR
+                | DIR is frozen | freezing at RANK
+                | RANK works in DIR            a client's request auth-pins DIR
+                | RANK doubts DIR              RANK has an ambiguous import of DIR
+                | RANK is starting | replay | resolve | reconnect | rejoin
+                        | active | stopping | stopped
+                | RANK is halted
+                | RANK aborted [on ASSERTION]    here, any also matches a client
+                | CLIENT aborted [on ASSERTION]
+                | CLIENT is gone
+                | message TYPE [saying yes | no] [about DIR] [from NODE] [to NODE]
+                                               such a message is in flight
+                | PROPERTY fails | holds
+      RANK      = r0 | r1 | ... | any          any: at least one rank;
+                                               any not: no rank
+      CLIENT    = c1 | c2 | ...                the clients of the model
+      NODE      = RANK | CLIENT
+      """;
+
+  /// Parses `text`. Throws [BadSituation], with the position and the expected words, if it is
+  /// invalid.
+  public static Situation parse(String text, Vocabulary vocabulary) {
+    return new Situation(text, new SituationParser(new SituationLexer(text), vocabulary).parse());
+  }
+
+  /// Returns a thread-safe test that evaluates this predicate on a state of `model`.
+  public Predicate<Cluster> in(Model model) {
+    return cluster ->
+        test.test(
+            new PredicateInput(cluster, name -> Vocabulary.property(name).holds(model, cluster)));
+  }
+
+  /// Thrown if a text is not a valid predicate.
+  public static final class BadSituation extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    /// Creates an exception whose message begins with the position of the error in the predicate.
+    ///
+    /// @param before the number of characters before the error
+    BadSituation(int before, String message) {
+      super("character " + (before + 1) + " of the predicate: " + message);
+    }
+  }
+}

@@ -1,0 +1,141 @@
+package tern.checker.ceph.situation;
+
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import tern.checker.ceph.situation.Situation.BadSituation;
+import tern.harness.OneLine;
+import tern.tla.support.Suggestions;
+
+/// Splits a predicate into words. Case is ignored, and so are quotation marks, which often come
+/// with pasted text.
+final class SituationLexer {
+  private static final String SINGLE = "(),";
+  private static final String QUOTES = "\"'`´";
+
+  /// A word of the input, with the index of its first character. An empty word marks the end of the
+  /// input.
+  record Word(String text, int position) {}
+
+  private final String text;
+  private final Set<String> expectedAtEnd = new LinkedHashSet<>();
+  private Word next;
+
+  SituationLexer(String text) {
+    this.text = text;
+    this.next = wordFrom(0);
+  }
+
+  private Word wordFrom(int position) {
+    int start = position;
+    while (start < text.length() && isBetweenWords(text.codePointAt(start))) {
+      start += Character.charCount(text.codePointAt(start));
+    }
+    if (start == text.length()) {
+      return new Word("", start);
+    }
+    boolean isPath = text.charAt(start) == '/';
+    int end = start + Character.charCount(text.codePointAt(start));
+    if (SINGLE.indexOf(text.charAt(start)) < 0) {
+      while (end < text.length() && continuesWord(text.codePointAt(end), isPath)) {
+        end += Character.charCount(text.codePointAt(end));
+      }
+    }
+    return new Word(text.substring(start, end), start);
+  }
+
+  private static boolean continuesWord(int c, boolean isPath) {
+    return !isBetweenWords(c) && SINGLE.indexOf(c) < 0 && (isPath || c != '/');
+  }
+
+  /// Whether a code point is any kind of space or quotation mark.
+  private static boolean isBetweenWords(int c) {
+    return Character.isWhitespace(c)
+        || switch (Character.getType(c)) {
+          case Character.SPACE_SEPARATOR,
+              Character.FORMAT,
+              Character.INITIAL_QUOTE_PUNCTUATION,
+              Character.FINAL_QUOTE_PUNCTUATION ->
+              true;
+          default -> QUOTES.indexOf(c) >= 0 || c == '\u201A' || c == '\u201E';
+        };
+  }
+
+  /// Consumes and returns the next word if it is one of `texts`. Otherwise throws a syntax error
+  /// that lists `texts` after the introductory phrase `what`.
+  String oneOf(Collection<String> texts, String what) {
+    Optional<String> one = among(texts);
+    if (one.isEmpty()) {
+      String list = String.join(", ", texts);
+      throw expected((what + " " + list).strip(), suggestion(texts));
+    }
+    take();
+    return one.get();
+  }
+
+  /// Returns the element of `texts` that equals the next word, without consuming the word.
+  Optional<String> among(Collection<String> texts) {
+    offer(texts);
+    return texts.stream().filter(next.text()::equalsIgnoreCase).findFirst();
+  }
+
+  /// Records the words in `texts` as suggestions for auto-completion. Does nothing unless the lexer
+  /// has reached the end of its input.
+  void offer(Collection<String> texts) {
+    if (next.text().isEmpty()) {
+      expectedAtEnd.addAll(texts);
+    }
+  }
+
+  /// Returns the words that the parser would have accepted at the end of the text.
+  List<String> expectedAtEnd() {
+    return List.copyOf(expectedAtEnd);
+  }
+
+  Word peek() {
+    return next;
+  }
+
+  Word take() {
+    Word word = next;
+    next = wordFrom(word.position() + word.text().length());
+    return word;
+  }
+
+  /// Consumes the next word if it equals `word`, and returns whether it did.
+  boolean accept(String word) {
+    offer(List.of(word));
+    boolean is = next.text().equalsIgnoreCase(word);
+    if (is) {
+      take();
+    }
+    return is;
+  }
+
+  void expect(String word) {
+    if (!accept(word)) {
+      throw expected(word);
+    }
+  }
+
+  BadSituation expected(String what) {
+    return expected(what, "");
+  }
+
+  BadSituation expected(String what, String suggestion) {
+    String found = next.text().isEmpty() ? "the end" : OneLine.name(next.text());
+    return wrong(next, "expected " + what + "; found " + found + suggestion);
+  }
+
+  /// Returns a "did you mean" suggestion for the next word, or an empty string.
+  String suggestion(Collection<String> known) {
+    return Suggestions.suggestion(OneLine.name(next.text()), List.copyOf(known));
+  }
+
+  /// Returns an error at the position of a word.
+  BadSituation wrong(Word word, String message) {
+    return new BadSituation(text.codePointCount(0, word.position()), message);
+  }
+}

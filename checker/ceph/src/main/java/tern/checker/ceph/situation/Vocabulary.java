@@ -1,0 +1,81 @@
+package tern.checker.ceph.situation;
+
+import static java.util.stream.Collectors.toSet;
+
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.Vector;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import tern.checker.ceph.codec.ModelIdentifiers;
+import tern.kernel.Assertion;
+import tern.kernel.MdsMap;
+import tern.kernel.cluster.Model;
+import tern.kernel.invariant.Invariants;
+import tern.kernel.invariant.Property;
+
+/// The names that a predicate may use.
+///
+/// @param names the ranks, clients and directories of the model
+/// @param assertions the names of the assertions that can fail
+/// @param properties the names of the properties of single states
+public record Vocabulary(ModelIdentifiers names, Set<String> assertions, Set<String> properties) {
+  /// The phases of an export in their normal order, followed by the phase of a cancelled export.
+  static final List<String> EXPORT_PHASES =
+      List.of(
+          "LOCKING",
+          "DISCOVERING",
+          "FREEZING",
+          "PREPPING",
+          "WARNING",
+          "EXPORTING",
+          "LOGGINGFINISH",
+          "NOTIFYING",
+          "CANCELLING");
+
+  /// The phases of an import in their normal order, followed by the phase of an aborted import.
+  static final List<String> IMPORT_PHASES =
+      List.of(
+          "DISCOVERING",
+          "DISCOVERED",
+          "PREPPING",
+          "PREPPED",
+          "LOGGINGSTART",
+          "ACKING",
+          "FINISHING",
+          "ABORTING");
+
+  static final List<String> MESSAGES = SituationMessage.names();
+
+  /// The rank states that a predicate may name: `halted`, and every state of the MDS map except
+  /// `FAILED`, in which a rank never sees itself.
+  static final List<String> RANK_STATES =
+      Vector.of(MdsMap.State.values())
+          .remove(MdsMap.State.FAILED)
+          .map(String::valueOf)
+          .append("halted")
+          .toJavaList();
+
+  /// The properties of single states, by name.
+  private static final TreeMap<String, Property> PROPERTIES =
+      Invariants.all()
+          .filter(it -> it.kind() != Property.Kind.PROP)
+          .foldLeft(TreeMap.empty(), (all, it) -> all.put(it.name(), it));
+
+  public Vocabulary {
+    assertions = Set.copyOf(assertions);
+    properties = Set.copyOf(properties);
+  }
+
+  /// Returns the vocabulary of a model of the kernel.
+  public static Vocabulary of(Model model) {
+    return new Vocabulary(
+        ModelIdentifiers.of(model.shape()),
+        Arrays.stream(Assertion.values()).map(Assertion::toString).collect(toSet()),
+        PROPERTIES.keySet().toJavaSet());
+  }
+
+  static Property property(String name) {
+    return PROPERTIES.get(name).get();
+  }
+}

@@ -1,0 +1,89 @@
+package tern.checker.ceph.waiting;
+
+import io.vavr.collection.Vector;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import tern.kernel.Event;
+import tern.kernel.Rank;
+import tern.kernel.cluster.Budget;
+import tern.kernel.cluster.Calls;
+import tern.kernel.cluster.Enabled;
+import tern.kernel.session.Call;
+import tern.kernel.session.Client;
+
+/// Describes the acks and other messages that rank `r` is waiting for from its clients.
+record ClientAcks(ClusterView view, Rank r) {
+  /// Returns one [Wait] for each client that has yet to ack an export's session flush. If there is
+  /// no such client, returns a single wait for the step that completes the flush.
+  List<Wait> flushes(Activity export) {
+    var acks = new ArrayList<Wait>();
+    for (var session : view.mds(r).sessionMap().sessions()) {
+      session
+          ._2
+          .flushes()
+          .filter(it -> it.dir().equals(export.dir()) && it.tid() == export.attempt())
+          .lastOption()
+          .forEach(flush -> acks.add(ack(export, session._1, flush.seq())));
+    }
+    return acks.isEmpty()
+        ? List.of(
+            new Wait(
+                export,
+                "the clients to flush their sessions",
+                () -> view.step(new Event.ExportSessionsFlushed(r, export.dir())),
+                "no flush is pending"))
+        : acks;
+  }
+
+  /// Returns an export's wait for one client to ack a session flush. The wait is not tied to one
+  /// phase of the export, because it begins in `PREPPING` and can continue in `WARNING`.
+  private Wait ack(Activity export, Client c, int seq) {
+    return new Wait(
+        export.inAnyPhase(),
+        c + " to ack the flush of its session",
+        () ->
+            fromClient(c, call -> call instanceof Call.FlushMsgAck(var acked) && acked >= seq)
+                .or(() -> toClient(c, it -> it instanceof Call.FlushMsg(var sent) && sent >= seq))
+                .or(() -> view.step(silence(c), List.of(new Event.FindIdleSessions(r, c)))),
+        c + " never acks the flush request, and the rank does not resend it");
+  }
+
+  private String silence(Client c) {
+    return c
+        + (view.cluster().clients().get(c).get().gone()
+            ? " is gone"
+            : " does not know of its session");
+  }
+
+  /// If some client is opening a connection to the rank, returns the next delivery on that client's
+  /// channel as a [Blocker].
+  Optional<Blocker> connection() {
+    return Blocker.first(
+        view.model().rules().clients(), c -> fromClient(c, Call.Accept.class::isInstance));
+  }
+
+  /// If a message that matches `wanted` is in flight from client `c`, returns the next delivery on
+  /// that channel as a [Blocker].
+  private Optional<Blocker> fromClient(Client c, Predicate<Call> wanted) {
+    var up = Calls.line(view.cluster().calls(), c, r).up();
+    return up.exists(wanted)
+        ? view.step(behind(up, wanted), List.of(Enabled.hear(r, c, up.head())))
+        : Optional.empty();
+  }
+
+  /// If a message that matches `wanted` is in flight to client `c`, returns the next delivery on
+  /// that channel as a [Blocker].
+  private Optional<Blocker> toClient(Client c, Predicate<Call> wanted) {
+    var down = Calls.line(view.cluster().calls(), c, r).down();
+    return down.exists(wanted) && !view.cluster().clients().get(c).get().gone()
+        ? view.step(behind(down, wanted), Enabled.listen(c, r, Budget.NONE))
+        : Optional.empty();
+  }
+
+  private static String behind(Vector<Call> line, Predicate<Call> wanted) {
+    var name = line.find(wanted).get().getClass().getSimpleName();
+    return wanted.test(line.head()) ? "" : name + " is in flight, behind other messages";
+  }
+}

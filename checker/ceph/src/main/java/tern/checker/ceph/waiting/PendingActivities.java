@@ -1,0 +1,90 @@
+package tern.checker.ceph.waiting;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tern.kernel.Dir;
+import tern.kernel.Mds;
+import tern.kernel.MdsMap.State;
+import tern.kernel.Rank;
+
+/// Lists the unfinished activities of a rank.
+final class PendingActivities {
+  private PendingActivities() {}
+
+  /// Returns the tasks of a rank, in the order of the report.
+  static List<PendingActivity> tasks(ClusterView view, Rank r) {
+    var m = view.mds(r);
+    var tasks = new ArrayList<PendingActivity>();
+    new RecoveryWaits(view).task(r).ifPresent(tasks::add);
+    if (view.runs(r)) {
+      new StopWaits(view, r).task().ifPresent(tasks::add);
+      tasks.addAll(migrations(view, r));
+      m.remoteRequests()
+          .aborted()
+          .forEach((tid, it) -> tasks.add(new ExportPins(view).request(r, tid, it)));
+      tasks.addAll(new ExportPins(view).grants(r));
+      recovery(view, m, tasks);
+      m.delayedExpires().keySet().forEach(d -> tasks.add(expires(view, m, d)));
+    }
+    return tasks;
+  }
+
+  /// Returns the waits of all tasks of a rank.
+  static List<Wait> waits(ClusterView view, Rank r) {
+    return tasks(view, r).stream().flatMap(task -> task.waits().stream()).toList();
+  }
+
+  /// Returns the exports of a rank, followed by its imports.
+  static List<PendingActivity> migrations(ClusterView view, Rank r) {
+    var tasks = new ArrayList<PendingActivity>();
+    view.mds(r).exports().keySet().forEach(d -> tasks.add(ExportWaits.of(view, r, d).task()));
+    view.mds(r).imports().keySet().forEach(d -> tasks.add(ImportWaits.of(view, r, d).task()));
+    return tasks;
+  }
+
+  /// Adds the tasks that a rank has because of its own recovery or that of another rank.
+  private static void recovery(ClusterView view, Mds m, List<PendingActivity> tasks) {
+    var resolves = new RecoveryMessages(view);
+    m.ambiguousImports()
+        .keySet()
+        .filter(d -> !m.imports().containsKey(d))
+        .forEach(d -> tasks.add(ambiguousImport(view, m, d)));
+    if (RecoveryMessages.defersResolves(m)) {
+      tasks.add(resolves.deferredResolves(m.rank()));
+    }
+    if (m.state().isRecovering()) {
+      return;
+    }
+    if (m.recovery().rejoinsPending()) {
+      tasks.add(resolves.deferredRejoins(m.rank()));
+    }
+    if (!m.recovery().rejoinAckGather().isEmpty()) {
+      tasks.add(resolves.unacked(m.rank()));
+    }
+  }
+
+  /// Returns the [PendingActivity] of an import whose outcome is unknown after journal replay. A
+  /// rank learns the outcome at the end of its `resolve` state. A rank that recovers alone skips
+  /// that state, so the import stays ambiguous.
+  private static PendingActivity ambiguousImport(ClusterView view, Mds m, Dir d) {
+    return PendingActivity.of(
+        Activity.of(Activity.Kind.DOUBT, m, d),
+        "the end of its resolve",
+        () ->
+            m.state().isAtLeast(State.REJOIN) || m.recovery().recoverySet().isEmpty()
+                ? Optional.empty()
+                : new RecoveryWaits(view).blocker(m.rank()),
+        "a rank that recovers alone skips resolve");
+  }
+
+  /// Returns the [PendingActivity] in which a rank waits for the migration of `d` to end before it
+  /// handles its deferred cache expire messages.
+  private static PendingActivity expires(ClusterView view, Mds m, Dir d) {
+    return PendingActivity.of(
+        Activity.of(Activity.Kind.EXPIRES, m, d),
+        "the end of the migration",
+        () -> new ContextWaits(view).migration(m.rank(), d),
+        "the rank has no migration of this subtree");
+  }
+}

@@ -1,0 +1,307 @@
+package tern.checker.ceph.waiting;
+
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.Vector;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tern.checker.ceph.describe.Actions;
+import tern.checker.ceph.describe.Labels;
+import tern.checker.ceph.reduce.Causality;
+import tern.checker.ceph.waiting.WaitingReport.Death;
+import tern.checker.ceph.waiting.WaitingReport.Ending;
+import tern.checker.ceph.waiting.WaitingReport.OfRank;
+import tern.checker.ceph.waiting.WaitingReport.OfTask;
+import tern.checker.ceph.waiting.WaitingReport.OfWait;
+import tern.checker.ceph.waiting.WaitingReport.Since;
+import tern.checker.ceph.waiting.WaitingReport.Verdict;
+import tern.checker.engine.Path;
+import tern.kernel.Effect;
+import tern.kernel.Event;
+import tern.kernel.MdsMap.State;
+import tern.kernel.Rank;
+import tern.kernel.client.ClientState;
+import tern.kernel.cluster.Budget;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+import tern.kernel.cluster.Network;
+import tern.kernel.session.Client;
+
+/// Builds the [WaitingReport] for the last state of a history.
+final class Reporter {
+  private final Model model;
+  private final TracePrefix history;
+  private final ClusterView view;
+  private final WaitSearch search;
+
+  /// A cache of the tasks that each rank had after each earlier step. The report searches these
+  /// tasks to find the step in which a wait began.
+  private final Map<Rank, Map<Integer, List<PendingActivity>>> earlier = new HashMap<>();
+
+  Reporter(Model model, TracePrefix history, WaitSearch search) {
+    this.model = model;
+    this.history = history;
+    this.view = new ClusterView(model, withoutDead(history.state(history.steps())), history);
+    this.search = search;
+  }
+
+  /// Returns a copy of the cluster in which each rank or client that has failed an assertion has
+  /// crashed instead. This is necessary because no step is enabled in a state with a failed
+  /// assertion.
+  private Cluster withoutDead(Cluster cluster) {
+    var now = cluster;
+    for (var m : cluster.mds().values()) {
+      if (m.assertion() != null) {
+        now =
+            new Cluster(
+                now.mds().put(m.rank(), m.withAssertion(null).blank(model.rules().firstMap())),
+                Network.post(now.net(), m.rank(), Vector.of(new Effect.LoseMail(TreeMap.empty()))),
+                now.maps().put(m.rank(), Vector.empty()),
+                now.monitor(),
+                now.clients(),
+                now.calls(),
+                now.budget());
+      }
+    }
+    for (var client : cluster.clients()) {
+      if (client._2.assertion() != null) {
+        now = without(now, client._1);
+      }
+    }
+    return now;
+  }
+
+  private Cluster without(Cluster cluster, Client c) {
+    var living =
+        new Cluster(
+            cluster.mds(),
+            cluster.net(),
+            cluster.maps(),
+            cluster.monitor(),
+            cluster.clients().mapValues(ClientState::revived),
+            cluster.calls(),
+            cluster.budget().with(Budget.Kind.GONE, cluster.budget().gone() + 1));
+    return ClusterView.of(model, living).after(new Event.ClientGone(c)).orElse(living);
+  }
+
+  WaitingReport report() {
+    int steps = history.steps();
+    var ranks = view.ranks().stream().map(this::rank).toList();
+    return new WaitingReport(steps, history.cite(steps), deaths(history.state(steps)), ranks);
+  }
+
+  private static List<Death> deaths(Cluster state) {
+    var died = new ArrayList<Death>();
+    for (var m : state.mds().values()) {
+      var assertion = m.assertion();
+      if (assertion != null) {
+        died.add(new Death("r" + m.rank(), m.rank().number(), assertion));
+      }
+    }
+    for (var client : state.clients()) {
+      var assertion = client._2.assertion();
+      if (assertion != null) {
+        died.add(new Death(client._1.name(), -1, assertion));
+      }
+    }
+    return died;
+  }
+
+  private OfRank rank(Rank r) {
+    var tasks = PendingActivities.tasks(view, r).stream().map(this::task).toList();
+    return new OfRank(r.number(), standing(r), tasks);
+  }
+
+  /// Returns a text such as `active, map 3`, with the monitor's view of the rank if that differs.
+  private String standing(Rank r) {
+    var m = view.mds(r);
+    var published = view.standing(r);
+    return switch (view.instance(r)) {
+      case HALTED -> published == State.STOPPED ? "stopped" : "not running";
+      case UNBOOTED -> "not running yet";
+      case STOPPED -> "stopped";
+      case RUNS ->
+          m.state()
+              + ", map "
+              + m.map().epoch()
+              + (published == m.state() ? "" : ", " + published + " in the monitor's map");
+    };
+  }
+
+  private OfTask task(PendingActivity task) {
+    var activity = task.activity();
+    return new OfTask(
+        activity.kind().name().toLowerCase(Locale.ROOT),
+        activity.label(),
+        activity.dir().path(),
+        activity.peer().number(),
+        activity.attempt(),
+        activity.phase(),
+        since(activity.at(), it -> it.activity().equals(activity)),
+        task.waits().stream().map(this::decide).toList());
+  }
+
+  private OfWait decide(Wait wait) {
+    var key = wait.key();
+    var result = search.decide(view.cluster(), key);
+    var path = result.path();
+    var chain = Chain.of(wait);
+    return switch (result.answer()) {
+      case ENDS -> {
+        var next = nextStep(path);
+        var others =
+            Vector.of(next)
+                .appendAll(search.endingSteps(view.cluster(), key))
+                .distinctBy(Event::getClass)
+                .tail();
+        yield new OfWait(
+            wait.what(),
+            since(key),
+            chain.lines(),
+            step(next),
+            others.map(this::step).toJavaList());
+      }
+      case STUCK, ABORTS -> {
+        var last = Chain.of(later(path, key));
+        var ending =
+            last.cycle().isEmpty()
+                ? result.aborted().map(Reporter::abort).orElse(never())
+                : deadlock(last.cycle());
+        yield endless(wait, continuation(path), last.explanation(), ending);
+      }
+
+      case LOOPS -> {
+        var reason = "the cluster keeps taking steps forever, and no step ends this wait";
+        yield endless(wait, chain.lines(), List.of(reason), never());
+      }
+      case UNDECIDED -> {
+        var guess = chain.reason().map(it -> "possible cause: " + it).stream().toList();
+        var text =
+            "could not decide: the search reached its limit of " + search.limit() + " states";
+        yield endless(wait, chain.lines(), guess, Ending.without(Verdict.UNDECIDED, text));
+      }
+    };
+  }
+
+  /// Builds the report entry for a wait for which the search found no end. The entry's explanation
+  /// consists of the lines in `first`, followed by those in `then`.
+  private OfWait endless(Wait wait, List<String> first, List<String> then, Ending ending) {
+    var lines = Stream.concat(first.stream(), then.stream()).toList();
+    return new OfWait(wait.what(), since(wait.key()), lines, ending, List.of());
+  }
+
+  /// Returns the earliest step of a path on which the path's last step causally depends. Returns
+  /// the last step itself if it depends on no earlier step. If that step is still optional, as the
+  /// failure of a rank is before its kill point, returns the path's first step instead.
+  private Event nextStep(Path<Cluster, Event> path) {
+    var causality = Causality.of(path);
+    int step = 1;
+    while (!causality.isBefore(step, path.length())) {
+      step++;
+    }
+    var event = path.steps().get(step - 1).event();
+    return view.cluster().isOwed(event) ? event : path.steps().getFirst().event();
+  }
+
+  /// Returns the wait identified by `key` as it will be after the steps of `path`. The path starts
+  /// in the state that the report describes.
+  private Wait later(Path<Cluster, Event> path, Wait.Key key) {
+    return PendingActivities.waits(
+            new ClusterView(model, path.last(), history.then(path)), key.activity().at())
+        .stream()
+        .filter(it -> it.key().equals(key))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /// Returns the line of the report that introduces hypothetical further steps: "if the trace
+  /// continues with ..., then:". The result is an empty list if `path` has no steps.
+  private List<String> continuation(Path<Cluster, Event> path) {
+    var steps = new ArrayList<String>();
+    for (var step : path.steps()) {
+      steps.add("step " + (history.steps() + steps.size() + 1) + " " + Actions.call(step.event()));
+    }
+    return steps.isEmpty()
+        ? List.of()
+        : List.of("if the trace continues with " + String.join(", ", steps) + ", then:");
+  }
+
+  private Ending step(Event event) {
+    return new Ending(
+        Verdict.SOMEBODY,
+        actor(event),
+        Actions.call(event).toString(),
+        Labels.pending(event, view.cluster(), history.log()),
+        List.of());
+  }
+
+  /// Returns the category of a step, such as `message` or `journal`, for the report's JSON field
+  /// `kind`.
+  private static String actor(Event event) {
+    return switch (event) {
+      case Event.Delivery _ -> "message";
+      case Event.Seeing _ -> "map";
+      case Event.RunsContext _ -> "context";
+      case Event.Completes _ -> "journal";
+      case Event.ExportSessionsFlushed _,
+          Event.AuthUnpin _,
+          Event.ReleaseLock _,
+          Event.DirCommitted _,
+          Event.Hearing _,
+          Event.AtClient _ ->
+          "client";
+      case Event.AtMonitor _ -> "monitor";
+      case Event.AtRank _ -> "rank";
+    };
+  }
+
+  private static Ending never() {
+    return Ending.without(Verdict.NOBODY, "stuck: the wait never ends");
+  }
+
+  private static Ending abort(Cluster state) {
+    var death = deaths(state).getFirst();
+    return Ending.without(
+        Verdict.ABORT,
+        "only an abort ends the wait: %s fails the assertion %s"
+            .formatted(death.who(), death.assertion()));
+  }
+
+  private static Ending deadlock(List<Wait> cycle) {
+    var activities = cycle.stream().map(Wait::activity).toList();
+    return new Ending(
+        Verdict.DEADLOCK,
+        "",
+        "",
+        "deadlock: "
+            + activities.stream().map(Activity::name).distinct().collect(Collectors.joining(" → "))
+            + " → "
+            + activities.getFirst().name(),
+        activities.stream().map(activity -> "r" + activity.at()).distinct().toList());
+  }
+
+  private Since since(Wait.Key key) {
+    return since(
+        key.activity().at(), task -> task.waits().stream().anyMatch(w -> w.key().equals(key)));
+  }
+
+  /// Finds the step in which rank `r` began a task that matches `wanted`. Only the latest
+  /// uninterrupted period with such a task counts.
+  private Since since(Rank r, Predicate<PendingActivity> wanted) {
+    var tasks = earlier.computeIfAbsent(r, _ -> new HashMap<>());
+    int since =
+        history.since(step ->
+            tasks
+                .computeIfAbsent(
+                    step,
+                    _ -> PendingActivities.tasks(ClusterView.of(model, history.state(step)), r))
+                .stream()
+                .anyMatch(wanted));
+    return new Since(since, history.cite(since));
+  }
+}

@@ -1,8 +1,0 @@
-/// Runs random walks of clusters that are too large for Tern's ordinary explorer and fuzzer. No
-/// state is hashed or stored, and each step reads only the state of the node that takes it.
-@Internal
-@NullMarked
-package tern.checker.large;
-
-import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.Internal;

@@ -1,7 +1,0 @@
-package tern.checker.validate;
-
-/// A property that a log violates, although the model allows the log's steps.
-///
-/// @param line the line on which the log first shows the violation
-/// @param step the number of that line's step; 0 is the initial state
-public record LoggedViolation(String property, int line, int step) {}

@@ -1,7 +1,0 @@
-/// Checks traces of other implementations against the kernel and the spec.
-@Internal
-@NullMarked
-package tern.checker.validate;
-
-import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.Internal;

@@ -1,0 +1,262 @@
+package tern.checker.ceph.check;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import tern.checker.binding.report.CaseVerdict;
+import tern.checker.binding.report.PropertyReport;
+import tern.checker.ceph.codec.SmallModel;
+import tern.checker.ceph.model.Manifest;
+import tern.checker.ceph.model.Manifest.Expected;
+import tern.checker.ceph.model.SpecProperties;
+import tern.checker.conform.Mismatch;
+import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.TlcWarning;
+import tern.checker.value.Value;
+import tern.tla.config.Config;
+
+class CaseReportTest {
+  static final String CANCEL = "HandleExportCancelUnknown";
+  private static final Counts SPEC = new Counts(1500, 2600, 12, 1.25);
+  private static final Counts KERNEL = new Counts(1500, 2600, 12, 0.75);
+  private static final ActionCall EXPORT =
+      new ActionCall("ExportDir", List.of(Value.of(0), Value.of("/a"), Value.of(1)));
+
+  private static Case work(String protocol, @Nullable Expected expected) {
+    return work("cancel", protocol, expected);
+  }
+
+  private static Case work(String name, String protocol, @Nullable Expected expected) {
+    var model = SmallModel.of("one");
+    var config =
+        new Config(
+            new Config.Behaviours.Specification("Spec"),
+            new LinkedHashMap<>(model.constants()),
+            List.of(),
+            List.of(),
+            false);
+    return new Case(
+        name,
+        protocol,
+        "cancel --protocol " + protocol,
+        false,
+        Path.of("."),
+        config,
+        model.model(),
+        List.of(),
+        false,
+        SpecProperties.NONE,
+        expected);
+  }
+
+  static CaseReport violating() {
+    var known = new Manifest.Violation(CANCEL, 1, "L1", "IgnoreUnknownCancel");
+    return violating(new Expected(1500, 2600, 12, "ab", List.of(), List.of(known)));
+  }
+
+  static CaseReport violating(Expected expected) {
+    var actions = new TreeMap<String, Long>();
+    actions.put("ExportDir", 2600L);
+    return new CaseReport(
+        work("seed", expected),
+        SPEC,
+        KERNEL,
+        true,
+        false,
+        actions,
+        "ab",
+        List.of(
+            new PropertyReport("NoAssertionInv", "invariant", false, 1400),
+            new PropertyReport("ReachHandover", "reach", true, 3)),
+        List.of(new Counterexample(CANCEL, List.of(EXPORT))),
+        List.of(),
+        3.5,
+        null,
+        CaseVerdict.AS_EXPECTED,
+        null,
+        List.of());
+  }
+
+  static CaseReport differing() {
+    return differing("cancel", "spec and kernel differ, after 7 equal states");
+  }
+
+  static CaseReport differing(String name) {
+    return differing(name, name + " differs");
+  }
+
+  private static CaseReport differing(String name, String difference) {
+    return new CaseReport(
+        work(name, "sound", null),
+        SPEC,
+        KERNEL,
+        false,
+        false,
+        new TreeMap<>(),
+        "",
+        List.of(new PropertyReport("NoAssertionInv", "invariant", true, 1500)),
+        List.of(),
+        List.of(difference),
+        4,
+        new Mismatch.Truth(List.of(EXPORT), Value.tuple(), "AuditInv", true, false),
+        CaseVerdict.DIFFERENT,
+        "2.18",
+        List.of(new TlcWarning("Own", 9, "EXCEPT", 1145)));
+  }
+
+  /// Returns the report of a case that ran out of time.
+  static CaseReport unfinished(Expected expected) {
+    return new CaseReport(
+        work("seed", expected),
+        null,
+        KERNEL,
+        false,
+        false,
+        new TreeMap<>(),
+        "",
+        List.of(
+            new PropertyReport("AuditInv", "invariant", true, 700, false),
+            new PropertyReport("ReachHandover", "reach", false, 0, false),
+            new PropertyReport("ReachCancel", "reach", true, 3),
+            new PropertyReport("EndsProp", "temporal", false, 0, false)),
+        List.of(),
+        List.of(),
+        1.5,
+        null,
+        CaseVerdict.UNFINISHED,
+        null,
+        List.of());
+  }
+
+  private static List<String> text(List<CaseReport> reports) {
+    var table = new ReportTable(reports.stream().map(CaseReport::work).toList());
+    var lines = new ArrayList<String>();
+    reports.forEach(report -> lines.addAll(table.next(report)));
+    lines.addAll(ReportText.of(reports));
+    return lines;
+  }
+
+  @Test
+  void propertiesUndecidedAtTheTimeLimitAreReported() {
+    var report = unfinished(new Expected(1500, 2600, 12, "ab", List.of(), List.of()));
+    assertEquals(
+        """
+        model, protocol  states   steps  depth  equal      s  result
+        cancel seed       1,500   2,600     12           1.5  out of time
+
+        Out of time
+          cancel seed: 3 of 4 properties are undecided
+
+        1 out of time
+        1 of 2 goals reached
+        """,
+        String.join("\n", text(List.of(report))) + "\n");
+    assertEquals(
+        """
+        "properties":[{"name":"AuditInv","kind":"invariant","holds":true,"states":700,"decided":false},
+        {"name":"ReachHandover","kind":"reach","holds":false,"states":0,"decided":false},
+        {"name":"ReachCancel","kind":"reach","holds":true,"states":3},
+        {"name":"EndsProp","kind":"temporal","holds":false,"states":0,"decided":false}],
+        "violations":[],"verdict":"out of time","cached":false}
+        """
+            .replace("\n", ""),
+        ReportJson.line(report).replaceFirst(".*?(?=\"properties\")", ""));
+  }
+
+  /// Returns the report of a case for which only the kernel was explored.
+  private static CaseReport alone() {
+    return new CaseReport(
+        work("sound", new Expected(1500, 2600, 12, "", List.of(), List.of())),
+        null,
+        KERNEL,
+        false,
+        false,
+        new TreeMap<>(),
+        "",
+        List.of(new PropertyReport("NoAssertionInv", "invariant", true, 1500)),
+        List.of(),
+        List.of(),
+        0.75,
+        null,
+        CaseVerdict.AS_EXPECTED,
+        null,
+        List.of());
+  }
+
+  @Test
+  void aLargeModelHasNoCountsOfTheSpec() {
+    assertEquals(
+        """
+        model, protocol  states   steps  depth  equal      s  result
+        cancel sound      1,500   2,600     12           0.8  1 property holds
+
+        1 as expected
+        """,
+        String.join("\n", text(List.of(alone()))) + "\n");
+    assertEquals(
+        """
+        {"model":"cancel","protocol":"sound","spec":null,
+        "kernel":{"distinct":1500,"transitions":2600,"depth":12,"seconds":0.75},
+        "equal":null,"actions":{},"graphHash":"",
+        "properties":[{"name":"NoAssertionInv","kind":"invariant","holds":true,"states":1500}],
+        "violations":[],"verdict":"as expected","cached":false}
+        """
+            .replace("\n", ""),
+        ReportJson.line(alone()));
+  }
+
+  @Test
+  void theTextReportIsATable() {
+    assertEquals(
+        """
+        model, protocol   states    steps  depth  equal      s  result
+        cancel seed        1,500    2,600     12  yes      3.5  1 known violation
+        cancel sound       1,500    2,600     12  no       4.0  different
+
+        Violations
+          cancel seed
+            HandleExportCancelUnknown  1 step  repair IgnoreUnknownCancel
+        To see a counterexample:
+          checker/tern find cancel --protocol seed 'any aborted on HandleExportCancelUnknown'
+
+        Unexpected results
+          cancel sound: spec and kernel differ, after 7 equal states
+               1  ExportDir(r0, /a, r1)
+            AuditInv is true in the spec and false in the kernel.
+
+        Not compared with the manifest: unlisted models, or changed bounds or repairs.
+
+        Warnings
+          Own.tla:9: this TLC can be wrong about EXCEPT (tlaplus issue 1145): use a TLC that has the fix, with --tlc or a TlcJar
+
+        1 as expected (1 known violation), 1 different
+        1 of 1 goal reached
+        Checked with TLC 2.18
+        """,
+        String.join("\n", text(List.of(violating(), differing()))) + "\n");
+  }
+
+  @Test
+  void theJsonReportIsOneLine() {
+    assertEquals(
+        """
+        {"model":"cancel","protocol":"seed",
+        "spec":{"distinct":1500,"transitions":2600,"depth":12,"seconds":1.25},
+        "kernel":{"distinct":1500,"transitions":2600,"depth":12,"seconds":0.75},
+        "equal":true,"actions":{"ExportDir":2600},"graphHash":"ab",
+        "properties":[{"name":"NoAssertionInv","kind":"invariant","holds":false,"states":1400},
+        {"name":"ReachHandover","kind":"reach","holds":true,"states":3}],
+        "violations":[{"property":"HandleExportCancelUnknown","steps":1,
+        "trace":[{"action":"ExportDir","params":{"r":0,"d":"/a","p":1}}],
+        "repair":"IgnoreUnknownCancel"}],"verdict":"as expected","cached":false}
+        """
+            .replace("\n", ""),
+        ReportJson.line(violating()));
+  }
+}

@@ -1,0 +1,41 @@
+package tern.checker.ceph.correction;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.TreeSet;
+import io.vavr.collection.Vector;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import tern.kernel.Dir;
+import tern.kernel.Rank;
+import tern.kernel.cluster.Budget;
+import tern.kernel.cluster.Model;
+import tern.kernel.cluster.Shape;
+import tern.tla.trace.TraceHeader;
+
+final class CorrectionsTest {
+  private static final Model MODEL =
+      Model.of(
+          Shape.plain(
+              2,
+              TreeMap.of(Dir.ROOT, Dir.NONE),
+              TreeMap.of(Dir.ROOT, Rank.ROOT),
+              TreeMap.empty(),
+              TreeSet.empty()),
+          Budget.NONE,
+          TreeSet.empty());
+
+  @Test
+  void correctionsThatRecogniseNoStepAreAllListed() {
+    var listed = new Corrections(MODEL, 0).listed(0, "Halt(r0) is not enabled").orElseThrow();
+    assertEquals(Vector.of(Correction.values()).mkString(", "), listed.correction());
+    assertTrue(listed.text().startsWith("Halt(r0) is not enabled; the trace predates"));
+  }
+
+  @Test
+  void aCurrentTracePredatesNoCorrection() {
+    assertEquals(Optional.empty(), new Corrections(MODEL, TraceHeader.REVISION).listed(0, ""));
+  }
+}

@@ -1,0 +1,24 @@
+package tern.checker.ceph.describe;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import tern.checker.value.Value;
+
+/// Checks the placeholders in the everyday words of actions. The compiler checks that none is
+/// missing.
+final class EverydayWordsTest {
+  @Test
+  void everyActionHasACaptionThatNamesOnlyItsParameters() {
+    for (var action : Actions.all()) {
+      var call =
+          Actions.call(action.name(), Collections.nCopies(action.parameters().size(), Value.of(1)));
+      assertFalse(
+          List.of(Actions.label(call), Actions.plainly(call, false), Actions.plainly(call, true))
+              .contains(""),
+          action.name());
+    }
+  }
+}

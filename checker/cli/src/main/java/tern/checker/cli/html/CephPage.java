@@ -1,0 +1,70 @@
+package tern.checker.cli.html;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import tern.checker.binding.GoalSearch;
+import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.correction.Corrections;
+import tern.checker.ceph.describe.KernelMachine;
+import tern.checker.engine.Limits;
+import tern.checker.engine.Path;
+import tern.harness.Walk;
+import tern.tla.UserError;
+import tern.tla.trace.ValuePath;
+
+/// The moment of one of Ceph's models at which the page opens.
+public record CephPage(CephBinding binding, ValuePath behaviour) {
+  private static final Limits LIMITS = new Limits(2_000_000, Duration.ofMinutes(2));
+
+  /// Takes the steps with the given titles; throws a [UserError] if one is not enabled.
+  public static CephPage after(CephBinding chosen, List<String> steps) {
+    var machine = new KernelMachine(chosen.model());
+    var moves = new ArrayList<ValuePath.Move>();
+    for (var step : steps) {
+      var state = moves.isEmpty() ? machine.initial() : moves.getLast().next();
+      try {
+        moves.add(findEnabled(machine.moves(state), step, moves.size() + 1));
+      } catch (UserError e) {
+        throw new Corrections(chosen.model(), 0)
+            .follow(new ValuePath(machine.initial(), moves))
+            .explain(step.strip())
+            .map(it -> new UserError("--steps: step " + (moves.size() + 1) + ": " + it, e))
+            .orElse(e);
+      }
+    }
+    return new CephPage(chosen, new ValuePath(machine.initial(), moves));
+  }
+
+  /// Returns the number of steps from this moment to a goal, or -1 if it cannot be reached.
+  public int distance(String goal) {
+    var walk = new Walk<>(binding.system());
+    for (var move : behaviour.moves()) {
+      var from = walk.state();
+      walk.take(
+          walk.steps().stream()
+              .filter(it -> binding.behaviour(new Path<>(from, List.of(it))).moves().contains(move))
+              .findFirst()
+              .orElseThrow());
+    }
+    var search = GoalSearch.find(binding.name(), walk.ahead(), binding.situation(goal), LIMITS);
+    return search.path().map(Path::length).orElse(-1);
+  }
+
+  private static ValuePath.Move findEnabled(List<ValuePath.Move> enabled, String step, int number) {
+    var titles = enabled.stream().map(move -> String.valueOf(move.call())).toList();
+    int found =
+        titles.stream().map(CephPage::withoutWhitespace).toList().indexOf(withoutWhitespace(step));
+    if (found < 0) {
+      throw new UserError(
+          "--steps: step %s, %s, is not enabled; enabled steps: %s"
+              .formatted(
+                  number, step.strip(), titles.isEmpty() ? "none" : String.join(", ", titles)));
+    }
+    return enabled.get(found);
+  }
+
+  private static String withoutWhitespace(String title) {
+    return title.replaceAll("\\s", "");
+  }
+}

@@ -1,0 +1,49 @@
+package tern.checker.cli.html;
+
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import picocli.CommandLine.Model.CommandSpec;
+import tern.checker.binding.Installation;
+import tern.harness.Plain;
+import tern.tla.trace.TraceHeader;
+
+/// Prints the command that opens a counterexample in a browser, if standard output is a terminal.
+public final class PageHint {
+
+  private PageHint() {}
+
+  /// Prints a hint that suggests running the current command again with `--format html`.
+  public static void again(CommandSpec command) {
+    again(command, "");
+  }
+
+  /// Like [#again(CommandSpec)], and adds `option` with its value unless the command has it.
+  public static void again(CommandSpec command, String option) {
+    var words = new ArrayList<String>();
+    var given = command.root().commandLine().getParseResult().expandedArgs().iterator();
+    while (given.hasNext()) {
+      var word = given.next();
+      if (word.equals("--format") && given.hasNext()) {
+        given.next();
+      } else if (!word.startsWith("--format=")) {
+        words.add(TraceHeader.quoted(word));
+      }
+    }
+    int end = words.contains("--") ? words.indexOf("--") : words.size();
+    boolean adds =
+        !option.isEmpty()
+            && !command.commandLine().getParseResult().hasMatchedOption(option.split(" ", 2)[0]);
+    words.add(end, (adds ? option + " " : "") + "--format html");
+    print(String.join(" ", words), command.commandLine().getOut());
+  }
+
+  /// Prints a hint that suggests running `tern` with the arguments in `command`. Does nothing if
+  /// `command` is empty.
+  public static void print(String command, PrintWriter out) {
+    if (Browser.isTerminal() && !command.isEmpty()) {
+      out.println("To step through the trace in a browser:");
+      out.println(Plain.of("  " + Installation.COMMAND + " " + command));
+      out.flush();
+    }
+  }
+}

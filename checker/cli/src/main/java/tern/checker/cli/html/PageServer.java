@@ -1,0 +1,189 @@
+package tern.checker.cli.html;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tern.tla.UserError;
+import tern.tla.support.Sha256;
+import tern.tla.support.TextFiles;
+
+/// Serves the browser page on the loopback interface. All files are read into a map at startup, so
+/// a request never reaches the file system.
+public final class PageServer implements AutoCloseable {
+  private static final String LOOPBACK = "127.0.0.1";
+  private static final Pattern LOOPBACK_HOST =
+      Pattern.compile("(?i)(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d{1,5})?");
+  private static final String INDEX = "/index.html";
+  private static final Map<String, String> TYPES =
+      Map.of("html", "text/html", "js", "text/javascript", "css", "text/css");
+
+  /// Matches a script or style element, with its attributes and its text.
+  private static final Pattern INLINE = Pattern.compile("(?s)<(script|style)([^>]*)>(.*?)</\\1>");
+
+  /// Matches the attributes of a script element whose text is never run in the page. The kernel's
+  /// text is run on first use.
+  private static final Pattern INERT = Pattern.compile("src=|application/json|id=\"worker\"");
+
+  private final Map<String, String> files;
+  private final @Nullable Supplier<String> live;
+  private final String policy;
+  private final HttpServer server;
+
+  private PageServer(
+      Map<String, String> files, @Nullable Supplier<String> live, HttpServer server) {
+    this.live = live;
+    this.files = files;
+    this.policy =
+        policy(files.getOrDefault(INDEX, ""), files.size() == 1)
+            + (live == null ? "" : "; connect-src 'self'");
+    this.server = server;
+  }
+
+  /// Starts a server. Port 0 selects any free port.
+  public static PageServer start(int port) {
+    return start(port, site(), null);
+  }
+
+  /// Starts a server for a page that is a single file.
+  public static PageServer start(int port, String page) {
+    return start(port, Map.of(INDEX, page), null);
+  }
+
+  /// Starts a server for the page on any free port. The server also answers each request for
+  /// `/live.json` by calling `json`.
+  public static PageServer live(Supplier<String> json) {
+    return start(0, site(), json);
+  }
+
+  private static PageServer start(
+      int port, Map<String, String> files, @Nullable Supplier<String> live) {
+    try {
+      var server =
+          HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), port), 0);
+      var page = new PageServer(files, live, server);
+      server.createContext("/", page::answer);
+      server.setExecutor(Thread::startVirtualThread);
+      server.start();
+      return page;
+    } catch (IOException e) {
+      throw new UserError(
+          "cannot listen on port %s (%s): choose another with --port, or use --port 0 for any free port"
+              .formatted(port, TextFiles.reason(e)),
+          e);
+    }
+  }
+
+  private static Map<String, String> site() {
+    var site = BuiltPage.directory().resolve(BuiltPage.SITE);
+    try (var all = Files.list(site)) {
+      return all.collect(Collectors.toMap(file -> "/" + file.getFileName(), TextFiles::read));
+    } catch (IOException e) {
+      throw new UserError("cannot read " + site + ": " + TextFiles.reason(e), e);
+    }
+  }
+
+  /// Returns the content security policy. A single file has its modules as `data:` URLs, and makes
+  /// its worker from a blob.
+  private static String policy(String index, boolean single) {
+    return "default-src 'none'; script-src "
+        + (single ? "data:" : "'self'")
+        + hashes(index, "script")
+        + "; style-src"
+        + (single ? hashes(index, "style") + "; worker-src blob:" : " 'self'")
+        + "; img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+  }
+
+  private static String hashes(String page, String tag) {
+    return INLINE
+        .matcher(page)
+        .results()
+        .filter(it -> it.group(1).equals(tag) && !INERT.matcher(it.group(2)).find())
+        .map(it -> Sha256.create().digest(it.group(3).getBytes(UTF_8)))
+        .map(hash -> " 'sha256-" + Base64.getEncoder().encodeToString(hash) + "'")
+        .collect(joining());
+  }
+
+  /// Returns the URL of the page.
+  public URI address() {
+    return URI.create("http://" + LOOPBACK + ":" + server.getAddress().getPort() + "/");
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      var path = exchange.getRequestURI().getRawPath();
+      var name = path.equals("/") ? INDEX : path;
+      var file = files.get(name);
+      if (!isSameOrigin(exchange.getRequestHeaders())) {
+        refuse(
+            exchange,
+            403,
+            "This server accepts requests only from its own page, at localhost or 127.0.0.1");
+      } else if (!List.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
+        exchange.getResponseHeaders().set("Allow", "GET, HEAD");
+        refuse(exchange, 405, "This server accepts only GET and HEAD");
+      } else if (live != null && name.equals("/live.json")) {
+        send(exchange, 200, "application/json", live.get());
+      } else if (file == null) {
+        refuse(exchange, 404, "File not found: the page is at /");
+      } else {
+        send(
+            exchange,
+            200,
+            TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "text/plain"),
+            file);
+      }
+    }
+  }
+
+  /// Whether the `Host` header names the loopback interface, and the `Origin` header, if any, names
+  /// the same site. This rejects requests that another website makes through the user's browser,
+  /// including by DNS rebinding. The port may be any, because it may be forwarded to this server's.
+  static boolean isSameOrigin(Headers request) {
+    var host = String.valueOf(request.getFirst("Host"));
+    var origin = request.getFirst("Origin");
+    return LOOPBACK_HOST.matcher(host).matches()
+        && (origin == null || origin.equals("http://" + host));
+  }
+
+  private void refuse(HttpExchange exchange, int status, String why) throws IOException {
+    send(exchange, status, "text/plain", why + "\n");
+  }
+
+  private void send(HttpExchange exchange, int status, String type, String text)
+      throws IOException {
+    var headers = exchange.getResponseHeaders();
+    headers.set("Content-Type", type + "; charset=utf-8");
+    headers.set("Content-Security-Policy", policy);
+    headers.set("X-Content-Type-Options", "nosniff");
+    headers.set("Cross-Origin-Resource-Policy", "same-origin");
+    headers.set("Cache-Control", "no-cache");
+    if (exchange.getRequestMethod().equals("HEAD")) {
+      exchange.sendResponseHeaders(status, -1);
+    } else {
+      var body = text.getBytes(UTF_8);
+      exchange.sendResponseHeaders(status, body.length);
+      exchange.getResponseBody().write(body);
+    }
+  }
+
+  @Override
+  public void close() {
+    // Wait up to a second, since the live response with the final verdict may still be in flight.
+    server.stop(live == null ? 0 : 1);
+  }
+}

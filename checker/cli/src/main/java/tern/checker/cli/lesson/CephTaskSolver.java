@@ -1,0 +1,95 @@
+package tern.checker.cli.lesson;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.model.Repairs;
+import tern.checker.ceph.play.Assumption;
+import tern.checker.ceph.play.HintSearch;
+import tern.checker.ceph.play.PlayRules;
+import tern.checker.ceph.play.PlaySession;
+import tern.checker.ceph.play.PlayStep;
+import tern.checker.cli.lesson.UncheckedTask.Entry;
+import tern.checker.engine.Text;
+import tern.tla.support.Suggestions;
+
+/// The referee for one task on a model of Ceph. It runs the same search as the browser.
+record CephTaskSolver(Setup setup, PlaySession run) implements TaskSolver {
+  /// Returns the referee of a task.
+  ///
+  /// @param changed the constants that differ from the model's, in the order of the lesson
+  /// @param usual the repairs that apply if the task names none
+  static CephTaskSolver of(
+      CephBinding binding, Collection<String> changed, String usual, UncheckedTask task) {
+    var set =
+        changed.stream().map(it -> it + "=" + binding.config().constant(it)).collect(joining("\n"));
+    var repairs =
+        task.entry("repairs").isEmpty()
+            ? usual
+            : names(
+                task.get("repairs"),
+                Stream.concat(
+                        Stream.of("all"),
+                        Repairs.NAMES.stream().flatMap(it -> Stream.of(it, "-" + it)))
+                    .toList(),
+                "tern repairs lists");
+    var rules =
+        names(
+            task.get("rules"),
+            Stream.of(Assumption.values()).map(it -> it.name().toLowerCase(Locale.ROOT)).toList(),
+            "docs/reference/lessons.md lists");
+    var setting = PlayRules.of(Course.constants(binding.file()) + "\n" + set, repairs, rules);
+    return new CephTaskSolver(
+        new Setup(binding.name(), set, repairs, rules), new PlaySession(setting));
+  }
+
+  /// Returns the words of a setting, spelt as in `known` and separated by spaces.
+  private static String names(Entry entry, List<String> known, String list) {
+    return Stream.of(entry.value().split("[\\s,;]+"))
+        .filter(word -> !word.isEmpty())
+        .map(word ->
+            known.stream()
+                .filter(word::equalsIgnoreCase)
+                .findFirst()
+                .orElseThrow(() ->
+                    entry.error("unknown name " + word + Suggestions.hint(word, known, list))))
+        .collect(joining(" "));
+  }
+
+  @Override
+  public List<String> begin(UncheckedTask task) {
+    for (var step : task.list("begin")) {
+      int at = run.moves().size();
+      if (!run.take(step.value().replaceAll("\\s", ""))) {
+        var enabled = String.join("; ", titles(run.next(at)));
+        throw step.error(
+            "step %s, %s, is not enabled; enabled steps: %s"
+                .formatted(at + 1, step.value(), enabled.isEmpty() ? "none" : enabled));
+      }
+    }
+    return titles(run.moves());
+  }
+
+  @Override
+  public Optional<List<String>> way(UncheckedTask task, List<String> begin) {
+    var goal = task.get("goal");
+    var test = goal.attempt(() -> run.setting().situation(goal.value()));
+    var result = HintSearch.find(run.setting(), run.last(), test, HintSearch.LIMIT, (_, _) -> {});
+    if (!result.found() && !result.complete()) {
+      throw goal.error(
+          Text.format(
+              "not reached within %,d states, the limit of a search in the browser; choose smaller bounds with set, or start later with begin",
+              HintSearch.LIMIT));
+    }
+    return Optional.of(titles(result.path())).filter(_ -> result.found());
+  }
+
+  private static List<String> titles(List<PlayStep> moves) {
+    return moves.stream().map(PlayStep::title).toList();
+  }
+}

@@ -1,0 +1,64 @@
+package tern.checker.cli.lesson;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import tern.checker.binding.userclass.ClassBinding;
+import tern.checker.binding.userclass.Spelling;
+import tern.checker.cli.lesson.UncheckedTask.Entry;
+import tern.harness.PageGraph;
+import tern.tla.UserError;
+
+/// The referee for all tasks on one class with the same settings. They share a graph.
+///
+/// @param place the `FILE:LINE` of the first of these tasks
+record ClassTaskSolver(ClassBinding binding, PageGraph<Object, ?, ?, ?> graph, String place)
+    implements TaskSolver {
+  @Override
+  public Setup setup() {
+    return new Setup(binding.name(), binding.settings(), "", "");
+  }
+
+  @Override
+  public List<String> begin(UncheckedTask task) {
+    for (var name : List.of("repairs", "rules")) {
+      if (task.entry(name).isPresent()) {
+        throw task.get(name)
+            .error(
+                "applies only to a model of Ceph; change a class with set, and state the broken rule with rule");
+      }
+    }
+    var steps = task.list("begin");
+    try {
+      return fitting(task.place(), () -> graph.start(steps.stream().map(Entry::value).toList()));
+    } catch (PageGraph.NotEnabled e) {
+      throw steps.get(e.index()).error(String.valueOf(e.getMessage()));
+    }
+  }
+
+  @Override
+  public Optional<List<String>> way(UncheckedTask task, List<String> begin) {
+    var goal = task.get("goal");
+    var test = goal.attempt(() -> binding.situation(goal.value()));
+    var mistake = Spelling.mistake(goal.value(), binding.system(), graph.sample());
+    if (mistake.isPresent()) {
+      throw goal.error(mistake.get());
+    }
+    graph.goal(goal.value(), state -> goal.attempt(() -> test.test(state)));
+    return graph.way(begin, goal.value());
+  }
+
+  /// Returns the graph as JSON for the page.
+  String json() {
+    return fitting(place, () -> graph.json(binding.name(), binding.settings()));
+  }
+
+  private <T> T fitting(String where, Supplier<T> work) {
+    try {
+      return work.get();
+    } catch (PageGraph.TooLarge e) {
+      throw new UserError(
+          "%s: %s, or start later with begin".formatted(where, binding.tooLarge(e, "set")), e);
+    }
+  }
+}

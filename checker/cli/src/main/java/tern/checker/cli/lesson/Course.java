@@ -1,0 +1,181 @@
+package tern.checker.cli.lesson;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+import tern.checker.binding.Binding;
+import tern.checker.binding.userclass.ClassBinding;
+import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.codec.ConstantLines;
+import tern.checker.ceph.codec.ModelCodec;
+import tern.checker.ceph.model.ModelFile;
+import tern.checker.ceph.model.ModelPath;
+import tern.checker.cli.html.PageFile;
+import tern.checker.engine.InvalidProtocolException;
+import tern.harness.PageGraph;
+import tern.tla.UserError;
+import tern.tla.trace.TraceHeader;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.util.RawValue;
+
+/// Checks lessons by search, and collects them with their protocols for the page.
+public final class Course {
+  private final @Nullable Binding<?, ?, ?> own;
+  private final BiFunction<String, SortedMap<String, String>, Binding<?, ?, ?>> loader;
+  private final Map<String, Path> ids = new HashMap<>();
+  private final List<Lesson> lessons = new ArrayList<>();
+  private final Map<List<String>, ClassTaskSolver> classes = new LinkedHashMap<>();
+  private final Map<String, ModelFile> models = new LinkedHashMap<>();
+
+  /// Creates an empty course.
+  ///
+  /// @param own the protocol of the tasks that name none
+  /// @param loader returns the class or model with a given name and settings
+  public Course(
+      @Nullable Binding<?, ?, ?> own,
+      BiFunction<String, SortedMap<String, String>, Binding<?, ?, ?>> loader) {
+    this.own = own;
+    this.loader = loader;
+    if (own instanceof CephBinding ceph) {
+      models.put(ceph.name(), ceph.file());
+    }
+  }
+
+  /// Reads and checks a lesson, and adds it. Throws a [UserError] with `FILE:LINE:` if it is wrong.
+  public Lesson add(Path path, String label) {
+    var file = LessonFile.read(path);
+    var other = ids.putIfAbsent(file.id(), path);
+    if (other != null) {
+      throw new UserError(
+          "%s:1: %s has the same address, #lesson=%s; rename one of the files, or name it only once"
+              .formatted(path, other, file.id()));
+    }
+    var parts = new LinkedHashMap<String, Task>();
+    file.parts()
+        .forEach((part, task) ->
+            parts.put(part, task.checked(referee(path, task), part.equals("predict"))));
+    lessons.add(new Lesson(file.id(), label, file.title(), file.idea(), parts, file.concept()));
+    return lessons.getLast();
+  }
+
+  private TaskSolver referee(Path path, UncheckedTask task) {
+    var model = task.get("model");
+    var usual = model.value().isEmpty() ? own : null;
+    if (usual == null && model.value().isEmpty()) {
+      throw new UserError(
+          task.place()
+              + ": no model; add - model: NAME here, or name a class or model before --lesson");
+    }
+    var name =
+        usual == null
+            ? ModelPath.resolve(model.value(), path, _ -> {})
+            : String.valueOf(usual.head().model());
+    var set = new LinkedHashMap<String, String>(usual == null ? Map.of() : usual.head().set());
+    for (var change : task.list("set")) {
+      change.attempt(() -> {
+        TraceHeader.addChange(set, change.value());
+        return set;
+      });
+    }
+    var binding = load(name, new TreeMap<>(set), task);
+    if (binding instanceof CephBinding ceph) {
+      var known = models.computeIfAbsent(ceph.name(), _ -> ceph.file());
+      if (!constants(known).equals(constants(ceph.file()))) {
+        throw model.error("%s has the same name; rename one of the files".formatted(known.path()));
+      }
+      var repairs =
+          usual instanceof CephBinding it
+              ? (it.isSound() ? "all" : it.model().repairs().mkString(" "))
+              : "";
+      return CephTaskSolver.of(ceph, set.keySet(), repairs, task);
+    }
+    return referee((ClassBinding) binding, task.place());
+  }
+
+  private Binding<?, ?, ?> load(String name, SortedMap<String, String> set, UncheckedTask task) {
+    try {
+      return loader.apply(name, set);
+    } catch (UserError | InvalidProtocolException e) {
+      var problem = String.valueOf(e.getMessage());
+      try {
+        var _ = loader.apply(name, new TreeMap<>());
+      } catch (UserError | InvalidProtocolException plain) {
+        if (problem.equals(plain.getMessage())) { // the settings are not the cause
+          throw task.get("model").error(problem);
+        }
+      }
+      throw task.get("set").error(problem);
+    }
+  }
+
+  private ClassTaskSolver referee(ClassBinding binding, String place) {
+    return classes.computeIfAbsent(
+        List.of(binding.name(), binding.settings()),
+        _ -> new ClassTaskSolver(binding, new PageGraph<>(binding.system()), place));
+  }
+
+  /// Returns the constants of a model in the form that the page reads.
+  public static String constants(ModelFile model) {
+    return ConstantLines.write(model.config().constants(), ModelCodec.DEFAULTS);
+  }
+
+  /// Returns the page with these lessons in place of Tern's own. It has Ceph's kernel only if the
+  /// course needs it.
+  public String page() {
+    var data = data();
+    var first =
+        own == null ? lessons.getFirst().parts().values().iterator().next().model() : own.name();
+    data.put("title", models.containsKey(first) ? first : first.replaceFirst(".*[.$]", ""));
+    if (models.isEmpty()) {
+      return PageFile.of(data);
+    }
+    var page = PageFile.lessons();
+    var all = PageFile.dataOf(page);
+    var known = all.withArrayProperty("models");
+    models.forEach((name, file) -> {
+      known.removeIf(it ->
+          it.path("name").asString().equals(name)
+              && !it.path("config").asString().equals(constants(file)));
+      if (!known.findValuesAsString("name").contains(name)) {
+        known
+            .addObject()
+            .put("name", name)
+            .put("purpose", file.purpose())
+            .put("config", constants(file))
+            .putObject("repairs");
+      }
+    });
+    all.remove("findings");
+    return PageFile.with(page, "data", all.setAll(data).toString());
+  }
+
+  /// Returns the page's `lessons` and `graphs`. The graph of the course's own class is whole, for
+  /// free play, if it fits.
+  public ObjectNode data() {
+    var graphs = new LinkedHashMap<ClassTaskSolver, String>();
+    classes.values().forEach(it -> graphs.put(it, it.json()));
+    if (own instanceof ClassBinding binding) {
+      var free = referee(binding, "");
+      try {
+        free.graph().start(List.of());
+        graphs.put(free, free.graph().json(binding.name(), binding.settings()));
+      } catch (PageGraph.TooLarge _) {
+        // The lessons work without free play.
+      }
+    }
+    var data = JsonNodeFactory.instance.objectNode();
+    data.set("lessons", JsonMapper.shared().valueToTree(lessons));
+    var array = data.putArray("graphs");
+    graphs.values().forEach(it -> array.addRawValue(new RawValue(it)));
+    return data;
+  }
+}

@@ -1,0 +1,165 @@
+package tern.checker.cli.lesson;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import tern.checker.ceph.situation.Situation;
+import tern.tla.UserError;
+import tern.tla.support.Excerpt;
+import tern.tla.support.Suggestions;
+
+/// A task as a lesson file states it, before a search has checked it.
+///
+/// @param place the `FILE:LINE` of the section's heading
+/// @param text the task, as [MarkdownTree]
+/// @param done the conclusion, as [MarkdownTree]
+record UncheckedTask(String place, List<Entry> entries, List<Object> text, List<Object> done) {
+  private static final List<String> NAMES =
+      List.of("model", "set", "begin", "goal", "answer", "steps", "rule", "repairs", "rules");
+  private static final Pattern BULLET = Pattern.compile("\\s*[-*+•]\\s+(.*)");
+  private static final Pattern SETTING = Pattern.compile("([*_`]*)(\\p{L}+)(?:\\1\\s*:|:\\1)(.*)");
+
+  /// A setting, with the `FILE:LINE` at which it stands.
+  record Entry(String place, String name, String value) {
+    UserError error(String problem) {
+      return new UserError(place + ": " + name + ": " + problem);
+    }
+
+    /// Returns the result of some work on this setting, and adds the place to its error.
+    <T> T attempt(Supplier<T> work) {
+      try {
+        return work.get();
+      } catch (UserError | Situation.BadSituation e) {
+        throw error(String.valueOf(e.getMessage()));
+      }
+    }
+  }
+
+  /// Reads the list of settings that begins at the index `from` of `lines`, and blanks its lines.
+  /// The values are not Markdown, so this precedes the parsing of the text.
+  static List<Entry> settings(String file, String[] lines, int from) {
+    var entries = new ArrayList<Entry>();
+    boolean adjacent = false;
+    for (int i = from; i < lines.length; adjacent = !lines[i].isBlank(), lines[i++] = "") {
+      var place = file + ":" + (i + 1);
+      var bullet = BULLET.matcher(lines[i]);
+      if (bullet.matches()) {
+        var setting = SETTING.matcher(bullet.group(1));
+        var name = setting.matches() ? setting.group(2).toLowerCase(Locale.ROOT) : "";
+        if (!NAMES.contains(name)) {
+          if (!adjacent && !entries.isEmpty() && Suggestions.to(name, NAMES).isEmpty()) {
+            break; // a list in the task's text
+          }
+          throw new UserError(place + ": " + unknown(name, bullet.group(1)));
+        }
+        var entry = new Entry(place, name, setting.group(3).strip());
+        if (!name.equals("begin") && entries.stream().anyMatch(it -> it.name().equals(name))) {
+          throw entry.error("given twice in this section; keep one");
+        }
+        entries.add(entry);
+      } else if (adjacent && lines[i].matches("\\s+[^\\s>].*")) {
+        var last = entries.removeLast();
+        entries.add(
+            new Entry(last.place(), last.name(), (last.value() + " " + lines[i].strip()).strip()));
+      } else if (!lines[i].isBlank()) {
+        break;
+      }
+    }
+    return entries;
+  }
+
+  private static String unknown(String name, String item) {
+    var near = Suggestions.suggestion(name, NAMES);
+    return (name.isEmpty() ? "expected NAME: VALUE, not " + Excerpt.of(item) : "no setting " + name)
+        + (near.isEmpty() ? "; the settings are " + String.join(", ", NAMES) : near);
+  }
+
+  Optional<Entry> entry(String name) {
+    return entries.stream().filter(it -> it.name().equals(name)).findFirst();
+  }
+
+  /// Returns a setting without backticks and typographic characters. An absent setting is empty,
+  /// and has the place of the heading.
+  Entry get(String name) {
+    return entry(name)
+        .map(it -> new Entry(it.place(), name, plain(it.value())))
+        .orElse(new Entry(place, name, ""));
+  }
+
+  /// Returns the values of a setting that is a list separated by semicolons.
+  List<Entry> list(String name) {
+    return entries.stream()
+        .filter(it -> it.name().equals(name))
+        .flatMap(it ->
+            Arrays.stream(plain(it.value()).split(";"))
+                .filter(part -> !part.isBlank())
+                .map(part -> new Entry(it.place(), name, part.strip())))
+        .toList();
+  }
+
+  private static String plain(String value) {
+    return value
+        .replace("`", "")
+        .replaceAll("[“”„]", "\"")
+        .replaceAll("[‘’]", "'")
+        .replace('–', '-')
+        .strip();
+  }
+
+  /// Checks the task by search, and returns it in the page's form.
+  ///
+  /// @param question whether the task is a prediction, whose goal may be unreachable
+  Task checked(TaskSolver referee, boolean question) {
+    var answer = get("answer");
+    var steps = get("steps");
+    var said = answer.value().toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+    if (entry("answer").isPresent() && !(question && said.matches("yes|no"))) {
+      throw answer.error(question ? "expected yes or no" : "belongs only in ## Predict");
+    }
+    if (question && said.isEmpty() && steps.value().isEmpty()) {
+      throw new UserError(place + ": no answer; add - answer: yes or - answer: no");
+    }
+    var begin = referee.begin(this);
+    var way = referee.way(this, begin);
+    int length = way.map(List::size).orElse(Task.NEVER);
+    var fact =
+        way.map(it ->
+                "a shortest way to the goal has %s: %s"
+                    .formatted(Lesson.steps(length), String.join("; ", it)))
+            .orElse("no order of steps reaches the goal");
+    if (length == 0) {
+      throw get("goal")
+          .error("it holds before the first step; change the goal or the starting point");
+    }
+    if (way.isEmpty() && !question) {
+      throw get("goal")
+          .error(fact + "; check its values, set and begin, or ask for it in ## Predict");
+    }
+    if (said.equals(way.isEmpty() ? "yes" : "no")) {
+      throw answer.error("%s is wrong: %s".formatted(said, fact));
+    }
+    if (entry("steps").isPresent()
+        && !steps.value().equalsIgnoreCase(way.isEmpty() ? "never" : String.valueOf(length))) {
+      throw steps.error(
+          "expected %s, because %s".formatted(way.isEmpty() ? "never" : length, fact));
+    }
+    var rule = entry("rule").stream().flatMap(it -> MarkdownTree.blocks(it.value()).stream());
+    var sentence = MarkdownTree.of(rule.flatMap(it -> MarkdownTree.children(it).stream()).toList());
+    var on = referee.setup();
+    return new Task(
+        on.model(),
+        on.set(),
+        on.repairs(),
+        on.rules(),
+        sentence,
+        begin,
+        get("goal").value(),
+        length,
+        text,
+        done);
+  }
+}

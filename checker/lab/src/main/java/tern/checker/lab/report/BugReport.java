@@ -1,0 +1,226 @@
+package tern.checker.lab.report;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import tern.checker.ceph.findings.Bug;
+import tern.checker.ceph.findings.Build;
+import tern.checker.ceph.findings.Component;
+import tern.checker.ceph.findings.Evidence;
+import tern.checker.ceph.findings.Finding;
+import tern.checker.ceph.findings.Findings;
+import tern.checker.ceph.findings.Release;
+import tern.checker.ceph.findings.ReplayedFinding;
+import tern.checker.ceph.findings.Unmodelled;
+import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.ceph.model.SpecActions;
+import tern.checker.lab.plans.Plan;
+import tern.checker.lab.plans.Plans;
+
+/// A bug report about one finding or other bug, in Markdown, for a Ceph developer who does not know
+/// Tern.
+public final class BugReport {
+  private static final String BUILD_METHOD =
+      "Method: the change was written from its description, behind a switch, in a rebuilt `ceph-mds`"
+          + " 18.2.7. The plan then ran, in most cases once and without its control. A cluster"
+          + " counted as serving if a new client could list and write every directory. Ceph's own"
+          + " tests were not run, and Tern has no patch to offer.";
+
+  private final Bug finding;
+  private final Evidence evidence;
+  private final List<String> blocks = new ArrayList<>();
+  private final List<String> limits = new ArrayList<>();
+
+  private BugReport(Bug finding, Findings findings) {
+    this.finding = finding;
+    this.evidence = finding.evidence();
+    symptom();
+    releases(findings.compared());
+    if (!finding.source().analysis().isEmpty()) {
+      section("Cause");
+      blocks.addAll(finding.source().analysis());
+    }
+    reproduction();
+    limits.add(
+        evidence.reproducedOn().isEmpty()
+            ? "No recorded run of Ceph shows this bug, so it may be an error in Tern's model."
+            : "The order of events was forced. The runs show that the bug exists, not how often it"
+                + " occurs.");
+    limits.add(
+        "A language model rates the bug's likelihood in production as \"%s\"; nothing was measured."
+            .formatted(finding.production().likelihood()));
+  }
+
+  /// Returns the text of the report on a finding.
+  ///
+  /// @param spec the directory of the spec, whose comments name Ceph's function for each action
+  public static String of(Path spec, Findings findings, ReplayedFinding witness) {
+    var finding = witness.finding();
+    var report = new BugReport(finding, findings);
+    report.add(
+        "`tern findings %s` shows the bug in Tern's model of Ceph, step by step.", finding.name());
+    report.section("Steps");
+    report.blocks.addAll(ReportSteps.of(witness, SpecActions.read(spec)));
+    report.change(finding);
+    report.build(findings.build(finding.repair()));
+    report.limitsOfModel(finding);
+    return report.finish();
+  }
+
+  public static String of(Findings findings, Unmodelled bug) {
+    var report = new BugReport(bug, findings);
+    report.limits.add(
+        "This bug was seen on Ceph and is not modelled, so Tern has checked no change for it.");
+    return report.finish();
+  }
+
+  private String finish() {
+    section("Limits");
+    blocks.add("- " + String.join("\n- ", limits));
+    return String.join("\n\n", blocks) + "\n";
+  }
+
+  private void symptom() {
+    var source = finding.source();
+    add(
+        "# %s: %s (%s)",
+        source.component() == Component.Client ? "client" : "mds",
+        finding.production().effect().summary(),
+        source.function());
+    add("Evidence: **%s.**", evidence.summary());
+    section("Symptom");
+    blocks.add(finding.consequence());
+    add("An operator would see: %s", finding.seen());
+    add("Preconditions: %s", finding.production().circumstances());
+    if (!evidence.crashes().isEmpty()) {
+      blocks.add("Ceph's own crash line, by version:");
+      code("text", evidence.crashes());
+    }
+  }
+
+  private void releases(String compared) {
+    section("Releases");
+    blocks.add(
+        evidence.results().stream()
+            .collect(
+                groupingBy(
+                    it -> it.verdict() + " | " + it.seen(),
+                    LinkedHashMap::new,
+                    mapping(BugReport::title, joining(", "))))
+            .entrySet()
+            .stream()
+            .map(it -> "| %s | %s |".formatted(it.getValue(), it.getKey()))
+            .collect(joining("\n", "| release | evidence | seen |\n|---|---|---|\n", "")));
+    if (!evidence.reproducedOn().isEmpty()) {
+      blocks.add(
+          "\"Reproduced\" means that Debian's unmodified daemons showed the symptom, and that a control run did not.");
+    }
+    if (!finding.upstream().isEmpty()) {
+      blocks.add(finding.upstream());
+    }
+    if (finding.source().isCompared()) {
+      add("Those sources were read, not run. They are %s.", compared);
+    }
+  }
+
+  private static String title(Evidence.Result result) {
+    return result.release().title()
+        + (result.seen().isEmpty() ? "" : " " + result.release().version());
+  }
+
+  private void reproduction() {
+    section("How to reproduce");
+    Plans.whyNoPlan(finding.name())
+        .ifPresentOrElse(
+            reason -> add("Tern has no plan that makes this happen on real Ceph. %s", reason),
+            () -> commands(Plans.allOf(finding.name())));
+  }
+
+  private void commands(List<Plan> plans) {
+    var reproduced = evidence.reproducedOn();
+    var release = reproduced.isEmpty() ? Release.NAUTILUS : reproduced.getLast();
+    blocks.add(
+        "Tern is a model checker for subtree migration; in a clone of it, `tern` is `checker/tern`."
+            + " These commands unpack Debian's Ceph packages without installing them, start a"
+            + " throw-away cluster, and force the order of events with a relay that delays"
+            + " messages, including journal writes to the OSD. Such a script is called a plan; it"
+            + " starts exports with `export dir`, not the balancer. The commands need Debian, JDK 25"
+            + " and Maven, and keep the daemons' logs and crash reports in `logs`.");
+    code(
+        "sh",
+        List.of(
+            "tern ceph install " + release,
+            "tern ceph reproduce %s --release %s --output logs"
+                .formatted(plans.stream().map(Plan::finding).collect(joining(" ")), release)));
+    for (var plan : plans) {
+      var name = plans.size() > 1 ? " in `" + plan.finding() + "`" : "";
+      add("- Forced order%s: %s\n- Control run: %s", name, plan.order(), plan.control());
+    }
+    blocks.add(
+        "To test a fix, add `--mds FILE` for a `ceph-mds` that was built against those packages, or"
+            + " replace `--release` with `--ceph-root DIR` for a whole root file system. `--bisect`"
+            + " gives the exit codes of `git bisect run`.");
+  }
+
+  private void change(Finding finding) {
+    var repair = finding.repair();
+    section("Proposed change");
+    add("In `%s`: %s", repair.ceph().replace(", ", "`, `"), repair.sentence());
+    var lines = finding.seedLines();
+    add(
+        "The place in Nautilus: %s.%s",
+        lines,
+        lines.matches(".*\\bL\\d.*") ? " L numbers are lines of `Migrator.cc` in 14.2.9." : "");
+  }
+
+  private void build(Build build) {
+    section("The change in real Ceph");
+    boolean tried = build.outcome() != Build.Outcome.UNTRIED;
+    blocks.add("**%s** %s".formatted(build.outcome().sentence(), build.remark()).strip());
+    var needs = build.needs().stream().map(it -> "`%s`. %s".formatted(it, it.sentence()));
+    var none =
+        tried && build.outcome() != Build.Outcome.FAILS
+            ? "none."
+            : "not known. The model checks this change together with all of Tern's others.";
+    add(
+        "- Other changes needed: %s\n- Wire format: %s",
+        build.needs().isEmpty() ? none : needs.collect(joining(" ")),
+        build.wire()
+            ? "**changes**, in the MDS and in both clients."
+            : tried ? "unchanged." : "no change is expected.");
+    if (tried) {
+      blocks.add(BUILD_METHOD);
+    }
+  }
+
+  private void limitsOfModel(Finding finding) {
+    Plans.otherMeans(finding.name())
+        .ifPresent(means -> limits.add("The run uses other means than the steps above. " + means));
+    if (finding.protocol() == Protocol.SOUND) {
+      limits.add(
+          "The steps above come from a model that has Tern's changes for all other bugs, so"
+              + " unmodified Ceph may depart from them.");
+    }
+    limits.add(
+        "In Tern's model, the proposed change is the repair `%s`, and was checked on clusters of up to four ranks."
+            .formatted(finding.repair()));
+  }
+
+  private void section(String title) {
+    blocks.add("## " + title);
+  }
+
+  private void code(String language, List<String> lines) {
+    add("```%s\n%s\n```", language, String.join("\n", lines));
+  }
+
+  @SuppressWarnings("AnnotateFormatMethod") // the annotation's library is no dependency
+  private void add(String format, Object... arguments) {
+    blocks.add(format.formatted(arguments));
+  }
+}

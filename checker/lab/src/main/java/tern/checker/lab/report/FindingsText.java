@@ -1,0 +1,102 @@
+package tern.checker.lab.report;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import tern.checker.ceph.findings.Finding;
+import tern.checker.ceph.findings.ReplayedFinding;
+import tern.checker.lab.plans.Plans;
+import tern.tla.trace.NdjsonTrace;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Formats one finding as text and as JSON.
+public final class FindingsText {
+
+  private FindingsText() {}
+
+  /// Returns the evidence on real Ceph, which is printed above a finding's trace.
+  public static List<String> evidence(Finding finding) {
+    var name = finding.name();
+    var evidence = finding.evidence();
+    var lines =
+        new ArrayList<>(List.of("Evidence for %s: %s.".formatted(name, evidence.summary())));
+    lines.addAll(evidence.observations());
+    evidence.crashes().forEach(crash -> lines.add("  " + crash));
+    Advice.remedy(finding)
+        .or(() -> Advice.warning(finding))
+        .ifPresent(remedy -> lines.add("Remedy: " + remedy));
+    Plans.allOf(name)
+        .forEach(plan ->
+            lines.add("Plan (tern ceph reproduce %s): %s".formatted(plan.finding(), plan.order())));
+    Plans.otherMeans(name)
+        .ifPresent(means -> lines.add("The plan uses other means than the trace below. " + means));
+    Plans.whyNoPlan(name).ifPresent(reason -> lines.add("No plan for real Ceph. " + reason));
+    return lines;
+  }
+
+  /// Returns the notes that are printed with a finding's trace.
+  public static List<String> notes(Finding finding) {
+    var production = finding.production();
+    var source = finding.source();
+    return Stream.of(
+            "Finding %s: %s".formatted(finding.name(), finding.consequence()),
+            "Evidence: " + finding.evidence().summary() + ".",
+            "An operator would see: " + finding.seen(),
+            "Likelihood in production (model-labelled): %s. %s"
+                .formatted(production.likelihood(), production.circumstances()),
+            "Component: %s (%s)".formatted(source.component(), source.component().sentence()),
+            "Nautilus source: " + finding.seedLines(),
+            finding.upstream())
+        .filter(it -> !it.isEmpty())
+        .toList();
+  }
+
+  /// Returns a finding and its trace as one line of JSON.
+  public static String json(ReplayedFinding witness) {
+    var finding = witness.finding();
+    var json = JsonNodeFactory.instance.objectNode().put("name", finding.name());
+    putEvidence(finding, json);
+    json.put("consequence", finding.consequence())
+        .put("property", finding.property())
+        .put("handler", witness.handler())
+        .put("phases", witness.phases())
+        .put("takes", witness.requiredEvents())
+        .put("steps", witness.length())
+        .put("model", finding.model())
+        .put("protocol", finding.protocol().toString())
+        .put("repair", finding.repair().toString())
+        .put("seedLines", finding.seedLines())
+        .put("likelihood", finding.production().likelihood().toString())
+        .put("circumstances", finding.production().circumstances())
+        .put("effect", finding.production().effect().toString())
+        .put("seen", finding.seen())
+        .put("component", finding.source().component().toString())
+        .put("function", finding.source().function())
+        .put("today", finding.today().toString())
+        .put("later", finding.source().later().toString())
+        .put("upstream", finding.source().upstream());
+    finding.head().repairs().forEach(json.putArray("repairsInForce")::add);
+    json.putArray("trace").addAll(NdjsonTrace.steps(witness.behaviour()));
+    return json.toString();
+  }
+
+  private static void putEvidence(Finding finding, ObjectNode json) {
+    var evidence = json.putObject("evidence");
+    for (var result : finding.evidence().results()) {
+      evidence
+          .putObject(result.release().toString())
+          .put("verdict", result.verdict().toString())
+          .put("seen", result.seen())
+          .put("function", result.function())
+          .put("crash", result.crash())
+          .put("caller", result.caller())
+          .put("remedy", Objects.toString(result.remedy(), ""));
+    }
+    json.put("confirmation", finding.production().confirmation());
+    json.put("remedy", Advice.remedy(finding).orElse(null));
+    json.put("otherMeans", Plans.otherMeans(finding.name()).orElse(null));
+    json.put("noPlan", Plans.whyNoPlan(finding.name()).orElse(null));
+  }
+}

@@ -1,0 +1,185 @@
+package tern.checker.lab.report;
+
+import static java.util.Map.entry;
+import static java.util.stream.Collectors.joining;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tern.checker.ceph.describe.InFlight;
+import tern.checker.ceph.describe.KernelMachine;
+import tern.checker.ceph.describe.RankChanges;
+import tern.checker.ceph.describe.StepDescription;
+import tern.checker.ceph.describe.TraceDescription;
+import tern.checker.ceph.findings.ReplayedFinding;
+import tern.checker.ceph.format.Legend;
+import tern.checker.ceph.model.SpecActions;
+import tern.checker.ceph.reduce.KernelViolation;
+import tern.kernel.Event;
+import tern.kernel.cluster.Cluster;
+
+/// The steps of a finding's trace for a [BugReport]: each with Ceph's function and Ceph's names,
+/// and without the model's bookkeeping.
+final class ReportSteps {
+  /// Ceph's names for the messages and journal entries that the model names differently.
+  private static final Map<String, String> NAMES =
+      Map.ofEntries(
+          entry("MdsMap", "MMDSMap"),
+          entry("MMDSSlaveAuthPin", "MMDSSlaveRequest OP_AUTHPIN"),
+          entry("MMDSSlaveAuthPinAck", "MMDSSlaveRequest OP_AUTHPINACK"),
+          entry("MMDSExportAuthPin", "MMDSSlaveRequest OP_AUTHPIN"),
+          entry("MMDSExportAuthPinAck", "MMDSSlaveRequest OP_AUTHPINACK"),
+          entry("MMDSExportRequestFinish", "MMDSSlaveRequest OP_FINISH"),
+          entry("MMDSCacheRejoinAck", "MMDSCacheRejoin OP_ACK"),
+          entry("MMDSTableQuery", "MMDSTableRequest TABLESERVER_OP_QUERY"),
+          entry("MMDSTableQueryReply", "MMDSTableRequest TABLESERVER_OP_QUERY_REPLY"),
+          entry("RequestOpen", "CEPH_SESSION_REQUEST_OPEN"),
+          entry("RequestClose", "CEPH_SESSION_REQUEST_CLOSE"),
+          entry("SessionOpen", "CEPH_SESSION_OPEN"),
+          entry("SessionClose", "CEPH_SESSION_CLOSE"),
+          entry("FlushMsg", "CEPH_SESSION_FLUSHMSG"),
+          entry("FlushMsgAck", "CEPH_SESSION_FLUSHMSG_ACK"),
+          entry("CapExport", "CEPH_CAP_OP_EXPORT"),
+          entry("CapImport", "CEPH_CAP_OP_IMPORT"),
+          entry("CapGrant", "CEPH_CAP_OP_GRANT or _REVOKE"),
+          entry("CapRelease", "MClientCapRelease"),
+          entry("ClientReconnect", "MClientReconnect"),
+          entry("ERejoinSessions", "ESessions"));
+
+  /// The model's messages that Ceph does not send. They stand for a map that a client reads, a new
+  /// connection and a timeout.
+  private static final List<String> UNSENT = List.of("Reconnect", "Accept", "Silence");
+
+  private static final Pattern WORD = Pattern.compile("\\b[A-Z]\\w+");
+
+  private final ReplayedFinding witness;
+  private final Map<String, SpecActions.Action> actions;
+  private final List<Cluster> states;
+  private final TraceDescription story;
+
+  private ReportSteps(ReplayedFinding witness, Map<String, SpecActions.Action> actions) {
+    this.witness = witness;
+    this.actions = actions;
+    this.states = KernelMachine.states(witness.behaviour());
+    this.story = TraceDescription.of(witness.behaviour());
+  }
+
+  /// Returns the paragraphs that describe the initial state, the steps and the outcome.
+  static List<String> of(ReplayedFinding witness, Map<String, SpecActions.Action> actions) {
+    var steps = new ReportSteps(witness, actions);
+    return Stream.of(steps.start(), steps.list(), steps.outcome())
+        .map(ReportSteps::inCephTerms)
+        .toList();
+  }
+
+  private String start() {
+    var initial = states.getFirst();
+    return "These steps come from Tern's model of Nautilus, which leaves out most locks and client"
+        + " requests. The cluster has %s ranks. ".formatted(initial.mds().size())
+        + Legend.start(initial);
+  }
+
+  private String list() {
+    return story.scenes().stream().map(this::step).collect(joining("\n"));
+  }
+
+  private String step(StepDescription scene) {
+    var event = witness.steps().get(scene.number() - 1).event();
+    var arrival = Optional.ofNullable(scene.arrival()).filter(ReportSteps::isReal);
+    var effects = effects(scene);
+    var sentences = new ArrayList<String>();
+    arrival.ifPresent(
+        it -> sentences.add((loses(event) ? "Never handled: " : "Receives ") + message(it) + "."));
+    if (event instanceof Event.Environment
+        || loses(event)
+        || isApproximate(event)
+        || (arrival.isEmpty() && effects.isEmpty())) {
+      sentences.add(scene.reason());
+    }
+    if (!effects.isEmpty()) {
+      sentences.add(sentence(String.join("; ", effects).replace("✗ ", "")));
+    }
+    return "%s. **%s**%s: %s"
+        .formatted(scene.number(), scene.actor(), functions(event), String.join(" ", sentences));
+  }
+
+  private List<String> effects(StepDescription scene) {
+    if (scene.fate() == StepDescription.Fate.DIED) {
+      return List.of("dies");
+    }
+    var changes =
+        scene.actor().rank() < 0
+            ? scene.changes()
+            : RankChanges.outline(
+                states.get(scene.number() - 1), states.get(scene.number()), scene.actor());
+    return Stream.concat(changes.stream(), scene.sent().stream())
+        .filter(it -> !it.equals(TraceDescription.NOTHING))
+        .filter(it -> UNSENT.stream().noneMatch(name -> it.startsWith("sends " + name + " ")))
+        .toList();
+  }
+
+  private static String message(InFlight it) {
+    return "%s from %s%s".formatted(it.title(), it.from(), it.sent());
+  }
+
+  private static boolean loses(Event event) {
+    return event instanceof Event.DropStale
+        || event instanceof Event.DropCall
+        || event instanceof Event.ResetSession;
+  }
+
+  /// Whether the event also stands for something that the model has no step for, such as a rename.
+  private static boolean isApproximate(Event event) {
+    return event instanceof Event.AdvanceQueues
+        || event instanceof Event.FailExportDiscover
+        || event instanceof Event.HandleAckAfterSplit;
+  }
+
+  private static boolean isReal(InFlight message) {
+    return !UNSENT.contains(message.message().getClass().getSimpleName());
+  }
+
+  private String functions(Event event) {
+    var action = actions.get(event.getClass().getSimpleName());
+    return action == null || action.ceph().isEmpty()
+        ? ""
+        : action.ceph().stream().collect(joining("`, `", ", `", "`"));
+  }
+
+  private String outcome() {
+    var last = story.scenes().getLast();
+    var outcome =
+        KernelViolation.named(witness.finding().property()).orElseThrow()
+                instanceof KernelViolation.Death(var assertion)
+            ? "In step %s, %s dies in `%s`. %s"
+                .formatted(last.number(), last.actor(), assertion.ceph(), assertion.sentence())
+            : "Step %s leaves the cluster as the symptom describes. Phases at that moment: %s."
+                .formatted(last.number(), witness.phases());
+    var late =
+        story.inFlight().stream()
+            .filter(it -> isReal(it) && !it.from().isMonitor())
+            .map(it -> "to " + it.to() + ", " + message(it))
+            .toList();
+    return late.isEmpty()
+        ? outcome
+        : outcome + " Not yet delivered: " + String.join("; ", late) + ".";
+  }
+
+  private static String sentence(String clause) {
+    return (clause.matches("[rc]\\d.*")
+            ? clause
+            : Character.toUpperCase(clause.charAt(0)) + clause.substring(1))
+        + ".";
+  }
+
+  private static String inCephTerms(String text) {
+    return WORD.matcher(text)
+        .replaceAll(word -> NAMES.getOrDefault(word.group(), word.group()))
+        .replaceAll("\\br(\\d)\\b", "mds.$1")
+        .replaceAll("\\bc(\\d)\\b", "client.$1")
+        .replaceAll("\\bt(\\d+)\\b", "tid $1");
+  }
+}

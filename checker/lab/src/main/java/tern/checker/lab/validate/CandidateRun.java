@@ -1,0 +1,175 @@
+package tern.checker.lab.validate;
+
+import io.vavr.collection.HashMap;
+import io.vavr.collection.List;
+import io.vavr.collection.Map;
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.Vector;
+import java.util.function.UnaryOperator;
+import tern.checker.lab.log.LogEntry;
+import tern.checker.lab.validate.Span.Wire;
+import tern.kernel.Event;
+import tern.kernel.Mds;
+import tern.kernel.Message;
+import tern.kernel.Rank;
+import tern.kernel.Step;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+import tern.kernel.cluster.Network;
+import tern.kernel.journal.Entry;
+
+/// A run of the kernel that accounts for the logs so far.
+///
+/// @param taken the steps, the latest first
+/// @param departures the corrections of the run, the latest first
+/// @param unsent the kernel's messages that the log has yet to show as sent
+/// @param flying the kernel's messages for each logged message that has yet to be handled. One
+///   expire of Ceph stands for any number of the kernel's.
+/// @param written the entries that have become durable in each rank's journal
+record CandidateRun(
+    Model model,
+    Cluster cluster,
+    List<Taken> taken,
+    List<Found> departures,
+    Vector<Mail> unsent,
+    Map<Wire, Vector<Message>> flying,
+    Map<Rank, Vector<Entry>> written) {
+  /// A step, which either a line shows or its effects imply.
+  record Taken(Event event, boolean shown) {}
+
+  /// A departure, after a number of steps.
+  record Found(AllowedDeviation kind, LogEntry at, int steps) {}
+
+  record Mail(Rank from, Rank to, Message message) {}
+
+  static CandidateRun initial(Model model) {
+    return new CandidateRun(
+        model,
+        Cluster.initial(model),
+        List.empty(),
+        List.empty(),
+        Vector.empty(),
+        HashMap.empty(),
+        HashMap.empty());
+  }
+
+  Mds mds(Rank r) {
+    return cluster.mds().get(r).get();
+  }
+
+  /// Takes a step, or throws a [LogMismatch] at a line.
+  CandidateRun take(Event event, boolean shown, LogEntry at) {
+    return switch (cluster.apply(model, event)) {
+      case Cluster.Outcome.Happened(var next) -> after(new Taken(event, shown), next);
+      case Cluster.Outcome.Disabled(var guard) ->
+          throw new LogMismatch(
+              at,
+              "the kernel cannot take the step %s, which needs %s".formatted(name(event), guard));
+    };
+  }
+
+  boolean can(Event event) {
+    return cluster.apply(model, event) instanceof Cluster.Outcome.Happened;
+  }
+
+  /// Takes a step that no line shows, if it is enabled.
+  CandidateRun infer(Event event) {
+    return cluster.apply(model, event) instanceof Cluster.Outcome.Happened(var next)
+        ? after(new Taken(event, false), next)
+        : this;
+  }
+
+  private static String name(Event event) {
+    return event.toString().replace('[', '(').replace(']', ')').replaceAll("\\w=", "");
+  }
+
+  private CandidateRun after(Taken step, Cluster next) {
+    var mail = step.event() instanceof Event.AtRank at ? sent(at.r(), next) : unsent;
+    return new CandidateRun(
+        model, next, taken.prepend(step), departures, mail, flying, written(step.event(), next));
+  }
+
+  /// Adds the entries that a step completes. A new incarnation discards those that are pending.
+  private Map<Rank, Vector<Entry>> written(Event event, Cluster next) {
+    if (!(event instanceof Event.AtRank at)
+        || (mds(at.r()).halted() && !(event instanceof Event.SurviveJournal))) {
+      return written;
+    }
+    var before = mds(at.r()).journal().reject(Entry.ExportGo.class::isInstance);
+    var after = next.mds().get(at.r()).get().journal().reject(Entry.ExportGo.class::isInstance);
+    int done = 0;
+    while (!after.startsWith(before.drop(done))) {
+      done++;
+    }
+    return done == 0 ? written : written.put(at.r(), before.take(done), Vector::appendAll);
+  }
+
+  private Vector<Mail> sent(Rank r, Cluster next) {
+    return next.net()
+        .get(r)
+        .get()
+        .foldLeft(
+            unsent,
+            (all, channel) ->
+                all.appendAll(
+                    channel
+                        ._2
+                        .drop(Network.channel(cluster.net(), r, channel._1).size())
+                        .map(it -> new Mail(r, channel._1, it))));
+  }
+
+  CandidateRun with(Vector<Mail> nextUnsent, Map<Wire, Vector<Message>> nextFlying) {
+    return new CandidateRun(model, cluster, taken, departures, nextUnsent, nextFlying, written);
+  }
+
+  CandidateRun with(Mds m) {
+    return new CandidateRun(
+        model, cluster(m, cluster.net()), taken, departures, unsent, flying, written);
+  }
+
+  CandidateRun under(Model other) {
+    return new CandidateRun(other, cluster, taken, departures, unsent, flying, written);
+  }
+
+  /// Notes a departure, and changes a rank as no event of the kernel does.
+  CandidateRun correct(AllowedDeviation kind, LogEntry at, Rank r, UnaryOperator<Step> change) {
+    var t = change.apply(Step.begin(model.rules(), mds(r)));
+    if (t.died() != null) {
+      throw new LogMismatch(at, "the kernel fails the assertion %s".formatted(t.died()));
+    }
+    var next = cluster(t.mds(), Network.post(cluster.net(), r, t.effects()));
+    return new CandidateRun(
+        model,
+        next,
+        taken,
+        departures.prepend(new Found(kind, at, taken.size())),
+        sent(r, next),
+        flying,
+        written);
+  }
+
+  /// Moves a message to the head of its channel.
+  CandidateRun overtake(Mail mail, LogEntry at) {
+    var row = cluster.net().get(mail.from()).get();
+    var channel = row.get(mail.to()).get().remove(mail.message()).prepend(mail.message());
+    var next = cluster(mds(mail.to()), cluster.net().put(mail.from(), row.put(mail.to(), channel)));
+    return new CandidateRun(model, next, taken, departures, unsent, flying, written)
+        .correct(AllowedDeviation.MESSAGE_ORDER, at, mail.to(), t -> t);
+  }
+
+  private Cluster cluster(Mds m, TreeMap<Rank, TreeMap<Rank, Vector<Message>>> net) {
+    var c = cluster;
+    return new Cluster(
+        c.mds().put(m.rank(), m), net, c.maps(), c.monitor(), c.clients(), c.calls(), c.budget());
+  }
+
+  /// Whether two candidates have the same futures. Their budgets are unlimited.
+  boolean isLike(CandidateRun other) {
+    return cluster.mds().equals(other.cluster.mds())
+        && cluster.net().equals(other.cluster.net())
+        && cluster.monitor().equals(other.cluster.monitor())
+        && written.equals(other.written)
+        && unsent.equals(other.unsent)
+        && flying.equals(other.flying);
+  }
+}

@@ -1,7 +1,0 @@
-/// Classes that replace others when the page is compiled for the browser. [Substitutes] lists them.
-@Internal
-@NullMarked
-package tern.page.instead;
-
-import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.Internal;

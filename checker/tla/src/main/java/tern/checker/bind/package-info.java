@@ -1,8 +1,0 @@
-/// The interface between the commands and a protocol. [tern.checker.bind.Binding] has one
-/// implementation for Ceph's models and one for a user's class.
-@Internal
-@NullMarked
-package tern.checker.bind;
-
-import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.Internal;

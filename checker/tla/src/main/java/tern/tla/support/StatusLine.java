@@ -1,0 +1,61 @@
+package tern.tla.support;
+
+import java.io.PrintStream;
+import java.util.function.Supplier;
+import tern.harness.Plain;
+
+/// A progress line on standard error that is overwritten in place. Nothing is shown if standard
+/// error is not a terminal. Java cannot detect the terminal's width, so the launcher `checker/tern`
+/// passes it in the system property `tern.columns`.
+public final class StatusLine implements AutoCloseable {
+  private static final int COLUMNS = Integer.getInteger("tern.columns", 0);
+  private static final long INTERVAL_NANOS = 200_000_000;
+
+  /// The control sequence that erases the progress line. Print it before any other text on standard
+  /// error.
+  public static final String CLEAR = clear(COLUMNS);
+
+  private final PrintStream terminal;
+  private final int columns;
+  private long next;
+  private boolean shown;
+
+  public StatusLine() {
+    this(System.err, COLUMNS);
+  }
+
+  public StatusLine(PrintStream terminal, int columns) {
+    this.terminal = terminal;
+    this.columns = columns;
+    this.next = System.nanoTime();
+  }
+
+  /// Shows `line`, unless the last update was too recent; in that case `line` is not computed.
+  public synchronized void show(Supplier<String> line) {
+    if (columns > 0 && System.nanoTime() - next >= 0) {
+      var text = Plain.of(line.get());
+      terminal.print(clear(columns) + text.substring(0, Math.min(text.length(), columns - 1)));
+      terminal.flush();
+      shown = true;
+      next = System.nanoTime() + INTERVAL_NANOS;
+    }
+  }
+
+  /// Erases the line, so that other output can be printed. The next [#show] draws it again.
+  public synchronized void clear() {
+    if (shown) {
+      terminal.print(clear(columns));
+      terminal.flush();
+      shown = false;
+    }
+  }
+
+  @Override
+  public void close() {
+    clear();
+  }
+
+  private static String clear(int columns) {
+    return columns > 0 ? "\r\033[K" : "";
+  }
+}

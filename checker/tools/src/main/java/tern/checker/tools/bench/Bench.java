@@ -1,0 +1,170 @@
+package tern.checker.tools.bench;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import tern.checker.ceph.model.ModelFile;
+import tern.checker.engine.Text;
+import tern.checker.tlc.TlcPool;
+import tern.checker.value.Value;
+import tern.kernel.Repair;
+import tern.tla.UserError;
+import tern.tla.config.Config;
+
+/// The benchmark that compares the TLC model checker with Tern's state-space explorer. It runs its
+/// measurements in sequence, and needs an otherwise idle machine.
+public final class Bench {
+  /// The workload on which TLC and the explorer are compared: more than a million states.
+  private static final BenchModel SHARED_WITH_TLC =
+      new BenchModel(
+          "bound-all",
+          Map.of("MaxExports", 3, "MaxPins", 1, "MaxWaiters", 2, "MaxTrims", 2, "MaxLocks", 1));
+
+  /// The workload that measures the explorer's states per second. It has more than twenty million
+  /// states, so the JIT compiler's work at the start is negligible.
+  private static final BenchModel LARGE = new BenchModel("attempts-large", Map.of("MaxExports", 6));
+
+  /// The workload that measures memory use: more than a hundred million states.
+  private static final BenchModel HUGE =
+      new BenchModel(
+          "attempts-large", Map.of("MaxExports", 6, "MaxPins", 3, "MaxTrims", 3, "MaxLocks", 3));
+
+  /// The workload on which spec and kernel are compared state by state.
+  private static final BenchModel COMPARED = new BenchModel("attempts-all", Map.of());
+
+  private static final BenchModel SMALL = new BenchModel("handover", Map.of());
+
+  private static final BenchModel LADDER =
+      new BenchModel("attempts-all", Map.of("MaxPins", 1, "MaxLocks", 1, "MaxTrims", 1));
+  private static final String GROWING_BOUND = "MaxExports";
+  private static final int LOWEST = 1;
+  private static final int HIGHEST = 6;
+
+  private static final int THREADS = 2;
+
+  private final Path spec;
+  private final TlcPool tlc;
+  private final Consumer<String> progress;
+
+  /// Creates a benchmark.
+  ///
+  /// @param spec the directory of the TLA+ spec
+  /// @param progress receives a description of the current measurement
+  public Bench(Path spec, TlcPool tlc, Consumer<String> progress) {
+    this.spec = spec;
+    this.tlc = tlc;
+    this.progress = progress;
+  }
+
+  /// Runs all measurements and returns their results.
+  public Results run() {
+    var machine = Hardware.here();
+    var small = explore(SMALL, THREADS);
+    var kernel = new Results.Rates(explore(SHARED_WITH_TLC, 1), explore(SHARED_WITH_TLC, THREADS));
+    var large = new Results.Rates(explore(LARGE, 1), explore(LARGE, THREADS));
+    var together = exploreTwice(LARGE);
+    var ladder = ladder();
+    var huge = explore(HUGE, THREADS);
+    var comparison =
+        new Results.Comparison(COMPARED.toString(), compare(COMPARED), runTlc(COMPARED));
+    var both =
+        new Results.TlcAndExplorer(SHARED_WITH_TLC.toString(), runTlc(SHARED_WITH_TLC), kernel);
+    requireEqual(both.tlc(), kernel.two());
+    return new Results(
+        machine,
+        both,
+        new Results.Large(LARGE.toString(), large, together),
+        new Results.SingleRun(HUGE.toString(), huge),
+        comparison,
+        new Results.SingleRun(SMALL.toString(), small),
+        ladder);
+  }
+
+  private Sample explore(BenchModel workload, int threads) {
+    progress.accept("exploring %s (threads: %s)".formatted(workload, threads));
+    return start(workload, threads).explored();
+  }
+
+  private static TernProcess start(BenchModel workload, int threads) {
+    var arguments = new ArrayList<>(List.of("explore"));
+    arguments.addAll(workload.arguments());
+    arguments.addAll(List.of("--threads", Integer.toString(threads), "--json"));
+    return TernProcess.start(arguments);
+  }
+
+  /// Explores a workload in two concurrent single-threaded processes, and returns both
+  /// measurements.
+  private List<Sample> exploreTwice(BenchModel workload) {
+    progress.accept("exploring %s in two concurrent processes".formatted(workload));
+    var first = start(workload, 1);
+    var second = start(workload, 1);
+    return List.of(first.explored(), second.explored());
+  }
+
+  private Results.Ladder ladder() {
+    var rungs = new ArrayList<Results.Rung>();
+    var points = new ArrayList<Growth.Point>();
+    for (int bound = LOWEST; bound <= HIGHEST; bound++) {
+      var sample = explore(LADDER.with(GROWING_BOUND, bound), THREADS);
+      rungs.add(new Results.Rung(bound, sample));
+      points.add(new Growth.Point(bound, sample.states()));
+    }
+    // Fit only the last three points: the lower bounds give too few states to show the trend.
+    var growth = Growth.fit(points.subList(points.size() - 3, points.size()));
+    return new Results.Ladder(LADDER.toString(), GROWING_BOUND, rungs, growth);
+  }
+
+  private Sample compare(BenchModel workload) {
+    progress.accept("comparing %s with the spec".formatted(workload));
+    var arguments = new ArrayList<>(List.of("conform"));
+    arguments.addAll(workload.arguments());
+    arguments.add("--json");
+    var json = TernProcess.start(arguments).await();
+    if (!json.path("equal").asBoolean()) {
+      throw new UserError(
+          "spec and kernel differ on " + workload + "; run tern conform on it to see where");
+    }
+    return new Sample(
+        json.path("states").asLong(),
+        json.path("transitions").asLong(),
+        json.path("seconds").asDouble(),
+        0,
+        0,
+        0);
+  }
+
+  private Sample runTlc(BenchModel workload) {
+    progress.accept("running TLC on %s (workers: %s)".formatted(workload, THREADS));
+    return Tlc.run(
+        tlc,
+        spec.resolve("Reachability.tla"),
+        config(workload),
+        THREADS,
+        at ->
+            progress.accept(
+                Text.format(
+                    "running TLC on %s: %,d states, %,d queued",
+                    workload, at.distinct(), at.queue())));
+  }
+
+  private Config config(BenchModel workload) {
+    var config = ModelFile.find(spec.resolve("models"), workload.model()).config();
+    for (var change : workload.set().entrySet()) {
+      config = config.set(change.getKey() + "=" + change.getValue());
+    }
+    var repairs = Arrays.stream(Repair.values()).map(repair -> Value.of(repair.name())).toList();
+    return config.with("Repairs", Value.set(repairs));
+  }
+
+  private static void requireEqual(Sample tlc, Sample kernel) {
+    if (tlc.states() != kernel.states() || tlc.transitions() != kernel.transitions()) {
+      throw new UserError(
+          Text.format(
+              "TLC finds %,d states and %,d transitions, but the explorer finds %,d and %,d",
+              tlc.states(), tlc.transitions(), kernel.states(), kernel.transitions()));
+    }
+  }
+}

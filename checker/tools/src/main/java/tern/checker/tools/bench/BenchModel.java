@@ -1,0 +1,38 @@
+package tern.checker.tools.bench;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// A model to benchmark, with some of its bounds overridden. It runs the fully repaired protocol
+/// (`sound`), so that TLC does not stop at a violation.
+///
+/// @param model the model's name
+/// @param set the overridden constants and their values
+record BenchModel(String model, Map<String, Integer> set) {
+  BenchModel {
+    set = new TreeMap<>(set);
+  }
+
+  /// Returns a copy of this workload in which `constant` has this value.
+  BenchModel with(String constant, int value) {
+    var changed = new TreeMap<>(set);
+    changed.put(constant, value);
+    return new BenchModel(model, changed);
+  }
+
+  /// Returns the command-line arguments that select this workload.
+  List<String> arguments() {
+    var arguments = new ArrayList<>(List.of(model, "--protocol", "sound"));
+    set.forEach((name, value) -> arguments.addAll(List.of("--set", name + "=" + value)));
+    return arguments;
+  }
+
+  @Override
+  public String toString() {
+    var text = new StringBuilder(model);
+    set.forEach((name, value) -> text.append(' ').append(name).append('=').append(value));
+    return text.toString();
+  }
+}

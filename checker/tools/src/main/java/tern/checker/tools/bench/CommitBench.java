@@ -1,0 +1,199 @@
+package tern.checker.tools.bench;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
+import java.lang.ref.Reference;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import tern.checker.engine.Strategy;
+import tern.checker.engine.Text;
+import tern.checker.tlc.TlcJar;
+import tern.checker.tools.bench.FuzzBench.Figure;
+import tern.examples.TwoPhaseCommit;
+import tern.examples.TwoPhaseCommit.State;
+import tern.harness.Check;
+import tern.harness.Fuzz;
+import tern.harness.Property;
+import tern.tla.UserError;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The benchmark of a user's state machine, the example [TwoPhaseCommit]. It compares [Check] with
+/// a plain search, and [Fuzz] with TLC's simulator. Each runs on one thread with both properties,
+/// after a warm-up. Times are the processor time of a whole process, with its garbage collector.
+public final class CommitBench {
+  private static final int SEARCHED = 8;
+  private static final int FUZZED = 10;
+  private static final int STEPS = 100;
+  private static final int WARM_UP = 200_000;
+  private static final int EVENTS = 1_000_000;
+
+  private final Consumer<String> print;
+
+  /// One complete search, with the heap that its result takes.
+  record Search(String what, long states, double seconds, double bytesPerState) {
+    @Override
+    public String toString() {
+      return Text.format(
+          "%-49s %6.2f s %,11.0f states/s %5.0f bytes a state",
+          what, seconds, states / seconds, bytesPerState);
+    }
+  }
+
+  private record Timed<T>(T result, double seconds) {
+    static <T> Timed<T> of(Supplier<T> work) {
+      long begin = processorNanos();
+      var result = work.get();
+      return new Timed<>(result, (processorNanos() - begin) / 1e9);
+    }
+
+    private static long processorNanos() {
+      return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
+    }
+  }
+
+  CommitBench(Consumer<String> print) {
+    this.print = print;
+  }
+
+  /// Runs all measurements, prints each as it finishes, and returns them all as JSON.
+  public static String run(Path spec, TlcJar tlc, Consumer<String> print) {
+    var machine = Hardware.here();
+    print.accept("On " + machine);
+    var bench = new CommitBench(print);
+    var searches = bench.search(SEARCHED);
+    var figures = bench.fuzz(spec, tlc);
+    return JsonMapper.shared()
+        .writeValueAsString(
+            new TreeMap<>(Map.of("machine", machine, "figures", figures, "searches", searches)));
+  }
+
+  List<Search> search(int managers) {
+    var small = new TwoPhaseCommit(managers - 1);
+    var commit = new TwoPhaseCommit(managers);
+    var check = search("Check", small, commit, CommitBench::check);
+    var plain = search("HashMap", small, commit, CommitBench::plainSearch);
+    if (check.states != plain.states) {
+      throw new UserError(
+          Text.format(
+              "Check finds %,d states, but the plain search %,d", check.states, plain.states));
+    }
+    print.accept(
+        Text.format(
+            "On %,d states, Check runs at %.2f times the rate of a plain search with a HashMap.",
+            check.states, plain.seconds / check.seconds));
+    return List.of(check, plain);
+  }
+
+  /// The states of a search, each with a path to it.
+  private record Found(Object paths, int states) {}
+
+  private Search search(
+      String who,
+      TwoPhaseCommit small,
+      TwoPhaseCommit commit,
+      Function<TwoPhaseCommit, Found> search) {
+    var _ = search.apply(small);
+    long before = heap();
+    var timed = Timed.of(() -> search.apply(commit));
+    int states = timed.result.states;
+    var what = "two-phase commit, %s managers, %s".formatted(commit.managers(), who);
+    try {
+      return report(new Search(what, states, timed.seconds, (double) (heap() - before) / states));
+    } finally {
+      Reference.reachabilityFence(timed.result.paths);
+    }
+  }
+
+  private static Found check(TwoPhaseCommit commit) {
+    var graph = Check.of(commit).threads(1).run().requireHolds().graph();
+    return new Found(graph, graph.size());
+  }
+
+  /// Searches breadth first, as one would without Tern.
+  private static Found plainSearch(TwoPhaseCommit commit) {
+    var properties = commit.properties();
+    var counts = new int[properties.size()];
+    var parents = new HashMap<>(Map.of(commit.initial(), commit.initial()));
+    for (var queue = new ArrayDeque<>(parents.keySet()); !queue.isEmpty(); ) {
+      var state = queue.remove();
+      for (int i = 0; i < counts.length; i++) {
+        counts[i] += properties.get(i).test().test(state) ? 1 : 0;
+      }
+      for (var step : commit.steps(state)) {
+        if (parents.putIfAbsent(step.next(), state) == null) {
+          queue.add(step.next());
+        }
+      }
+    }
+    return new Found(List.of(parents, counts), parents.size());
+  }
+
+  /// Collects the garbage, and returns the bytes that were left.
+  private static long heap() {
+    System.gc();
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getType() == MemoryType.HEAP)
+        .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+        .sum();
+  }
+
+  /// Measures the fuzzer and TLC's simulator.
+  ///
+  /// @param spec the directory of Ceph's spec, beside which a clone has the examples
+  List<Figure> fuzz(Path spec, TlcJar tlc) {
+    var commit = new TwoPhaseCommit(FUZZED);
+    var guided = fuzz(commit, Strategy.GUIDED);
+    var figures = new ArrayList<>(List.of(guided, fuzz(commit, Strategy.UNIFORM), floor(commit)));
+    var module = spec.resolveSibling("checker/examples/src/main/tla/TwoPhaseCommit.tla");
+    if (!Files.isRegularFile(module)) {
+      print.accept("Skipped TLC's simulator: there is no " + module);
+      return figures;
+    }
+    var simulator = new TlcSimulator(tlc, module, FUZZED, STEPS);
+    var start = simulator.run(WARM_UP);
+    var whole = simulator.run(WARM_UP + EVENTS);
+    figures.add(figure("TLC -simulate", whole.commits(), whole.seconds() - start.seconds()));
+    print.accept(
+        Text.format(
+            "With %d managers, guided fuzzing runs at %.2f times the rate of TLC's simulator.",
+            FUZZED, figures.getLast().seconds() / guided.seconds()));
+    return figures;
+  }
+
+  private Figure fuzz(TwoPhaseCommit commit, Strategy strategy) {
+    var fuzz = Fuzz.of(commit).steps(STEPS).strategy(strategy);
+    var _ = fuzz.seed(2).events(WARM_UP).run();
+    var timed = Timed.of(() -> fuzz.seed(1).events(EVENTS).run().requireHolds());
+    return figure(strategy.toString(), timed.result.unreached().isEmpty(), timed.seconds);
+  }
+
+  /// Measures the example's own `steps` on the states of guided walks. The fuzzer has to call it in
+  /// each state that it does not remember.
+  private Figure floor(TwoPhaseCommit commit) {
+    var states = new ArrayList<State>();
+    var noting = Property.<State>always("Noted", states::add);
+    var _ = Fuzz.of(commit).check(noting).steps(STEPS).seed(1).events(WARM_UP).run();
+    var _ = heap(); // so that the measurement does not pay for moving these states
+    var timed = Timed.of(() -> states.stream().mapToInt(it -> commit.steps(it).size()).sum());
+    return report(new Figure("two-phase commit, its steps() alone", states.size(), timed.seconds));
+  }
+
+  private Figure figure(String who, boolean commits, double seconds) {
+    var what = "two-phase commit, %s: %s".formatted(who, commits ? "all commit" : "no commit");
+    return report(new Figure(what, EVENTS, seconds));
+  }
+
+  private <T> T report(T figure) {
+    print.accept(figure.toString());
+    return figure;
+  }
+}

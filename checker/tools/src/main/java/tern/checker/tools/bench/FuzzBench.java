@@ -1,0 +1,184 @@
+package tern.checker.tools.bench;
+
+import java.io.ByteArrayInputStream;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import tern.checker.ceph.format.TraceFile;
+import tern.checker.ceph.fuzz.ClusterTarget;
+import tern.checker.ceph.fuzz.EventLog;
+import tern.checker.ceph.generated.ClusterSize;
+import tern.checker.ceph.generated.LargeFuzz;
+import tern.checker.ceph.model.ModelFile;
+import tern.checker.ceph.validate.Validator;
+import tern.checker.engine.Limits;
+import tern.checker.engine.Strategy;
+import tern.checker.engine.Text;
+import tern.checker.engine.fuzz.Campaign;
+import tern.checker.engine.fuzz.CampaignSettings;
+import tern.checker.tlc.TlcJar;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+import tern.tla.trace.TraceHeader;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The benchmark of `tern fuzz` and `tern validate`. Each measurement is the processor time of one
+/// thread, so other load on the machine has little effect.
+public final class FuzzBench {
+  private static final ClusterSize LARGE = new ClusterSize(128, 100_000, 1_000);
+  private static final int LOG = 200_000;
+
+  private final Path spec;
+  private final Consumer<Figure> report;
+
+  /// One measurement: a number of events and the seconds they took. If `events` is 0, only the
+  /// duration is reported.
+  public record Figure(String what, long events, double seconds) {
+    /// Runs `work`, which returns its number of events, and measures its processor time.
+    static Figure of(String what, LongSupplier work) {
+      var clock = ManagementFactory.getThreadMXBean();
+      long begin = clock.getCurrentThreadCpuTime();
+      long events = work.getAsLong();
+      return new Figure(what, events, (clock.getCurrentThreadCpuTime() - begin) / 1e9);
+    }
+
+    /// Runs `work` twice and measures the second run, so that the first warms up the JIT compiler.
+    static Figure warm(String what, LongSupplier work) {
+      var _ = work.getAsLong();
+      return of(what, work);
+    }
+
+    @Override
+    public String toString() {
+      return Text.format("%-49s %6.2f s", what, seconds)
+          + (events == 0 ? "" : Text.format(" %,11.0f events/s", events / seconds));
+    }
+  }
+
+  private FuzzBench(Path spec, Consumer<Figure> report) {
+    this.spec = spec;
+    this.report = report;
+  }
+
+  /// Runs all measurements, prints each as it finishes, and returns them all as JSON.
+  public static String run(Path spec, TlcJar tlc, Consumer<String> print) {
+    var machine = Hardware.here();
+    print.accept("On " + machine);
+    var figures = new ArrayList<Figure>();
+    var bench =
+        new FuzzBench(
+            spec,
+            figure -> {
+              figures.add(figure);
+              print.accept(figure.toString());
+            });
+    bench.large();
+    bench.validate();
+    bench.walks("cancel", List.of(), 2_000_000);
+    bench.walks("recovers-large", List.of(), 2_000_000);
+    bench.walks(
+        "bystander-recovers", List.of("MaxExports=3", "MaxFailures=3", "MaxStandbys=3"), 200_000);
+    figures.addAll(new CommitBench(print).fuzz(spec, tlc));
+    return JsonMapper.shared()
+        .writeValueAsString(new TreeMap<>(Map.of("machine", machine, "figures", figures)));
+  }
+
+  private Model model(String name, List<String> changes) {
+    var file = ModelFile.find(spec.resolve("models"), name);
+    return file.model(file.changed(changes, List.of()));
+  }
+
+  private void walks(String name, List<String> changes, long events) {
+    var model = model(name, changes);
+    for (var strategy : List.of(Strategy.GUIDED, Strategy.UNIFORM)) {
+      report.accept(
+          Figure.warm(
+              name + (changes.isEmpty() ? ", " : ", budgets of 3, ") + strategy,
+              () -> {
+                var campaign =
+                    new Campaign(
+                        new ClusterTarget(model, ClusterTarget.properties(model), null).subject(),
+                        CampaignSettings.of(1, events, strategy),
+                        null);
+                campaign.run(_ -> false);
+                return campaign.events();
+              }));
+    }
+  }
+
+  private static Model generated(ClusterSize size) {
+    return Model.of(size.shape(), ClusterSize.budgets(), io.vavr.collection.TreeSet.empty());
+  }
+
+  private static LargeFuzz walk(Model model, Cluster initial, long events, int checkEvery) {
+    var fuzz =
+        new LargeFuzz(
+            model,
+            initial,
+            new CampaignSettings(
+                1, events, Limits.NONE.time(), 1, LargeFuzz.STEPS, Strategy.GUIDED),
+            checkEvery);
+    fuzz.run(() -> false);
+    return fuzz;
+  }
+
+  private void duration(String what, Runnable work) {
+    report.accept(
+        Figure.of(
+            what,
+            () -> {
+              work.run();
+              return 0;
+            }));
+  }
+
+  private void large() {
+    var models = new ArrayList<Model>();
+    var clusters = new ArrayList<Cluster>();
+    duration(LARGE + ", generating it", () -> models.add(generated(LARGE)));
+    duration(LARGE + ", initial state", () -> clusters.add(Cluster.initial(models.getFirst())));
+    var model = models.getFirst();
+    var initial = clusters.getFirst();
+    var warm = walk(model, initial, 1_000_000, LargeFuzz.CHECK_EVERY);
+    for (int every : List.of(0, LargeFuzz.CHECK_EVERY, 1)) {
+      report.accept(
+          Figure.of(
+              LARGE + ", --check-every " + every,
+              () -> walk(model, initial, every == 1 ? 10_000 : 500_000, every).events()));
+    }
+    duration(LARGE + ", whole check", warm::checkWhole);
+    var alone = new ClusterSize(LARGE.ranks(), LARGE.directories(), 0);
+    var plain = generated(alone);
+    var start = Cluster.initial(plain);
+    report.accept(
+        Figure.of(alone + ", --check-every 0", () -> walk(plain, start, 500_000, 0).events()));
+  }
+
+  private void validate() {
+    var size = new ClusterSize(3, 10, 3);
+    var model = generated(size);
+    var text =
+        EventLog.text(TraceHeader.UNKNOWN, walk(model, Cluster.initial(model), LOG, 0).longest())
+            .getBytes(StandardCharsets.UTF_8);
+    report.accept(
+        Figure.warm(
+            "validate with parsing, " + size,
+            () -> {
+              var log = TraceFile.log("log", new ByteArrayInputStream(text), Set.of());
+              var validator = new Validator(model, log, Validator.Mode.GENERATED);
+              validator
+                  .run(_ -> {})
+                  .ifPresent(mismatch -> {
+                    throw new IllegalStateException(mismatch.toString());
+                  });
+              return validator.steps();
+            }));
+  }
+}

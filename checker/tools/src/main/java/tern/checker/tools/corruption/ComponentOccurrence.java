@@ -1,0 +1,81 @@
+package tern.checker.tools.corruption;
+
+import io.vavr.collection.TreeMap;
+import java.lang.reflect.Type;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import tern.kernel.Mds;
+import tern.kernel.Rank;
+import tern.kernel.client.ClientState;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Monitor;
+import tern.kernel.session.Client;
+
+/// One occurrence of a state component in a cluster state.
+///
+/// @param component the component's name, as defined by [Structure]
+/// @param type the component's declared type
+/// @param value the current value, or empty if it is null
+/// @param change a function that returns the cluster state with another value in this place
+record ComponentOccurrence(
+    String component,
+    Type type,
+    Optional<Object> value,
+    Function<Optional<Object>, Cluster> change) {
+
+  /// Calls `found` for every field in the state of the ranks, the clients and the monitor,
+  /// including the fields of nested records.
+  @SuppressWarnings("unchecked")
+  static void in(Cluster cluster, Consumer<ComponentOccurrence> found) {
+    in(cluster.mds(), x -> with(cluster, (TreeMap<Rank, Mds>) x), found);
+    in(cluster.monitor(), x -> with(cluster, (Monitor) x), found);
+    in(cluster.clients(), x -> withClients(cluster, (TreeMap<Client, ClientState>) x), found);
+  }
+
+  private static void in(
+      Object part, Function<Object, Cluster> whole, Consumer<ComponentOccurrence> found) {
+    if (part instanceof TreeMap<?, ?> map) {
+      inMap(map, whole, found);
+    } else if (Structure.hasComponents(part.getClass())) {
+      var shape = RecordShape.of(part.getClass());
+      var values = shape.values(part);
+      for (int i = 0; i < values.length; i++) {
+        int at = i;
+        var value = values[i];
+        found.accept(
+            new ComponentOccurrence(
+                shape.names().get(i),
+                shape.types().get(i),
+                Optional.ofNullable(value),
+                other -> whole.apply(shape.create(values, at, other.orElse(null)))));
+        if (value != null) {
+          in(value, other -> whole.apply(shape.create(values, at, other)), found);
+        }
+      }
+    }
+  }
+
+  @SuppressWarnings("unchecked")
+  private static void inMap(
+      TreeMap<?, ?> map, Function<Object, Cluster> whole, Consumer<ComponentOccurrence> found) {
+    var entries = (TreeMap<Object, Object>) map;
+    entries.forEach(
+        entry -> in(entry._2, value -> whole.apply(entries.put(entry._1, value)), found));
+  }
+
+  private static Cluster with(Cluster it, TreeMap<Rank, Mds> mds) {
+    return new Cluster(
+        mds, it.net(), it.maps(), it.monitor(), it.clients(), it.calls(), it.budget());
+  }
+
+  private static Cluster with(Cluster it, Monitor monitor) {
+    return new Cluster(
+        it.mds(), it.net(), it.maps(), monitor, it.clients(), it.calls(), it.budget());
+  }
+
+  private static Cluster withClients(Cluster it, TreeMap<Client, ClientState> clients) {
+    return new Cluster(
+        it.mds(), it.net(), it.maps(), it.monitor(), clients, it.calls(), it.budget());
+  }
+}

@@ -1,0 +1,149 @@
+package tern.checker.tools.corruption;
+
+import static java.util.stream.Collectors.toMap;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.ceph.model.ModelFile;
+import tern.checker.ceph.reduce.KernelViolation;
+import tern.kernel.Assertion;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+import tern.kernel.invariant.Invariants;
+import tern.kernel.invariant.Property;
+
+/// Finds the properties and assertions that detect a wrong value in a state component. It puts a
+/// wrong value into a reachable state, and looks for a violation in that state and during a random
+/// walk from it.
+///
+/// The models run with all repairs, under which every property holds, so any violation is caused by
+/// the wrong value.
+public final class Detector {
+  /// The names of small models, chosen so that every state component occurs in at least one of
+  /// them.
+  public static final List<String> MODELS =
+      List.of(
+          "back-recovers",
+          "bystander",
+          "client-back",
+          "client-blacklisted",
+          "client-dies",
+          "client-far-recovers",
+          "client-gather-recovers",
+          "client-gone",
+          "client-unmounts",
+          "client-near-recovers",
+          "client-recovers",
+          "client-replica",
+          "client-stops",
+          "clients-gather",
+          "empty-stops",
+          "exporter-dies",
+          "exporter-recovers",
+          "handover",
+          "importer-dies",
+          "killpoints",
+          "lookup",
+          "queue-cleared",
+          "readonly",
+          "remote-pin",
+          "remote-pin-fails",
+          "remote-pin-stops",
+          "restarts-twice",
+          "session-race",
+          "split-drained",
+          "split-resized");
+
+  /// The number of successful mutations after which `tern coverage --state` moves on from a state
+  /// component. A mutation is successful if it violates a property or assertion that no earlier
+  /// mutation of that component violated.
+  public static final int ENOUGH = 3;
+
+  private static final int TRIES = 400;
+  private static final int LOW_ENVIRONMENT_PERCENT = 5;
+  private static final int HIGH_ENVIRONMENT_PERCENT = 25;
+  private static final int LENGTH = 150;
+
+  private final List<StateSamples> samples;
+
+  private Detector(List<StateSamples> samples) {
+    this.samples = samples;
+  }
+
+  /// Returns a detector that mutates states sampled from these models. The sampling is
+  /// deterministic.
+  public static Detector in(List<ModelFile> models) {
+    return new Detector(
+        models.parallelStream().map(file -> StateSamples.of(file.model(Protocol.SOUND))).toList());
+  }
+
+  /// Returns, for each of these state components, the properties and assertions that fail when it
+  /// is given a wrong value. Only a limited number of wrong values is tried, so the sets may be
+  /// incomplete.
+  ///
+  /// @param enough the number of successful mutations after which the search moves on to the next
+  ///   component. A mutation is successful if it violates a property or assertion that no earlier
+  ///   mutation of that component violated
+  public Map<String, SortedSet<String>> of(SortedSet<String> components, int enough) {
+    return of(components, enough, TRIES);
+  }
+
+  /// Returns, for each of these state components, the properties and assertions that fail when it
+  /// is given a wrong value. Tries at most `tries` wrong values for each component.
+  Map<String, SortedSet<String>> of(SortedSet<String> components, int enough, int tries) {
+    return components.parallelStream()
+        .collect(toMap(it -> it, it -> of(it, enough, tries), (one, _) -> one, TreeMap::new));
+  }
+
+  private SortedSet<String> of(String component, int enough, int tries) {
+    var noticed = new TreeSet<String>();
+    var mutants = new Mutants(component, samples);
+    var random = new Random(component.hashCode());
+    int times = 0;
+    for (int number = 0; number < tries && times < enough; number++) {
+      var mutant = mutants.draw(random);
+      if (mutant != null && noticed.addAll(noticed(random, mutant.model(), mutant.cluster()))) {
+        times++;
+      }
+    }
+    return noticed;
+  }
+
+  private static List<String> noticed(Random random, Model model, Cluster mutant) {
+    try {
+      int environmentPercent =
+          random.nextBoolean() ? LOW_ENVIRONMENT_PERCENT : HIGH_ENVIRONMENT_PERCENT;
+      var cluster = mutant;
+      for (int number = 0; number < LENGTH; number++) {
+        var wrong = number == 0 ? violated(model, cluster) : wrong(model, cluster);
+        if (!wrong.isEmpty()) {
+          return wrong;
+        }
+        var step = RandomWalk.step(random, environmentPercent, model, cluster);
+        if (step == null) {
+          return List.of();
+        }
+        cluster = step.next();
+      }
+      return List.of();
+    } catch (RuntimeException _) {
+      return List.of(); // an exception does not count as a detection
+    }
+  }
+
+  private static List<String> violated(Model model, Cluster cluster) {
+    return Invariants.violated(model, cluster).map(Property::name).toJavaList();
+  }
+
+  private static List<String> wrong(Model model, Cluster cluster) {
+    if (cluster.isAlive()) {
+      return violated(model, cluster);
+    }
+    return KernelViolation.deaths(cluster).stream().map(Assertion::toString).toList();
+  }
+}

@@ -1,0 +1,146 @@
+package tern.checker.tools.coverage;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import tern.checker.ceph.phases.CoverageCell;
+import tern.checker.ceph.phases.Edge;
+import tern.checker.ceph.phases.MessageKind;
+import tern.checker.ceph.phases.PhaseMachine;
+import tern.checker.ceph.phases.Pinning;
+import tern.checker.ceph.phases.ReplicaCaps;
+import tern.checker.ceph.phases.Role;
+import tern.checker.ceph.phases.SessionPhases;
+import tern.checker.engine.StateGraph;
+import tern.checker.tools.rules.RowCounter;
+import tern.kernel.Dir;
+import tern.kernel.Event;
+import tern.kernel.Input;
+import tern.kernel.Mds;
+import tern.kernel.Rules;
+import tern.kernel.cluster.Calls;
+import tern.kernel.cluster.Cluster;
+
+/// The parts of the protocol that one model exercises.
+///
+/// @param states the number of states in the model's graph
+/// @param cells the pairs of phase and received message that occur
+/// @param edges the phase transitions that occur
+/// @param rows the number of steps that exercise each protocol rule, by the rule's id
+public record Reached(
+    int states,
+    SortedSet<CoverageCell> cells,
+    SortedSet<Edge> edges,
+    SortedMap<String, Integer> rows) {
+  public Reached {
+    cells = Collections.unmodifiableSortedSet(new TreeSet<>(cells));
+    edges = Collections.unmodifiableSortedSet(new TreeSet<>(edges));
+    rows = Collections.unmodifiableSortedMap(new TreeMap<>(rows));
+  }
+
+  /// Returns the parts of the protocol that the steps of a state graph exercise.
+  ///
+  /// @param rules the constants of the graph's model
+  public static Reached in(StateGraph<Cluster, Event> graph, Rules rules) {
+    var cells = new TreeSet<CoverageCell>();
+    var edges = new TreeSet<Edge>();
+    var rows = new RowCounter(rules);
+    for (int number = 0; number < graph.expanded(); number++) {
+      var before = graph.state(number);
+      graph.forEachStep(
+          number,
+          (event, successor) -> {
+            // Skip a step that the rank has already taken from the same local state.
+            if (!rows.see(before, event)) {
+              return;
+            }
+            switch (event) {
+              case Event.AtRank at -> {
+                addCells(cells, rules, before, at);
+                addEdges(edges, before, graph.state(successor), at);
+              }
+              case Event.Listening at -> addCells(cells, before, at);
+              default -> {}
+            }
+          });
+    }
+    return new Reached(graph.size(), cells, edges, rows.counts());
+  }
+
+  private static void addCells(
+      Set<CoverageCell> cells, Rules rules, Cluster before, Event.AtRank event) {
+    if (event instanceof Event.DropStale) {
+      return; // a dropped message reaches no handler
+    }
+    var receiver = before.mds().get(event.r()).get();
+    if (before.input(event) instanceof Input.Mail(var message)) {
+      ReplicaCaps.at(rules, receiver, message).ifPresent(cells::add);
+      if (event instanceof Event.Delivery delivery) {
+        Pinning.at(rules, receiver, delivery.p(), message).ifPresent(cells::add);
+      }
+      MessageKind.of(message)
+          .ifPresent(named -> {
+            for (var role : Role.values()) {
+              named
+                  .dir()
+                  .map(dir -> Set.of(role.phase(receiver, dir)))
+                  .orElseGet(() -> role.allPhases(receiver))
+                  .forEach(phase ->
+                      cells.add(
+                          new CoverageCell(role.machine(), phase, named.messageKind().toString())));
+            }
+          });
+    } else if (event instanceof Event.Hearing hearing
+        && before.input(event) instanceof Input.Said(var call)) {
+      cells.add(SessionPhases.atRank(receiver, hearing.c(), call));
+    }
+  }
+
+  /// Adds to `cells` the pair of a client's phase and the message that the client receives in
+  /// `event`. Messages that are lost, or sent to a dead client, do not count.
+  private static void addCells(
+      SortedSet<CoverageCell> cells, Cluster before, Event.Listening event) {
+    boolean lost = event instanceof Event.DropCall || event instanceof Event.ResetSession;
+    var call = Calls.line(before.calls(), event.c(), event.r()).heard();
+    if (!lost && call != null) {
+      cells.add(SessionPhases.atClient(before.clients().get(event.c()).get(), event.r(), call));
+    }
+  }
+
+  private static void addEdges(
+      SortedSet<Edge> edges, Cluster before, Cluster after, Event.AtRank event) {
+    var was = before.mds().get(event.r()).get();
+    var is = after.mds().get(event.r()).get();
+    if (is.halted()) {
+      return; // a crash can end any phase, so it is not an edge
+    }
+    for (var role : Role.values()) {
+      addEdges(edges, role, was, is, event);
+    }
+  }
+
+  private static void addEdges(
+      SortedSet<Edge> edges, Role role, Mds was, Mds is, Event.AtRank event) {
+    if (role.isAlike(was, is)) {
+      return;
+    }
+    var dirs = new TreeSet<>(List.of(Dir.ROOT));
+    dirs.addAll(role.dirs(was));
+    dirs.addAll(role.dirs(is));
+    for (var dir : dirs) {
+      var from = role.phase(was, dir);
+      var to = role.phase(is, dir);
+      var name = event.getClass().getSimpleName();
+      if (role.restartsExport(was, is, dir)) {
+        edges.add(new Edge(role, from, PhaseMachine.NONE, name));
+        edges.add(new Edge(role, PhaseMachine.NONE, to, name));
+      } else if (!from.equals(to)) {
+        edges.add(new Edge(role, from, to, name));
+      }
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package tern.checker.tools.docs;
+
+import static java.util.stream.Collectors.joining;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import tern.checker.ceph.model.SpecModules;
+import tern.checker.tools.docs.KernelCitations.Citation;
+import tern.checker.tools.docs.MigratorFunctions.Function;
+import tern.checker.tools.docs.MigratorFunctions.Kind;
+import tern.tla.syntax.ParsedSpec;
+
+/// Generates the table in `spec/coverage/COVERAGE.md`: each function of Ceph's `Migrator.cc` with
+/// the TLA+ definitions and kernel methods that model it, or the reason why none does.
+final class MigratorTable {
+  private final Map<String, List<Citation>> kernel;
+  private final ParsedSpec spec;
+
+  private MigratorTable(Path home) {
+    this.kernel = KernelCitations.read(home);
+    this.spec = SpecModules.in(home.resolve("spec")).parsed();
+  }
+
+  /// Returns a Markdown table of the functions in Ceph's `Migrator.cc`, each with the TLA+
+  /// definitions and kernel methods that model it. `home` is the root directory of the repository.
+  static String of(Path home) {
+    var table = new MigratorTable(home);
+    var text =
+        new StringBuilder(
+            Tables.head(List.of("line", "function", "TLA+", "kernel", "why not modelled")));
+    MigratorFunctions.read(home.resolve("spec/coverage/functions.json"))
+        .forEach(function -> text.append(Tables.row(table.row(function))));
+    return text.toString();
+  }
+
+  private List<String> row(Function function) {
+    var citations = kernel.getOrDefault(function.name(), List.of());
+    var definitions = citations.stream().flatMap(c -> c.definitions().stream()).distinct();
+    return List.of(
+        String.valueOf(function.line()),
+        "`" + function.name() + "`",
+        links(definitions.filter(name -> !spec.declarations(name).isEmpty()).map(this::definition)),
+        links(citations.stream().distinct().map(MigratorTable::method)),
+        (function.kind() == Kind.OPEN ? "not yet: " : "") + function.why());
+  }
+
+  private static String links(Stream<String> links) {
+    return links.collect(joining(", "));
+  }
+
+  private String definition(String name) {
+    // A name that the root module cannot see is LOCAL, or belongs to an abstract module.
+    var definition = spec.find(name).orElseGet(() -> spec.declarations(name).getFirst());
+    return "[`%s`](spec/%s)".formatted(name, definition.file().getFileName());
+  }
+
+  private static String method(Citation citation) {
+    return "[`%s`](%s)".formatted(citation, citation.file());
+  }
+}

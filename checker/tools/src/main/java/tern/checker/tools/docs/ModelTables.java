@@ -1,0 +1,105 @@
+package tern.checker.tools.docs;
+
+import static java.util.stream.Collectors.joining;
+import static tern.checker.ceph.model.Manifest.Protocol.SEED;
+import static tern.checker.ceph.model.Manifest.Protocol.SOUND;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import tern.checker.ceph.correction.Correction;
+import tern.checker.ceph.findings.Findings.Need;
+import tern.checker.ceph.model.Manifest;
+import tern.checker.ceph.model.Manifest.Expected;
+import tern.checker.ceph.model.RecordedTimes;
+import tern.checker.engine.Text;
+import tern.kernel.Repair;
+
+/// Generates the manual's tables of models and of repairs.
+final class ModelTables {
+  /// Orders models by name, except that `NAME-all` directly follows `NAME`.
+  private static final Comparator<Manifest.Entry> BY_THEME =
+      Comparator.comparing((Manifest.Entry model) -> model.name().replaceFirst("-all$", ""))
+          .thenComparing(Manifest.Entry::name);
+
+  private ModelTables() {}
+
+  /// Returns a table of all models. Each row gives the model's purpose, its number of states
+  /// without and with repairs, the violations in the unrepaired protocol, and the time that a check
+  /// takes.
+  static String models(Manifest manifest, RecordedTimes seconds) {
+    var text =
+        new StringBuilder(
+            Tables.head(
+                List.of(
+                    "model",
+                    "scenario",
+                    "set",
+                    "states",
+                    "states, repaired",
+                    "depth",
+                    "violations",
+                    "seconds")));
+    for (var model : manifest.models().stream().sorted(BY_THEME).toList()) {
+      var expected = Objects.requireNonNull(model.protocols().get(SEED), model.name());
+      var repaired = model.protocols().get(SOUND);
+      text.append(
+          Tables.row(
+              List.of(
+                  "[%s](spec/models/%s.cfg)".formatted(model.name(), model.name()),
+                  model.purpose(),
+                  model.size().toString(),
+                  Text.format("%,d", expected.distinct()),
+                  repaired == null ? "" : Text.format("%,d", repaired.distinct()),
+                  "" + expected.depth(),
+                  violations(expected),
+                  Text.format("%,d", seconds.of(model.name())))));
+    }
+    return text.append('\n').append(seconds.how()).append('\n').toString();
+  }
+
+  /// Returns a table of the corrections of the model.
+  static String corrections() {
+    var text =
+        new StringBuilder(Tables.head(List.of("correction", "revision", "the corrected model")));
+    for (var it : Correction.values()) {
+      text.append(Tables.row(List.of("`" + it + "`", "" + it.revision(), it.sentence())));
+    }
+    return text.toString();
+  }
+
+  private static String violations(Expected expected) {
+    return expected.violations().stream()
+        .map(violation -> "`%s` (%s steps)".formatted(violation.property(), violation.steps()))
+        .collect(joining(", "));
+  }
+
+  /// Returns a table of all repairs to the protocol. Each row gives the change, its location in
+  /// Ceph, and the violation that reappears if only this repair is switched off.
+  static String repairs(List<Need> needs) {
+    var text =
+        new StringBuilder(
+            Tables.head(
+                List.of("repair", "change", "place in Ceph", "violation without this repair")));
+    for (var repair : Repair.values()) {
+      text.append(
+          Tables.row(
+              List.of(
+                  "`" + repair + "`",
+                  repair.sentence(),
+                  "`" + repair.ceph() + "`",
+                  needs.stream()
+                      .filter(need -> need.repair() == repair)
+                      .map(ModelTables::violated)
+                      .collect(joining(", ")))));
+    }
+    return text.toString();
+  }
+
+  private static String violated(Need need) {
+    return "`%s` in `%s`, %s steps".formatted(need.property(), need.model(), need.steps())
+        + (need.supersededBy().isEmpty()
+            ? ""
+            : "; superseded by `" + String.join("`, `", need.supersededBy()) + "`");
+  }
+}

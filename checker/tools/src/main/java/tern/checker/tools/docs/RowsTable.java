@@ -1,0 +1,100 @@
+package tern.checker.tools.docs;
+
+import static java.util.Map.entry;
+import static java.util.stream.Collectors.joining;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import tern.checker.tools.rules.Reasons;
+import tern.checker.tools.rules.RuleReport;
+import tern.checker.tools.rules.RuleReport.Line;
+
+/// Generates the report that shows which model exercises each rule of the protocol, or why none
+/// does. The rules, called rows, are taken from Ceph's source and concern failure, recovery and
+/// related cases.
+final class RowsTable {
+  /// The title of each section of the report, by section number. A section groups related protocol
+  /// rules.
+  private static final Map<String, String> ABOUT =
+      Map.ofEntries(
+          entry("1.8", "cancelling an export"),
+          entry("1.9", "failure or stop of a rank, and the outcome"),
+          entry("1.10", "MDS maps, message delivery, journal"),
+          entry("1.11", "journal entries and replay"),
+          entry("1.12", "resolve and rejoin"),
+          entry("3.1", "how a rank fails, dropped messages"),
+          entry("3.7", "cancelled exports and cache expiry, details"),
+          entry("3.8", "failure or stop of a rank, details"),
+          entry("3.9", "journal, resolve and rejoin, details"),
+          entry("5.1", "the export queue"),
+          entry("5.2", "splitting a large tree"),
+          entry("5.3", "exporting the parts of a split tree"),
+          entry("6", "starting an export"),
+          entry("7", "stopping a rank"));
+
+  private RowsTable() {}
+
+  static String of(RuleReport report) {
+    return counts(report) + '\n' + rows(report) + '\n' + reasons(report);
+  }
+
+  private static String counts(RuleReport report) {
+    var heads = new ArrayList<>(List.of("section", "subject", "rows", "exercised"));
+    for (var kind : Reasons.Kind.values()) {
+      heads.add(kind.toString());
+    }
+    var text = new StringBuilder(Tables.head(heads));
+    for (var section : report.sections()) {
+      text.append(Tables.row(counts(section, report.of(section))));
+    }
+    return text.toString();
+  }
+
+  private static List<String> counts(String section, List<Line> lines) {
+    var cells =
+        new ArrayList<>(List.of(section, ABOUT.getOrDefault(section, ""), "" + lines.size()));
+    cells.add("" + lines.stream().filter(line -> line.taking().isPresent()).count());
+    for (var kind : Reasons.Kind.values()) {
+      long count =
+          lines.stream()
+              .filter(line -> line.reason().filter(reason -> reason.kind() == kind).isPresent())
+              .count();
+      cells.add(count == 0 ? "" : "" + count);
+    }
+    return cells;
+  }
+
+  private static String rows(RuleReport report) {
+    var text =
+        new StringBuilder(
+            "<details>\n<summary>Every row, with the smallest model that exercises it</summary>\n\n");
+    text.append(Tables.head(List.of("section", "row", "rule", "model")));
+    for (var line : report.lines()) {
+      line.taking()
+          .ifPresent(taking ->
+              text.append(
+                  Tables.row(
+                      List.of(
+                          line.row().section(),
+                          "`" + line.row().id() + "`",
+                          line.row().words(),
+                          taking.where()))));
+    }
+    return text.append("\n</details>\n").toString();
+  }
+
+  private static String reasons(RuleReport report) {
+    var text = new StringBuilder("Rows that no model exercises, and why:\n\n");
+    for (var reason : report.reasons()) {
+      text.append("- *")
+          .append(reason.kind())
+          .append(":* ")
+          .append(reason.rows().stream().map("`%s`"::formatted).collect(joining(", ")))
+          .append(". ")
+          .append(reason.why())
+          .append('\n');
+    }
+    return text.toString();
+  }
+}

@@ -1,0 +1,63 @@
+package tern.checker.tools.rules;
+
+import io.vavr.collection.TreeSet;
+import org.jspecify.annotations.Nullable;
+import tern.kernel.Dir;
+import tern.kernel.Message;
+import tern.kernel.Rank;
+import tern.kernel.importing.Import;
+import tern.kernel.journal.Entry;
+
+/// The effect of one step on one import.
+///
+/// @param after the import after the step, or null if it has ended
+record ImportStep(RankStep step, Dir dir, Import before, @Nullable Import after)
+    implements MigrationStep<Import> {
+  @Override
+  public Rank peer() {
+    return before.peer();
+  }
+
+  /// Returns the import's bystanders before the step.
+  TreeSet<Rank> bystanders() {
+    return before instanceof Import.Named e ? e.bystanders() : TreeSet.empty();
+  }
+
+  /// Returns the import's bystanders after the step.
+  TreeSet<Rank> bystandersAfter() {
+    return after instanceof Import.Named e ? e.bystanders() : TreeSet.empty();
+  }
+
+  boolean losesBystander() {
+    return step.losesOneBeside(peer()) && bystanders().contains(step.lost().head());
+  }
+
+  /// Returns the bystanders that are told in this step that the import has been aborted. After an
+  /// abort, the exporter is the subtree's sole authority.
+  TreeSet<Rank> abortRecipients() {
+    return notified(true);
+  }
+
+  /// Returns the bystanders that are told in this step that the import has succeeded. The importer
+  /// is then the subtree's sole authority.
+  TreeSet<Rank> finishRecipients() {
+    return notified(false);
+  }
+
+  private TreeSet<Rank> notified(boolean wantsAck) {
+    return step.recipients(
+        Message.MExportDirNotify.class, m -> m.dir().equals(dir) && m.wantsAck() == wantsAck);
+  }
+
+  /// Whether the step journals an `EImportFinish` with this outcome for the import.
+  boolean logsEnd(boolean success) {
+    return step.after().journal().size() > step.before().journal().size()
+        && step.after()
+            .journal()
+            .drop(step.before().journal().size())
+            .exists(e ->
+                e instanceof Entry.EImportFinish f
+                    && f.dir().equals(dir)
+                    && f.success() == success);
+  }
+}

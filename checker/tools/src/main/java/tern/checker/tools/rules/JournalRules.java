@@ -1,0 +1,280 @@
+package tern.checker.tools.rules;
+
+import java.util.List;
+import java.util.function.Predicate;
+import tern.kernel.Assertion;
+import tern.kernel.Dir;
+import tern.kernel.Event.AtRank;
+import tern.kernel.Event.BootStart;
+import tern.kernel.Event.HandleExportAck;
+import tern.kernel.Event.HandleExportDir;
+import tern.kernel.Event.HandleExportFinish;
+import tern.kernel.Event.HandleMdsMap;
+import tern.kernel.Event.HandleResolve;
+import tern.kernel.Event.StartSegment;
+import tern.kernel.MdsMap.State;
+import tern.kernel.cache.Authority;
+import tern.kernel.cache.DirAuth;
+import tern.kernel.exporting.Export;
+import tern.kernel.importing.Import;
+import tern.kernel.journal.Entry;
+import tern.kernel.journal.Replay.Standing;
+
+/// The protocol rules that the models should exercise ([CoverageRule]) for writing and replaying
+/// journal entries.
+///
+/// The kernel does not replay a whole journal when a rank restarts. It replays each entry as soon
+/// as the entry is durable, and a restarted rank begins with the accumulated state.
+final class JournalRules {
+  private JournalRules() {}
+
+  static List<CoverageRule> rows() {
+    return results(replay(events(new RuleListBuilder().section("1.11")))).rows();
+  }
+
+  private static RuleListBuilder events(RuleListBuilder table) {
+    return table
+        .imported(
+            "journal.import-start",
+            "The importer journals EImportStart when the subtree arrives. It enters LOGGINGSTART"
+                + " with the authority (importer, exporter).",
+            Import.Prepped.class,
+            HandleExportDir.class,
+            i ->
+                i.endsUpIn(Import.LoggingStart.class)
+                    && i.step().submits(Entry.EImportStart.class::isInstance)
+                    && Dirfrags.has(
+                        i.step().after(), i.dir(), new DirAuth(i.step().rank(), i.peer())))
+        .export(
+            "journal.export",
+            "The exporter journals EExport when the importer's ack arrives. The authority is then"
+                + " already (importer, exporter).",
+            Export.Exporting.class,
+            HandleExportAck.class,
+            e ->
+                e.endsUpIn(Export.LoggingFinish.class)
+                    && e.step().submits(Entry.EExport.class::isInstance)
+                    && Dirfrags.has(
+                        e.step().after(), e.dir(), new DirAuth(e.peer(), e.step().rank())))
+        .imported(
+            "journal.import-finish",
+            "The importer journals a successful EImportFinish when the import ends.",
+            Import.Named.class,
+            HandleExportFinish.class,
+            i -> i.ends() && i.logsEnd(true))
+        .imported(
+            "journal.import-finish.failure",
+            "The importer journals a failed EImportFinish on entering ABORTING, with the exporter"
+                + " as sole authority.",
+            Import.LoggingStart.class,
+            HandleMdsMap.class,
+            i -> i.endsUpIn(Import.Aborting.class) && i.logsEnd(false))
+        .step(
+            "journal.subtree-map",
+            "Each journal segment starts with an ESubtreeMap, which lists the rank's subtrees.",
+            StartSegment.class,
+            step -> step.submits(Entry.ESubtreeMap.class::isInstance))
+        .step(
+            "journal.subtree-map.importing",
+            "An ESubtreeMap lists the imports that may still be reverted.",
+            StartSegment.class,
+            step ->
+                step.submits(e -> e instanceof Entry.ESubtreeMap map && !map.imports().isEmpty())
+                    && step.before().ambiguousImports().isEmpty())
+        .step(
+            "journal.subtree-map.noted",
+            "An ESubtreeMap lists the ambiguous imports, whose exporter has failed.",
+            StartSegment.class,
+            step ->
+                step.submits(e -> e instanceof Entry.ESubtreeMap map && !map.imports().isEmpty())
+                    && !step.before().ambiguousImports().isEmpty())
+        .none(
+            "journal.subtree-map.resolve",
+            "No ESubtreeMap is written between the journal entries of a resolve.")
+        .section("3.9")
+        .step(
+            "journal.import-finish.mine",
+            "At the end of resolve, a rank journals a successful EImportFinish once it is the"
+                + " subtree's sole authority.",
+            HandleResolve.class,
+            step ->
+                step.state() == State.RESOLVE
+                    && step.submits(e ->
+                        e instanceof Entry.EImportFinish f
+                            && f.success()
+                            && Authority.authorityOf(step.tree(), step.before(), f.dir())
+                                .equals(new DirAuth(step.rank(), step.rank()))))
+        .step(
+            "journal.import-finish.theirs",
+            "At the end of resolve, a rank journals a failed EImportFinish once it has dropped the"
+                + " ambiguous import.",
+            HandleResolve.class,
+            step ->
+                step.state() == State.RESOLVE
+                    && step.submits(e ->
+                        e instanceof Entry.EImportFinish f
+                            && !f.success()
+                            && !step.after().ambiguousImports().containsKey(f.dir())))
+        .imported(
+            "journal.prepped-ends",
+            "An import that is cancelled or aborted in PREPPED journals nothing.",
+            Import.Prepped.class,
+            AtRank.class,
+            i ->
+                (i.ends() || i.endsUpIn(Import.Aborting.class))
+                    && i.step().after().journal().equals(i.step().before().journal()))
+        .section("1.11");
+  }
+
+  private static RuleListBuilder replay(RuleListBuilder table) {
+    return table
+        .step(
+            "replay.import-start",
+            "Replaying EImportStart makes the subtree an ambiguous import.",
+            AtRank.class,
+            replays(
+                Entry.EImportStart.class,
+                step -> is(step, ((Entry.EImportStart) head(step)).dir(), Standing.AMBIGUOUS)))
+        .none(
+            "replay.import-start.metadata",
+            "Replaying EImportStart restores the subtree's contents.")
+        .step(
+            "replay.import-start.sessions",
+            "Replaying EImportStart restores the sessions of the subtree's clients.",
+            AtRank.class,
+            replays(
+                Entry.EImportStart.class,
+                step ->
+                    !((Entry.EImportStart) head(step))
+                        .sessions()
+                        .keySet()
+                        .diff(step.before().sessionMap().durable().keySet())
+                        .isEmpty()))
+        .step(
+            "replay.import-finish.success",
+            "Replaying a successful EImportFinish makes the rank the authority of the ambiguous"
+                + " import.",
+            AtRank.class,
+            replays(
+                Entry.EImportFinish.class,
+                step ->
+                    head(step) instanceof Entry.EImportFinish f
+                        && f.success()
+                        && is(step, f.dir(), Standing.OWNED)))
+        .step(
+            "replay.import-finish.failure",
+            "Replaying a failed EImportFinish drops the ambiguous import.",
+            AtRank.class,
+            replays(
+                Entry.EImportFinish.class,
+                step ->
+                    head(step) instanceof Entry.EImportFinish f
+                        && !f.success()
+                        && !step.after().durable().containsKey(f.dir())))
+        .step(
+            "replay.export",
+            "Replaying EExport removes the subtree from the rank's own subtrees.",
+            AtRank.class,
+            replays(
+                Entry.EExport.class,
+                step ->
+                    head(step) instanceof Entry.EExport x
+                        && !step.after().durable().containsKey(x.dir())));
+  }
+
+  private static RuleListBuilder results(RuleListBuilder table) {
+    return table
+        .none(
+            "replay.first-map",
+            "The first ESubtreeMap of a replay sets the rank's subtrees and its ambiguous imports.")
+        .step(
+            "replay.later-map",
+            "Each later ESubtreeMap of a replay agrees with the state replayed so far.",
+            AtRank.class,
+            step ->
+                isMadeDurable(step)
+                    && head(step) instanceof Entry.ESubtreeMap
+                    && step.after().durableError() == null)
+        .assertion(
+            "replay.later-map.differs",
+            "An assertion fails if a later ESubtreeMap of a replay disagrees with the state"
+                + " replayed so far.",
+            Assertion.ESubtreeMapReplay)
+        .assertion(
+            "replay.import-start.twice",
+            "An assertion fails if an EImportStart is replayed for a subtree that is already an"
+                + " ambiguous import.",
+            Assertion.EImportStartReplay)
+        .assertion(
+            "replay.import-finish.unknown",
+            "The rank is marked as damaged if an EImportFinish is replayed for a subtree that is"
+                + " not an ambiguous import.",
+            Assertion.EImportFinishReplay)
+        .step(
+            "replay.ends.owned",
+            "After replay, the rank is the sole authority of some subtree.",
+            BootStart.class,
+            step ->
+                replays(step)
+                    && step.after()
+                        .cache()
+                        .keySet()
+                        .exists(d ->
+                            Dirfrags.isAuth(step.after(), d)
+                                && Authority.authorityOf(step.tree(), step.after(), d)
+                                    .equals(DirAuth.sole(step.rank()))))
+        .step(
+            "replay.ends.ambiguous",
+            "After replay, some subtree is an ambiguous import, with the rank itself in both"
+                + " places of the authority pair.",
+            BootStart.class,
+            step ->
+                step.after()
+                    .ambiguousImports()
+                    .keySet()
+                    .exists(
+                        d -> Dirfrags.has(step.after(), d, new DirAuth(step.rank(), step.rank()))))
+        .step(
+            "replay.ends.undefined",
+            "After replay, the authority of some cached subtree is unknown.",
+            BootStart.class,
+            step ->
+                replays(step)
+                    && step.after()
+                        .cache()
+                        .exists(held ->
+                            !held._1.equals(Dir.ROOT) && held._2.dirAuth().equals(DirAuth.UNDEF)))
+        .step(
+            "replay.ends.absent",
+            "After replay, some directory is not in the rank's cache.",
+            BootStart.class,
+            step ->
+                replays(step) && step.tree().parent().keySet().exists(d -> !step.after().holds(d)));
+  }
+
+  private static boolean replays(RankStep step) {
+    return step.map().stateOf(step.rank()) == State.REPLAY;
+  }
+
+  private static Predicate<RankStep> replays(
+      Class<? extends Entry> type, Predicate<RankStep> leaves) {
+    return step ->
+        isMadeDurable(step)
+            && !step.before().durable().equals(step.after().durable())
+            && type.isInstance(head(step))
+            && leaves.test(step);
+  }
+
+  private static boolean isMadeDurable(RankStep step) {
+    return !step.before().journal().isEmpty()
+        && step.before().journal().tail().equals(step.after().journal());
+  }
+
+  private static Entry head(RankStep step) {
+    return step.before().journal().head();
+  }
+
+  private static boolean is(RankStep step, Dir d, Standing standing) {
+    return step.after().durable().get(d).contains(standing);
+  }
+}

@@ -1,0 +1,111 @@
+package tern.checker.tools.docs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static tern.checker.tools.coverage.AllModels.HOME;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import tern.checker.ceph.findings.Finding;
+import tern.checker.ceph.findings.Findings;
+import tern.checker.ceph.findings.Likelihood;
+import tern.checker.ceph.findings.Release;
+import tern.checker.ceph.model.Manifest;
+import tern.checker.ceph.model.Manifest.Size;
+import tern.checker.engine.Text;
+import tern.kernel.Repair;
+import tern.kernel.invariant.Invariants;
+import tern.kernel.invariant.Property;
+
+/// Checks the numbers of findings, repairs, models and properties that the manual quotes.
+final class CountsTest {
+  private static final Manifest MANIFEST = Manifest.read(HOME.resolve("spec/models/manifest.json"));
+  private static final List<Finding> FINDINGS = Findings.of(HOME.resolve("spec")).all();
+  private static final Pattern GENERATED = Pattern.compile("(?s)<!-- generated: .*?<!-- end -->");
+  private static final Pattern COUNT =
+      Pattern.compile(".{0,40}\\b\\d+ (\\w+ )?(findings|repairs|models|properties|invariants)\\b");
+
+  /// Pages that report a past measurement, with the counts of that time.
+  private static final Set<Path> MEASURED =
+      Set.of(Path.of("docs/performance.md"), Path.of("docs/reference/fuzzing-benchmark.md"));
+
+  /// Returns every phrase with a count, as the manual must have it.
+  private static List<String> phrases() {
+    long large = models(Size.LARGE).count();
+    return List.of(
+        "%d findings".formatted(FINDINGS.size()),
+        "%d repairs".formatted(Repair.values().length),
+        "%d invariants"
+            .formatted(
+                Invariants.mustHold().count(property -> property.kind() == Property.Kind.INV)),
+        "%d models".formatted(MANIFEST.models().size()),
+        "%d small models".formatted(models(Size.DEFAULT).count()),
+        Text.format(
+            "%d models of up to %,d states", MANIFEST.models().size() - large, states(Size.ALL)),
+        "%d models, of up to %d million states,".formatted(large, states(Size.LARGE) / 1_000_000),
+        "%d findings come from large models".formatted(findings(CountsTest::isInALargeModel)),
+        "%d of them happen on unmodified daemons of Nautilus, %d on Pacific, %d on Reef and %d on Tentacle"
+            .formatted(Stream.of(Release.values()).map(CountsTest::reproduced).toArray()),
+        "%d findings have a trace that was chosen by hand"
+            .formatted(findings(it -> !it.shortest())),
+        "%d need improbable timing"
+            .formatted(findings(it -> it.production().likelihood() == Likelihood.IMPROBABLE)));
+  }
+
+  private static Stream<Manifest.Entry> models(Size size) {
+    return MANIFEST.models().stream().filter(model -> model.size() == size);
+  }
+
+  private static long states(Size size) {
+    return models(size)
+        .flatMap(model -> model.protocols().values().stream())
+        .mapToLong(Manifest.Expected::distinct)
+        .max()
+        .orElseThrow();
+  }
+
+  private static boolean isInALargeModel(Finding finding) {
+    return MANIFEST.entry(finding.model()).orElseThrow().size() == Size.LARGE;
+  }
+
+  private static long reproduced(Release release) {
+    return findings(finding -> finding.evidence().reproducedOn().contains(release));
+  }
+
+  private static long findings(Predicate<Finding> filter) {
+    return FINDINGS.stream().filter(filter).count();
+  }
+
+  /// Returns the prose of the manual, without generated parts and past measurements.
+  private static List<String> written() {
+    return Page.all().stream()
+        .filter(page -> !MEASURED.contains(page.file()))
+        .map(page -> GENERATED.matcher(page.prose()).replaceAll(""))
+        .toList();
+  }
+
+  private static Pattern pattern(String phrase) {
+    return Pattern.compile("(?<![\\d,])" + Pattern.quote(phrase));
+  }
+
+  @Test
+  void theManualHasEachCurrentCount() {
+    var text = String.join("\n", written());
+    assertEquals(
+        List.of(),
+        phrases().stream().filter(phrase -> !pattern(phrase).matcher(text).find()).toList());
+  }
+
+  @Test
+  void theManualHasNoOtherCount() {
+    var text = String.join("\n", written());
+    for (var phrase : phrases()) {
+      text = pattern(phrase).matcher(text).replaceAll("");
+    }
+    assertEquals(List.of(), COUNT.matcher(text).results().map(count -> count.group()).toList());
+  }
+}

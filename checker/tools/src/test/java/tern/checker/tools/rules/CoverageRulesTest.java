@@ -1,0 +1,54 @@
+package tern.checker.tools.rules;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tern.checker.tools.coverage.AllModels;
+import tern.checker.tools.rules.CoverageRule.Proof;
+
+final class CoverageRulesTest {
+  private static final Pattern ID = Pattern.compile("[a-z]+(-[a-z]+)*(\\.[a-z]+(-[a-z]+)*)*");
+  private static final Reasons REASONS =
+      Reasons.read(AllModels.HOME.resolve("spec/coverage/rows.json"));
+
+  @Test
+  @Tag("exhaustive")
+  void everyRowIsTakenOrHasAReasonAndNoneHasBoth() {
+    assertEquals(List.of(), RuleReport.of(AllModels.coverage(), REASONS).problems());
+  }
+
+  @Test
+  void everyRowWithoutAPredicateHasAReason() {
+    for (var row : CoverageRules.byId().values()) {
+      assertTrue(!(row.proof() instanceof Proof.None) || REASONS.of(row).isPresent(), row.id());
+    }
+  }
+
+  @Test
+  void rowsAreWellNamedAndSayWhatHappensInALine() {
+    for (var row : CoverageRules.byId().values()) {
+      assertTrue(ID.matcher(row.id()).matches(), row.id());
+      assertTrue(row.words().endsWith(".") && row.words().length() <= 160, row.words());
+    }
+  }
+
+  @Test
+  void theFailureAndRecoverySectionsHaveRows() {
+    var sections = new TreeSet<String>();
+    CoverageRules.byId().values().forEach(row -> sections.add(row.section()));
+    assertTrue(
+        sections.containsAll(List.of("1.8", "1.9", "1.10", "1.11", "1.12", "3.7", "3.8", "3.9")),
+        sections.toString());
+  }
+
+  @Test
+  void noRowHasTwoReasons() {
+    var named = REASONS.reasons().stream().flatMap(reason -> reason.rows().stream()).toList();
+    assertEquals(named.size(), new TreeSet<>(named).size());
+  }
+}

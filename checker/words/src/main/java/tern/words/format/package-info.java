@@ -1,7 +1,0 @@
-/// Reads and writes traces: files, sequence diagrams and graphs.
-@Internal
-@NullMarked
-package tern.words.format;
-
-import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.Internal;
