@@ -8,14 +8,14 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Details;
 import tern.checker.engine.Effect;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
-import tern.checker.engine.MutationFingerprint;
 import tern.checker.engine.Text;
-import tern.checker.engine.Watchdog;
+import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.reflect.Details;
+import tern.checker.engine.reflect.MutationFingerprint;
 import tern.harness.ActorState.Status;
 
 /// The initial states and the moves of an [ActorSystem]. Actor `i` is node `i`, and receives from

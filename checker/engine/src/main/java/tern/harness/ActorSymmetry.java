@@ -11,9 +11,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import tern.checker.engine.Channels;
-import tern.checker.engine.Details;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
+import tern.checker.engine.reflect.Details;
 
 /// Chooses the representative of a world by renaming the members of each symmetric group.
 ///

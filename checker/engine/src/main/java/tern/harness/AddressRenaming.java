@@ -19,8 +19,8 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Details;
 import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.reflect.Details;
 
 /// Finds the addresses inside a value that is made of records and of the JDK's lists, sets, maps
 /// and optionals, in order to rename them or to hash the value without their names.

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Text;
-import tern.checker.engine.Watchdog;
+import tern.checker.engine.guard.Watchdog;
 
 /// The settings and the scheduler of the calm phase; see [Fuzz#afterCalm]. The phase always takes
 /// the fair step that has been due for longest, so it needs no choices, and none is starved.

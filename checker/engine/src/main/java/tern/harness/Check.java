@@ -15,7 +15,6 @@ import tern.checker.engine.Bounded;
 import tern.checker.engine.EarlyStop;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
-import tern.checker.engine.Guard;
 import tern.checker.engine.Internal;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Limits;
@@ -23,7 +22,8 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
-import tern.checker.engine.Watchdog;
+import tern.checker.engine.guard.Guard;
+import tern.checker.engine.guard.Watchdog;
 
 /// Model-checks a protocol: explores every reachable state and checks safety and liveness
 /// properties.
@@ -121,7 +121,9 @@ public final class Check<S, E> {
     };
   }
 
-  @SuppressWarnings("unchecked") // a protocol declares properties of its own state type
+  @SuppressWarnings("unchecked")
+  @Internal
+  public // a protocol declares properties of its own state type
   static <S> List<Property<S>> all(NodeSystem<S, ?, ?, ?> protocol, List<Property<S>> others) {
     var declared =
         protocol instanceof Promises<?> promises

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Guard;
+import tern.checker.engine.guard.Guard;
 import tern.checker.engine.liveness.LivenessProblem.Condition;
 
 /// A fairness assumption for chosen steps, for [Check#fair] and [Assumes#fairness]. Immutable.

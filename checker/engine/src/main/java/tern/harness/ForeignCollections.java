@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Internal;
 
 /// Converts collections from other libraries, such as vavr, to JDK collections, so that diagrams
 /// can show their elements. The engine may depend only on the JDK. So this class recognises a
 /// collection by the simple names of its supertypes, and reads it as an `Iterable` or by
 /// reflection.
-final class ForeignCollections {
+@Internal
+public final class ForeignCollections {
   /// A container of exactly one value, such as vavr's `Some`.
   record Single(String type, @Nullable Object value) {}
 
@@ -22,7 +24,7 @@ final class ForeignCollections {
 
   /// Converts a container from another library to a JDK map, set or list, or to a [Single]. A tuple
   /// becomes a list. The elements are not converted. Any other value is returned unchanged.
-  static @Nullable Object toJdk(@Nullable Object value) {
+  public static @Nullable Object toJdk(@Nullable Object value) {
     return switch (value) {
       case null -> null;
       case Record unused -> value;

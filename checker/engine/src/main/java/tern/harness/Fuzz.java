@@ -18,20 +18,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.CurrentViolations;
-import tern.checker.engine.HangException;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
-import tern.checker.engine.Watchdog;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.engine.fuzz.Causes;
 import tern.checker.engine.fuzz.CorpusDirectory;
 import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.engine.fuzz.Triage;
+import tern.checker.engine.guard.HangException;
+import tern.checker.engine.guard.Watchdog;
 import tern.harness.Property.Kind;
 
 /// Fuzzes a protocol: takes its steps in random orders, checks invariants after each step, and

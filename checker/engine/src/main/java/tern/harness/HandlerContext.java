@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Effect;
+import tern.checker.engine.Internal;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Move;
 import tern.checker.engine.Text;
@@ -16,7 +17,8 @@ import tern.harness.ActorState.Status;
 
 /// One run of an actor's handler, which collects the handler's effects. A handler that makes
 /// choices is run again for each combination of them.
-final class HandlerContext<M> implements Actor.Context<M> {
+@Internal
+public final class HandlerContext<M> implements Actor.Context<M> {
   /// The most choices in one run, and the most runs of one handler.
   private static final int MOST_CHOICES = 1_000;
 
@@ -53,7 +55,7 @@ final class HandlerContext<M> implements Actor.Context<M> {
   /// A note to the actor itself that fails its step. It holds an exception that a handler has
   /// thrown after [spending][#spend], which counts only in a state in which the budget is not
   /// empty.
-  record Failure(String description, Throwable thrown) {
+  public record Failure(String description, Throwable thrown) {
     @Override
     public boolean equals(@Nullable Object other) {
       return other instanceof Failure it && description.equals(it.description);
@@ -64,7 +66,7 @@ final class HandlerContext<M> implements Actor.Context<M> {
       return description.hashCode();
     }
 
-    RuntimeException rethrow() {
+    public RuntimeException rethrow() {
       if (thrown instanceof Error error) {
         throw error;
       }

@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.HangException;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.MutationFingerprint;
 import tern.checker.engine.Text;
-import tern.checker.engine.Watchdog;
+import tern.checker.engine.guard.HangException;
+import tern.checker.engine.guard.Watchdog;
+import tern.checker.engine.reflect.MutationFingerprint;
 
 /// A record of the operations that clients invoke on a concurrent object, and of their results, in
 /// real-time order. Thread-safe.

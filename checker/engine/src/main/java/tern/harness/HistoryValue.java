@@ -3,15 +3,17 @@ package tern.harness;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import tern.checker.engine.Internal;
 
 /// The history of an actor system as a value. Linearizability depends only on which operations had
 /// completed when another was invoked. So the history is a sequence of rounds, each a run of
 /// invocations followed by a run of completions, and the order within a run is not recorded.
-record HistoryValue(List<Round> rounds) {
+@Internal
+public record HistoryValue(List<Round> rounds) {
   static final HistoryValue EMPTY = new HistoryValue(List.of());
 
   /// One round. An actor has several invocations in it only if it has abandoned all but the last.
-  record Round(Map<Address, List<Object>> invoked, Map<Address, Object> completed) {}
+  public record Round(Map<Address, List<Object>> invoked, Map<Address, Object> completed) {}
 
   /// An invocation or a completion, which an actor tells the node that holds the history.
   record Entry(Address actor, boolean invokes, Object value) {

@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Details;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.MutationFingerprint;
+import tern.checker.engine.reflect.Details;
+import tern.checker.engine.reflect.MutationFingerprint;
 import tern.harness.History.Call;
 import tern.harness.Sequential.Next;
 

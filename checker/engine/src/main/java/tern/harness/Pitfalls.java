@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import tern.checker.engine.Bounded;
-import tern.checker.engine.Guard;
 import tern.checker.engine.Link;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
+import tern.checker.engine.guard.Guard;
 
 /// Finds the ways in which a [Check] can pass without testing what its author meant. Each method
 /// returns the sentences for [Result#warnings].

@@ -2,6 +2,8 @@ package tern.harness;
 
 import static java.util.stream.Collectors.joining;
 
+import tern.checker.engine.Internal;
+
 /// Escapes invisible characters in untrusted text, so that it prints safely on one line. Such text
 /// may contain line breaks, terminal escape sequences, or characters that reverse the writing
 /// direction.
@@ -47,7 +49,8 @@ public final class Plain {
   }
 
   /// Returns `text` as a string of Java or JSON, in visible characters.
-  static String quoted(String text) {
+  @Internal
+  public static String quoted(String text) {
     return text.codePoints().mapToObj(Plain::escaped).collect(joining("", "\"", "\""));
   }
 

@@ -12,11 +12,11 @@ import java.util.stream.Stream;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.Channels;
 import tern.checker.engine.CurrentViolations;
-import tern.checker.engine.Guard;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
-import tern.checker.engine.Watchdog;
+import tern.checker.engine.guard.Guard;
+import tern.checker.engine.guard.Watchdog;
 
 /// A quick test for two mistakes in a protocol that would invalidate every result: values that are
 /// compared by identity, and methods that return different results for the same arguments.

@@ -18,10 +18,11 @@ import tern.checker.engine.Path;
 import tern.checker.engine.StateMachines;
 import tern.checker.engine.Step;
 import tern.checker.engine.Subject;
-import tern.checker.engine.ThrowSite;
 import tern.checker.engine.Walker;
 import tern.checker.engine.fuzz.RawViolation;
 import tern.checker.engine.fuzz.Shrinker;
+import tern.checker.engine.guard.ThrowSite;
+import tern.harness.page.PageTrace;
 
 /// Turns step names into [Schedule]s by replaying them, and notices if a replay does not repeat
 /// what was seen before. Not thread-safe.

@@ -17,8 +17,9 @@ import tern.checker.engine.StateGraph;
 import tern.checker.engine.StateGraph.Caught;
 import tern.checker.engine.Step;
 import tern.checker.engine.Text;
-import tern.checker.engine.Watchdog;
+import tern.checker.engine.guard.Watchdog;
 import tern.checker.engine.liveness.Lasso;
+import tern.harness.page.PageTrace;
 
 /// Builds the [Result] of a [Check] from an explored graph: it finds out which properties are
 /// violated or undecided, and draws the counterexamples.

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
+import tern.harness.page.PageState;
+import tern.harness.page.PageTrace;
 
 /// Adapts a [Simulation] to the fuzzer's [Subject] interface.
 final class SimulationSubject<S extends Simulation> extends MutableSubject<S> {

@@ -12,7 +12,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
 import tern.harness.Happening.Fate;
-import tern.harness.PageState.Letter;
+import tern.harness.page.NodeFields;
+import tern.harness.page.PageState;
+import tern.harness.page.PageState.Letter;
+import tern.harness.page.PageTrace;
 
 /// Records the steps of a [Simulator] during a replay, and draws them as a sequence diagram or for
 /// the browser page.

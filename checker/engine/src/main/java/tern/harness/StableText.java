@@ -15,14 +15,16 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.ComparedFields;
+import tern.checker.engine.Internal;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Outline;
 import tern.checker.engine.StepTexts;
+import tern.checker.engine.reflect.ComparedFields;
 
 /// The texts of a protocol's values that guide the fuzzer. They are the same in every JVM: sets and
 /// maps are sorted, and no hash code appears.
-final class StableText<E> implements StepTexts<E> {
+@Internal
+public final class StableText<E> implements StepTexts<E> {
   private static final Pattern LINE_BREAK = Pattern.compile("\\R");
 
   /// The limit on nested objects whose fields are read. Unlike records, they may form a cycle.
@@ -38,7 +40,7 @@ final class StableText<E> implements StepTexts<E> {
 
   private final NodeSystem<?, ?, ?, E> system;
 
-  StableText(NodeSystem<?, ?, ?, E> system) {
+  public StableText(NodeSystem<?, ?, ?, E> system) {
     this.system = system;
   }
 
@@ -49,7 +51,7 @@ final class StableText<E> implements StepTexts<E> {
 
   /// Returns an event's name. It equals [ValueFormat#stored] wherever that cannot depend on the
   /// JVM.
-  static String name(Object event) {
+  public static String name(Object event) {
     var text = format(event, true, DEPTH);
     return text.contains("{") || text.contains("[") ? text : withoutHashCodes(event);
   }

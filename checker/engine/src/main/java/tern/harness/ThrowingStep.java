@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.CurrentViolations;
-import tern.checker.engine.ThrowSite;
 import tern.checker.engine.Thrown;
+import tern.checker.engine.guard.ThrowSite;
 
 /// Finds the step that throws the exception with which a trace ends.
 final class ThrowingStep {

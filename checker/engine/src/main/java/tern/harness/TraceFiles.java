@@ -6,9 +6,12 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Internal;
+import tern.harness.page.PageTrace;
 
 /// Writes the traces of failed tests, as files that `tern page` opens.
-final class TraceFiles {
+@Internal
+public final class TraceFiles {
   /// The system property that names the directory. If it is empty, no trace is written.
   static final String DIRECTORY = "tern.traces";
 
@@ -19,7 +22,7 @@ final class TraceFiles {
 
   /// Writes a trace, and returns a line for the test's message. A failure is only mentioned in that
   /// line, as it must not hide the failure of the test.
-  static synchronized String save(String name, Supplier<String> trace) {
+  public static synchronized String save(String name, Supplier<String> trace) {
     if ("".equals(System.getProperty(DIRECTORY))) {
       return "";
     }

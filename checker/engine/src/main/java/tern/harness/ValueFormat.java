@@ -15,9 +15,11 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Internal;
 
 /// Formats values in the notation of TLA+, such as `Prepared(1)` and `{1, 2}`.
-final class ValueFormat {
+@Internal
+public final class ValueFormat {
   private ValueFormat() {}
 
   /// Returns an event's action name: a record's class name, an enum constant, or else the text
@@ -52,7 +54,7 @@ final class ValueFormat {
     return format(value, ValueFormat::stored);
   }
 
-  static String format(@Nullable Object value, Function<@Nullable Object, String> part) {
+  public static String format(@Nullable Object value, Function<@Nullable Object, String> part) {
     return switch (value) {
       case null -> "nothing";
       case ForeignCollections.Single(var type, var element) ->
@@ -81,7 +83,7 @@ final class ValueFormat {
     return isPlain(record.getClass());
   }
 
-  static boolean isPlain(Class<?> record) {
+  public static boolean isPlain(Class<?> record) {
     try {
       return Modifier.isFinal(record.getMethod("toString").getModifiers());
     } catch (NoSuchMethodException e) {
@@ -107,7 +109,7 @@ final class ValueFormat {
   }
 
   /// Reads a record component by reflection.
-  static @Nullable Object get(RecordComponent component, Object owner) {
+  public static @Nullable Object get(RecordComponent component, Object owner) {
     return get(accessor(component), owner);
   }
 

@@ -2,6 +2,7 @@ package tern.harness;
 
 import java.util.List;
 import java.util.stream.Stream;
+import tern.checker.engine.Internal;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 
@@ -20,7 +21,8 @@ public record Violation<S, E>(
   }
 
   /// Returns the path followed by one round of the cycle.
-  Path<S, E> withCycle() {
+  @Internal
+  public Path<S, E> withCycle() {
     return new Path<>(
         path.initial(), Stream.concat(path.steps().stream(), cycle.stream()).toList());
   }

@@ -15,9 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.Channels;
-import tern.checker.engine.Details;
 import tern.checker.engine.Effect;
-import tern.checker.engine.Guard;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Link;
 import tern.checker.engine.Mail;
@@ -26,6 +24,8 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.checker.engine.Thrown;
+import tern.checker.engine.guard.Guard;
+import tern.checker.engine.reflect.Details;
 import tern.harness.Happening.Fate;
 
 /// Executes a protocol step by step from an initial state. Unlike a state graph, it records for
@@ -56,10 +56,12 @@ public final class Walk<S, N, M, E> {
   public record Successor<S, N, M, E>(Step<S, E> step, Walk<S, N, M, E> walk) {}
 
   /// A state by its parts.
-  record Parts<N, M>(List<N> nodes, List<List<M>> links, List<Integer> budget) {}
+  @Internal
+  public record Parts<N, M>(List<N> nodes, List<List<M>> links, List<Integer> budget) {}
 
   /// A step of a node to the state `next`. It takes `message` from `link`, unless that is negative.
-  record Exit<N, M, E>(
+  @Internal
+  public record Exit<N, M, E>(
       int node, int link, @Nullable M message, Move<N, M, E> move, Parts<N, M> next) {}
 
   /// A message in flight, with the number of the step that sent it.
@@ -250,7 +252,8 @@ public final class Walk<S, N, M, E> {
   /// Like [#stepsFrom], but returns the parts of each step.
   ///
   /// @param lenient whether to leave out the steps for which the protocol throws
-  List<Exit<N, M, E>> exits(
+  @Internal
+  public List<Exit<N, M, E>> exits(
       Parts<N, M> from, Map<Object, List<Move<N, M, E>>> known, boolean lenient) {
     var walk = at(from, known);
     var exits = new ArrayList<Exit<N, M, E>>();

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.parallel.Isolated;
-import tern.checker.engine.HangException;
 import tern.checker.engine.Step;
+import tern.checker.engine.guard.HangException;
 
 /// A time limit holds wherever a user's code blocks, and loses no violation.
 @Isolated("sets a system property")

@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
-import tern.checker.engine.Guard;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
+import tern.checker.engine.guard.Guard;
 import tern.tla.UserError;
 import tern.tla.support.StatusLine;
 

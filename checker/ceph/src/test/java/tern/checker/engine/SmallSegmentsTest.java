@@ -19,6 +19,8 @@ import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.codec.SmallModel;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.ModelFile;
+import tern.checker.engine.store.ObjectSizes;
+import tern.checker.engine.store.PairTable;
 import tern.checker.explore.ClusterEncoding;
 import tern.checker.explore.ClusterSystem;
 

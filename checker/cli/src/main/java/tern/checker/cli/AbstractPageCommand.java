@@ -27,8 +27,8 @@ import tern.checker.cli.html.PageFile;
 import tern.checker.cli.html.PageServer;
 import tern.checker.cli.html.SavedTrace;
 import tern.checker.cli.lesson.Course;
-import tern.harness.PageGraph;
 import tern.harness.Plain;
+import tern.harness.page.PageGraph;
 import tern.tla.UserError;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -30,7 +30,7 @@ import tern.checker.ceph.check.TlcUse;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.cli.html.PageHint;
 import tern.checker.engine.Explorer;
-import tern.checker.engine.Guard;
+import tern.checker.engine.guard.Guard;
 import tern.harness.Plain;
 import tern.kernel.Repair;
 import tern.tla.UserError;

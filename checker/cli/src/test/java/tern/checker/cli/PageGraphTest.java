@@ -31,11 +31,11 @@ import tern.harness.Actors;
 import tern.harness.Address;
 import tern.harness.Check;
 import tern.harness.Fault;
-import tern.harness.PageGraph;
-import tern.harness.PageTrace;
 import tern.harness.Property;
 import tern.harness.StateMachine;
 import tern.harness.Unreliable;
+import tern.harness.page.PageGraph;
+import tern.harness.page.PageTrace;
 
 /// Tests the graphs that the page gets of a user's protocol.
 final class PageGraphTest {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.store.AppendOnlyTable;
 
 /// Saves an exploration to a [CheckpointFile], periodically and on request. Pass an instance to
 /// [Explorer#explore]; it serves one exploration.

@@ -3,6 +3,7 @@ package tern.checker.engine;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import tern.checker.engine.store.IntArray;
 
 /// Maps the states and events of a source [StateGraph] to the equal ones in a target graph with the
 /// same nodes and links. Lookups of the parts that states share are cached. Not thread-safe.

@@ -7,6 +7,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.guard.HangException;
+import tern.checker.engine.guard.Watchdog;
 
 /// One run of an [Explorer]. Worker threads expand chunks of states in parallel. The results are
 /// merged in chunk order, by whichever worker is free, so that state numbers, parents and counts do

@@ -2,6 +2,7 @@ package tern.checker.engine;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.guard.Watchdog;
 
 /// Explores the reachable states of a [NodeSystem] breadth first. It stores every state exactly,
 /// and its result does not depend on the number of threads.

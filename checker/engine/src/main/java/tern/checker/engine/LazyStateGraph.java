@@ -3,6 +3,8 @@ package tern.checker.engine;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import tern.checker.engine.guard.Guard;
+import tern.checker.engine.guard.Watchdog;
 
 /// A state graph that grows only by the states that its caller chooses to expand. Not thread-safe.
 @Internal

@@ -9,6 +9,12 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.MachineChoices.Option;
+import tern.checker.engine.guard.ChangeWatch;
+import tern.checker.engine.guard.Guard;
+import tern.checker.engine.reflect.Details;
+import tern.checker.engine.reflect.MutationFingerprint;
+import tern.checker.engine.reflect.StructuralHash;
+import tern.checker.engine.store.CacheSlots;
 
 /// Adapts a [state machine][StateMachines] to the fuzzer's [Subject] interface. It takes the same
 /// walks as a [Walker], but hashes only the states that it visits, and remembers only the latest.

@@ -5,11 +5,13 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import tern.checker.engine.Details.Detail;
+import tern.checker.engine.reflect.Details;
+import tern.checker.engine.reflect.Details.Detail;
 
 /// The fields in which the [twins][Details] differ that a search has taken for one value.
 /// Thread-safe.
-final class MergedTwins {
+@Internal
+public final class MergedTwins {
   private final SortedSet<String> fields = new TreeSet<>();
   private boolean onlyOrder = true;
 
@@ -17,7 +19,7 @@ final class MergedTwins {
   /// any.
   ///
   /// @param name the name of the values, for a detail that is in none of their fields
-  boolean add(String name, List<Detail> one, List<Detail> other) {
+  public boolean add(String name, List<Detail> one, List<Detail> other) {
     if (one.equals(other)) {
       return false;
     }

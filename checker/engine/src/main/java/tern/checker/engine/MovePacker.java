@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.LinkContents.Change;
+import tern.checker.engine.store.Interner;
 
 /// Encodes a system's moves as [PackedMoves], and assigns ids to their parts in the tables of a
 /// [TransitionCache]. Thread-safe.

@@ -5,6 +5,12 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import tern.checker.engine.Question.Kind;
+import tern.checker.engine.guard.Guard;
+import tern.checker.engine.reflect.MutationFingerprint;
+import tern.checker.engine.store.IntArray;
+import tern.checker.engine.store.Interner;
+import tern.checker.engine.store.ObjectSizes;
+import tern.checker.engine.store.PagedArray;
 
 /// Evaluates properties ([Question]s) on states and steps. Each method adds the indices of the
 /// questions that are false to a bit set, `falses`. Results are cached for each node value, and for

@@ -10,6 +10,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.guard.HangException;
+import tern.checker.engine.reflect.Details;
+import tern.checker.engine.store.IntArray;
+import tern.checker.engine.store.LongList;
+import tern.checker.engine.store.PairTable;
 
 /// The result of an exploration: the states found, numbered from 0 in breadth-first order, each
 /// with its parent. Steps are not stored; they are recomputed on demand.

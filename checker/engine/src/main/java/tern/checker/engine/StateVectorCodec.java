@@ -10,6 +10,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.reflect.ComparedFields;
+import tern.checker.engine.reflect.Details;
+import tern.checker.engine.reflect.FieldReader;
+import tern.checker.engine.reflect.StructuralHash;
+import tern.checker.engine.reflect.ValueType;
+import tern.checker.engine.store.Interner;
+import tern.checker.engine.store.PagedArray;
+import tern.checker.engine.store.RecentCollections;
+import tern.checker.engine.store.VectorTree;
 
 /// Converts the states of a [state machine][StateMachines] to vectors and back. Each component of
 /// the state's record has a place in the vector, and each of its distinct values is stored once.

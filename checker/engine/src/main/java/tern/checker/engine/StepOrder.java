@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import tern.checker.engine.store.PagedArray;
 
 /// Sorts a system's enabled steps by name, and the outcomes of one event by the states that they
 /// lead to. Thread-safe.

@@ -1,5 +1,7 @@
 package tern.checker.engine;
 
+import tern.checker.engine.guard.ThrowSite;
+
 /// An exception or error that a user's step or property has thrown, and that counts as a violation.
 ///
 /// @param property the name of the property that threw; empty if it was the protocol, or a question

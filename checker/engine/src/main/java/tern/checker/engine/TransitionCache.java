@@ -10,6 +10,13 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.MovePacker.Cause;
+import tern.checker.engine.guard.Guard;
+import tern.checker.engine.reflect.Details;
+import tern.checker.engine.store.AppendOnlyTable;
+import tern.checker.engine.store.Interner;
+import tern.checker.engine.store.PagedArray;
+import tern.checker.engine.store.PairTable;
+import tern.checker.engine.store.VectorTree;
 
 /// A memoised form of a [NodeSystem]. Each node value, message and event gets an integer id, and
 /// the moves of each node value are computed once. Thread-safe.

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.reflect.FieldReader;
+import tern.checker.engine.reflect.ValueType;
 
 /// Reads the nodes of a system as variables, as TLA+ would: a variable is one record component
 /// across all nodes, such as the logs of all servers. Variables and values are numbered in the

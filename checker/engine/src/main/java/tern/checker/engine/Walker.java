@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.guard.Guard;
+import tern.checker.engine.store.HeapMonitor;
 
 /// Adapts a [NodeSystem] to the fuzzer's [Subject] interface. Like the explorer, it memoises each
 /// node's moves, and it evaluates every question after every step. If there are several initial

@@ -13,3 +13,4 @@
 package tern.checker.engine;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.store.VectorTree;

@@ -10,8 +10,8 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Text;
 import tern.checker.tlc.TlcJar;
-import tern.harness.PageTrace;
 import tern.harness.Property;
+import tern.harness.page.PageTrace;
 
 /// Checks that a protocol written in Java and its TLA+ spec have the same state graph for the given
 /// constants: every reachable state has the same steps on both sides, and each property that both

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Watchdog;
+import tern.checker.engine.guard.Watchdog;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.KnownBugSite;
 import tern.checker.tlc.wire.ReplyKind;

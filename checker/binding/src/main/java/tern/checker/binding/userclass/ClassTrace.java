@@ -12,10 +12,10 @@ import tern.checker.binding.TraceView;
 import tern.checker.engine.Path;
 import tern.harness.Happening;
 import tern.harness.Lanes;
-import tern.harness.PageTrace;
 import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.harness.Walk;
+import tern.harness.page.PageTrace;
 import tools.jackson.databind.node.ObjectNode;
 
 /// A trace of the protocol in a user's class, with the text that explains how the trace ends.

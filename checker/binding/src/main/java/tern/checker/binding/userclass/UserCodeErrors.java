@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import tern.checker.engine.ExplorationException;
-import tern.checker.engine.HangException;
 import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.guard.HangException;
 import tern.harness.UnboundedException;
 import tern.tla.UserError;
 

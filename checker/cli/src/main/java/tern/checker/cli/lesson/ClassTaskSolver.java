@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.binding.userclass.Spelling;
 import tern.checker.cli.lesson.UncheckedTask.Entry;
-import tern.harness.PageGraph;
+import tern.harness.page.PageGraph;
 import tern.tla.UserError;
 
 /// The referee for all tasks on one class with the same settings. They share a graph.

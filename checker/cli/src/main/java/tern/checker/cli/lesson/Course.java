@@ -19,7 +19,7 @@ import tern.checker.ceph.model.ModelFile;
 import tern.checker.ceph.model.ModelPath;
 import tern.checker.cli.html.PageFile;
 import tern.checker.engine.InvalidProtocolException;
-import tern.harness.PageGraph;
+import tern.harness.page.PageGraph;
 import tern.tla.UserError;
 import tern.tla.trace.TraceHeader;
 import tools.jackson.databind.json.JsonMapper;

@@ -9,10 +9,10 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.HangException;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
-import tern.checker.engine.Watchdog;
+import tern.checker.engine.guard.HangException;
+import tern.checker.engine.guard.Watchdog;
 
 /// A fuzzing run. It executes random walks in rounds of a fixed number of steps. Threads exchange
 /// the states that gave new coverage only between rounds and in a fixed order, so the result does

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
-import tern.checker.engine.Watchdog;
+import tern.checker.engine.guard.Watchdog;
 
 /// Executes the random walks of one thread of a [Campaign].
 final class Fuzzer {

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
-import tern.checker.engine.Watchdog;
+import tern.checker.engine.guard.Watchdog;
 
 /// One worker's part in a round of a [Campaign] that is spread over several JVMs. It depends on no
 /// earlier batch, so any worker can run or repeat it.

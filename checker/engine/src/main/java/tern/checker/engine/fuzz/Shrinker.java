@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Subject.Choice;
-import tern.checker.engine.Watchdog;
+import tern.checker.engine.guard.Watchdog;
 
 /// Shortens a schedule that ends in a violation. It drops steps, reorders steps so that more can be
 /// dropped, and then searches breadth first. Its limits count steps, so its result is reproducible,

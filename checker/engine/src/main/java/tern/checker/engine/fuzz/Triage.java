@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import tern.checker.engine.Subject;
-import tern.checker.engine.ThrowSite;
+import tern.checker.engine.guard.ThrowSite;
 
 /// Deduplicates the fuzzer's violations, and keeps one shrunk schedule for each property and cause.
 public final class Triage {

@@ -1,0 +1,310 @@
+package tern.checker.engine.guard;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Bounded;
+import tern.checker.engine.Channels;
+import tern.checker.engine.Effect;
+import tern.checker.engine.Explorer;
+import tern.checker.engine.Internal;
+import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.Link;
+import tern.checker.engine.Move;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Trusted;
+import tern.checker.engine.reflect.MutationFingerprint;
+
+/// A user's protocol, with a test of each result against the rules of [NodeSystem]. The explorer,
+/// the fuzzer and walks all call a protocol through this class, which throws an
+/// [InvalidProtocolException] for a mistake that could otherwise give a false pass.
+@Internal
+public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<S>, Trusted {
+  private final NodeSystem<S, N, M, E> system;
+  private final String name;
+  private final List<Link> links;
+  private final List<Integer> purse;
+  private final List<Predicate<S>> bounds;
+  private final MoveRules<M> rules;
+
+  /// The initial state in place of the protocol's own, or null.
+  private final Channels.@Nullable Start<N, M> later;
+
+  private Guard(NodeSystem<S, N, M, E> system, boolean foreignSends) {
+    this(system, foreignSends, List.of(), null, null);
+  }
+
+  private Guard(
+      NodeSystem<S, N, M, E> system,
+      boolean foreignSends,
+      List<Predicate<S>> more,
+      Channels.@Nullable Start<N, M> later,
+      @Nullable List<Integer> left) {
+    this.system = system;
+    this.later = later;
+    this.name = name(system);
+    int nodes = starts().getFirst().size();
+    this.links = List.copyOf(complete(system.links(), "links()"));
+    this.purse = left != null ? left : List.copyOf(complete(system.purse(), "purse()"));
+    this.bounds =
+        Stream.concat(complete(Bounded.of(system), "bounds()").stream(), more.stream()).toList();
+    this.rules = new MoveRules<>(name, nodes, links, purse.size(), foreignSends);
+    links.forEach(rules::check);
+    if (purse.stream().anyMatch(budget -> budget < 0)) {
+      throw mistake("has a negative budget in its purse " + purse, "use 0 to disable a move");
+    }
+  }
+
+  /// Returns `system` with a guard around it, unless it is [Trusted].
+  public static <S, N, M, E> NodeSystem<S, N, M, E> of(NodeSystem<S, N, M, E> system) {
+    return system instanceof Trusted ? system : new Guard<>(system, false);
+  }
+
+  /// Returns `system` with a guard around it, and with `bounds` in addition to its own.
+  public static <S, N, M, E> NodeSystem<S, N, M, E> within(
+      NodeSystem<S, N, M, E> system, List<Predicate<S>> bounds) {
+    return bounds.isEmpty()
+        ? of(system)
+        : new Guard<>(system, system instanceof Trusted, bounds, null, null);
+  }
+
+  /// Returns `system` with a guard around it, and with the given state as its only initial state.
+  public static <S, N, M, E> NodeSystem<S, N, M, E> from(
+      NodeSystem<S, N, M, E> system, List<N> nodes, List<List<M>> links, List<Integer> purse) {
+    var start = new Channels.Start<>(nodes, links);
+    return new Guard<>(system, system instanceof Trusted, List.of(), start, purse);
+  }
+
+  /// Like [#of], but lets a node send on any link, as a direct user of the [Explorer] may.
+  public static <S, N, M, E> NodeSystem<S, N, M, E> withForeignSends(
+      NodeSystem<S, N, M, E> system) {
+    return system instanceof Trusted ? system : new Guard<>(system, true);
+  }
+
+  /// Whether `system` is a user's protocol, or wraps one.
+  public static boolean runsUserCode(NodeSystem<?, ?, ?, ?> system) {
+    return !(system instanceof Trusted trusted) || trusted.runsUserCode();
+  }
+
+  @Override
+  public boolean runsUserCode() {
+    return true;
+  }
+
+  /// Returns a protocol's name in messages.
+  public static String name(NodeSystem<?, ?, ?, ?> system) {
+    var name = system.getClass().getSimpleName();
+    return name.isEmpty() || system.getClass().isHidden() ? "the protocol" : name;
+  }
+
+  /// Throws if two properties have one name, as the result of one could then hide the other's.
+  public static void requireDistinct(List<String> names) {
+    var seen = new HashSet<String>();
+    for (var name : names) {
+      if (!seen.add(name)) {
+        throw new InvalidProtocolException("two properties are named " + name, "rename one");
+      }
+    }
+  }
+
+  /// Evaluates a property in a state, and throws if that changes the state.
+  public static <S> boolean test(String property, Predicate<S> test, S state) {
+    return test(property, test, state, MutationFingerprint.of(state));
+  }
+
+  public static <S> boolean test(String property, Predicate<S> test, S state, long fingerprint) {
+    try {
+      return test.test(state);
+    } finally {
+      requireUnchanged(property, state, fingerprint);
+    }
+  }
+
+  private static void requireUnchanged(String property, Object state, long fingerprint) {
+    if (MutationFingerprint.differs(fingerprint, state)) {
+      throw MutationFingerprint.changed(
+          "the property " + property + " changes the state that it tests");
+    }
+  }
+
+  @Override
+  public List<N> nodes() {
+    return starts().getFirst();
+  }
+
+  @Override
+  public List<List<N>> starts() {
+    var starts = later != null ? List.of(later.nodes()) : complete(system.starts(), "starts()");
+    if (starts.isEmpty()) {
+      throw mistake("has no initial state", "");
+    }
+    for (var start : starts) {
+      if (complete(start, "nodes() or starts()").isEmpty()) {
+        throw mistake("has no nodes", "return the initial value of each node from nodes()");
+      }
+      if (start.size() != starts.getFirst().size()) {
+        throw mistake("has initial states with different numbers of nodes", "");
+      }
+    }
+    return starts;
+  }
+
+  @Override
+  public List<Effect.Send<M>> inFlightAtStart(int start) {
+    if (later != null) {
+      var held = new ArrayList<Effect.Send<M>>();
+      for (int link = 0; link < links.size(); link++) {
+        for (var message : later.links().get(link)) {
+          held.add(new Effect.Send<>(link, message));
+        }
+      }
+      return held;
+    }
+    var sent = complete(system.inFlightAtStart(start), "inFlightAtStart()");
+    sent.forEach(rules::checkInitial);
+    return sent;
+  }
+
+  @Override
+  public List<Link> links() {
+    return links;
+  }
+
+  @Override
+  public List<Integer> purse() {
+    return purse;
+  }
+
+  @Override
+  public List<Predicate<S>> bounds() {
+    return bounds;
+  }
+
+  @Override
+  public List<Move<N, M, E>> moves(int node, N value) {
+    var moves = watched("moves()", () -> system.moves(node, value), value, null);
+    moves.forEach(move -> rules.check(node, move, null));
+    return moves;
+  }
+
+  @Override
+  public List<Move<N, M, E>> receive(int link, N value, M message, int place) {
+    var moves =
+        watched("receive()", () -> system.receive(link, value, message, place), value, message);
+    var received = new MoveRules.Received(link, message);
+    moves.forEach(move -> rules.check(links.get(link).to(), move, received));
+    return moves;
+  }
+
+  private List<Move<N, M, E>> watched(
+      String method, Supplier<List<Move<N, M, E>>> call, N value, @Nullable M message) {
+    var watch = new StepWatch(name);
+    var moves = complete(watch.run(call, value, message), method);
+    if (watch.sawIdentity()) {
+      requireEqual(moves, new StepWatch(name).run(call, value, message));
+    }
+    return moves;
+  }
+
+  /// Compares the results of two calls with the same arguments. An object that is compared by
+  /// identity does no harm if every call returns the same one.
+  private void requireEqual(Object first, Object second) {
+    if (!first.equals(second) || first.hashCode() != second.hashCode()) {
+      throw mistake(
+          "returns a state, message or event that is compared by identity",
+          "use records and lists, not arrays or classes without equals and hashCode");
+    }
+  }
+
+  @Override
+  public N told(int node, N value, Object note) {
+    Supplier<N> call =
+        () -> new StepWatch(name).run(() -> system.told(node, value, note), value, note);
+    var next = present(call.get(), "told()");
+    if (MutationFingerprint.hasIdentity(MutationFingerprint.of(next))) {
+      requireEqual(next, call.get());
+    }
+    return next;
+  }
+
+  @Override
+  public Optional<String> failure(N value) {
+    return present(system.failure(value), "failure()");
+  }
+
+  @Override
+  public boolean isQuiet(N value) {
+    return system.isQuiet(value);
+  }
+
+  @Override
+  public boolean ignores(int link, N value) {
+    return system.ignores(link, value);
+  }
+
+  @Override
+  public boolean isDown(N value) {
+    return system.isDown(value);
+  }
+
+  @Override
+  public boolean isSettled(N value) {
+    return system.isSettled(value);
+  }
+
+  @Override
+  public boolean isHeldUp(N value) {
+    return system.isHeldUp(value);
+  }
+
+  @Override
+  public String name(int node) {
+    return present(system.name(node), "name()");
+  }
+
+  @Override
+  public boolean isHiddenInDiagrams(int node) {
+    return system.isHiddenInDiagrams(node);
+  }
+
+  @Override
+  public String budgetName(int budget) {
+    return present(system.budgetName(budget), "budgetName()");
+  }
+
+  @Override
+  public String action(E event) {
+    return present(system.action(event), "action()");
+  }
+
+  @Override
+  public S state(List<N> nodes, List<List<M>> links, List<Integer> purse) {
+    return present(system.state(nodes, links, purse), "state()");
+  }
+
+  private <T> T present(@Nullable T result, String method) {
+    if (result == null) {
+      throw mistake("returns null from " + method, "");
+    }
+    return result;
+  }
+
+  private <T> List<T> complete(@Nullable List<T> result, String method) {
+    var list = present(result, method);
+    for (var element : list) {
+      if (element == null) {
+        throw mistake("returns a list that contains null from " + method, "");
+      }
+    }
+    return list;
+  }
+
+  private InvalidProtocolException mistake(String what, String remedy) {
+    return new InvalidProtocolException(name + " " + what, remedy);
+  }
+}

@@ -1,0 +1,91 @@
+package tern.checker.engine.guard;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.Move;
+import tern.checker.engine.Step;
+import tern.checker.engine.reflect.MutationFingerprint;
+
+/// Watches one call of a protocol's code, and detects if it changes its arguments, or a value that
+/// it has already put into a step.
+final class StepWatch implements StepCreationHook.Listener {
+  private final String protocol;
+  private final List<Created> created = new ArrayList<>();
+
+  /// The index in `created` of the step that is expected to be reported again. A state machine's
+  /// steps are reported twice in the same order, as [Step]s and as [Move]s.
+  private int repeated;
+
+  private record Created(
+      @Nullable Object event, long ofEvent, @Nullable Object value, long ofValue) {}
+
+  /// Creates a watch for one call.
+  ///
+  /// @param protocol the protocol's name in messages
+  StepWatch(String protocol) {
+    this.protocol = protocol;
+  }
+
+  /// Returns the result of `call`, whose arguments are a node's `value` and perhaps a `message`.
+  ///
+  /// @throws InvalidProtocolException if the call changes a value in place, even if it also throws
+  <T> T run(Supplier<T> call, Object value, @Nullable Object message) {
+    long ofValue = MutationFingerprint.of(value);
+    long ofMessage = MutationFingerprint.of(message);
+    var outer = StepCreationHook.listen(this);
+    try {
+      return call.get();
+    } finally {
+      StepCreationHook.listen(outer);
+      refuseIf(MutationFingerprint.differs(ofValue, value), "the state that it is given");
+      refuseIf(MutationFingerprint.differs(ofMessage, message), "the message that it receives");
+      created.forEach(this::requireUnchanged);
+    }
+  }
+
+  @Override
+  @SuppressWarnings("ReferenceEquality") // an equal value may still be another one to watch
+  public void created(@Nullable Object event, @Nullable Object value) {
+    if (repeated < created.size()
+        && created.get(repeated).event == event
+        && created.get(repeated).value == value) {
+      repeated++;
+    } else {
+      created.add(
+          new Created(event, MutationFingerprint.of(event), value, MutationFingerprint.of(value)));
+    }
+  }
+
+  /// Whether the call has put something into a step that is compared by identity.
+  boolean sawIdentity() {
+    for (var it : created) {
+      if (MutationFingerprint.hasIdentity(it.ofEvent | it.ofValue)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void requireUnchanged(Created it) {
+    refuseIf(MutationFingerprint.differs(it.ofEvent, it.event), "an event after creating its step");
+    if (MutationFingerprint.differs(it.ofValue, it.value)) {
+      throw changes(
+          it.event == null
+              ? "a message after sending it"
+              : "the next state of " + it.event + " after creating that step");
+    }
+  }
+
+  private void refuseIf(boolean changed, String what) {
+    if (changed) {
+      throw changes(what);
+    }
+  }
+
+  private InvalidProtocolException changes(String what) {
+    return MutationFingerprint.changed(protocol + " changes " + what);
+  }
+}

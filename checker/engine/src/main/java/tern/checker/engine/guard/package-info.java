@@ -1,0 +1,6 @@
+/// Calls a user's code, and detects its mistakes: a broken rule of a protocol, a value changed in
+/// place, or a call that never returns.
+@NullMarked
+package tern.checker.engine.guard;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,106 @@
+package tern.checker.engine.reflect;
+
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import tern.checker.engine.Internal;
+
+/// Finds the fields that a class's hand-written `equals` reads, directly or through other methods
+/// of the class. Any other field, such as a cache or a reference to a parent, is no part of the
+/// value.
+@Internal
+public final class ComparedFields {
+  private static final ClassValue<Boolean> HAND_WRITTEN =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          var equals = ValueType.method(type, "equals", Object.class);
+          // The method that the compiler generates for a record is final, and names no member.
+          return type.isRecord()
+              ? !Modifier.isFinal(equals.getModifiers()) || uses(type, "equals").orElse(0L) > 0
+              : equals.getDeclaringClass() != Object.class;
+        }
+      };
+
+  private final Set<String> classes = new HashSet<>();
+  private final List<MemberUses.Use> uses = new ArrayList<>();
+  private final Set<String> called = new HashSet<>();
+  private final Set<String> read = new HashSet<>();
+
+  private ComparedFields() {}
+
+  /// Whether a class has an `equals` that is neither `Object`'s nor generated for a record.
+  public static boolean isHandWritten(Class<?> type) {
+    return HAND_WRITTEN.get(type);
+  }
+
+  /// Returns the number of [uses][MemberUses.Use] in a class's methods of one name. Empty if the
+  /// class file is unavailable.
+  public static Optional<Long> uses(Class<?> type, String method) {
+    var search = new ComparedFields();
+    return search.load(type)
+        ? Optional.of(search.uses.stream().filter(it -> it.method().equals(method)).count())
+        : Optional.empty();
+  }
+
+  /// Returns those of `fields` that the `equals` of `type` reads. Returns all of them if `equals`
+  /// is not hand-written, if the class file is unavailable, or if `equals` seems to read no field,
+  /// as it does if it uses reflection.
+  public static List<Field> of(Class<?> type, List<Field> fields) {
+    if (!isHandWritten(type)) {
+      return fields;
+    }
+    var search = new ComparedFields();
+    for (var at = type; at != null && at != Object.class; at = at.getSuperclass()) {
+      if (!search.load(at)) {
+        return fields;
+      }
+    }
+    search.follow("equals");
+    return search.read.isEmpty()
+        ? fields
+        : fields.stream().filter(it -> search.read.contains(it.getName())).toList();
+  }
+
+  /// Whether the hand-written `equals` of `type` itself reads a field, and not only a helper.
+  static boolean readsDirectly(Class<?> type, Field field) {
+    var owner = ValueType.method(type, "equals", Object.class).getDeclaringClass();
+    var search = new ComparedFields();
+    return isHandWritten(type)
+        && field.getDeclaringClass() == owner
+        && search.load(owner)
+        && search.uses.contains(
+            new MemberUses.Use("equals", true, owner.getName().replace('.', '/'), field.getName()));
+  }
+
+  /// Adds the methods of a class, and returns whether its class file could be read.
+  private boolean load(Class<?> type) {
+    var name = type.getName().replace('.', '/');
+    classes.add(name);
+    try (var file = type.getResourceAsStream("/" + name + ".class")) {
+      return file != null && uses.addAll(MemberUses.of(file.readAllBytes()));
+    } catch (IOException | RuntimeException ignored) {
+      return false;
+    }
+  }
+
+  private void follow(String method) {
+    if (!called.add(method)) {
+      return;
+    }
+    for (var use : uses) {
+      if (use.method().equals(method) && classes.contains(use.owner())) {
+        if (use.isField()) {
+          read.add(use.member());
+        } else {
+          follow(use.member());
+        }
+      }
+    }
+  }
+}

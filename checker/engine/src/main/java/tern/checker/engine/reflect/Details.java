@@ -1,0 +1,196 @@
+package tern.checker.engine.reflect;
+
+import java.lang.reflect.Array;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.Spliterator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Internal;
+
+/// Collects the details of a user's value that its `equals` may overlook: the order and comparator
+/// of each set and map, and the fields of each class with a hand-written `equals`. Equal values
+/// with different details are called twins. The order of `Set.of` and `Map.of` is no detail, as it
+/// differs between JVMs anyway.
+@Internal
+public final class Details {
+  private final List<Detail> found = new ArrayList<>(0);
+  private int objects;
+
+  /// One detail.
+  ///
+  /// @param field the name of the nearest field around it, or empty if there is none
+  /// @param isOrder whether it is the order of a collection that `equals` surely compares
+  public record Detail(String field, boolean isOrder, @Nullable Object content) {}
+
+  private Details() {}
+
+  /// Returns the details of a value. Most values have none.
+  public static Set<Detail> of(@Nullable Object value) {
+    var all = listed(value);
+    return all.isEmpty() ? Set.of() : Set.copyOf(all);
+  }
+
+  /// Like [#of], but faster. The order may differ between values with the same details.
+  public static List<Detail> listed(@Nullable Object value) {
+    var details = new Details();
+    details.read(value, "", true);
+    return details.found;
+  }
+
+  /// Returns a key for a value, by which twins are not equal.
+  public static Object key(Object value) {
+    return List.of(value, of(value));
+  }
+
+  /// Whether two values are equal, and are not twins.
+  @SuppressWarnings("ReferenceEquality") // a shortcut
+  public static boolean areSame(Object a, Object b) {
+    return a == b || (a.equals(b) && of(a).equals(of(b)));
+  }
+
+  /// Whether a collection is one whose order is no detail.
+  public static boolean isShuffled(Object collection) {
+    return ValueType.of(collection).isShuffled();
+  }
+
+  /// Like [Stream#distinct], but keeps twins.
+  public static <T> List<T> distinct(Stream<T> values) {
+    var all = values.toList();
+    var unequal = all.size() < 2 ? all : all.stream().distinct().toList();
+    var keys = new HashSet<>();
+    return unequal.size() == all.size()
+        ? all
+        : all.stream().filter(it -> keys.add(key(it))).toList();
+  }
+
+  /// Adds the details of a part of the value.
+  ///
+  /// @param compared whether `equals` is known to compare the part
+  private void read(@Nullable Object value, String field, boolean compared) {
+    if (value == null || ValueType.isAtom(value)) {
+      return;
+    }
+    var type = ValueType.of(value);
+    switch (type.kind()) {
+      case ELEMENTS, MAP -> readCollection(value, type, field, compared);
+      case OPTIONAL -> read(((Optional<?>) value).orElse(null), field, compared);
+      case ARRAY -> readEach(elements(value), false, field, compared);
+      case OPAQUE -> {
+        if (value instanceof Map.Entry<?, ?> it) {
+          readEach(Arrays.asList(it.getKey(), it.getValue()), false, field, compared);
+        }
+      }
+      case RECORD, OBJECT -> {}
+    }
+    if (type.isPlainRecord()) {
+      for (var it : type.containers) {
+        var container = it.read(value);
+        if (container != null && !ValueType.isCommonContainer(container)) {
+          readAt(it, container, it.name(field), compared);
+        }
+      }
+      for (var it : type.open) {
+        readAt(it, it.read(value), it.name(field), compared);
+      }
+    } else if (type.all.length > 0 && objects++ < MutationFingerprint.MOST_OBJECTS) {
+      readFields(value, type, field, compared);
+    }
+  }
+
+  private void readFields(Object value, ValueType type, String outer, boolean compared) {
+    for (var it : type.all) {
+      var part = it.read(value);
+      boolean isAtom = part != null && ValueType.isAtom(part);
+      // An object without equals is described by its own fields.
+      if (!it.name().isEmpty() && (part == null || isAtom || !ValueType.of(part).hasOnlyFields())) {
+        found.add(new Detail(it.name(), false, flat(part)));
+      }
+      boolean seen = !isAtom && type.fields().contains(it.field());
+      if (seen || compared) { // a chain of ignored fields may hold the whole history
+        readAt(it, part, it.name(outer), seen && compared);
+      }
+    }
+  }
+
+  private void readCollection(Object value, ValueType type, String field, boolean compared) {
+    var elements = value instanceof Map<?, ?> map ? map.keySet() : (Iterable<?>) value;
+    if (type.ignoresOrder() && !type.isShuffled()) {
+      var order = new ArrayList<@Nullable Object>();
+      elements.forEach(order::add);
+      if (order.size() > 1) {
+        found.add(new Detail(field, compared, order));
+      }
+      if (!(elements instanceof Collection)) { // vavr's sets are equal whatever their class
+        found.add(new Detail(field, compared, value.getClass()));
+      }
+      if (comparator(elements) instanceof Comparator<?> it) {
+        // A comparator with fields may be a new object in each state, and yet sort alike.
+        boolean known =
+            Stream.of(it.getClass().getDeclaredFields())
+                .allMatch(own -> Modifier.isStatic(own.getModifiers()));
+        found.add(
+            new Detail(
+                field, compared && known, known && !(it instanceof Enum) ? it.getClass() : it));
+      }
+    }
+    if (value instanceof Map<?, ?> map) {
+      map.forEach((key, it) -> readAt(key, it, field, compared));
+    }
+    readEach(elements, type.ignoresOrder(), field, compared);
+  }
+
+  private void readEach(Iterable<?> elements, boolean isSet, String field, boolean compared) {
+    int index = 0;
+    for (var element : elements) {
+      readAt(isSet ? element : (Object) index++, element, field, compared);
+    }
+  }
+
+  /// Reads a part, and records its place in each of its details.
+  private void readAt(
+      @Nullable Object place, @Nullable Object part, String field, boolean compared) {
+    int first = found.size();
+    read(part, field, compared);
+    for (int i = first; i < found.size(); i++) {
+      var it = found.get(i);
+      found.set(i, new Detail(it.field, it.isOrder, Arrays.asList(place, it.content)));
+    }
+  }
+
+  /// Returns a value, or a list in place of an array, which `equals` compares by identity.
+  private static @Nullable Object flat(@Nullable Object value) {
+    return value != null && value.getClass().isArray() ? elements(value) : value;
+  }
+
+  private static List<?> elements(Object array) {
+    return IntStream.range(0, Array.getLength(array))
+        .mapToObj(i -> Array.get(array, i))
+        .map(Details::flat)
+        .toList();
+  }
+
+  /// Returns the comparator of a set, or null. A spliterator tells it even through a wrapper.
+  private static @Nullable Object comparator(Iterable<?> set) {
+    var elements = set.spliterator();
+    if (!elements.hasCharacteristics(Spliterator.SORTED)) {
+      return null;
+    }
+    try {
+      return set instanceof Collection
+          ? elements.getComparator()
+          : set.getClass().getMethod("comparator").invoke(set);
+    } catch (ReflectiveOperationException ignored) {
+      return null;
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package tern.checker.engine.reflect;
+
+import java.lang.reflect.Array;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.InvalidProtocolException;
+
+/// A total order on a user's values that is the same in every JVM: by type, and then part by part.
+/// Only equal values have the same position.
+public final class JavaValueOrder {
+  private JavaValueOrder() {}
+
+  /// Compares two values. Throws an [InvalidProtocolException] if they differ only in identity.
+  public static int compare(@Nullable Object a, @Nullable Object b) {
+    if (a == null || b == null) {
+      return Boolean.compare(a != null, b != null);
+    }
+    if (a.equals(b)) {
+      return 0;
+    }
+    int order = typeName(a).compareTo(typeName(b));
+    order = order != 0 ? order : compareParts(a, b);
+    order = order != 0 ? order : ownText(a).compareTo(ownText(b));
+    if (order == 0 && !ValueType.of(a).byIdentity()) {
+      order = Integer.compare(a.hashCode(), b.hashCode());
+    }
+    if (order == 0) {
+      throw new InvalidProtocolException(
+          "two messages in an unordered channel cannot be sorted, as they differ only inside a "
+              + a.getClass().getName(),
+          "use records, enums, lists and sets in messages");
+    }
+    return order;
+  }
+
+  private static String typeName(Object value) {
+    var type = value instanceof Enum<?> it ? it.getDeclaringClass() : value.getClass();
+    return switch (ValueType.of(value).kind()) {
+      case ELEMENTS -> ValueType.of(value).ignoresOrder() ? "{" : "<";
+      case MAP -> "[";
+      default -> type.isHidden() ? "" : type.getName();
+    };
+  }
+
+  @SuppressWarnings("unchecked") // both values are of one class
+  private static int compareParts(Object a, Object b) {
+    if (ValueType.isAtom(a)) {
+      return ((Comparable<Object>) a).compareTo(b);
+    }
+    return Arrays.compare(parts(a), parts(b), JavaValueOrder::compare);
+  }
+
+  private static @Nullable Object[] parts(Object value) {
+    var type = ValueType.of(value);
+    var parts = new ArrayList<@Nullable Object>();
+    switch (type.kind()) {
+      case RECORD, OBJECT -> {
+        if (!type.byIdentity()) { // the fields of other objects may form a cycle
+          type.fields().forEach(field -> parts.add(ValueType.read(field, value)));
+        }
+      }
+      case ELEMENTS -> ((Iterable<?>) value).forEach(parts::add);
+      case MAP -> ((Map<?, ?>) value).forEach((key, it) -> parts.add(Arrays.asList(key, it)));
+      case OPTIONAL -> ((Optional<?>) value).ifPresent(parts::add);
+      case ARRAY ->
+          IntStream.range(0, Array.getLength(value)).forEach(i -> parts.add(Array.get(value, i)));
+      case OPAQUE -> {}
+    }
+    if (type.ignoresOrder()) {
+      parts.sort(JavaValueOrder::compare);
+    }
+    return parts.toArray();
+  }
+
+  /// Returns a value's `toString`, or an empty string if that is inherited from `Object`.
+  private static String ownText(Object value) {
+    var text = value.toString();
+    return text.startsWith(value.getClass().getName() + "@") ? "" : text;
+  }
+}

@@ -1,0 +1,144 @@
+package tern.checker.engine.reflect;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Reads from a class file which fields each method reads, and which methods it calls. The format
+/// is in chapters 4 and 6 of the JVM specification; Java 21 has no API for it.
+final class MemberUses {
+  private static final int TABLESWITCH = 0xaa;
+  private static final int LOOKUPSWITCH = 0xab;
+  private static final int ILOAD = 0x15;
+  private static final int ALOAD_3 = 0x2d;
+  private static final int RETURN = 0xb1;
+  private static final int GETFIELD = 0xb4;
+  private static final int PUTFIELD = 0xb5;
+  private static final int INVOKEVIRTUAL = 0xb6;
+  private static final int INVOKEINTERFACE = 0xb9;
+  private static final int WIDE = 0xc4;
+  private static final int IINC = 0x84;
+
+  /// The length of each instruction in bytes, by opcode, or 0 if it varies.
+  private static final String LENGTHS =
+      "1111111111111111" // 0x00
+          + "2323322222111111"
+          + "1111111111111111"
+          + "1111112222211111"
+          + "1111111111111111" // 0x40
+          + "1111111111111111"
+          + "1111111111111111"
+          + "1111111111111111"
+          + "1111311111111111" // 0x80
+          + "1111111113333333"
+          + "3333333332001111"
+          + "1133333335532311"
+          + "3311043355"; // 0xc0
+
+  private final ByteBuffer file;
+
+  /// The position of each entry of the constant pool, after its tag.
+  private final int[] constants;
+
+  private final List<Use> uses = new ArrayList<>();
+
+  /// An instruction in `method` that reads a field or calls a method of the class `owner`. In a
+  /// constructor, any other instruction that does more than assign a parameter has empty names.
+  record Use(String method, boolean isField, String owner, String member) {}
+
+  private MemberUses(byte[] bytes) {
+    file = ByteBuffer.wrap(bytes).position(8); // after the magic number and the version
+    constants = new int[file.getChar()];
+  }
+
+  /// Returns the uses in all methods of a class file.
+  ///
+  /// @throws RuntimeException if the file is not in a known format
+  static List<Use> of(byte[] classFile) {
+    var reader = new MemberUses(classFile);
+    reader.readConstants();
+    reader.skip(6); // flags, class and superclass
+    reader.skip(2 * reader.file.getChar()); // interfaces
+    reader.readMembers(); // fields
+    reader.readMembers(); // methods
+    return reader.uses;
+  }
+
+  private void readConstants() {
+    for (int i = 1; i < constants.length; i++) {
+      int tag = file.get();
+      constants[i] = file.position();
+      switch (tag) {
+        case 1 -> skip(file.getChar());
+        case 7, 8, 16, 19, 20 -> skip(2);
+        case 15 -> skip(3);
+        case 3, 4, 9, 10, 11, 12, 17, 18 -> skip(4);
+        case 5, 6 -> { // a long or a double takes two entries
+          skip(8);
+          i++;
+        }
+        default -> throw new IllegalArgumentException("unknown kind of constant: " + tag);
+      }
+    }
+  }
+
+  private void readMembers() {
+    for (int members = file.getChar(); members > 0; members--) {
+      skip(2); // flags
+      var name = text(file.getChar());
+      skip(2); // descriptor
+      for (int attributes = file.getChar(); attributes > 0; attributes--) {
+        boolean isCode = text(file.getChar()).equals("Code");
+        int length = file.getInt();
+        if (isCode) {
+          scan(name, file.slice(file.position() + 8, file.getInt(file.position() + 4)));
+        }
+        skip(length);
+      }
+    }
+  }
+
+  private void scan(String method, ByteBuffer code) {
+    for (int at = 0; at < code.limit(); at = next(code, at)) {
+      int opcode = Byte.toUnsignedInt(code.get(at));
+      if (opcode == GETFIELD || (opcode >= INVOKEVIRTUAL && opcode <= INVOKEINTERFACE)) {
+        int member = code.getChar(at + 1);
+        var owner = text(part(part(member, 0), 0));
+        uses.add(new Use(method, opcode == GETFIELD, owner, text(part(part(member, 1), 0))));
+      } else if (method.equals("<init>") && !isAssigning(opcode)) {
+        uses.add(new Use(method, false, "", ""));
+      }
+    }
+  }
+
+  private static boolean isAssigning(int opcode) {
+    return (opcode >= ILOAD && opcode <= ALOAD_3) || opcode == PUTFIELD || opcode == RETURN;
+  }
+
+  /// Returns the position of the instruction after the one at `at`.
+  private static int next(ByteBuffer code, int at) {
+    int opcode = Byte.toUnsignedInt(code.get(at));
+    int table = ((at + 4) & ~3) + 4; // after a switch's padding and default target
+    return switch (opcode) {
+      case TABLESWITCH -> table + 8 + 4 * (code.getInt(table + 4) - code.getInt(table) + 1);
+      case LOOKUPSWITCH -> table + 4 + 8 * code.getInt(table);
+      case WIDE -> at + (Byte.toUnsignedInt(code.get(at + 1)) == IINC ? 6 : 4);
+      default -> at + LENGTHS.charAt(opcode) - '0';
+    };
+  }
+
+  /// Returns the first or second constant that a constant refers to.
+  private int part(int constant, int index) {
+    return file.getChar(constants[constant] + 2 * index);
+  }
+
+  private String text(int constant) {
+    return new String(
+        file.array(), constants[constant] + 2, part(constant, 0), StandardCharsets.UTF_8);
+  }
+
+  private void skip(int bytes) {
+    file.position(file.position() + bytes);
+  }
+}

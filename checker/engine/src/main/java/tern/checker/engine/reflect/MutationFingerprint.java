@@ -1,0 +1,151 @@
+package tern.checker.engine.reflect;
+
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.util.Collections;
+import java.util.ConcurrentModificationException;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Internal;
+import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.Subject;
+
+/// A 64-bit hash of the content of a user's value, by which a change in place is detected.
+/// `hashCode` would not do: it stays the same when a set gains 0, when a map gains a key that
+/// equals its value, and when an array changes.
+@Internal
+public final class MutationFingerprint {
+  /// The fingerprint of every value that has no modifiable part.
+  public static final long CONSTANT = 0;
+
+  private static final long MODIFIABLE = 1;
+  private static final long BY_IDENTITY = 2;
+  private static final int FLAGS = 2;
+
+  /// The number of objects of ordinary classes whose fields are read. It bounds the time and the
+  /// stack for a value that refers to a large shared structure.
+  static final int MOST_OBJECTS = 256;
+
+  private long flags;
+
+  /// The objects of ordinary classes that have been visited, as these may refer to each other.
+  private @Nullable Set<Object> visited;
+
+  private final boolean withCaptured;
+
+  private MutationFingerprint(boolean withCaptured) {
+    this.withCaptured = withCaptured;
+  }
+
+  /// Returns a hash of an object's fields and of the variables that it has captured, or 0 if they
+  /// cannot be read.
+  public static long ofCode(Object owner) {
+    try {
+      return new MutationFingerprint(true).hash(owner);
+    } catch (RuntimeException | StackOverflowError ignored) {
+      return 0;
+    }
+  }
+
+  /// Returns the fingerprint of a value.
+  public static long of(@Nullable Object value) {
+    if (ValueType.isConstant(value)) {
+      return CONSTANT;
+    }
+    var fingerprint = new MutationFingerprint(false);
+    try {
+      long hash = fingerprint.hash(value);
+      return hash << FLAGS | fingerprint.flags | MODIFIABLE;
+    } catch (ConcurrentModificationException ignored) {
+      throw changed("a collection that several states share is changed in place");
+    }
+  }
+
+  /// Whether `value` no longer has the fingerprint `before`.
+  public static boolean differs(long before, @Nullable Object value) {
+    return before != CONSTANT && of(value) != before;
+  }
+
+  /// Whether a part of the value with this fingerprint lacks `equals` or `hashCode` of its own.
+  public static boolean hasIdentity(long fingerprint) {
+    return (fingerprint & BY_IDENTITY) != 0;
+  }
+
+  /// Returns the exception for a value that was changed in place.
+  public static InvalidProtocolException changed(String mistake) {
+    return new InvalidProtocolException(
+        mistake,
+        "change only a copy, before it goes into a step, or mark a field that is only a cache as transient");
+  }
+
+  private long hash(@Nullable Object value) {
+    if (value == null) {
+      return 0;
+    }
+    if (ValueType.isAtom(value)) {
+      return value instanceof Long number ? number : value.hashCode();
+    }
+    var type = ValueType.of(value);
+    flags |= type.byIdentity() ? BY_IDENTITY : 0;
+    return switch (type.kind()) {
+      case RECORD -> fields(type, value);
+      case ELEMENTS -> elements((Iterable<?>) value);
+      case MAP -> entries((Map<?, ?>) value);
+      case OPTIONAL -> Subject.mix(1, hash(((Optional<?>) value).orElse(null)));
+      case ARRAY -> array(value);
+      case OBJECT -> Subject.mix(value.hashCode(), visit(value) ? fields(type, value) : 0);
+      case OPAQUE -> type.byIdentity() ? value.toString().hashCode() : value.hashCode();
+    };
+  }
+
+  private long fields(ValueType type, Object value) {
+    long hash = type.hashCode();
+    for (Field field : type.fields()) {
+      hash = Subject.mix(hash, hash(ValueType.read(field, value)));
+    }
+    if (withCaptured) {
+      for (var field : value.getClass().getDeclaredFields()) {
+        if (field.getName().startsWith("val$") && field.trySetAccessible()) {
+          hash = Subject.mix(hash, hash(ValueType.read(field, value)));
+        }
+      }
+    }
+    return hash;
+  }
+
+  private long elements(Iterable<?> elements) {
+    boolean unordered = elements instanceof Set;
+    long hash = 0;
+    for (var element : elements) {
+      hash = unordered ? hash + Subject.mix(0, hash(element)) : Subject.mix(hash, hash(element));
+    }
+    return hash;
+  }
+
+  private long entries(Map<?, ?> map) {
+    long hash = 0;
+    for (var entry : map.entrySet()) {
+      hash += Subject.mix(Subject.mix(0, hash(entry.getKey())), hash(entry.getValue()));
+    }
+    return hash;
+  }
+
+  private long array(Object array) {
+    long hash = 0;
+    for (int i = 0; i < Array.getLength(array); i++) {
+      hash = Subject.mix(hash, hash(Array.get(array, i)));
+    }
+    return hash;
+  }
+
+  /// Records an object, and returns whether its fields are to be read.
+  private boolean visit(Object value) {
+    if (visited == null) {
+      visited = Collections.newSetFromMap(new IdentityHashMap<>());
+    }
+    return visited.size() < MOST_OBJECTS && visited.add(value);
+  }
+}

@@ -1,0 +1,17 @@
+package tern.checker.engine.store;
+
+/// The hash function of the small direct-mapped caches.
+public final class CacheSlots {
+  private CacheSlots() {}
+
+  /// Returns the base-2 logarithm of the size of a cache that exists once for each cell or channel.
+  /// The caches of a large tree are smaller, so that their total size is bounded.
+  static int bits(VectorTree tree) {
+    return Math.max(4, 12 - tree.shift);
+  }
+
+  /// Returns the slot of a key in a table of `1 << bits` slots.
+  public static int of(long key, int bits) {
+    return (int) ((key * 0x9E3779B97F4A7C15L) >>> (64 - bits));
+  }
+}

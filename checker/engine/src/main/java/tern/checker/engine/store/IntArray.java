@@ -1,0 +1,38 @@
+package tern.checker.engine.store;
+
+import java.util.Arrays;
+
+/// A growable array of ints that is allocated in pages, so that growing never copies elements.
+/// Unset elements are 0. Writes are synchronized; a concurrent read returns either the written
+/// value or 0.
+public final class IntArray {
+  private static final int PAGE_BITS = 12;
+  private static final int PAGE = 1 << PAGE_BITS;
+
+  private volatile int[][] pages = new int[4][];
+  private int used;
+
+  public int get(int index) {
+    int[][] pages = this.pages;
+    int page = index >>> PAGE_BITS;
+    return page < pages.length && pages[page] != null ? pages[page][index & (PAGE - 1)] : 0;
+  }
+
+  public synchronized void set(int index, int number) {
+    int page = index >>> PAGE_BITS;
+    if (page >= pages.length) {
+      pages = Arrays.copyOf(pages, Math.max(2 * pages.length, page + 1));
+    }
+    if (pages[page] == null) {
+      pages[page] = new int[PAGE];
+      used++;
+    }
+    pages[page][index & (PAGE - 1)] = number;
+  }
+
+  /// Returns the array's heap usage in bytes.
+  public synchronized long bytes() {
+    return used * ObjectSizes.array(PAGE, Integer.BYTES)
+        + ObjectSizes.array(pages.length, ObjectSizes.REFERENCE);
+  }
+}

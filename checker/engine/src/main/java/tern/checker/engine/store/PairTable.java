@@ -1,0 +1,195 @@
+package tern.checker.engine.store;
+
+import java.lang.invoke.VarHandle;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Limits;
+
+/// A hash set of pairs of ints that assigns ids, from 1, in insertion order. Each pair takes 8
+/// bytes, plus 5 to 11 in the index.
+///
+/// Thread-safe.
+public final class PairTable {
+  /// The result of a lookup for a pair that is not in the table.
+  public static final int ABSENT = 0;
+
+  private final LongList pairs = new LongList();
+
+  /// The index of the pairs, or null while a thread that holds the lock rebuilds it.
+  private volatile @Nullable PairIndex index;
+
+  public PairTable() {
+    this(PairIndex.SEGMENT);
+  }
+
+  /// Creates a table whose index has segments of `segment` slots, a power of two.
+  public PairTable(int segment) {
+    index = new PairIndex(segment);
+    pairs.add(0);
+  }
+
+  public static long pair(int first, int second) {
+    return (long) first << 32 | (second & 0xFFFF_FFFFL);
+  }
+
+  public static int first(long pair) {
+    return (int) (pair >>> 32);
+  }
+
+  public static int second(long pair) {
+    return (int) pair;
+  }
+
+  /// Returns the number of pairs.
+  public synchronized int size() {
+    return pairs.size() - 1;
+  }
+
+  /// Returns the pair for an id that this table has assigned.
+  public long get(int number) {
+    return pairs.get(number);
+  }
+
+  /// Returns the id of a pair, or [#ABSENT]. May miss a pair that another thread is adding
+  /// concurrently.
+  public int find(long pair) {
+    var table = index();
+    int number = find(table, pair);
+    return number != ABSENT || table == index ? number : findAfterGrowth(pair);
+  }
+
+  private int find(PairIndex table, long pair) {
+    long hash = hash(pair);
+    int[] slots = table.segment(hash);
+    int mask = table.idMask;
+    for (int slot = (int) hash; ; slot++) {
+      int entry = PairIndex.entry(slots, slot);
+      if (entry == 0) {
+        return ABSENT;
+      }
+      if (table.hasTag(entry, hash) && pairs.get(entry & mask) == pair) {
+        return entry & mask;
+      }
+    }
+  }
+
+  /// Repeats a lookup that may have failed only because the index was rebuilt during it.
+  private synchronized int findAfterGrowth(long pair) {
+    return find(index(), pair);
+  }
+
+  private PairIndex index() {
+    var table = index;
+    return table != null ? table : indexAfterGrowth();
+  }
+
+  private synchronized PairIndex indexAfterGrowth() {
+    return Objects.requireNonNull(index);
+  }
+
+  /// Looks up every pair of a batch. It first reads the index entries of all pairs, and then the
+  /// stored pairs, so that the CPU can overlap the cache misses.
+  public void find(PairBatch batch) {
+    var table = index();
+    long[] wanted = batch.wanted;
+    int[] found = batch.found;
+    long[] there = batch.there;
+    int size = batch.size;
+    for (int i = 0; i < size; i++) {
+      there[i] = hash(wanted[i]);
+    }
+    table.candidates(there, size, found);
+    for (int i = 0; i < size; i++) {
+      there[i] = pairs.get(found[i]);
+    }
+    boolean hasGrown = table != index;
+    for (int i = 0; i < size; i++) {
+      if (hasGrown || (found[i] != ABSENT && there[i] != wanted[i])) {
+        found[i] = find(wanted[i]);
+      }
+    }
+  }
+
+  /// Finds the id of every pair of a batch, adding the pairs that are missing.
+  public void number(PairBatch batch) {
+    find(batch);
+    for (int i = 0; i < batch.size; i++) {
+      if (batch.found[i] == ABSENT) {
+        batch.found[i] = number(batch.wanted[i]);
+      }
+    }
+  }
+
+  public int number(int first, int second) {
+    return number(pair(first, second));
+  }
+
+  /// Returns the id of a pair, adding the pair if it is missing.
+  public int number(long pair) {
+    int known = find(pair);
+    return known != ABSENT ? known : add(pair);
+  }
+
+  /// Returns the id of a pair, adding the pair if it is missing. Takes the lock immediately, which
+  /// suits pairs that are probably new.
+  public synchronized int add(long pair) {
+    var table = index();
+    int known = find(table, pair);
+    if (known != ABSENT) {
+      return known;
+    }
+    int number = pairs.size();
+    if (number > table.capacity) {
+      table = grow(table);
+    }
+    pairs.add(pair);
+    table.enter(hash(pair), number);
+    return number;
+  }
+
+  /// Rebuilds the index from the pairs, in its own segments and some new ones. A lookup that is
+  /// still reading the old index may then miss its pair, and is repeated. It cannot return a wrong
+  /// id, because it compares the stored pair.
+  private PairIndex grow(PairIndex table) {
+    var larger = table.larger();
+    index = null;
+    VarHandle.storeStoreFence(); // a thread that sees a cleared slot must also see the null
+    larger.clear();
+    for (int number = 1; number < pairs.size(); number++) {
+      larger.enter(hash(pairs.get(number)), number);
+    }
+    index = larger;
+    return larger;
+  }
+
+  private static long hash(long pair) {
+    long hash = pair * 0x9E3779B97F4A7C15L;
+    hash = (hash ^ (hash >>> 32)) * 0xD6E8FEB86659FD93L;
+    return hash ^ (hash >>> 32);
+  }
+
+  /// Returns the number of bytes that the index would allocate if `more` pairs were added, or 0 if
+  /// they fit.
+  synchronized long growth(int more) {
+    return (long) pairs.size() + more > index().capacity ? index().growth() : 0;
+  }
+
+  /// Returns [Limits#MAX_STATES], or proportionally less for a table with smaller segments. The
+  /// table has room for slightly more pairs, so that a search can finish the state it is expanding.
+  public int limit() {
+    return Limits.MAX_STATES / (PairIndex.SEGMENT / index().segmentLength);
+  }
+
+  /// Returns the table's heap usage in bytes.
+  public long bytes() {
+    return pairBytes() + indexBytes();
+  }
+
+  public synchronized long pairBytes() {
+    return pairs.bytes();
+  }
+
+  public long indexBytes() {
+    return index().bytes();
+  }
+}

@@ -1,0 +1,196 @@
+package tern.checker.engine.store;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import tern.checker.engine.Link;
+
+/// Stores state vectors with the tree compression of the model checker LTSmin. The elements of a
+/// vector, called places, are the leaves of a binary tree, whose vertices are called cells. Each
+/// inner cell has a [PairTable] that maps its two children's ids to one id. A whole vector is thus
+/// represented by the two ids below the root, called its root pair, and shared parts are stored
+/// once.
+///
+/// The places are divided into groups, each of which is one subtree. A good group has far fewer
+/// combinations of ids than the system has states.
+///
+/// An array `cells` holds one id for each cell: first the places, then the inner cells in
+/// pre-order, starting with the root.
+public final class VectorTree {
+  /// The index of the root among the inner cells.
+  public static final int ROOT = 0;
+
+  public final int places;
+
+  /// A set of inner cells is one `long`. If there are more than 64, each `1 << shift` consecutive
+  /// cells share a bit.
+  final int shift;
+
+  private final int[] left;
+  private final int[] right;
+  private final PairTable[] tables;
+  private final long[] above;
+  private int inner;
+
+  /// Creates an empty store whose root divides the first `middle` places from the others.
+  public VectorTree(int middle, int places) {
+    this(List.of(range(0, middle), range(middle, places)));
+  }
+
+  /// Creates an empty store for state vectors of one length.
+  ///
+  /// @param groups at least two groups, which together hold each place once. They go alternately to
+  ///   the left and right, so that nodes of one kind are spread evenly.
+  private VectorTree(List<List<Integer>> groups) {
+    this.places = groups.stream().mapToInt(List::size).sum();
+    this.shift = Integer.SIZE - Integer.numberOfLeadingZeros((places - 2) / Long.SIZE);
+    this.tables = new PairTable[places - 1];
+    this.left = new int[places - 1];
+    this.right = new int[places - 1];
+    this.above = new long[2 * places - 1];
+    build(groups);
+  }
+
+  /// Returns an empty store for the states of a system. With inboxes, each node forms a group with
+  /// its incoming channels, as one step changes both. Otherwise all nodes form one group; see
+  /// [#left].
+  public static VectorTree of(int nodes, List<Link> links) {
+    int budget = nodes + links.size();
+    if (links.stream().noneMatch(Link::isInbox)) {
+      return new VectorTree(nodes, budget + 1);
+    }
+    var groups = new ArrayList<List<Integer>>();
+    range(0, nodes).forEach(node -> groups.add(new ArrayList<>(List.of(node))));
+    range(nodes, budget).forEach(place -> groups.get(links.get(place - nodes).to()).add(place));
+    groups.add(List.of(budget));
+    return new VectorTree(groups);
+  }
+
+  private static List<Integer> range(int from, int to) {
+    return IntStream.range(from, to).boxed().toList();
+  }
+
+  /// Builds the subtree for some groups, and returns its index in a `cells` array.
+  private int build(List<List<Integer>> groups) {
+    if (groups.size() == 1) {
+      var group = groups.getFirst();
+      int middle = (group.size() + 1) / 2;
+      return group.size() == 1
+          ? group.getFirst()
+          : build(List.of(group.subList(0, middle), group.subList(middle, group.size())));
+    }
+    int cell = inner++;
+    tables[cell] = new PairTable();
+    left[cell] = build(everyOther(groups, 0));
+    right[cell] = build(everyOther(groups, 1));
+    groups.forEach(group -> group.forEach(place -> above[place] |= bit(cell)));
+    return places + cell;
+  }
+
+  private static <T> List<T> everyOther(List<T> list, int first) {
+    return IntStream.iterate(first, i -> i < list.size(), i -> i + 2).mapToObj(list::get).toList();
+  }
+
+  /// Replaces the tables, which must be unused, by ones with segments of `segment` slots. Tests
+  /// thereby reach the boundaries of segments with a small model.
+  public void useSegmentsOf(int segment) {
+    Arrays.setAll(tables, unused -> new PairTable(segment));
+  }
+
+  /// Returns the bit of an inner cell in a set of cells.
+  public long bit(int cell) {
+    return 1L << (cell >> shift);
+  }
+
+  /// Returns the number of cells: leaves plus inner cells.
+  public int cells() {
+    return 2 * places - 1;
+  }
+
+  /// Returns the table of the tree's root, which holds the compressed form of each stored state
+  /// vector.
+  public PairTable root() {
+    return tables[ROOT];
+  }
+
+  /// Returns the index of the root's left child in a `cells` array (one id for each vertex of the
+  /// tree). In a system without inboxes, the id at that index identifies the local states of all
+  /// nodes together.
+  public int left() {
+    return left[ROOT];
+  }
+
+  /// Returns the tree cells whose ids depend on the vector element at index `place`, as a bit set.
+  /// They are the inner cells on the path from that leaf to the root.
+  public long above(int place) {
+    return above[place];
+  }
+
+  /// Decompresses a state vector from its root pair into `cells`. Subtrees that `cells` already
+  /// holds are not decompressed again. So `cells` must either hold another vector of this tree, or
+  /// be filled with -1.
+  public void read(long root, int[] cells) {
+    read(ROOT, root, cells);
+  }
+
+  private void read(int cell, long pair, int[] cells) {
+    readHalf(left[cell], PairTable.first(pair), cells);
+    readHalf(right[cell], PairTable.second(pair), cells);
+  }
+
+  private void readHalf(int cell, int number, int[] cells) {
+    if (cells[cell] != number) {
+      cells[cell] = number;
+      if (cell >= places) {
+        read(cell - places, tables[cell - places].get(number), cells);
+      }
+    }
+  }
+
+  /// Decompresses one level of the tree: writes the two ids in `pair` to `cells`, at the positions
+  /// of the two children of `cell`.
+  public void put(int cell, long pair, int[] cells) {
+    cells[left[cell]] = PairTable.first(pair);
+    cells[right[cell]] = PairTable.second(pair);
+  }
+
+  /// Returns the table that maps the ids of an inner cell's two children to the cell's own id.
+  public PairTable table(int cell) {
+    return tables[cell];
+  }
+
+  /// Reads the ids of the two children of `cell` from `cells`, and returns them packed into one
+  /// `long`.
+  public long below(int cell, int[] cells) {
+    return PairTable.pair(cells[left[cell]], cells[right[cell]]);
+  }
+
+  /// Looks up a state vector, which is given in the first elements of `cells`. Returns its id in
+  /// the root's table, or [PairTable#ABSENT] if it is not stored.
+  public int find(int[] cells) {
+    for (int cell = inner - 1; cell > ROOT; cell--) {
+      int number = tables[cell].find(below(cell, cells));
+      if (number == PairTable.ABSENT) {
+        return PairTable.ABSENT;
+      }
+      cells[places + cell] = number;
+    }
+    return root().find(below(ROOT, cells));
+  }
+
+  /// Returns the heap usage of the tables below the root, in bytes.
+  public long innerBytes() {
+    return Arrays.stream(tables).skip(1).mapToLong(PairTable::bytes).sum();
+  }
+
+  /// Returns an upper bound on the bytes that resizing allocates while `more` vectors are added.
+  public long growth(int more) {
+    return Arrays.stream(tables).mapToLong(table -> table.growth(more)).sum();
+  }
+
+  /// Returns the total number of entries in the tables of all inner cells except the root.
+  public long innerPairs() {
+    return Arrays.stream(tables).skip(1).mapToLong(PairTable::size).sum();
+  }
+}

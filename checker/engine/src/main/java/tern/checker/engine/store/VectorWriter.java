@@ -1,0 +1,44 @@
+package tern.checker.engine.store;
+
+import java.util.Arrays;
+
+/// Compresses one state vector at a time to its root pair in a [VectorTree]. Each cell has a cache
+/// of recent pairs, because neighbouring states share most of their parts. Not thread-safe.
+public final class VectorWriter {
+  private final VectorTree tree;
+  private final PairCache[] pairCaches;
+
+  public VectorWriter(VectorTree tree) {
+    this.tree = tree;
+    this.pairCaches = new PairCache[tree.places - 1];
+    Arrays.setAll(pairCaches, unused -> new PairCache(tree));
+  }
+
+  /// Compresses a state vector in which some elements have changed, and returns its root pair; see
+  /// [VectorTree].
+  ///
+  /// @param changed a bit set of the tree cells to recompute: the ancestors of the changed elements
+  public long write(int[] cells, long changed) {
+    for (int cell = tree.places - 2; cell > VectorTree.ROOT; cell--) {
+      if ((changed & tree.bit(cell)) != 0) {
+        cells[tree.places + cell] = number(cell, tree.below(cell, cells));
+      }
+    }
+    return tree.below(VectorTree.ROOT, cells);
+  }
+
+  /// Compresses the state vector in the first elements of `cells`, and returns its root pair.
+  /// Recomputes every inner cell of the [VectorTree].
+  public long write(int[] cells) {
+    return write(cells, -1L);
+  }
+
+  private int number(int cell, long pair) {
+    int known = pairCaches[cell].get(pair);
+    if (known == PairTable.ABSENT) {
+      known = tree.table(cell).number(pair);
+      pairCaches[cell].put(pair, known);
+    }
+    return known;
+  }
+}

@@ -1,0 +1,136 @@
+package tern.harness.page;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import tern.harness.ActorState;
+import tern.harness.Address;
+import tern.harness.ForeignCollections;
+import tern.harness.HistoryValue;
+import tern.harness.StableText;
+import tern.harness.Unreliable;
+import tern.harness.ValueFormat;
+
+/// Splits the value of a node into named texts for the browser page. The texts are the same in
+/// every JVM.
+public final class NodeFields {
+  private final Map<String, String> fields = new LinkedHashMap<>();
+  private final boolean alone;
+
+  private NodeFields(boolean alone) {
+    this.alone = alone;
+  }
+
+  /// Returns the fields of a value.
+  ///
+  /// @param alone whether the value is the whole state, so that there is room for a field for each
+  ///   entry of a map
+  public static Map<String, String> of(Object value, boolean alone, Optional<String> failure) {
+    var cards = new NodeFields(alone);
+    cards.add(value);
+    failure.ifPresent(it -> cards.put("", "failed: " + it));
+    return cards.fields;
+  }
+
+  private void add(Object value) {
+    switch (value) {
+      case Unreliable.Host<?, ?> host -> add(host.node());
+      case ActorState actor -> {
+        add(actor.state());
+        if (!actor.timers().isEmpty()) {
+          put("timers", text(actor.timers()));
+        }
+        if (actor.status() != ActorState.Status.UP) {
+          put("", actor.status().name().toLowerCase(Locale.ROOT));
+        }
+      }
+      case HistoryValue history -> addHistory(history);
+      case Record record when hasParts(record) -> {
+        for (var type : record.getClass().getInterfaces()) {
+          if (type.isSealed()) { // the record is one of several phases
+            fields.put("state", record.getClass().getSimpleName());
+          }
+        }
+        for (var component : record.getClass().getRecordComponents()) {
+          add(component.getName(), ValueFormat.get(component, record));
+        }
+      }
+      default -> add("state", value);
+    }
+  }
+
+  private void add(String name, @Nullable Object value) {
+    if (alone && ForeignCollections.toJdk(value) instanceof Map<?, ?> map && !map.isEmpty()) {
+      var entries = new TreeMap<String, String>(NodeFields::shorterFirst);
+      map.forEach((key, it) -> entries.merge(text(key), labelled(it), (a, b) -> a + ", " + b));
+      entries.forEach((key, it) -> put(name + "[" + key + "]", it));
+    } else {
+      put(name, text(value));
+    }
+  }
+
+  private static int shorterFirst(String a, String b) {
+    return a.length() == b.length() ? a.compareTo(b) : a.length() - b.length();
+  }
+
+  /// Adds a field for each operation. An operation precedes those that begin after it has ended.
+  private void addHistory(HistoryValue history) {
+    var counts = new HashMap<Address, Integer>();
+    var open = new HashMap<Address, String[]>();
+    int time = 0;
+    for (var round : history.rounds()) {
+      int begins = ++time;
+      int ends = ++time;
+      new TreeMap<>(round.invoked())
+          .forEach((actor, operations) -> {
+            for (var operation : operations) {
+              var name = actor + " #" + counts.merge(actor, 1, Integer::sum);
+              open.put(actor, new String[] {name, text(operation), " (time " + begins + "–"});
+              put(name, text(operation) + " pending (since time " + begins + ")");
+            }
+          });
+      open.forEach((actor, call) -> {
+        var result = round.completed().get(actor);
+        if (result != null) {
+          fields.put(
+              call[0], PageState.brief(call[1] + " → " + text(result) + call[2] + ends + ")"));
+        }
+      });
+    }
+  }
+
+  private void put(String name, String text) {
+    fields.merge(PageState.brief(name), PageState.brief(text), (a, b) -> a + ", " + b);
+  }
+
+  private static boolean hasParts(Record record) {
+    return !(record instanceof Address) && record.getClass().getRecordComponents().length > 0;
+  }
+
+  /// Returns the text of a value, with the names of the components if it is a plain record.
+  private static String labelled(@Nullable Object value) {
+    if (value instanceof Record record && ValueFormat.isPlain(record.getClass())) {
+      var parts = of(record, false, Optional.empty()).entrySet().stream();
+      return String.join(", ", parts.map(it -> it.getKey() + ": " + it.getValue()).toList());
+    }
+    return text(value);
+  }
+
+  /// Returns a value as [ValueFormat#text] does, but without hash codes and with shorter optionals.
+  static String text(@Nullable Object given) {
+    var value = ForeignCollections.toJdk(given);
+    return switch (value) {
+      case null -> "none";
+      case Optional<?> optional -> text(optional.orElse(null));
+      case Record unused -> ValueFormat.format(value, NodeFields::text);
+      case Collection<?> unused -> ValueFormat.format(value, NodeFields::text);
+      case Map<?, ?> unused -> ValueFormat.format(value, NodeFields::text);
+      default -> StableText.name(value);
+    };
+  }
+}

@@ -1,0 +1,355 @@
+package tern.harness.page;
+
+import static java.util.Comparator.comparing;
+import static java.util.Objects.requireNonNull;
+
+import java.nio.IntBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.ExploreProgress;
+import tern.checker.engine.Explorer;
+import tern.checker.engine.Internal;
+import tern.checker.engine.Limits;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.StateGraph;
+import tern.checker.engine.Text;
+import tern.checker.engine.guard.Guard;
+import tern.harness.Check;
+import tern.harness.Property;
+import tern.harness.Result;
+import tern.harness.StableText;
+import tern.harness.Walk.Parts;
+import tern.harness.page.PageJson.Claim;
+import tern.harness.page.PageJson.Facts;
+import tern.harness.page.PageState.Action;
+import tern.harness.page.PageState.Caption;
+
+/// The states of a protocol that can be reached from some starting points, for the browser page. A
+/// step is named by its title, in which white space is ignored. Not thread-safe.
+@Internal
+public final class PageGraph<S, N, M, E> {
+  /// The most states of a graph.
+  public static final int MOST_STATES = 200_000;
+
+  /// The most characters of a graph's JSON, before compression.
+  private static final int MOST_TEXT = 20_000_000;
+
+  private static final int MOST_GROWING_STEPS = 500;
+  private static final Duration MOST_TIME = Duration.ofSeconds(30);
+
+  private final NodeSystem<S, N, M, E> protocol;
+  private final PageStates<S, N, M, E> scenes;
+  private final Map<Object, Integer> values = new HashMap<>();
+  private final Map<IntBuffer, Vertex> vertices = new HashMap<>();
+  private final Map<Action, Action> actions = new HashMap<>();
+  private final Map<String, Predicate<S>> goals = new LinkedHashMap<>();
+  private final Set<Vertex> open = new HashSet<>();
+
+  /// The steps that lead to a starting point.
+  private final Set<Edge> approaches = new HashSet<>();
+
+  /// The initial state, or a state before them if there are several.
+  private final Vertex root;
+
+  private @Nullable StateGraph<S, E> explored;
+
+  /// Thrown if the page cannot hold the graph. The message is a clause about the protocol.
+  public static final class TooLarge extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    TooLarge(String message) {
+      super(message);
+    }
+  }
+
+  /// Thrown if a title names no enabled step.
+  public static final class NotEnabled extends RuntimeException {
+    private static final long serialVersionUID = 1;
+    private final int index;
+
+    NotEnabled(int index, String title, List<String> enabled) {
+      super(
+          "step %s, %s, is not enabled; enabled steps: %s"
+              .formatted(
+                  index + 1, title, enabled.isEmpty() ? "none" : String.join("; ", enabled)));
+      this.index = index;
+    }
+
+    /// Returns the position of the title, from 0.
+    public int index() {
+      return index;
+    }
+  }
+
+  private final class Edge {
+    final Vertex from;
+    final Action action;
+    final Vertex to;
+
+    Edge(Vertex from, Action action, Vertex to) {
+      this.from = from;
+      this.action = actions.computeIfAbsent(action, it -> it);
+      this.to = to;
+    }
+
+    String title() {
+      return action.caption().title();
+    }
+  }
+
+  private final class Vertex {
+    final @Nullable Parts<N, M> parts;
+    final PageState scene;
+    private final List<Edge> edges = new ArrayList<>();
+    @Nullable Facts facts;
+
+    Vertex(@Nullable Parts<N, M> parts) {
+      this.parts = parts;
+      this.scene = parts == null ? PageState.EMPTY : scenes.scene(parts);
+    }
+
+    List<Edge> edges() {
+      if (facts == null && parts != null) {
+        var visit = scenes.visit(parts);
+        facts = visit.facts();
+        visit
+            .exits()
+            .forEach((title, exit) -> {
+              var to = vertex(exit.next());
+              edges.add(new Edge(this, scenes.action(title, exit, scene, to.scene), to));
+            });
+      }
+      return edges;
+    }
+
+    boolean satisfies(Predicate<S> goal) {
+      return parts != null && goal.test(scenes.state(parts));
+    }
+  }
+
+  /// Creates a graph without a starting point.
+  public PageGraph(NodeSystem<S, N, M, E> protocol) {
+    this.protocol = protocol;
+    this.scenes = new PageStates<>(protocol, Check.all(protocol, List.of()));
+    var starts = scenes.starts();
+    this.root = starts.size() == 1 ? vertex(starts.getFirst()) : new Vertex(null);
+    if (root.parts == null) {
+      var kinds = scenes.properties.stream().map(Property::kind);
+      var truths = kinds.map(it -> it == Property.Kind.ALWAYS || it == Property.Kind.NO_DEADLOCK);
+      root.facts = new Facts(truths.toList(), List.of(), List.of(), false, false);
+      var orders = new HashMap<Parts<N, M>, String>();
+      for (var start :
+          starts.stream()
+              .sorted(comparing(it -> orders.computeIfAbsent(it, scenes::order)))
+              .toList()) {
+        var to = vertex(start);
+        var caption = Caption.of("Start " + (root.edges.size() + 1));
+        root.edges.add(new Edge(root, root.scene.to(to.scene, caption, false), to));
+      }
+    }
+  }
+
+  private Vertex vertex(Parts<N, M> parts) {
+    var key = IntBuffer.allocate(parts.nodes().size() + parts.links().size() + 1);
+    for (var list : List.of(parts.nodes(), parts.links(), List.of(parts.budget()))) {
+      list.forEach(it -> key.put(values.computeIfAbsent(it, unused -> values.size())));
+    }
+    return vertices.computeIfAbsent(key.flip(), unused -> new Vertex(parts));
+  }
+
+  /// Adds a starting point with all states that can be reached from it, and returns the exact
+  /// titles of the steps that lead to it.
+  ///
+  /// @throws NotEnabled if the steps cannot be taken
+  /// @throws TooLarge if the graph would have more than [#MOST_STATES]
+  public List<String> start(List<String> titles) {
+    var path = follow(titles);
+    approaches.addAll(path);
+    var start = path.isEmpty() ? root : path.getLast().to;
+    if (!open.contains(start)) {
+      var count = explore(start);
+      open.addAll(reach(start, it -> false, it -> true).keySet());
+      explored = path.isEmpty() ? count : explored;
+    }
+    return path.stream().map(Edge::title).toList();
+  }
+
+  /// Runs the explorer, which is much faster than the description of each state for the page.
+  private StateGraph<S, E> explore(Vertex start) {
+    var at = start.equals(root) ? null : start.parts;
+    var system =
+        at == null ? scenes.system : Guard.from(protocol, at.nodes(), at.links(), at.budget());
+    var explorer = new Explorer(Runtime.getRuntime().availableProcessors()).catching();
+    for (int most : List.of(MOST_STATES / 100, MOST_STATES / 10, MOST_STATES)) {
+      var limits = new Limits(most, MOST_TIME, Runtime.getRuntime().maxMemory());
+      var graph =
+          explorer.explore(
+              system, Check.questions(scenes.properties), limits, ExploreProgress.NONE);
+      if (graph.complete() && graph.size() <= MOST_STATES) {
+        return graph;
+      }
+      if (graph.size() <= most) {
+        throw new TooLarge(
+            Text.format(
+                "its first %,d states have used up the memory or %d seconds",
+                graph.size(), MOST_TIME.toSeconds()));
+      }
+      // States that grow with each step would take quadratic time to reach the limit.
+      var texts = new StableText<>(system);
+      int growth =
+          texts.contents(graph.state(graph.size() - 1)).length()
+              - texts.contents(graph.state(0)).length();
+      if (graph.depth() > MOST_GROWING_STEPS && growth > graph.depth()) {
+        throw new TooLarge(
+            "its states keep growing for more than %s steps".formatted(MOST_GROWING_STEPS));
+      }
+    }
+    throw tooManyStates();
+  }
+
+  private static TooLarge tooManyStates() {
+    return new TooLarge(Text.format("it has more than %,d states", MOST_STATES));
+  }
+
+  private List<Edge> follow(List<String> titles) {
+    var path = new ArrayList<Edge>();
+    for (var title : titles) {
+      var edges = (path.isEmpty() ? root : path.getLast().to).edges();
+      path.add(
+          edges.stream()
+              .filter(it -> PageStates.tight(it.title()).equals(PageStates.tight(title)))
+              .findFirst()
+              .orElseThrow(() ->
+                  new NotEnabled(
+                      path.size(), title.strip(), edges.stream().map(Edge::title).toList())));
+    }
+    return path;
+  }
+
+  /// Searches breadth-first until it finds a state that satisfies `goal`. Returns the states in the
+  /// order in which they were found, each with the step that led to it.
+  private SequencedMap<Vertex, @Nullable Edge> reach(
+      Vertex start, Predicate<Vertex> goal, Predicate<Edge> allowed) {
+    var found = new LinkedHashMap<Vertex, @Nullable Edge>();
+    found.put(start, null);
+    var queue = new ArrayList<>(List.of(start));
+    for (int i = 0; i < queue.size() && !goal.test(start); i++) {
+      for (var edge : queue.get(i).edges()) {
+        if (allowed.test(edge) && !found.containsKey(edge.to)) {
+          found.put(edge.to, edge);
+          queue.add(edge.to);
+          if (goal.test(edge.to)) {
+            return found;
+          }
+        }
+      }
+    }
+    return found;
+  }
+
+  /// Adds a predicate that the page can use as a goal under the given name.
+  public void goal(String name, Predicate<S> test) {
+    goals.putIfAbsent(name, test);
+  }
+
+  /// Returns the titles of a shortest way from a [starting point][#start] to a [#goal], if any.
+  public Optional<List<String>> way(List<String> titles, String goal) {
+    var path = follow(start(titles));
+    var test = requireNonNull(goals.get(goal), goal);
+    var found =
+        reach(path.isEmpty() ? root : path.getLast().to, it -> it.satisfies(test), it -> true);
+    var last = found.lastEntry();
+    var way = new ArrayList<String>();
+    for (var edge = last.getValue(); edge != null; edge = found.get(edge.from)) {
+      way.add(edge.title());
+    }
+    return last.getKey().satisfies(test) ? Optional.of(way.reversed()) : Optional.empty();
+  }
+
+  /// Returns the states found so far, and then, lazily, those nearest to the initial states.
+  public Stream<S> sample() {
+    var limits = new Limits(open.contains(root) ? 1 : MOST_STATES / 10, MOST_TIME);
+    var first =
+        Stream.of(new Explorer(1).catching())
+            .map(it -> it.explore(scenes.system, List.of(), limits, ExploreProgress.NONE));
+    return Stream.concat(
+        vertices.values().stream().map(it -> scenes.state(requireNonNull(it.parts))),
+        first.flatMap(it -> IntStream.range(0, it.size()).mapToObj(it::state)));
+  }
+
+  /// Returns the number of states within the protocol's bound that the starting points reach.
+  public int states() {
+    return (int)
+        open.stream().filter(it -> it.parts != null && !requireNonNull(it.facts).cut()).count();
+  }
+
+  /// Returns the graph as JSON for the page.
+  ///
+  /// @param set the protocol's settings, one `name=value` on each line
+  /// @throws TooLarge if the page would be slow to open
+  public String json(String model, String set) {
+    if (states() > MOST_STATES) {
+      throw tooManyStates();
+    }
+    Predicate<Edge> included = it -> open.contains(it.from) || approaches.contains(it);
+    var numbers = new LinkedHashMap<Vertex, Integer>();
+    reach(root, it -> false, included).keySet().forEach(it -> numbers.put(it, numbers.size()));
+    var json = new PageJson(scenes.nodes, root.scene);
+    for (var vertex : numbers.keySet()) {
+      var edges = vertex.edges().stream().filter(included).toList();
+      var truths = goals.values().stream().map(vertex::satisfies).toList();
+      json.state(requireNonNull(vertex.facts).with(truths, edges.size() < vertex.edges.size()));
+      edges.forEach(it -> json.step(it.action, requireNonNull(numbers.get(it.to))));
+    }
+    var graph = json.graph(claims(), goals.keySet());
+    if (graph.length() > MOST_TEXT) {
+      throw new TooLarge(
+          "its states and steps take more than %s MB".formatted(MOST_TEXT / 1_000_000));
+    }
+    return PageJson.packed(model, set, null, open.contains(root), graph);
+  }
+
+  /// Returns the properties, with the verdicts on liveness if the graph is whole.
+  private List<Claim> claims() {
+    if (!open.contains(root)
+        || scenes.properties.stream().noneMatch(it -> it.kind().isLiveness())) {
+      return scenes.properties.stream().map(it -> Claim.of(it, null, null)).toList();
+    }
+    var result = Check.of(protocol).evaluate(explored == null ? explore(root) : explored);
+    return scenes.properties.stream().map(it -> claim(it, result)).toList();
+  }
+
+  private Claim claim(Property<S> property, Result<S, E> result) {
+    if (!property.kind().isLiveness() || result.undecided().contains(property.name())) {
+      return Claim.of(property, null, null);
+    }
+    for (var it : result.violations()) {
+      if (it.property().equals(property.name())) {
+
+        var trail = PageTrace.follow(scenes, it.withCycle());
+        var titles = new ArrayList<String>();
+        if (root.parts == null) {
+          var first = vertex(trail.getFirst().parts);
+          root.edges.stream()
+              .filter(edge -> edge.to.equals(first))
+              .forEach(edge -> titles.add(edge.title()));
+        }
+        trail.stream().skip(1).forEach(stop -> titles.add(stop.title));
+        return Claim.of(property, new PageJson.Lasso(titles, it.cycle().size()), "violated");
+      }
+    }
+    return Claim.of(property, null, "holds");
+  }
+}

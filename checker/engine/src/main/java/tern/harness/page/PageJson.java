@@ -1,0 +1,175 @@
+package tern.harness.page;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
+import tern.harness.Plain;
+import tern.harness.Property;
+import tern.harness.ValueFormat;
+import tern.harness.page.PageState.Action;
+import tern.harness.page.PageState.Letter;
+
+/// Writes a graph in the form that the browser page reads: the types `Graph` and `Packed` of its
+/// `packed.d.ts`. A record becomes an object, without the components that are null or false.
+final class PageJson {
+  private final Map<Letter, Integer> letters = new LinkedHashMap<>();
+  private final Map<Action, Integer> actions = new LinkedHashMap<>();
+  private final Map<Facts, Integer> facts = new LinkedHashMap<>();
+  private final List<List<Integer>> states = new ArrayList<>();
+  private final List<Node> nodes;
+
+  /// A node, or a card of values that belong to no node.
+  ///
+  /// @param ordered whether the node receives each sender's messages in the order of sending
+  record Node(String name, boolean shared, boolean ordered) {}
+
+  /// The truth of each property and goal in a state, and a sentence for each violation.
+  ///
+  /// @param partial whether the graph lacks some of the state's steps
+  /// @param cut whether the state is outside the protocol's bound
+  record Facts(
+      List<Boolean> properties,
+      List<Boolean> goals,
+      List<String> violated,
+      boolean partial,
+      boolean cut) {
+    Facts with(List<Boolean> goals, boolean partial) {
+      return new Facts(properties, goals, violated, partial, cut);
+    }
+  }
+
+  /// A property, with the result of a liveness check if there was one.
+  record Claim(String name, String kind, @Nullable Lasso counterexample, @Nullable String verdict) {
+    static Claim of(Property<?> property, @Nullable Lasso lasso, @Nullable String verdict) {
+      var kind =
+          switch (property.kind()) {
+            case ALWAYS -> "always";
+            case SOMETIMES -> "sometimes";
+            case EVENTUALLY, INEVITABLY -> "eventually";
+            case LEADS_TO -> "leadsTo";
+            case NO_DEADLOCK -> "noDeadlock";
+          };
+      return new Claim(PageState.brief(property.name()), kind, lasso, verdict);
+    }
+  }
+
+  /// The titles of steps, of which the last `loop` repeat forever.
+  record Lasso(List<String> steps, int loop) {}
+
+  /// The conclusion of a graph that is a single trace.
+  record Ending(String headline, List<String> lines, int loop) {}
+
+  private record Row(
+      String title,
+      String label,
+      int at,
+      String kind,
+      @Nullable Integer letter,
+      @Nullable String fate,
+      List<List<@Nullable Object>> sets,
+      List<Integer> removes,
+      List<Integer> adds) {}
+
+  private record Graph(
+      List<Node> nodes,
+      Collection<Letter> letters,
+      List<Row> actions,
+      int start,
+      List<Claim> properties,
+      Collection<String> goals,
+      Collection<Facts> facts,
+      List<List<Integer>> states) {}
+
+  PageJson(List<Node> nodes, PageState initial) {
+    this.nodes = nodes;
+    number(actions, PageState.EMPTY.to(initial, PageState.Caption.of("Start"), false));
+  }
+
+  /// Adds the next state. States are numbered from 0.
+  void state(Facts about) {
+    states.add(new ArrayList<>(List.of(number(facts, about))));
+  }
+
+  /// Adds a step from the last state.
+  void step(Action action, int target) {
+    states.getLast().addAll(List.of(number(actions, action), target - states.size() + 1));
+  }
+
+  private static <T> int number(Map<T, Integer> table, T value) {
+    return table.computeIfAbsent(value, unused -> table.size());
+  }
+
+  /// Returns the JSON of the graph.
+  String graph(List<Claim> properties, Collection<String> goals) {
+    var rows = actions.keySet().stream().map(this::row).toList();
+    return text(
+        new Graph(nodes, letters.keySet(), rows, 0, properties, goals, facts.keySet(), states));
+  }
+
+  private Row row(Action action) {
+    var it = action.caption();
+    return new Row(
+        it.title(),
+        it.label(),
+        it.at(),
+        it.kind(),
+        it.letter() == null ? null : number(letters, it.letter()),
+        it.fate(),
+        action.sets(),
+        action.removes().stream().map(letter -> number(letters, letter)).toList(),
+        action.adds().stream().map(letter -> number(letters, letter)).toList());
+  }
+
+  /// Returns the JSON that holds a compressed graph with the name and settings of its protocol.
+  static String packed(
+      String model, String set, @Nullable Ending trace, boolean whole, String graph) {
+    var bytes = new ByteArrayOutputStream();
+    try (var zip = new GZIPOutputStream(Base64.getEncoder().wrap(bytes))) {
+      zip.write(graph.getBytes(UTF_8));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    var ending = trace == null ? "" : "\"trace\":" + text(trace) + ",";
+    return "{\"model\":%s,\"set\":%s,%s\"whole\":%s,\"packed\":\"%s\"}"
+        .formatted(text(model), text(set), ending, whole, bytes.toString(UTF_8));
+  }
+
+  private static String text(Object value) {
+    var out = new StringBuilder();
+    write(value, out);
+    return out.toString();
+  }
+
+  private static void write(@Nullable Object value, StringBuilder out) {
+    if (value instanceof String text) {
+      out.append(Plain.quoted(text));
+    } else if (value instanceof Collection<?> elements) {
+      int begin = out.append('[').length();
+      elements.forEach(it -> write(it, out.length() > begin ? out.append(',') : out));
+      out.append(']');
+    } else if (value instanceof Record record) {
+      int begin = out.append('{').length();
+      for (var component : record.getClass().getRecordComponents()) {
+        var part = ValueFormat.get(component, record);
+        if (part != null && !part.equals(false)) {
+          write(
+              part,
+              out.append((out.length() > begin ? ",\"" : "\"") + component.getName() + "\":"));
+        }
+      }
+      out.append('}');
+    } else {
+      out.append(value);
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package tern.harness.page;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tern.harness.Plain;
+
+/// A state as the browser page shows it. The page stores only the differences between scenes.
+///
+/// @param cards for each node, the text of each field; the field without a name is its status
+/// @param letters the messages in flight
+public record PageState(List<Map<String, String>> cards, List<Letter> letters) {
+  static final PageState EMPTY = new PageState(List.of(), List.of());
+
+  /// The most characters of a value or a label. A longer text ends in an ellipsis.
+  static final int LONGEST = 300;
+
+  /// A message between two nodes.
+  public record Letter(int from, int to, String text) {}
+
+  /// The description of a step.
+  ///
+  /// @param at the node that takes the step, or -1
+  /// @param kind `protocol`, `world` for an optional step or a timeout, or `failure`
+  /// @param letter the message that the step receives, loses or duplicates
+  /// @param fate `lost` or `duplicated`, or null for a delivery
+  public record Caption(
+      String title,
+      String label,
+      int at,
+      String kind,
+      @Nullable Letter letter,
+      @Nullable String fate) {
+    static Caption of(String title) {
+      return of(title, -1, "world", null, null);
+    }
+
+    public static Caption of(
+        String name, int at, String kind, @Nullable Letter letter, @Nullable String fate) {
+      return new Caption(Plain.of(name).replace(';', ','), brief(name), at, kind, letter, fate);
+    }
+  }
+
+  /// A step with its changes. Equal steps from different states are equal actions.
+  ///
+  /// @param sets triples of a node, a field, and its new text or null
+  public record Action(
+      Caption caption,
+      List<List<@Nullable Object>> sets,
+      List<Letter> removes,
+      List<Letter> adds) {}
+
+  /// Returns the action that turns this scene into `next`.
+  ///
+  /// @param consumes whether the caption's letter leaves the network, even if an equal one enters
+  public Action to(PageState next, Caption caption, boolean consumes) {
+    var sets = new ArrayList<List<@Nullable Object>>();
+    for (int node = 0; node < next.cards.size(); node++) {
+      var before = cards.isEmpty() ? Map.<String, String>of() : cards.get(node);
+      var after = next.cards.get(node);
+      for (var field : before.keySet()) {
+        if (!after.containsKey(field)) {
+          sets.add(Arrays.asList(node, field, null));
+        }
+      }
+      for (var field : after.entrySet()) {
+        if (!field.getValue().equals(before.get(field.getKey()))) {
+          sets.add(Arrays.asList(node, field.getKey(), field.getValue()));
+        }
+      }
+    }
+    var removes = new ArrayList<Letter>();
+    var adds = new ArrayList<>(next.letters);
+    for (var letter : letters) {
+      if ((consumes && letter.equals(caption.letter) && !removes.contains(letter))
+          || !adds.remove(letter)) {
+        removes.add(letter);
+      }
+    }
+    return new Action(caption, sets, removes, List.copyOf(adds));
+  }
+
+  /// Returns a text in visible characters, and no longer than [#LONGEST].
+  public static String brief(String text) {
+    var plain = Plain.of(text);
+    return plain.codePointCount(0, plain.length()) <= LONGEST
+        ? plain
+        : plain.substring(0, plain.offsetByCodePoints(0, LONGEST - 1)) + "…";
+  }
+}

@@ -1,0 +1,264 @@
+package tern.harness.page;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Bounded;
+import tern.checker.engine.Channels;
+import tern.checker.engine.Effect;
+import tern.checker.engine.Link;
+import tern.checker.engine.Mail;
+import tern.checker.engine.Move;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Thrown;
+import tern.checker.engine.guard.Guard;
+import tern.harness.ActorEvent;
+import tern.harness.Fault;
+import tern.harness.HandlerContext;
+import tern.harness.Plain;
+import tern.harness.Property;
+import tern.harness.Property.Kind;
+import tern.harness.StableText;
+import tern.harness.Unreliable;
+import tern.harness.Walk;
+import tern.harness.Walk.Exit;
+import tern.harness.Walk.Parts;
+import tern.harness.page.PageJson.Facts;
+import tern.harness.page.PageState.Action;
+import tern.harness.page.PageState.Caption;
+import tern.harness.page.PageState.Letter;
+
+/// Describes the states and steps of a protocol for the browser page. Not thread-safe.
+final class PageStates<S, N, M, E> {
+  private static final Pattern SPACE = Pattern.compile("(?U)\\s");
+
+  final NodeSystem<S, N, M, E> system;
+  final List<Property<S>> properties;
+  final List<PageJson.Node> nodes = new ArrayList<>();
+  private final Walk<S, N, M, E> walk;
+  private final boolean alone;
+  private final Map<Integer, String> budgets = new LinkedHashMap<>();
+  private final Map<Object, List<Move<N, M, E>>> moves = new HashMap<>();
+  private final Map<N, Map<String, String>> cards = new HashMap<>();
+  private final Map<Object, Letter> letters = new HashMap<>();
+  private final Map<E, Title> titles = new HashMap<>();
+
+  private record Title(String text, String tight) {}
+
+  /// The steps of a state by their titles, and the facts about it apart from any goals.
+  record Visit<N, M, E>(Map<String, Exit<N, M, E>> exits, Facts facts) {}
+
+  PageStates(NodeSystem<S, N, M, E> protocol, List<Property<S>> properties) {
+    this.system = Guard.of(protocol);
+    this.properties = properties;
+    this.walk = new Walk<>(system);
+    int count = system.nodes().size();
+    this.alone = count == 1;
+    for (int i = 0; i < count; i++) {
+      int node = i;
+      var name = alone && system.name(0).equals("n0") ? name(protocol) : system.name(node);
+      boolean shared =
+          system.isHiddenInDiagrams(node)
+              && system.links().stream().noneMatch(it -> it.from() == node || it.to() == node);
+      boolean ordered =
+          system.links().stream().allMatch(it -> it.to() != node || it.kind() == Link.Kind.FIFO);
+      nodes.add(new PageJson.Node(PageState.brief(name), shared, ordered && !alone && !shared));
+    }
+    for (int i = 0; i < system.purse().size(); i++) {
+      if (system.purse().get(i) > 0 && !system.budgetName(i).isEmpty()) {
+        budgets.put(i, PageState.brief(system.budgetName(i)));
+      }
+    }
+    if (!budgets.isEmpty()) {
+      nodes.add(new PageJson.Node("budgets left", true, false));
+    }
+  }
+
+  static String name(NodeSystem<?, ?, ?, ?> protocol) {
+    return protocol instanceof Unreliable<?, ?, ?, ?> it
+        ? name(it.wrapped())
+        : Guard.name(protocol);
+  }
+
+  /// Returns a title without white space, which is the form in which titles are compared.
+  static String tight(String title) {
+    return SPACE.matcher(title).replaceAll("");
+  }
+
+  List<Parts<N, M>> starts() {
+    return Channels.starts(system).stream()
+        .map(it -> new Parts<>(it.nodes(), it.links(), system.purse()))
+        .toList();
+  }
+
+  S state(Parts<N, M> parts) {
+    return system.state(parts.nodes(), parts.links(), parts.budget());
+  }
+
+  /// Returns a text by which states are sorted in the same way in every JVM.
+  String order(Parts<N, M> parts) {
+    return new StableText<>(system).contents(parts);
+  }
+
+  PageState scene(Parts<N, M> parts) {
+    var all = new ArrayList<Map<String, String>>();
+    var inFlight = new ArrayList<Letter>();
+    for (var value : parts.nodes()) {
+      all.add(cards.computeIfAbsent(value, it -> NodeFields.of(it, alone, system.failure(it))));
+      if (value instanceof Unreliable.Host<?, ?> host) {
+        for (var held : host.held()) {
+          inFlight.addAll(Collections.nCopies(held.copies(), letter(held.link(), held.message())));
+        }
+      }
+    }
+    if (!budgets.isEmpty()) {
+      var left = new LinkedHashMap<String, String>();
+      budgets.forEach((index, name) -> left.put(name, parts.budget().get(index).toString()));
+      all.add(left);
+    }
+    for (int link = 0; link < parts.links().size(); link++) {
+      for (var message : parts.links().get(link)) {
+        inFlight.add(letter(link, message));
+      }
+    }
+    return new PageState(all, inFlight);
+  }
+
+  private Letter letter(int index, Object message) {
+    var link = system.links().get(index);
+    return letters.computeIfAbsent(
+        List.of(index, message),
+        unused -> {
+          var text = NodeFields.text(message instanceof Mail mail ? mail.content() : message);
+          return new Letter(link.sender(message), link.to(), PageState.brief(text));
+        });
+  }
+
+  /// Finds the steps of a state, and evaluates the properties in it.
+  Visit<N, M, E> visit(Parts<N, M> parts) {
+    var violated = new ArrayList<String>();
+    for (int node = 0; node < parts.nodes().size(); node++) {
+      var name = nodes.get(node).name();
+      system
+          .failure(parts.nodes().get(node))
+          .ifPresent(it -> violated.add(name + " has failed: " + it));
+    }
+    if (alone) {
+      moves.clear(); // a state machine's moves are never needed twice
+    }
+    var exits = new ArrayList<Exit<N, M, E>>();
+    try {
+      exits.addAll(violated.isEmpty() ? walk.exits(parts, moves, false) : List.of());
+    } catch (RuntimeException | Error e) {
+      violated.add(sentence("The protocol", e));
+      exits.addAll(walk.exits(parts, moves, true));
+    }
+    var state = state(parts);
+    boolean stops = exits.isEmpty() && violated.isEmpty();
+    boolean cut = stops && Bounded.excludes(Bounded.of(system), state);
+    var truths = new ArrayList<Boolean>();
+    for (var it : properties) {
+      boolean deadlock = it.kind() == Kind.NO_DEADLOCK;
+      boolean holds = false;
+      try {
+        holds = (deadlock && (!stops || cut)) || it.test().test(state);
+        if (!holds && (deadlock || it.kind() == Kind.ALWAYS)) {
+          violated.add(it.name() + " does not hold" + (deadlock ? ": no step is enabled" : ""));
+        }
+      } catch (RuntimeException | Error e) {
+        violated.add(sentence(it.name(), e));
+      }
+      truths.add(holds);
+    }
+    var sentences = violated.stream().map(PageState::brief).toList();
+    return new Visit<>(titled(exits), new Facts(truths, List.of(), sentences, false, cut));
+  }
+
+  /// Describes an exception of a user's code, or rethrows it if it is no violation.
+  private static String sentence(String subject, Throwable e) {
+    if (!Thrown.isViolation(e)) {
+      throw new HandlerContext.Failure("", e).rethrow();
+    }
+    return subject + " throws " + Thrown.of("", e).description();
+  }
+
+  private Map<String, Exit<N, M, E>> titled(List<Exit<N, M, E>> exits) {
+    exits.sort(
+        Comparator.<Exit<N, M, E>>comparingInt(Exit::node)
+            .thenComparing(it -> title(it).text)
+            .thenComparing(it -> order(it.next())));
+    var titled = new LinkedHashMap<String, Exit<N, M, E>>();
+    var taken = new HashSet<String>();
+    for (var exit : exits) {
+      var title = title(exit);
+      var suffix = "";
+      for (int n = 2; !taken.add(title.tight + suffix); n++) {
+        suffix = "~" + n;
+      }
+      titled.put(suffix.isEmpty() ? title.text : title.text + suffix, exit);
+    }
+    return titled;
+  }
+
+  private Title title(Exit<N, M, E> exit) {
+    return titles.computeIfAbsent(
+        exit.move().event(),
+        event -> {
+          var text = Plain.of(StableText.name(event)).replace(';', ',').strip();
+          return tight(text).isEmpty() ? new Title("Step", "Step") : new Title(text, tight(text));
+        });
+  }
+
+  /// Returns the action of a step from the scene `before` to the scene `after`.
+  Action action(String title, Exit<N, M, E> exit, PageState before, PageState after) {
+    var move = exit.move();
+    Object event = move.event() instanceof Unreliable.OfProtocol<?> it ? it.event() : move.event();
+    var fault = event instanceof Unreliable.OfNetwork<?> it ? it.fault() : null;
+    var letter = exit.message() == null ? null : letter(exit.link(), exit.message());
+    if (letter == null && event instanceof ActorEvent.Receive it) { // the network has held it back
+      letter =
+          new Letter(it.from().node(), exit.node(), PageState.brief(NodeFields.text(it.message())));
+    }
+    boolean lost = move.effects().contains(new Effect.Lose<M>());
+    boolean doubled =
+        fault == Fault.DUPLICATION || move.effects().contains(new Effect.Duplicate<M>());
+    boolean fails = lost || doubled || fault != null || event instanceof ActorEvent.Crash;
+    boolean optional = !move.owed() || event instanceof ActorEvent.Timeout;
+    var plain = title(exit).text;
+    var label = label(event, letter, plain);
+    if (title.length() > plain.length() && event instanceof ActorEvent) {
+      label += " (" + title.substring(plain.length() + 1) + ")";
+    }
+    var caption =
+        new Caption(
+            title,
+            label,
+            nodes.get(exit.node()).shared() ? -1 : exit.node(),
+            fails ? "failure" : optional ? "world" : "protocol",
+            fault == Fault.REORDER ? null : letter,
+            lost ? "lost" : doubled ? "duplicated" : null);
+    boolean stays =
+        doubled || exit.link() < 0 || system.links().get(exit.link()).kind() == Link.Kind.SET;
+    return before.to(after, caption, !stays);
+  }
+
+  private static String label(Object event, @Nullable Letter letter, String title) {
+    var message = letter == null ? "" : letter.text();
+    return PageState.brief(
+        switch (event) {
+          case ActorEvent.Own it -> NodeFields.text(it.label());
+          case ActorEvent.Timeout it -> "Timeout " + it.timer();
+          case ActorEvent.Receive unused -> message;
+          case ActorEvent it -> (it.action() + " " + message).strip();
+          case Unreliable.OfNetwork<?> it -> it.fault().action() + " " + message;
+          default -> title;
+        });
+  }
+}

@@ -1,0 +1,5 @@
+/// Converts the state graph or a trace of a user's protocol to the data of the browser page.
+@NullMarked
+package tern.harness.page;
+
+import org.jspecify.annotations.NullMarked;
