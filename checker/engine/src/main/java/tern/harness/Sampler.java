@@ -7,6 +7,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
+import tern.checker.engine.fuzz.Cut;
 import tern.checker.engine.fuzz.Scheduler;
 import tern.checker.engine.fuzz.Shrinker;
 
@@ -85,12 +86,10 @@ public final class Sampler<S, E> {
               shrinker.shrink(Shrinker.STATES);
               return shrinker.schedule();
             });
+    var cuts = new ArrayList<Cut>();
+    Cut.offer(steps.size(), steps::size, cuts::add);
     var dropped =
-        Stream.iterate(steps.size(), size -> size > 0, size -> size / 2)
-            .flatMap(size ->
-                Stream.iterate(steps.size(), end -> end > 0, end -> end - size)
-                    .map(end -> Shrinker.without(steps, end, size)))
-            .map(rest -> Shrinker.follow(subject, rest, this::isViolated));
+        cuts.stream().map(cut -> Shrinker.follow(subject, cut.apply(steps), this::isViolated));
     return Stream.concat(reduced, dropped)
         .peek(unused -> subject.end())
         .filter(it -> it.size() < steps.size())

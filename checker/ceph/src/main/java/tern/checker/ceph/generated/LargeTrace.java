@@ -16,7 +16,7 @@ import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.checker.engine.Text;
-import tern.checker.engine.fuzz.Shrinker;
+import tern.checker.engine.fuzz.Cut;
 import tern.harness.Paper;
 import tern.kernel.Dir;
 import tern.kernel.Event;
@@ -69,13 +69,14 @@ public final class LargeTrace {
     }
     for (int before = Integer.MAX_VALUE; events.size() < before; ) {
       before = events.size();
-      for (int size = before / 2; size > 0; size /= 2) {
-        for (int end = events.size();
-            end > 0 && work < WORK;
-            end = Math.min(end - size, events.size())) {
-          attempt(Shrinker.without(events, end, size));
-        }
-      }
+      Cut.offer(
+          before / 2,
+          () -> events.size(),
+          cut -> {
+            if (work < WORK) {
+              attempt(cut.apply(events));
+            }
+          });
     }
   }
 

@@ -4,6 +4,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import tern.checker.engine.Path;
+import tern.checker.engine.fuzz.Cut;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
@@ -70,7 +71,7 @@ public final class Reducer {
       dropOutside();
     }
     int inside = path.length();
-    dropUnneeded();
+    Cut.minimise(() -> path.length(), this::tryWithout);
     return new Reduced(path, breaches, all - inside, inside - path.length());
   }
 
@@ -89,32 +90,16 @@ public final class Reducer {
     }
   }
 
-  /// Drops ever shorter runs of steps, until no single step can be dropped.
-  private void dropUnneeded() {
-    for (int size = path.length() / 2; size > 1; size /= 2) {
-      dropRuns(size);
-    }
-    while (dropRuns(1)) {
-      // Dropping one step may make an earlier attempt succeed, so repeat.
-    }
+  private void tryWithout(Cut cut) {
+    var steps = new BitSet();
+    steps.set(cut.from() + 1, cut.to() + 1);
+    tryWithout(steps);
   }
 
-  private boolean dropRuns(int size) {
-    boolean dropped = false;
-    for (int end = path.length(); end > 0; end = Math.min(end - size, path.length())) {
-      var run = new BitSet();
-      run.set(Math.max(1, end - size + 1), end + 1);
-      dropped |= tryWithout(run);
-    }
-    return dropped;
-  }
-
-  private boolean tryWithout(BitSet steps) {
-    var shorter =
-        new Rerun(model, path, breaches)
-            .without(steps)
-            .filter(left -> left.length() < path.length());
-    shorter.ifPresent(left -> path = left);
-    return shorter.isPresent();
+  private void tryWithout(BitSet steps) {
+    new Rerun(model, path, breaches)
+        .without(steps)
+        .filter(left -> left.length() < path.length())
+        .ifPresent(left -> path = left);
   }
 }

@@ -13,7 +13,7 @@ import tern.checker.ceph.describe.Actions;
 import tern.checker.ceph.describe.TraceDescription;
 import tern.checker.ceph.format.Diagram;
 import tern.checker.ceph.model.ModelFile;
-import tern.checker.engine.fuzz.Shrinker;
+import tern.checker.engine.fuzz.Cut;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Value;
@@ -35,11 +35,9 @@ record Trace(ModelFile model, List<TraceStep> steps) {
     @Override
     public Stream<Shrinkable<Trace>> shrink() {
       var actions = value.actions();
-      return Stream.iterate(actions.size(), size -> size > 0, size -> size / 2)
-          .flatMap(size ->
-              Stream.iterate(actions.size(), end -> end > 0, end -> end - size)
-                  .map(end -> Shrinker.without(actions, end, size)))
-          .map(rest -> new Sample(follow(rest), successors));
+      var cuts = new ArrayList<Cut>();
+      Cut.offer(actions.size(), actions::size, cuts::add);
+      return cuts.stream().map(cut -> new Sample(follow(cut.apply(actions)), successors));
     }
 
     /// Takes the actions in order, and skips any that is not enabled.

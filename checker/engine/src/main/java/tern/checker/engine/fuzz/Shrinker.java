@@ -70,33 +70,15 @@ public final class Shrinker {
     return taken;
   }
 
-  /// Returns a copy of `list` with a range removed. The range ends just before index `end`, and has
-  /// at most `size` elements.
-  public static <T> List<T> without(List<T> list, int end, int size) {
-    var rest = new ArrayList<>(list);
-    rest.subList(Math.max(0, end - size), end).clear();
-    return rest;
-  }
-
   /// Removes runs of steps, halving the run length each time, until no single step can be removed.
   public void drop() {
-    for (int size = best.size() / 2; size > 1; size /= 2) {
-      dropRuns(size);
-    }
-    while (dropRuns(1)) {
-      // Removing one step may make another removable.
-    }
-  }
-
-  private boolean dropRuns(int size) {
-    boolean dropped = false;
-    for (int end = best.size();
-        end > 0 && !Watchdog.isOverdue();
-        end = Math.min(end - size, best.size())) {
-      dropped |=
-          violating(without(best, end, size), best.size() - 1).filter(this::adopt).isPresent();
-    }
-    return dropped;
+    Cut.minimise(
+        () -> best.size(),
+        cut -> {
+          if (!Watchdog.isOverdue()) {
+            violating(cut.apply(best), best.size() - 1).ifPresent(this::adopt);
+          }
+        });
   }
 
   /// Replays a candidate schedule, and returns the steps taken if they reach the violation within
@@ -238,8 +220,8 @@ public final class Shrinker {
           }
           refused++;
         } else if (seen.add(state())) {
-          queue.add(
-              new Node(state(), trail, paid < 0 ? node.costs : without(node.costs, paid + 1, 1)));
+          var left = paid < 0 ? node.costs : new Cut(paid, paid + 1).apply(node.costs);
+          queue.add(new Node(state(), trail, left));
         }
       }
     }
