@@ -51,8 +51,7 @@ record FindingsRun(TreeSet<Repair> repairs, boolean reef, boolean json, PrintWri
               findings.size() == 1 && !json ? this::print : _ -> {});
       boolean reproduced = ending.violated().contains(finding.property());
       reproducedCount += reproduced ? 1 : 0;
-      boolean repaired = repairs.contains(finding.repair());
-      expected &= ending.faithful() && (reproduced ? !repaired : repaired || reef);
+      expected &= ending.faithful() && (reproduced ? mayOccur(finding) : !mustOccur(finding));
       print(
           json
               ? JsonNodeFactory.instance
@@ -70,6 +69,14 @@ record FindingsRun(TreeSet<Repair> repairs, boolean reef, boolean json, PrintWri
                   reproducedCount, findings.size(), expected ? "as expected" : "NOT AS EXPECTED"));
     }
     return expected;
+  }
+
+  private boolean mayOccur(Finding finding) {
+    return !repairs.contains(finding.repair());
+  }
+
+  private boolean mustOccur(Finding finding) {
+    return mayOccur(finding) && !reef;
   }
 
   private void print(String line) {

@@ -6,8 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import tern.checker.binding.CommandResult;
 import tern.checker.ceph.model.ModelPath;
@@ -15,10 +13,11 @@ import tern.harness.Fault;
 import tern.harness.Plain;
 import tern.tla.UserError;
 import tern.tla.support.TextFiles;
+import tern.tla.trace.HeadJson;
+import tern.tla.trace.TraceFormatException;
 import tern.tla.trace.TraceHeader;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonWriteFeature;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The contents of a `.steps` file: the fuzzer's names for steps that may include network faults.
@@ -50,17 +49,11 @@ record StepsFile(
   /// Returns the text to write to `file`.
   String text(Path file) {
     var header = JSON.createObjectNode().put(FORMAT, 1);
-    header.put("model", ModelPath.stored(head, file).model());
-    Optional.ofNullable(head.protocol()).ifPresent(it -> header.put("protocol", it));
-    head.repairs().forEach(header.putArray("repairs")::add);
-    head.set().forEach(header.putObject("set")::put);
+    HeadJson.addTo(header, ModelPath.stored(head, file));
     network.stream().map(Fault::toString).forEach(header.putArray("network")::add);
     header.put("faults", faults);
     if (!predicate.isEmpty()) {
       header.put("predicate", predicate);
-    }
-    if (head.revision() > 0) {
-      header.put("revision", head.revision());
     }
     var lines = steps.stream().map(it -> isPlain(it) ? it : JSON.writeValueAsString(it));
     return CommandResult.text(
@@ -101,7 +94,7 @@ record StepsFile(
         } else if (!line.isEmpty()) {
           steps.add(line);
         }
-      } catch (JacksonException | IllegalArgumentException e) {
+      } catch (JacksonException | IllegalArgumentException | TraceFormatException e) {
         throw new UserError(
             "%s:%s: this line is damaged; copy the file again".formatted(file, i + 1), e);
       }
@@ -122,16 +115,10 @@ record StepsFile(
           "%s has the format %s, but this release of Tern reads format 1"
               .formatted(file, json.get(FORMAT)));
     }
-    var set = new TreeMap<String, String>();
-    json.path("set").properties().forEach(it -> set.put(it.getKey(), it.getValue().asString()));
-    var head =
-        new TraceHeader(
-            json.required("model").asString(),
-            json.path("protocol").stringValue(null),
-            json.path("repairs").valueStream().map(JsonNode::asString).toList(),
-            set,
-            null,
-            json.path("revision").intValue(0));
+    var head = HeadJson.read(file.toString(), line);
+    if (head.model() == null) {
+      throw new IllegalArgumentException("the header names no model");
+    }
     var network =
         json.path("network")
             .valueStream()

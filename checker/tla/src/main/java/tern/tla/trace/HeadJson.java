@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Internal;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -15,7 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
 /// An unknown key is rejected, because ignoring it could change the meaning of the trace. The
 /// format version, which is the value of the key `tern`, rises if a release changes the meaning of
 /// a key or requires a new one.
-final class HeadJson {
+@Internal
+public final class HeadJson {
   /// The key that every header has. Its value is the version of the format.
   static final String FORMAT = "tern";
 
@@ -27,6 +29,15 @@ final class HeadJson {
   private static final List<String> PROTOCOLS = List.of("seed", "sound", "reef");
 
   private HeadJson() {}
+
+  /// Reads a header from the JSON object of another format, and skips that format's own keys.
+  public static TraceHeader read(String file, String object) {
+    return JsonSource.of(file, object)
+        .read(json -> {
+          json.nextToken();
+          return read(JsonMember.read(file, json, KEYS::contains));
+        });
+  }
 
   static TraceHeader read(Map<String, JsonMember> members) {
     JsonMember format = members.get(FORMAT);
@@ -89,7 +100,11 @@ final class HeadJson {
   }
 
   static ObjectNode write(TraceHeader head) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode().put(FORMAT, 1);
+    return addTo(JsonNodeFactory.instance.objectNode().put(FORMAT, 1), head);
+  }
+
+  /// Adds the keys of a header, without the format's version, to `json`, and returns `json`.
+  public static ObjectNode addTo(ObjectNode json, TraceHeader head) {
     if (head.model() != null) {
       json.put("model", head.model());
     }
