@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tern.tla.support.JavaLauncher;
 
 /// Checks that programs written against released versions still compile and run, and that class
 /// files of the first release still run.
@@ -74,10 +75,9 @@ final class ReleasedProgramTest {
       sources.resolve(name + ".java").toString()
     };
     assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, options));
-    var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     var classes = directory + File.pathSeparator + System.getProperty("java.class.path");
     var process =
-        new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-cp", classes, name)
+        new ProcessBuilder(JavaLauncher.PATH, "-XX:TieredStopAtLevel=1", "-cp", classes, name)
             .directory(release.toFile())
             .redirectErrorStream(true)
             .start();

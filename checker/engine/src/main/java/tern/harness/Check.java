@@ -21,7 +21,6 @@ import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.Text;
 import tern.checker.engine.guard.Guard;
 import tern.checker.engine.guard.Watchdog;
 
@@ -398,9 +397,5 @@ public final class Check<S, E> {
         it.fairness(),
         warnings,
         it.symmetrySample());
-  }
-
-  static String steps(int count) {
-    return Text.format("%,d step%s", count, count == 1 ? "" : "s");
   }
 }

@@ -95,16 +95,13 @@ public record Result<S, E>(
         + (fairness.isEmpty() ? "" : "Liveness assumes " + Plain.of(fairness) + ".\n")
         + (cuts == 0
             ? ""
-            : Text.format(
-                "The bound cut the search at %,d further state%s, checked but not explored.\n",
-                cuts, cuts == 1 ? "" : "s"))
+            : "The bound cut the search at %s, checked but not explored.\n"
+                .formatted(Text.count(cuts, "further state")))
         + (symmetrySample == 0 ? "" : "States are counted up to symmetry.\n")
         + Text.format(
-            "%,d state%s, %,d step%s, depth %d%s: %s",
-            states,
-            states == 1 ? "" : "s",
-            graph.transitions(),
-            graph.transitions() == 1 ? "" : "s",
+            "%s, %s, depth %d%s: %s",
+            Text.count(states, "state"),
+            Text.count(graph.transitions(), "step"),
             graph.depth(),
             graph.complete() ? "" : ", incomplete",
             verdict());

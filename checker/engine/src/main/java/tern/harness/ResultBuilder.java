@@ -143,7 +143,8 @@ final class ResultBuilder<S, E> {
     threw.add(thrown.property());
     violated(
         taken ? thrown.key() : thrown.name(),
-        "%s throws after %s: %s".formatted(who, Check.steps(path.length()), thrown.description()),
+        "%s throws after %s: %s"
+            .formatted(who, Text.count(path.length(), "step"), thrown.description()),
         path);
   }
 
@@ -161,7 +162,7 @@ final class ResultBuilder<S, E> {
       violations.add(new Violation<>(name, what, nowhere, List.of(), what + "\n"));
     } else if (!verdict.holds()) {
       var path = graph.witness(question).orElseThrow();
-      var what = name + " does not hold after " + Check.steps(path.length());
+      var what = name + " does not hold after " + Text.count(path.length(), "step");
       boolean deadlock = graph.questions().get(question).scope() instanceof Question.AtEnd;
       violated(name, what + (deadlock ? ": no step is enabled" : ""), path);
     }
@@ -187,7 +188,7 @@ final class ResultBuilder<S, E> {
 
   private void violated(Property<S> property, Lasso<S, E> lasso) {
     var cycle = lasso.cycle();
-    var where = cycle.isEmpty() ? "at the end" : "in a loop of " + Check.steps(cycle.size());
+    var where = cycle.isEmpty() ? "at the end" : "in a loop of " + Text.count(cycle.size(), "step");
     var when = lasso.since() == 0 ? "in the initial state" : "after step " + lasso.since();
     var why =
         switch (property.kind()) {

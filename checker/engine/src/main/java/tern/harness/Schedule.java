@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
+import tern.checker.engine.Text;
 import tern.checker.engine.guard.ThrowSite;
 
 /// A sequence of protocol steps from the initial state, as the fuzzer produces it. It prints as a
@@ -84,7 +85,8 @@ public final class Schedule<S, E> {
   private String conclusion() {
     return Plain.of(remarks, "\n\t")
         + violated().stream()
-            .map(name -> "✗ %s, after %s\n".formatted(Plain.of(name), Check.steps(run.length())))
+            .map(name ->
+                "✗ %s, after %s\n".formatted(Plain.of(name), Text.count(run.length(), "step")))
             .collect(joining());
   }
 

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
+import tern.checker.engine.Text;
 import tern.harness.Happening.Fate;
 import tern.harness.page.NodeFields;
 import tern.harness.page.PageState;
@@ -155,7 +156,7 @@ final class SimulatorRecorder {
         + (more == 0
             ? ""
             : "... %s not shown, ending with %s\n"
-                .formatted(Check.steps(more), Plain.of(current.name)))
+                .formatted(Text.count(more, "step"), Plain.of(current.name)))
         + conclusion;
   }
 

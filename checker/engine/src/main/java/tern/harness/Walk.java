@@ -23,6 +23,7 @@ import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
+import tern.checker.engine.Text;
 import tern.checker.engine.Thrown;
 import tern.checker.engine.guard.Guard;
 import tern.checker.engine.reflect.Details;
@@ -474,8 +475,7 @@ public final class Walk<S, N, M, E> {
     int before = links.get(link).size();
     change(link, change);
     int lost = before - links.get(link).size();
-    return Optional.of(
-        "loses %s message%s to %s".formatted(lost, lost == 1 ? "" : "s", receiver(link)));
+    return Optional.of("loses %s to %s".formatted(Text.count(lost, "message"), receiver(link)));
   }
 
   private String receiver(int link) {

@@ -10,7 +10,6 @@ import tern.checker.binding.Installation;
 import tern.checker.binding.JavaSources;
 import tern.checker.binding.TraceView;
 import tern.checker.binding.report.TraceConclusion;
-import tern.checker.binding.report.Units;
 import tern.checker.ceph.explain.TraceConclusions;
 import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.format.Diagram;
@@ -90,8 +89,7 @@ final class CephFuzzTarget implements FuzzTarget {
   @Override
   public TraceView view(String name, String cause, List<String> schedule) {
     var behaviour = target.behaviour(schedule);
-    var otherwise =
-        "After %s: %s".formatted(Units.count(schedule.size(), "step"), OneLine.of(name));
+    var otherwise = "After %s: %s".formatted(Text.count(schedule.size(), "step"), OneLine.of(name));
     if (target instanceof FaultyTarget faulty && FaultyTarget.fault(schedule).isPresent()) {
       var ending =
           TraceConclusions.at(

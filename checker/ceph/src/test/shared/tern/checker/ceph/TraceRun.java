@@ -13,6 +13,7 @@ import tern.checker.ceph.format.TraceFormat;
 import tern.checker.ceph.format.TraceModule;
 import tern.checker.tlc.TlcJar;
 import tern.harness.Paper;
+import tern.tla.support.JavaLauncher;
 
 /// Runs TLC on the module of a trace, with the command in the module's header.
 public final class TraceRun {
@@ -53,7 +54,7 @@ public final class TraceRun {
     for (String word : line.strip().split(" ", -1)) {
       command.add(
           switch (word) {
-            case "java" -> Path.of(System.getProperty("java.home"), "bin", "java").toString();
+            case "java" -> JavaLauncher.PATH;
             case "tla2tools.jar" -> TlcJar.bundled().path().toString();
             case "-DTLA-Library=spec" -> "-DTLA-Library=" + spec.toAbsolutePath();
             default -> word;

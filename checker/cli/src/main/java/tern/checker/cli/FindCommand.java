@@ -11,7 +11,6 @@ import picocli.CommandLine.Parameters;
 import tern.checker.binding.Binding;
 import tern.checker.binding.GoalSearch;
 import tern.checker.binding.TraceView;
-import tern.checker.binding.report.Units;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.CephTrace;
 import tern.checker.ceph.check.FewestFaults;
@@ -146,6 +145,6 @@ final class FindCommand extends BindingCommand {
 
   private static String headline(int steps, String situation) {
     return "Found, %s from the start: %s"
-        .formatted(Units.count(steps, "step"), OneLine.of(situation));
+        .formatted(Text.count(steps, "step"), OneLine.of(situation));
   }
 }

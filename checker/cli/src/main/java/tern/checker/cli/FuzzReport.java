@@ -163,7 +163,7 @@ final class FuzzReport {
       Supplier<List<ObjectNode>> trace) {
     var object = json.objectNode().put("property", name);
     object.put("repair", repair.isEmpty() ? null : repair).put("steps", steps);
-    lines.add("✗ %s: %s %s".formatted(OneLine.of(name), Units.count(steps, "step"), details));
+    lines.add("✗ %s: %s %s".formatted(OneLine.of(name), Text.count(steps, "step"), details));
     if (!repair.isEmpty()) {
       lines.add("  removed by: " + repair);
     }
@@ -186,10 +186,10 @@ final class FuzzReport {
         .putArray("violations")
         .addAll(violations);
     lines.addFirst(violations.isEmpty() ? "Nothing found." : "");
-    var found = violations.isEmpty() ? "" : ": " + Units.count(violations.size(), "violation");
+    var found = violations.isEmpty() ? "" : ": " + Text.count(violations.size(), "violation");
     lines.add(
         Text.format(
-            "%,d events in %s%s%s", events.getAsLong(), Units.count(walks, "walk"), more, found));
+            "%,d events in %s%s%s", events.getAsLong(), Text.count(walks, "walk"), more, found));
     lines.addAll(notes);
     command.print(command.json ? List.of(json.toString()) : lines);
     return !violations.isEmpty();

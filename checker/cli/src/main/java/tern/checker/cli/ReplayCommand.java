@@ -9,13 +9,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.binding.Binding;
-import tern.checker.binding.report.Units;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.TestFile;
 import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
+import tern.checker.engine.Text;
 import tern.checker.value.Value;
 import tern.harness.Plain;
 import tern.tla.UserError;
@@ -149,7 +149,7 @@ final class ReplayCommand extends BindingCommand {
     if (!(outcome
         instanceof
         TraceReplay.Divergence(_, int line, int step, var what, var differences, var correction))) {
-      var steps = Units.count(outcome.behaviour().moves().size(), "step");
+      var steps = Text.count(outcome.behaviour().moves().size(), "step");
       return List.of(
           "%s: %s, %s, all allowed by the %s%s"
               .formatted(
@@ -164,7 +164,7 @@ final class ReplayCommand extends BindingCommand {
     if (correction != null) {
       lines.add(
           "  tern explain shows the %s that the model still allows, and any others as unchecked"
-              .formatted(Units.count(outcome.behaviour().moves().size(), "step")));
+              .formatted(Text.count(outcome.behaviour().moves().size(), "step")));
     }
     for (var it : differences.subList(0, Math.min(MAX_DIFFERENCES, differences.size()))) {
       var place = it.path().isEmpty() ? "the state" : it.path();

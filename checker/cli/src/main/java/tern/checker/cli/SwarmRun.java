@@ -8,13 +8,13 @@ import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
-import tern.checker.binding.report.Units;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.findings.Finding;
 import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.fuzz.ClusterTarget;
 import tern.checker.ceph.fuzz.RandomModel;
 import tern.checker.engine.Subject;
+import tern.checker.engine.Text;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
 import tern.checker.engine.fuzz.RawViolation;
@@ -57,7 +57,7 @@ final class SwarmRun {
     }
     report.stopClock();
     report.json.put("models", count);
-    return report.finish(walks, " on " + Units.count(count, "model"), List.of());
+    return report.finish(walks, " on " + Text.count(count, "model"), List.of());
   }
 
   private boolean isDone() {

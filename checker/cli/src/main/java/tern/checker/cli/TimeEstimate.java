@@ -4,10 +4,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import tern.checker.binding.report.Units;
 import tern.checker.ceph.check.Case;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.RecordedTimes;
+import tern.checker.engine.Text;
 
 /// Estimates the duration of `tern check` from the times recorded in `spec/models/seconds.json`.
 final class TimeEstimate {
@@ -31,6 +31,6 @@ final class TimeEstimate {
     return Optional.of(
         "Checking %s, %s at a time; estimated time: %s min"
             .formatted(
-                Units.count(cases.size(), "case"), cores, Math.max(1, Math.round(sum / MINUTE))));
+                Text.count(cases.size(), "case"), cores, Math.max(1, Math.round(sum / MINUTE))));
   }
 }

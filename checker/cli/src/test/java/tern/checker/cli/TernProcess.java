@@ -1,11 +1,11 @@
 package tern.checker.cli;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import tern.tla.support.JavaLauncher;
 
 /// Starts Tern in a separate JVM.
 final class TernProcess {
@@ -17,7 +17,7 @@ final class TernProcess {
   /// @param words the arguments for Tern
   static Process start(List<String> options, List<String> words) throws IOException {
     var command = new ArrayList<String>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(JavaLauncher.PATH);
     command.addAll(options);
     command.addAll(
         List.of(

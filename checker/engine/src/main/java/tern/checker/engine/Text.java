@@ -14,4 +14,9 @@ public final class Text {
   public static String format(String format, @Nullable Object... arguments) {
     return String.format(Locale.ROOT, format, arguments);
   }
+
+  /// Returns a number with its noun, such as `1 step` or `2,000 steps`.
+  public static String count(long number, String noun) {
+    return format("%,d %s%s", number, noun, number == 1 ? "" : "s");
+  }
 }

@@ -15,6 +15,7 @@ import tern.checker.lab.host.Programs;
 import tern.checker.lab.plans.Plan;
 import tern.tla.UserError;
 import tern.tla.support.Cleanup;
+import tern.tla.support.JavaLauncher;
 import tern.tla.support.TextFiles;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -50,7 +51,7 @@ public final class Lab {
   /// @param steps receives each step as it happens
   public PlanResult run(Plan plan, boolean control, Optional<Path> output, Consumer<String> steps) {
     var command = new ArrayList<>(launcher);
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(JavaLauncher.PATH);
     command.addAll(JVM_OPTIONS);
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), Driver.class.getName()));
     var job = new Driver.Job(setup, plan.finding(), control, output.orElse(null));

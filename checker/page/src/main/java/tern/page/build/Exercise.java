@@ -19,9 +19,9 @@ import tern.checker.ceph.play.HintSearch;
 import tern.checker.ceph.play.PlayRules;
 import tern.checker.ceph.play.PlaySession;
 import tern.checker.cli.lesson.Course;
-import tern.checker.cli.lesson.Lesson;
 import tern.checker.cli.lesson.MarkdownTree;
 import tern.checker.cli.lesson.Task;
+import tern.checker.engine.Text;
 import tern.tla.UserError;
 import tern.tla.support.TextFiles;
 import tools.jackson.databind.json.JsonMapper;
@@ -152,7 +152,7 @@ public record Exercise(
             finding.situation(),
             steps,
             MarkdownTree.of(
-                "%s. The shortest way has %s.".formatted(aim(finding), Lesson.steps(steps))),
+                "%s. The shortest way has %s.".formatted(aim(finding), Text.count(steps, "step"))),
             MarkdownTree.of(
                 "The repair `" + finding.repair() + "`: " + finding.repair().sentence()));
     var exercise =

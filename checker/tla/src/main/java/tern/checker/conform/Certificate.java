@@ -55,9 +55,8 @@ public record Certificate(
   }
 
   String summary() {
-    return Text.format(
-        "the same state graph: %,d state%s, %,d step%s",
-        states, states == 1 ? "" : "s", transitions, transitions == 1 ? "" : "s");
+    return "the same state graph: %s, %s"
+        .formatted(Text.count(states, "state"), Text.count(transitions, "step"));
   }
 
   List<String> details() {

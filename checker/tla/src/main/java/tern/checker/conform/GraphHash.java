@@ -3,18 +3,18 @@ package tern.checker.conform;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.BitSet;
 import java.util.List;
 import tern.checker.value.Value;
 import tern.checker.value.ValueEncoder;
+import tern.tla.support.Sha256;
 
 /// A hash of a labelled state graph. Each initial state and each step is hashed with SHA-256, and
 /// the first 128 bits of these hashes are added up as two 64-bit numbers. The result thus depends
 /// neither on the order of the steps nor on the JVM. A second sum covers the values of the state
 /// predicates in every state.
 final class GraphHash {
-  private final MessageDigest sha = sha256();
+  private final MessageDigest sha = Sha256.create();
   private final Sum steps = new Sum();
   private final Sum truths = new Sum();
 
@@ -75,13 +75,5 @@ final class GraphHash {
   private static Digest digest(byte[] bytes) {
     var buffer = ByteBuffer.wrap(bytes);
     return new Digest(buffer.getLong(), buffer.getLong());
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
   }
 }

@@ -15,6 +15,7 @@ import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.FrameStream;
 import tern.tla.UserError;
 import tern.tla.support.Cleanup;
+import tern.tla.support.JavaLauncher;
 
 /// A child JVM that runs TLC, with its temporary working directory. The child is killed and the
 /// directory deleted on [#close], or when this JVM exits.
@@ -85,7 +86,7 @@ final class ChildProcess implements AutoCloseable {
   private static List<String> command(
       TlcJar jar, TlcSpec spec, Path directory, JvmOptions options) {
     List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(JavaLauncher.PATH);
     command.addAll(options.arguments());
     command.add("-Djava.io.tmpdir=" + directory);
     command.add(TlcJar.withoutStatistics(directory));

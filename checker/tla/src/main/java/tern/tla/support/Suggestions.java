@@ -3,6 +3,8 @@ package tern.tla.support;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 
 /// Suggests valid names for a misspelt one.
 public final class Suggestions {
@@ -64,6 +66,29 @@ public final class Suggestions {
         ? "; valid names: " + String.join(", ", names)
         : "; valid names include %s (%s them all)"
             .formatted(String.join(", ", closest(name, names)), all);
+  }
+
+  /// Returns the element of `names` that `name` spells with one mistake: a letter added, omitted or
+  /// changed, or two adjacent letters swapped. Case is ignored. The result is empty if there is no
+  /// such element, or if `name` is itself valid.
+  public static Optional<String> misspelt(String name, Collection<String> names) {
+    String typed = name.toLowerCase(Locale.ROOT);
+    return names.contains(name) || name.length() > MAX_NAME_LENGTH
+        ? Optional.empty()
+        : names.stream().filter(it -> isTypo(typed, it.toLowerCase(Locale.ROOT))).findFirst();
+  }
+
+  private static boolean isTypo(String typed, String meant) {
+    for (int i = 1; i < typed.length(); i++) {
+      if (meant.equals(
+          typed.substring(0, i - 1)
+              + typed.charAt(i)
+              + typed.charAt(i - 1)
+              + typed.substring(i + 1))) {
+        return true;
+      }
+    }
+    return distance(typed, meant) <= 1;
   }
 
   /// Returns the edit distance: the number of characters to insert, delete or replace.

@@ -95,7 +95,8 @@ public final class Fields {
     throw new Misshapen("expected a string, found " + brief(value));
   }
 
-  private static String brief(Value value) {
+  /// Returns the text of a value, shortened for an error message.
+  static String brief(Value value) {
     String text = value.toString();
     return text.length() <= 60 ? text : text.substring(0, 57) + "...";
   }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
 import tern.checker.value.ValueJson;
 import tern.tla.json.JsonTokens;
+import tern.tla.support.Suggestions;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -81,7 +82,7 @@ public final class ItfTrace {
     boolean found = false;
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = json.text();
-      Optional<String> typo = Typo.of(name, KEYS);
+      Optional<String> typo = Suggestions.misspelt(name, KEYS);
       if (typo.isPresent()) {
         throw new IllegalArgumentException(JsonMember.unknown("ITF", name, List.of(typo.get())));
       }
@@ -134,7 +135,9 @@ public final class ItfTrace {
         JsonMember.read(
             file,
             json,
-            name -> HeadJson.KEYS.contains(name) || Typo.of(name, HeadJson.KEYS).isPresent());
+            name ->
+                HeadJson.KEYS.contains(name)
+                    || Suggestions.misspelt(name, HeadJson.KEYS).isPresent());
     if (members.containsKey(HeadJson.FORMAT)) {
       for (JsonMember member : members.values()) {
         if (!HeadJson.KEYS.contains(member.name())) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import tern.tla.json.JsonTokens;
+import tern.tla.support.Suggestions;
 import tools.jackson.core.JsonToken;
 
 /// Detects the format of a JSON trace and reads it: Tern's own NDJSON, ITF, or the output of TLC's
@@ -75,7 +76,9 @@ final class JsonTrace {
 
   private static String problem(List<String> names, boolean headless) {
     Optional<String> typo =
-        names.stream().filter(name -> Typo.of(name, IDENTIFYING_KEYS).isPresent()).findFirst();
+        names.stream()
+            .filter(name -> Suggestions.misspelt(name, IDENTIFYING_KEYS).isPresent())
+            .findFirst();
     if (typo.isPresent()) {
       return JsonMember.unknown("a trace", typo.get(), IDENTIFYING_KEYS);
     }

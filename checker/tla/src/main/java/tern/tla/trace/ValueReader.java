@@ -106,7 +106,7 @@ public final class ValueReader {
 
   private static Map<Value, Value> mappings(Value value, int position) {
     if (!Fields.isFunction(value)) {
-      throw new BadText(position, "expected a function, found " + brief(value));
+      throw new BadText(position, "expected a function, found " + Fields.brief(value));
     }
     return Fields.mappings(value);
   }
@@ -124,16 +124,11 @@ public final class ValueReader {
     return left;
   }
 
-  private static String brief(Value value) {
-    String text = value.toString();
-    return text.length() <= 60 ? text : text.substring(0, 57) + "...";
-  }
-
   private static int number(Value value, int position) {
     if (value instanceof tern.checker.value.Int number) {
       return number.number();
     }
-    throw new BadText(position, "expected an integer, found " + brief(value));
+    throw new BadText(position, "expected an integer, found " + Fields.brief(value));
   }
 
   private Value interval(int from, int to, int position) {
@@ -150,7 +145,7 @@ public final class ValueReader {
 
   private Value powerSet(Value base, int position) {
     if (!(base instanceof SetOf set)) {
-      throw new BadText(position, "expected a set, found " + brief(base));
+      throw new BadText(position, "expected a set, found " + Fields.brief(base));
     }
     int size = set.elements().size();
     numbers += size * (1L << Math.min(size, 31)) / 2;

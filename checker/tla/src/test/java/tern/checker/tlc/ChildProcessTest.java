@@ -25,6 +25,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.tlc.child.ChildMain;
 import tern.checker.tlc.wire.Fault.Kind;
+import tern.tla.support.JavaLauncher;
 
 final class ChildProcessTest {
   private static final TlcSpec LARGE = Specs.grid(3000, "INIT Init\nNEXT Next");
@@ -154,7 +155,7 @@ final class ChildProcessTest {
             temporary.resolve("link"), Files.createDirectory(temporary.resolve("real")));
     Process parent =
         new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                JavaLauncher.PATH,
                 "-Djava.io.tmpdir=" + link,
                 "-cp",
                 System.getProperty("java.class.path"),

@@ -59,12 +59,15 @@ final class CleanupTest {
   @RepeatedTest(3)
   @Tag("exhaustive")
   void aSignalLeavesNothingThatIsMadeMeanwhile(@TempDir Path directory) throws Exception {
-    var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     var path = System.getProperty("java.class.path");
     var run =
         start(
             new ProcessBuilder(
-                java, "-Djava.io.tmpdir=" + directory, "-cp", path, Busy.class.getName()));
+                JavaLauncher.PATH,
+                "-Djava.io.tmpdir=" + directory,
+                "-cp",
+                path,
+                Busy.class.getName()));
     try (var out = run.inputReader();
         var err = run.errorReader();
         var left = Files.newDirectoryStream(directory)) {
@@ -86,9 +89,8 @@ final class CleanupTest {
   /// @param variables the environment variables to set
   private static void endOf(String how, int status, String message, String... variables)
       throws Exception {
-    var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     var path = System.getProperty("java.class.path");
-    var builder = new ProcessBuilder(java, "-cp", path, Run.class.getName(), how);
+    var builder = new ProcessBuilder(JavaLauncher.PATH, "-cp", path, Run.class.getName(), how);
     for (var variable : variables) {
       builder.environment().put(variable, "test");
     }

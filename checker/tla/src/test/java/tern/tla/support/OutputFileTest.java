@@ -111,7 +111,7 @@ final class OutputFileTest {
     var file = directory.resolve("x");
     var run =
         new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                JavaLauncher.PATH,
                 "-cp",
                 System.getProperty("java.class.path"),
                 ToOutput.class.getName())
@@ -150,7 +150,7 @@ final class OutputFileTest {
     var file = directory.resolve("x");
     var run =
         new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                JavaLauncher.PATH,
                 "-cp",
                 System.getProperty("java.class.path"),
                 Busy.class.getName(),

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import tern.checker.cli.Main;
 import tern.checker.tools.coverage.AllModels;
+import tern.tla.support.JavaLauncher;
 
 /// Tests the options and error handling of the maintainers' commands.
 final class CommandsTest {
@@ -31,7 +32,7 @@ final class CommandsTest {
     var output = directory.resolve("output");
     var process =
         new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                JavaLauncher.PATH,
                 "-Dtern.home=" + AllModels.HOME,
                 "-cp",
                 System.getProperty("java.class.path"),

@@ -95,7 +95,7 @@ public record DiffReport<S, E>(String model, String left, String right, GraphDif
       changes.add(
           "  " + change.action(),
           words(change.kind()),
-          number(change.states()) + (change.states() == 1 ? " time" : " times"),
+          Text.count(change.states(), "time"),
           "first in step " + change.way().length());
     }
     lines.addAll(changes.lines());

@@ -41,8 +41,7 @@ public final class MemoryReport {
     var table = new TextTable(1);
     table.add("  ", "number", "bytes");
     for (var part : parts) {
-      table.add(
-          "  " + part.part(), Text.format("%,d", part.entries()), Text.format("%,d", part.bytes()));
+      table.add("  " + part.part(), Units.number(part.entries()), Units.number(part.bytes()));
     }
     var lines = new ArrayList<>(table.lines());
     lines.add(

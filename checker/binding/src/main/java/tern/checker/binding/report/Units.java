@@ -41,7 +41,7 @@ public final class Units {
 
   /// Returns a number with its noun, such as `1 step` or `2,000 steps`.
   public static String count(long number, String noun) {
-    return Text.format("%,d %s%s", number, noun, number == 1 ? "" : "s");
+    return Text.count(number, noun);
   }
 
   /// Rounds seconds to milliseconds, for JSON.

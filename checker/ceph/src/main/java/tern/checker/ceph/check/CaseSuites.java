@@ -8,7 +8,6 @@ import tern.checker.binding.report.JUnitXml.Suite;
 import tern.checker.binding.report.PropertyCase;
 import tern.checker.binding.report.PropertyCase.Outcome;
 import tern.checker.binding.report.PropertyReport;
-import tern.checker.binding.report.Units;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.engine.Text;
 
@@ -108,7 +107,7 @@ public final class CaseSuites {
   }
 
   private static PropertyCase violated(CaseReport report, Counterexample violation) {
-    var how = "violated in " + Units.count(violation.steps(), "step");
+    var how = "violated in " + Text.count(violation.steps(), "step");
     return report
         .known(violation)
         .map(known -> expected(known, violation, how))

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import tern.checker.binding.report.Units;
 import tern.checker.ceph.describe.Actions;
+import tern.checker.engine.Text;
 import tern.checker.tlc.ActionCall;
 import tern.kernel.Assertion;
 import tern.kernel.invariant.Invariants;
@@ -57,7 +57,7 @@ public record Counterexample(String property, List<ActionCall> trace) {
   /// Returns a heading with the property's name, followed by one line for each step.
   List<String> lines() {
     var lines = new ArrayList<String>();
-    lines.add(property + ", in " + Units.count(steps(), "step"));
+    lines.add(property + ", in " + Text.count(steps(), "step"));
     for (var call : trace) {
       lines.add("%4s  %s".formatted(lines.size(), Actions.text(call)));
     }

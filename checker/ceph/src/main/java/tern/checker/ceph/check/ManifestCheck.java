@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.report.CaseVerdict;
 import tern.checker.binding.report.PropertyReport;
+import tern.checker.binding.report.Units;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.Manifest.Expected;
 import tern.checker.conform.Mismatch;
@@ -217,9 +218,7 @@ final class ManifestCheck {
   }
 
   private static String text(Object value) {
-    return value instanceof Number number
-        ? Text.format("%,d", number.longValue())
-        : value.toString();
+    return value instanceof Number number ? Units.number(number.longValue()) : value.toString();
   }
 
   private static String text(Counts counts) {

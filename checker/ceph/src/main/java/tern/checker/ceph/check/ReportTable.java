@@ -92,9 +92,9 @@ public final class ReportTable {
     int violations = report.violations().size();
     return switch (report.verdict()) {
       case AS_EXPECTED ->
-          violations == 0 ? holding(report) : Units.count(violations, "known violation");
+          violations == 0 ? holding(report) : Text.count(violations, "known violation");
       case HOLDS -> holding(report);
-      case VIOLATED -> Units.count(violations, "violation");
+      case VIOLATED -> Text.count(violations, "violation");
       case DIFFERENT, UNFINISHED -> report.verdict().toString();
     };
   }

@@ -10,9 +10,9 @@ import tern.checker.binding.Installation;
 import tern.checker.binding.report.CaseVerdict;
 import tern.checker.binding.report.PropertyReport;
 import tern.checker.binding.report.TextTable;
-import tern.checker.binding.report.Units;
 import tern.checker.ceph.describe.Actions;
 import tern.checker.conform.MismatchStory;
+import tern.checker.engine.Text;
 import tern.harness.Plain;
 
 /// Formats the text below the table of `tern check`: violations, unexpected results and a summary.
@@ -69,7 +69,7 @@ public final class ReportText {
       var repair = report.repair(violation);
       table.add(
           "    " + violation.property(),
-          Units.count(violation.steps(), "step"),
+          Text.count(violation.steps(), "step"),
           repair.isEmpty() ? "" : "repair " + repair);
     }
     return table.lines();
@@ -170,7 +170,7 @@ public final class ReportText {
   private String known(CaseVerdict verdict) {
     int known = of(verdict).mapToInt(report -> report.violations().size()).sum();
     return verdict == CaseVerdict.AS_EXPECTED && known > 0
-        ? " (" + Units.count(known, "known violation") + ")"
+        ? " (" + Text.count(known, "known violation") + ")"
         : "";
   }
 
@@ -185,7 +185,7 @@ public final class ReportText {
                 Collectors.toMap(PropertyReport::name, PropertyReport::holds, Boolean::logicalOr));
     long reached = goals.values().stream().filter(it -> it).count();
     if (!goals.isEmpty()) {
-      lines.add("%s of %s reached".formatted(reached, Units.count(goals.size(), "goal")));
+      lines.add("%s of %s reached".formatted(reached, Text.count(goals.size(), "goal")));
     }
   }
 

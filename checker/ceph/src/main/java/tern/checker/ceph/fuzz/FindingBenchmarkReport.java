@@ -2,6 +2,7 @@ package tern.checker.ceph.fuzz;
 
 import java.util.List;
 import java.util.function.IntFunction;
+import tern.checker.binding.report.Units;
 import tern.checker.engine.Text;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -22,7 +23,7 @@ public record FindingBenchmarkReport(List<FindingBenchmark> trials) {
   /// the run that needed the median number of events.
   public static String row(FindingBenchmark trial) {
     IntFunction<String> events =
-        run -> run < trial.runs().size() ? Text.format("%,d", trial.runs().get(run).events()) : "-";
+        run -> run < trial.runs().size() ? Units.number(trial.runs().get(run).events()) : "-";
     var median = trial.median();
     return ROW.formatted(
         trial.finding(),

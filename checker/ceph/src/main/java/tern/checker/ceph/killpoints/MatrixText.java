@@ -101,9 +101,8 @@ public record MatrixText(
     int combinations = matrix.cells().size();
     lines.add(
         Text.format(
-            "%d combination%s, %,d states; %s.",
-            combinations,
-            combinations == 1 ? "" : "s",
+            "%s, %,d states; %s.",
+            Text.count(combinations, "combination"),
             matrix.states(),
             unreached == 0
                 ? "all reachable"

@@ -56,7 +56,7 @@ public record LivenessReport(
         "weakly fair");
     for (var report : reports) {
       var cells = new ArrayList<>(List.of(report.model, report.protocol));
-      cells.add(Text.format("%,d", report.liveness.states()));
+      cells.add(Units.number(report.liveness.states()));
       report.liveness.answers().forEach(answer -> cells.add(mark(answer)));
       cells.add(Text.format("%.1f", report.seconds));
       cells.add(report.without.isEmpty() ? "all sources" : "all but " + names(report.without));
@@ -165,10 +165,9 @@ public record LivenessReport(
 
   private static String sentence(Lasso<Cluster, Event> lasso) {
     int steps = lasso.stem().length();
-    return "After %s step%s %s stays in progress forever, %s."
+    return "After %s %s stays in progress forever, %s."
         .formatted(
-            steps,
-            steps == 1 ? "" : "s",
+            Text.count(steps, "step"),
             lasso.task().what(),
             lasso.cycle().isEmpty()
                 ? "because no fair action is enabled"

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import tern.kernel.Mds;
 import tern.runtime.daemon.Daemon;
+import tern.tla.support.JavaLauncher;
 
 /// The JVM settings for the processes of a run.
 public record Jvm(List<Path> classPath, List<String> options) {
@@ -42,9 +43,7 @@ public record Jvm(List<Path> classPath, List<String> options) {
   }
 
   ProcessBuilder command(Class<?> main, String... arguments) {
-    var words =
-        new ArrayList<>(
-            List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+    var words = new ArrayList<>(List.of(JavaLauncher.PATH));
     words.addAll(options);
     words.addAll(
         List.of(

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import tern.checker.binding.report.Units;
 import tern.checker.ceph.correction.Attribution;
 import tern.checker.ceph.describe.Actions;
 import tern.checker.ceph.describe.SpentBudget;
+import tern.checker.engine.Text;
 import tern.checker.value.Difference;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
@@ -70,7 +70,7 @@ public record RejectedLine(
         Collections.min(
             possible, Comparator.comparingInt(it -> line.differences(it.cluster()).size()));
     var differences = line.differences(nearest.cluster());
-    var apart = " differs in " + Units.count(differences.size(), "place");
+    var apart = " differs in " + Text.count(differences.size(), "place");
     if (step == 0) {
       return new RejectedLine(line.line(), 0, "the initial state" + apart, List.of(), differences);
     }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.binding.report.Units;
 import tern.checker.engine.Text;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -51,7 +50,7 @@ public record Validation(
                 file,
                 model,
                 protocol,
-                Units.count(validator.steps(), "step"),
+                Text.count(validator.steps(), "step"),
                 tlc == null ? "the kernel" : "kernel and spec (TLC " + tlc.version + ")",
                 validator
                     .assertion()
@@ -67,7 +66,7 @@ public record Validation(
     if (validator.fewestSteps() < checked) {
       lines.add(
           "  the model needs only %s for this log, because a line without an action may repeat a state"
-              .formatted(Units.count(validator.fewestSteps(), "step")));
+              .formatted(Text.count(validator.fewestSteps(), "step")));
     }
     if (validator.mode() == Validator.Mode.GENERATED) {
       lines.add("  the invariants were checked only in the last state");

@@ -18,6 +18,7 @@ import tern.checker.ceph.describe.TraceDescription;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.tlc.TlcJar;
 import tern.tla.support.Cleanup;
+import tern.tla.support.JavaLauncher;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceReplay;
 import tern.tla.trace.ValuePath;
@@ -62,7 +63,7 @@ final class TlcTextTest {
     Process process =
         Cleanup.start(
             new ProcessBuilder(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    JavaLauncher.PATH,
                     "-XX:+UseParallelGC",
                     "-Djava.io.tmpdir=" + Files.createDirectory(directory.resolve("tmp")),
                     "-cp",

@@ -29,6 +29,7 @@ import tern.kernel.invariant.Property;
 import tern.kernel.invariant.Property.Kind;
 import tern.tla.config.Config;
 import tern.tla.support.Cleanup;
+import tern.tla.support.JavaLauncher;
 
 /// Tests that the models run from TLC's own command line, as the module `MCMigration` describes.
 ///
@@ -121,7 +122,7 @@ final class CommandLineTest {
     var command =
         new ArrayList<>(
             List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                JavaLauncher.PATH,
                 "-XX:+UseSerialGC",
                 // These small models finish before the C2 compiler would pay off.
                 "-XX:TieredStopAtLevel=1",

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Text;
 
 /// A lesson in the form that the page reads. The texts are [MarkdownTree].
 ///
@@ -31,15 +32,10 @@ public record Lesson(
 
   private String summary(String part) {
     int length = Objects.requireNonNull(parts.get(part)).steps();
-    var answer = length == Task.NEVER ? "no" : "yes, after " + steps(length);
+    var answer = length == Task.NEVER ? "no" : "yes, after " + Text.count(length, "step");
     return LessonFile.heading(part)
         + (part.equals("predict")
             ? "'s answer is confirmed (" + answer + ")"
-            : " takes " + steps(length));
-  }
-
-  /// Returns a number of steps in words.
-  public static String steps(int count) {
-    return count + (count == 1 ? " step" : " steps");
+            : " takes " + Text.count(length, "step"));
   }
 }

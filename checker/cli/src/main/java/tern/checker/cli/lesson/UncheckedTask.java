@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import tern.checker.ceph.situation.Situation;
+import tern.checker.engine.Text;
 import tern.tla.UserError;
 import tern.tla.support.Excerpt;
 import tern.tla.support.Suggestions;
@@ -129,7 +130,7 @@ record UncheckedTask(String place, List<Entry> entries, List<Object> text, List<
     var fact =
         way.map(it ->
                 "a shortest way to the goal has %s: %s"
-                    .formatted(Lesson.steps(length), String.join("; ", it)))
+                    .formatted(Text.count(length, "step"), String.join("; ", it)))
             .orElse("no order of steps reaches the goal");
     if (length == 0) {
       throw get("goal")

@@ -3,6 +3,7 @@ package tern.checker.tools.bench;
 import java.util.ArrayList;
 import java.util.List;
 import tern.checker.binding.report.TextTable;
+import tern.checker.binding.report.Units;
 import tern.checker.engine.Text;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -50,11 +51,11 @@ public final class ResultsText {
     table.add(
         what,
         model,
-        Text.format("%,d", sample.states()),
-        Text.format("%,d", sample.transitions()),
+        Units.number(sample.states()),
+        Units.number(sample.transitions()),
         Text.format("%,.1f", sample.seconds()),
         Text.format("%,.0f", sample.rate()),
-        sample.peakBytes() == 0 ? "" : Text.format("%,d", sample.peakBytes() >> 20));
+        sample.peakBytes() == 0 ? "" : Units.number(sample.peakBytes() >> 20));
   }
 
   private static List<String> ratios(Results results) {
@@ -88,10 +89,10 @@ public final class ResultsText {
       var sample = rung.sample();
       table.add(
           Integer.toString(rung.bound()),
-          Text.format("%,d", sample.states()),
+          Units.number(sample.states()),
           Text.format("%,.1f", sample.seconds()),
           Text.format("%.1f", sample.bytesPerState()),
-          Text.format("%,d", sample.peakBytes() >> 20));
+          Units.number(sample.peakBytes() >> 20));
     }
     var lines = new ArrayList<String>();
     lines.add("Growth with one bound, on the model " + ladder.workload());

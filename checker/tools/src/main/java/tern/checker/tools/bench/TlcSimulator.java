@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import tern.checker.tlc.TlcJar;
 import tern.tla.UserError;
 import tern.tla.support.Cleanup;
+import tern.tla.support.JavaLauncher;
 import tern.tla.support.TextFiles;
 
 /// Runs TLC's simulator on the spec of two-phase commit, with one worker. The spec never deadlocks,
@@ -42,11 +43,10 @@ record TlcSimulator(TlcJar tlc, Path module, int managers, int depth) {
         directory.resolve("MC.cfg"),
         "SPECIFICATION Spec\nCONSTANT managers = " + managers + "\nINVARIANTS Consistent Goal\n");
     var output = directory.resolve("output");
-    var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     var process =
         Cleanup.start(
             new ProcessBuilder(
-                    java,
+                    JavaLauncher.PATH,
                     "-XX:+UseParallelGC",
                     TlcJar.withoutStatistics(directory),
                     "-cp",

@@ -7,12 +7,12 @@ import static tern.checker.ceph.model.Manifest.Protocol.SOUND;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import tern.checker.binding.report.Units;
 import tern.checker.ceph.correction.Correction;
 import tern.checker.ceph.findings.Findings.Need;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.Manifest.Expected;
 import tern.checker.ceph.model.RecordedTimes;
-import tern.checker.engine.Text;
 import tern.kernel.Repair;
 
 /// Generates the manual's tables of models and of repairs.
@@ -49,11 +49,11 @@ final class ModelTables {
                   "[%s](spec/models/%s.cfg)".formatted(model.name(), model.name()),
                   model.purpose(),
                   model.size().toString(),
-                  Text.format("%,d", expected.distinct()),
-                  repaired == null ? "" : Text.format("%,d", repaired.distinct()),
+                  Units.number(expected.distinct()),
+                  repaired == null ? "" : Units.number(repaired.distinct()),
                   "" + expected.depth(),
                   violations(expected),
-                  Text.format("%,d", seconds.of(model.name())))));
+                  Units.number(seconds.of(model.name())))));
     }
     return text.append('\n').append(seconds.how()).append('\n').toString();
   }

@@ -35,7 +35,7 @@ public record RuleReport(List<Line> lines, boolean ofAll) {
 
     @Override
     public String toString() {
-      return Text.format("%s, %,d %s", where(), steps, steps == 1 ? "step" : "steps");
+      return where() + ", " + Text.count(steps, "step");
     }
   }
 

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.tools.coverage.AllModels;
+import tern.tla.support.JavaLauncher;
 
 /// Runs kernel mutants on models, in a child JVM that has the instrumented classes first on its
 /// class path.
@@ -51,7 +52,7 @@ final class Campaign {
     var command =
         new ArrayList<>(
             List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                JavaLauncher.PATH,
                 "-Xms1g",
                 "-Xmx3g",
                 "-XX:+UseSerialGC",
