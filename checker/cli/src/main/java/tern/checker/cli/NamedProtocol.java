@@ -18,10 +18,9 @@ import tern.tla.trace.TraceHeader;
 /// name means `seed` with that repair. `reef` takes repairs as `seed` does, and `all` stands for
 /// every repair, as in `reef+all`.
 ///
-/// @param text the word as the user wrote it
 /// @param repairs the repairs that are switched on
 /// @param reef whether the repairs apply to Ceph Reef instead of Nautilus
-record NamedProtocol(String text, EnumSet<Repair> repairs, boolean reef) {
+record NamedProtocol(EnumSet<Repair> repairs, boolean reef) {
   static final String GRAMMAR =
       "seed, sound or reef, optionally with repairs added or removed, as in seed+MatchCancel, sound-MatchCancel or reef+all";
 
@@ -48,7 +47,7 @@ record NamedProtocol(String text, EnumSet<Repair> repairs, boolean reef) {
             matcher.group("sign").equals("-"));
       }
     }
-    return new NamedProtocol(text, repairs, reef);
+    return new NamedProtocol(repairs, reef);
   }
 
   private static void change(EnumSet<Repair> repairs, String text, Repair repair, boolean out) {

@@ -74,10 +74,6 @@ final class TransitionCache<S, N, M, E> {
     }
   }
 
-  TransitionCache(NodeSystem<S, N, M, E> system) {
-    this(system, false);
-  }
-
   /// Creates an empty cache. If `catching` is set, a call of a user's protocol that throws yields
   /// no moves, and the exception becomes a violation.
   TransitionCache(NodeSystem<S, N, M, E> protocol, boolean catching) {

@@ -21,11 +21,6 @@ public record PlanResult(
     double seconds,
     @Nullable RemedyResult remedy,
     @Nullable Aftermath health) {
-  public PlanResult(
-      String ceph, PlanVerdict verdict, String detail, List<Crash> crashes, double seconds) {
-    this(ceph, verdict, detail, crashes, seconds, null, null);
-  }
-
   /// A verdict with its detail.
   record Judgement(PlanVerdict verdict, String detail) {}
 

@@ -36,9 +36,10 @@ final class LabTest {
       new Crash("c", "Some::f", "Some.cc: 1: FAILED ceph_assert(x)", List.of(), "");
   private static final Findings FINDINGS = Findings.of(Installation.spec());
   private static final PlanResult CONFIRMED =
-      new PlanResult("1.2", PlanVerdict.CONFIRMED, CRASH.summary(), List.of(CRASH), 9.5);
+      new PlanResult(
+          "1.2", PlanVerdict.CONFIRMED, CRASH.summary(), List.of(CRASH), 9.5, null, null);
   private static final PlanResult CLEAN =
-      new PlanResult("1.2", PlanVerdict.NO_SYMPTOM, "", List.of(), 8);
+      new PlanResult("1.2", PlanVerdict.NO_SYMPTOM, "", List.of(), 8, null, null);
 
   @TempDir private Path directory = Path.of("");
   private final List<String> events = new CopyOnWriteArrayList<>();
@@ -76,7 +77,8 @@ final class LabTest {
   void onlyACleanControlLetsAFindingCountAsConfirmed() {
     for (var verdict : PlanVerdict.values()) {
       var result =
-          new Reproduction(PLAN, CONFIRMED, new PlanResult("1.2", verdict, "", List.of(), 1));
+          new Reproduction(
+              PLAN, CONFIRMED, new PlanResult("1.2", verdict, "", List.of(), 1, null, null));
       assertEquals(verdict == PlanVerdict.NO_SYMPTOM, result.isConfirmed());
       assertEquals(result.isConfirmed() ? "confirmed" : "control failed", result.verdict());
     }
@@ -150,7 +152,8 @@ final class LabTest {
     var json = JsonMapper.shared().writeValueAsString(Map.of("run", run));
     assertEquals(run, Lab.read(Stream.of(json), _ -> {}));
 
-    var two = new PlanResult("18.2.7", PlanVerdict.CONFIRMED, "", List.of(own, CRASH), 1);
+    var two =
+        new PlanResult("18.2.7", PlanVerdict.CONFIRMED, "", List.of(own, CRASH), 1, null, null);
     assertFalse(new Reproduction(PLAN, two, CLEAN).json(FINDINGS).path("matched").asBoolean());
     assertTrue(new Reproduction(PLAN, CONFIRMED, CLEAN).isMatched(FINDINGS));
   }

@@ -28,7 +28,7 @@ import util.ToolIO;
 /// @param tree the module; after an error, only its `EXTENDS` and constants, since a newer TLC may
 ///   still read it
 /// @param error the first syntax error, with its place; null if there is none
-record ParsedModule(Path file, String text, @Nullable TreeNode tree, @Nullable String error) {
+record ParsedModule(String text, @Nullable TreeNode tree, @Nullable String error) {
   private static final Set<String> LISTS = Set.of("EXTENDS", "CONSTANT", "CONSTANTS");
 
   static {
@@ -51,7 +51,7 @@ record ParsedModule(Path file, String text, @Nullable TreeNode tree, @Nullable S
     var parser = new TLAplusParser(new StringReader(text));
     var tree = parse(parser);
     if (tree != null) {
-      return new ParsedModule(file, text, tree, null);
+      return new ParsedModule(text, tree, null);
     }
     // The parser stops just before the unexpected token.
     var at = parser.token.next == null ? parser.token : parser.token.next;
@@ -59,8 +59,7 @@ record ParsedModule(Path file, String text, @Nullable TreeNode tree, @Nullable S
         tokens(text).isEmpty()
             ? file + " contains no TLA+ module"
             : "%s:%s: syntax error near %s".formatted(file, at.beginLine, at.image).strip();
-    return new ParsedModule(
-        file, text, parse(new TLAplusParser(new StringReader(lists(text)))), error);
+    return new ParsedModule(text, parse(new TLAplusParser(new StringReader(lists(text)))), error);
   }
 
   /// Returns the tree, or null after a syntax error. SANY has static state, and prints its errors.

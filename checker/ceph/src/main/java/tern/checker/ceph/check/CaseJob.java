@@ -68,7 +68,6 @@ final class CaseJob {
             : withTlc(graph, use, inputs),
         new KernelResults(
             counts,
-            graph.complete(),
             graph.actionCounts(),
             PropertyResults.properties(graph),
             PropertyResults.violations(graph, events)));

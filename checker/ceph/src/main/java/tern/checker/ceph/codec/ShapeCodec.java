@@ -3,7 +3,6 @@ package tern.checker.ceph.codec;
 import static java.util.Objects.requireNonNull;
 
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import tern.checker.value.Fn;
@@ -16,7 +15,6 @@ import tern.kernel.Rules.Wish;
 import tern.kernel.Settings;
 import tern.kernel.cluster.Shape;
 import tern.kernel.cluster.Shape.Link;
-import tern.kernel.cluster.Shapes;
 import tern.tla.trace.Fields;
 
 /// Converts cluster topologies ([Shape]) to and from TLA+ records. The records have the same form
@@ -100,13 +98,6 @@ final class ShapeCodec {
                       ? ""
                       : ", because it contains U+%04X".formatted(name.codePointAt(other.start()))));
     }
-  }
-
-  /// Returns all named topologies, encoded like the spec's `Shapes`.
-  static Value named() {
-    var shapes = new TreeMap<String, Value>();
-    Shapes.all().forEach(shape -> shapes.put(shape._1, SHAPE.encode(shape._2)));
-    return Value.record(shapes);
   }
 
   static Value encode(Shape shape) {

@@ -19,7 +19,6 @@ import tern.tla.trace.ValuePath;
 /// @param forEver the number of steps before the endless loop of an infinite trace, or empty for a
 ///   finite trace. If the trace stays in its last state forever, this is the total number of steps
 public record TraceDescription(
-    Value initial,
     List<Participant> nodes,
     List<StepDescription> scenes,
     List<InFlight> inFlight,
@@ -45,7 +44,7 @@ public record TraceDescription(
     var scenes = new ArrayList<StepDescription>();
     if (states.isEmpty()) {
       behaviour.moves().forEach(move -> scenes.add(fields(behaviour, scenes.size() + 1)));
-      return new TraceDescription(behaviour.initial(), List.of(SYSTEM), scenes, List.of(), forEver);
+      return new TraceDescription(List.of(SYSTEM), scenes, List.of(), forEver);
     }
     var commentary = new StepDescriber(states.getFirst());
     var nodes = new TreeSet<Participant>();
@@ -57,8 +56,7 @@ public record TraceDescription(
       nodes.add(scene.actor());
       Optional.ofNullable(scene.arrival()).map(InFlight::from).ifPresent(nodes::add);
     }
-    return new TraceDescription(
-        behaviour.initial(), List.copyOf(nodes), scenes, commentary.inFlight(), forEver);
+    return new TraceDescription(List.copyOf(nodes), scenes, commentary.inFlight(), forEver);
   }
 
   private static StepDescription fields(ValuePath behaviour, int step) {

@@ -34,11 +34,6 @@ public final class HeaderValidation {
 
   /// Checks that steps and states name only ranks, clients and directories of the model, and that
   /// the declared violation names an existing property or assertion.
-  public static void requireNames(Trace trace, Model model) {
-    requireNames(trace, model, Set.of());
-  }
-
-  /// Checks that a trace uses only valid names, as [#requireNames(Trace, Model)] does.
   ///
   /// @param more additional names to accept for the violation that the trace's header declares
   public static void requireNames(Trace trace, Model model, Set<String> more) {

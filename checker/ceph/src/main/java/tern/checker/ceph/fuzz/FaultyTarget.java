@@ -155,11 +155,7 @@ public final class FaultyTarget implements Target {
     IntStream.range(0, model.shape().ranks()).mapToObj(Participant::new).forEach(nodes::add);
     scenes.forEach(scene -> nodes.add(scene.actor()));
     return new TraceDescription(
-        behaviour.initial(),
-        List.copyOf(nodes),
-        scenes,
-        commentary.inFlight(),
-        OptionalInt.empty());
+        List.copyOf(nodes), scenes, commentary.inFlight(), OptionalInt.empty());
   }
 
   private static StepDescription scene(

@@ -6,9 +6,8 @@ import tern.kernel.cluster.Model;
 
 /// A predicate on states, written in the language of `tern find`.
 ///
-/// @param text the source text
 /// @param test the compiled predicate
-public record Situation(String text, Predicate<PredicateInput> test) {
+public record Situation(Predicate<PredicateInput> test) {
 
   /// The grammar of the language, for `--help`.
   public static final String GRAMMAR =
@@ -43,7 +42,7 @@ public record Situation(String text, Predicate<PredicateInput> test) {
   /// Parses `text`. Throws [BadSituation], with the position and the expected words, if it is
   /// invalid.
   public static Situation parse(String text, Vocabulary vocabulary) {
-    return new Situation(text, new SituationParser(new SituationLexer(text), vocabulary).parse());
+    return new Situation(new SituationParser(new SituationLexer(text), vocabulary).parse());
   }
 
   /// Returns a thread-safe test that evaluates this predicate on a state of `model`.

@@ -61,8 +61,7 @@ final class WaitSearch {
   ///
   /// @param path the evidence for the answer, from the state in which the search began
   /// @param aborted a reachable state with an assertion failure; present only for [Answer#ABORTS]
-  /// @param states the number of states visited
-  record Result(Answer answer, Path<Cluster, Event> path, Optional<Cluster> aborted, int states) {}
+  record Result(Answer answer, Path<Cluster, Event> path, Optional<Cluster> aborted) {}
 
   /// A state, with the transitions and waits that have been computed for it. Equal states share one
   /// vertex.
@@ -237,7 +236,7 @@ final class WaitSearch {
       for (var open : visited) {
         if (successors(open).noneMatch(Vertex::isAlive)) {
           var aborted = successors(open).findFirst().map(next -> next.view.cluster());
-          return new Result(Answer.ABORTS, path(nearestLike(open)), aborted, seen.size());
+          return new Result(Answer.ABORTS, path(nearestLike(open)), aborted);
         }
       }
       return result(Answer.LOOPS, start);
@@ -267,7 +266,7 @@ final class WaitSearch {
     }
 
     private Result result(Answer answer, Visit visit) {
-      return new Result(answer, path(visit), Optional.empty(), seen.size());
+      return new Result(answer, path(visit), Optional.empty());
     }
 
     private Path<Cluster, Event> path(Visit visit) {

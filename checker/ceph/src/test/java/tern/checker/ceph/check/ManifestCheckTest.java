@@ -86,7 +86,6 @@ class ManifestCheckTest {
     var findings =
         new KernelResults(
             COUNTS,
-            true,
             actions,
             List.of(
                 new PropertyReport(BUG, "invariant", violations.isEmpty(), 10),

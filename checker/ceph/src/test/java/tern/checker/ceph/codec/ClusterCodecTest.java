@@ -46,7 +46,7 @@ class ClusterCodecTest {
     var model = SmallModel.of("oneWaits").with("Exports", 2).with("Drains", 1);
     try (var spec =
         SpecService.open(TlcJar.bundled(), model.spec(SmallModel.SPEC, "Properties"), 1)) {
-      assertEquals(List.of(), Diff.between(spec.constant("Shapes"), ShapeCodec.named()));
+      assertEquals(List.of(), Diff.between(spec.constant("Shapes"), ShapeCodecTest.named()));
       var ours = new ClusterCodec().encode(Cluster.initial(model.model()));
       assertEquals(List.of(), Diff.between(spec.initialStates().getFirst(), ours));
       assertEquals(List.of(ours), spec.initialStates());

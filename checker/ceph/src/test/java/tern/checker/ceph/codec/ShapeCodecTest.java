@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,7 +19,7 @@ import tern.tla.trace.Fields;
 final class ShapeCodecTest {
   /// Decodes the topology `one` with a further directory in the root.
   private static Shape with(String path) {
-    var one = Fields.field(ShapeCodec.named(), "one");
+    var one = Fields.field(named(), "one");
     var sizing = Fields.field(one, "sizing");
     var sizes = put(Fields.field(sizing, "size"), path, Value.of(0));
     var parents = put(Fields.field(one, "parent"), path, Value.of("/"));
@@ -67,9 +68,16 @@ final class ShapeCodecTest {
 
   @Test
   void everyNamedTopologyIsValid() {
-    var named = ShapeCodec.named();
+    var named = named();
     Shapes.all()
         .forEach(
             (name, shape) -> assertEquals(shape, ShapeCodec.decode(Fields.field(named, name))));
+  }
+
+  /// Returns all named topologies, encoded like the spec's `Shapes`.
+  static Value named() {
+    var shapes = new TreeMap<String, Value>();
+    Shapes.all().forEach(shape -> shapes.put(shape._1, ShapeCodec.encode(shape._2)));
+    return Value.record(shapes);
   }
 }

@@ -3,6 +3,7 @@ package tern.checker.ceph.explain;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import tern.checker.ceph.codec.ClusterCodec;
 import tern.checker.ceph.codec.ModelIdentifiers;
@@ -32,7 +33,8 @@ final class HeaderValidationTest {
       Trace trace =
           TraceFile.read(ReplayedFinding.trace(SmallModel.SPEC.resolve("findings"), finding));
       assertEquals(finding.property(), trace.head().violates());
-      assertDoesNotThrow(() -> HeaderValidation.requireNames(trace, model), finding.name());
+      assertDoesNotThrow(
+          () -> HeaderValidation.requireNames(trace, model, Set.of()), finding.name());
       ValuePath behaviour = TraceReplay.run(trace, new KernelMachine(model)).behaviour();
       assertDoesNotThrow(
           () -> HeaderValidation.requireViolation(trace, model, behaviour), finding.name());

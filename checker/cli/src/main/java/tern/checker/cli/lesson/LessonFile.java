@@ -23,7 +23,6 @@ import tern.tla.support.TextFiles;
 ///   extension
 /// @param parts the tasks, under the keys `try`, `predict` and `break`
 record LessonFile(
-    Path path,
     String id,
     String title,
     List<Object> idea,
@@ -83,12 +82,7 @@ record LessonFile(
     PARTS.stream().filter(found::containsKey).forEach(key -> parts.put(key, found.get(key)));
     var top = sections.getFirst();
     return new LessonFile(
-        path,
-        id(path),
-        MarkdownTree.plain(top.removeFirst()),
-        MarkdownTree.of(top),
-        parts,
-        concept);
+        id(path), MarkdownTree.plain(top.removeFirst()), MarkdownTree.of(top), parts, concept);
   }
 
   /// Returns the heading of the part with this key.
