@@ -13,10 +13,14 @@ import tern.tla.support.TextFiles;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.TokenStreamLocation;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.core.json.JsonFactory;
 
 /// A JSON value with its position in a file, for error messages.
+///
+/// Most commands read a data file when they start, so this class uses only Jackson's parser, which
+/// loads much faster than its data binding.
 ///
 /// @param place the prefix of an error about this value: `file:line:column: path: `
 /// @param content a map, a list, a string, a long, a boolean, or null for any other value
@@ -24,7 +28,8 @@ public record LocatedJson(String place, @Nullable Object content) {
 
   /// Reads a file; throws a [UserError] with the position if it is not valid JSON.
   public static LocatedJson read(Path file) {
-    try (JsonParser parser = JsonMapper.shared().createParser(TextFiles.read(file))) {
+    try (JsonParser parser =
+        new JsonFactory().createParser(ObjectReadContext.empty(), TextFiles.read(file))) {
       LocatedJson json = read(parser, parser.nextToken(), file.toString(), "");
       if (parser.nextToken() != null) {
         throw new UserError(
