@@ -80,7 +80,7 @@ final class CephCrashCommand extends Subcommand {
   private List<CrashReport> read() {
     var reports = new ArrayList<CrashReport>();
     boolean listed = false;
-    try (var logs = new Logs(files, _ -> {})) {
+    try (var logs = Logs.open(files, _ -> {})) {
       for (var log : logs.daemons()) {
         boolean isJson = CrashReport.isJson(log);
         reports.addAll(isJson ? CrashReport.readJson(log) : CrashReport.readText(log));

@@ -64,7 +64,7 @@ final class CephLogCommand extends Subcommand {
     }
     OutputFile.checkAny(trace);
     try (var progress = new StatusLine();
-        var logs = new Logs(files, done -> progress.show(() -> CephInstallCommand.bar(done)))) {
+        var logs = Logs.open(files, done -> progress.show(() -> CephInstallCommand.bar(done)))) {
       if (check) {
         var result = check(logs);
         progress.clear();

@@ -169,7 +169,7 @@ final class OperatorInputsTest {
   @Test
   void theCheckRefusesLogsThatAreMergedByTime() throws IOException {
     var lines = new ArrayList<String>();
-    try (var logs = new Logs(List.of(STORED.resolve("recorded/reef-kill")), _ -> {})) {
+    try (var logs = Logs.open(List.of(STORED.resolve("recorded/reef-kill")), _ -> {})) {
       for (var log : logs.daemons()) {
         while (log.next(_ -> true) != null) {
           lines.add(log.rawLine());

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +37,8 @@ public final class DaemonLog implements AutoCloseable {
   private final Map<Integer, Detail> details = new HashMap<>();
   private final List<LogFile> files;
   private final Deque<LogFile> unread;
+  private final List<String> notes;
+  private final long shift;
   private final LogLine line = new LogLine();
   private final Map<Long, Integer> repeatable = new HashMap<>();
 
@@ -61,12 +63,12 @@ public final class DaemonLog implements AutoCloseable {
   /// Whether a line of a metadata server has a prefix that [LogLine] cannot read.
   boolean hasUnknownPrefix;
 
-  final List<String> notes = new ArrayList<>();
-  long shift;
-
-  DaemonLog(List<LogFile> files) {
-    this.files = files;
+  /// Creates a log that tells `progress` the size of each read.
+  DaemonLog(DaemonFiles source, LongConsumer progress) {
+    this.files = source.files().map(it -> new LogFile(it.path, progress)).asJava();
     this.unread = new ArrayDeque<>(files);
+    this.notes = source.notes().toJavaList();
+    this.shift = source.shift();
   }
 
   /// Returns the next line that `filter` accepts, or null at the end. Skips the lines of a dump of
@@ -213,6 +215,15 @@ public final class DaemonLog implements AutoCloseable {
 
   private Detail detail(int rank) {
     return details.computeIfAbsent(rank, _ -> new Detail());
+  }
+
+  /// Returns the number of lines so far, without those that a dump repeats.
+  long linesRead() {
+    return count;
+  }
+
+  List<String> notes() {
+    return notes;
   }
 
   boolean hasRank() {

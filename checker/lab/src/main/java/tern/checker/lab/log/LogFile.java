@@ -33,8 +33,13 @@ public final class LogFile implements AutoCloseable {
   private boolean xz;
   private boolean closed;
 
-  /// Creates a file that tells `progress` the size of each read. The path `-` is standard input.
-  public LogFile(Path path, LongConsumer progress) {
+  /// Creates a file. The path `-` is standard input.
+  public LogFile(Path path) {
+    this(path, _ -> {});
+  }
+
+  /// Creates a file that tells `progress` the size of each read.
+  LogFile(Path path, LongConsumer progress) {
     this.path = path;
     this.name = isStandardInput() ? "standard input" : path.toString();
     this.progress = progress;

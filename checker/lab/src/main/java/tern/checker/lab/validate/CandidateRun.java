@@ -7,7 +7,7 @@ import io.vavr.collection.TreeMap;
 import io.vavr.collection.Vector;
 import java.util.function.UnaryOperator;
 import tern.checker.lab.log.LogEntry;
-import tern.checker.lab.validate.Span.Wire;
+import tern.checker.lab.validate.Span.LoggedMessage;
 import tern.kernel.Event;
 import tern.kernel.Mds;
 import tern.kernel.Message;
@@ -23,7 +23,7 @@ import tern.kernel.journal.Entry;
 /// @param taken the steps, the latest first
 /// @param departures the corrections of the run, the latest first
 /// @param unsent the kernel's messages that the log has yet to show as sent
-/// @param flying the kernel's messages for each logged message that has yet to be handled. One
+/// @param inFlight the kernel's messages for each logged message that has yet to be handled. One
 ///   expire of Ceph stands for any number of the kernel's.
 /// @param written the entries that have become durable in each rank's journal
 record CandidateRun(
@@ -32,7 +32,7 @@ record CandidateRun(
     List<Taken> taken,
     List<Found> departures,
     Vector<Mail> unsent,
-    Map<Wire, Vector<Message>> flying,
+    Map<LoggedMessage, Vector<Message>> inFlight,
     Map<Rank, Vector<Entry>> written) {
   /// A step, which either a line shows or its effects imply.
   record Taken(Event event, boolean shown) {}
@@ -51,6 +51,11 @@ record CandidateRun(
         Vector.empty(),
         HashMap.empty(),
         HashMap.empty());
+  }
+
+  /// Returns the number of departures.
+  int cost() {
+    return departures.size();
   }
 
   Mds mds(Rank r) {
@@ -86,7 +91,7 @@ record CandidateRun(
   private CandidateRun after(Taken step, Cluster next) {
     var mail = step.event() instanceof Event.AtRank at ? sent(at.r(), next) : unsent;
     return new CandidateRun(
-        model, next, taken.prepend(step), departures, mail, flying, written(step.event(), next));
+        model, next, taken.prepend(step), departures, mail, inFlight, written(step.event(), next));
   }
 
   /// Adds the entries that a step completes. A new incarnation discards those that are pending.
@@ -118,17 +123,17 @@ record CandidateRun(
                         .map(it -> new Mail(r, channel._1, it))));
   }
 
-  CandidateRun with(Vector<Mail> nextUnsent, Map<Wire, Vector<Message>> nextFlying) {
-    return new CandidateRun(model, cluster, taken, departures, nextUnsent, nextFlying, written);
+  CandidateRun with(Vector<Mail> nextUnsent, Map<LoggedMessage, Vector<Message>> nextInFlight) {
+    return new CandidateRun(model, cluster, taken, departures, nextUnsent, nextInFlight, written);
   }
 
   CandidateRun with(Mds m) {
     return new CandidateRun(
-        model, cluster(m, cluster.net()), taken, departures, unsent, flying, written);
+        model, cluster(m, cluster.net()), taken, departures, unsent, inFlight, written);
   }
 
   CandidateRun under(Model other) {
-    return new CandidateRun(other, cluster, taken, departures, unsent, flying, written);
+    return new CandidateRun(other, cluster, taken, departures, unsent, inFlight, written);
   }
 
   /// Notes a departure, and changes a rank as no event of the kernel does.
@@ -144,7 +149,7 @@ record CandidateRun(
         taken,
         departures.prepend(new Found(kind, at, taken.size())),
         sent(r, next),
-        flying,
+        inFlight,
         written);
   }
 
@@ -153,7 +158,7 @@ record CandidateRun(
     var row = cluster.net().get(mail.from()).get();
     var channel = row.get(mail.to()).get().remove(mail.message()).prepend(mail.message());
     var next = cluster(mds(mail.to()), cluster.net().put(mail.from(), row.put(mail.to(), channel)));
-    return new CandidateRun(model, next, taken, departures, unsent, flying, written)
+    return new CandidateRun(model, next, taken, departures, unsent, inFlight, written)
         .correct(AllowedDeviation.MESSAGE_ORDER, at, mail.to(), t -> t);
   }
 
@@ -170,6 +175,6 @@ record CandidateRun(
         && cluster.monitor().equals(other.cluster.monitor())
         && written.equals(other.written)
         && unsent.equals(other.unsent)
-        && flying.equals(other.flying);
+        && inFlight.equals(other.inFlight);
   }
 }

@@ -1,10 +1,14 @@
 package tern.checker.lab.validate;
 
+import io.vavr.collection.Vector;
+import io.vavr.control.Option;
 import java.util.List;
+import java.util.function.Predicate;
 import tern.checker.lab.crash.Crash;
 import tern.checker.lab.log.LogEntry;
 import tern.kernel.Assertion;
 import tern.kernel.KillPoint;
+import tern.kernel.Rank;
 
 /// Compares a daemon's crash with the kernel's kill points and assertions.
 ///
@@ -13,6 +17,35 @@ record CrashMatcher(LogEntry at, Crash crash) {
   /// Reads the crash from the lines of its report.
   static CrashMatcher of(LogEntry at, List<String> report) {
     return new CrashMatcher(at, Crash.of("", String.join("\n", report), 0));
+  }
+
+  /// Returns the runs that account for the crash of rank `r`. The kernel has taken the whole step,
+  /// and will halt before the rest of its messages arrive, unless it fails an assertion in the same
+  /// function.
+  ///
+  /// @param runs the runs after the step; not empty
+  /// @param isReached whether the kernel can die at a kill point in the step
+  List<CandidateRun> select(List<CandidateRun> runs, Rank r, Predicate<KillPoint> isReached) {
+    var live = runs.stream().filter(c -> c.cluster().isAlive()).toList();
+    var points = Vector.of(KillPoint.values());
+    var named = points.find(this::names);
+    if (!live.isEmpty()
+        && (named.isDefined() ? named : points.filter(this::suggests)).exists(isReached)) {
+      return live;
+    } else if (named.isDefined()) {
+      throw new LogMismatch(
+          at, "the kernel does not reach this kill point with the same messages sent");
+    }
+    var aborted =
+        runs.stream().filter(c -> Option.of(c.mds(r).assertion()).exists(this::fails)).toList();
+    if (!aborted.isEmpty()) {
+      return aborted;
+    } else if (live.isEmpty()) {
+      var assertion = runs.getFirst().mds(r).assertion();
+      throw new LogMismatch(
+          at, "Ceph crashes elsewhere than the kernel, which fails the assertion " + assertion);
+    }
+    return live.stream().map(c -> c.correct(AllowedDeviation.OTHER_CRASH, at, r, t -> t)).toList();
   }
 
   /// Whether the failed condition is that of a kill point.

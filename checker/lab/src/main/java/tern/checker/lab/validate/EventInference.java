@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import tern.checker.lab.log.LogEntry;
 import tern.checker.lab.validate.CandidateRun.Mail;
-import tern.checker.lab.validate.Span.Cue;
+import tern.checker.lab.validate.Span.LoggedEvent;
 import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Event;
@@ -22,26 +22,26 @@ import tern.kernel.journal.Entry;
 import tern.kernel.queue.ExportBase;
 import tern.kernel.queue.ExportQueue;
 
-/// The kernel's events for the cues of one span.
+/// The kernel's events for the logged events of one span.
 ///
 /// @param allowed the departures that a move may make
 /// @param epoch the kernel's epoch of the map that the rank has in this span
 record EventInference(Recording recording, Span span, Set<AllowedDeviation> allowed, int epoch) {
   private Rank r() {
-    return span.owner.rank;
+    return span.rank();
   }
 
-  /// Returns the ways to account for a cue. Each throws a [LogMismatch] if it is impossible.
-  List<UnaryOperator<CandidateRun>> of(Cue cue) {
+  /// Returns the moves for a logged event. Each throws a [LogMismatch] if it is impossible.
+  List<UnaryOperator<CandidateRun>> of(LoggedEvent logged) {
     var r = r();
-    var d = recording.dir(cue.ino);
-    var at = cue.at;
-    return switch (cue.kind) {
-      case RECEIVE -> List.of(c -> receive(c, cue, false), c -> receive(c, cue, true));
+    var d = recording.dir(logged.ino);
+    var at = logged.at;
+    return switch (logged.kind) {
+      case RECEIVE -> List.of(c -> receive(c, logged, false), c -> receive(c, logged, true));
       case MAP -> List.of(c -> map(c, at, false), c -> map(c, at, true));
       case HALT -> only(new Event.Halt(r), at);
-      case START -> only(new Event.ExportDir(r, d, cue.attempts.getFirst().peer), at);
-      case RETRY -> List.of(c -> retry(c, cue, d));
+      case START -> only(new Event.ExportDir(r, d, logged.attempts.getFirst().peer), at);
+      case RETRY -> List.of(c -> retry(c, logged, d));
       case FROZEN ->
           List.of(c -> run(c, it -> it instanceof Context.ExportFrozen x && x.dir().equals(d), at));
       case FLUSHED -> only(new Event.ExportSessionsFlushed(r, d), at);
@@ -64,7 +64,7 @@ record EventInference(Recording recording, Span span, Set<AllowedDeviation> allo
       case TRIM_INODE -> List.of(c -> c.mds(r).inodes().containsKey(d) ? trim(c, d, true, at) : c);
       case TRIM_DIRFRAG -> List.of(c -> c.mds(r).holds(d) ? trim(c, d, false, at) : c);
       case FREEZE -> List.of(c -> unpin(c, d, at));
-      case SEND -> List.of(c -> c, c -> send(c, requireNonNull(cue.wire)));
+      case SEND -> List.of(c -> c, c -> send(c, requireNonNull(logged.message)));
     };
   }
 
@@ -123,7 +123,8 @@ record EventInference(Recording recording, Span span, Set<AllowedDeviation> allo
     return c;
   }
 
-  /// Runs the continuations that have no cue, up to one that has a cue or is `wanted`.
+  /// Runs the continuations that have no logged event, up to one that has a logged event or is
+  /// `wanted`.
   CandidateRun runQuiet(CandidateRun start, Predicate<Context> wanted) {
     var c = start;
     while (c.cluster().isAlive()
@@ -175,17 +176,17 @@ record EventInference(Recording recording, Span span, Set<AllowedDeviation> allo
 
   // Messages and maps
 
-  private CandidateRun receive(CandidateRun start, Cue cue, boolean trims) {
-    var sent = requireNonNull(cue.wire).twin;
+  private CandidateRun receive(CandidateRun start, LoggedEvent logged, boolean trims) {
+    var sent = requireNonNull(logged.message).otherEnd;
     if (sent == null) {
       throw new LogMismatch(
-          cue.at,
+          logged.at,
           "the log of rank %s does not send %s; is it cut off?"
-              .formatted(cue.wire.peer, cue.wire.text));
+              .formatted(logged.message.peer, logged.message.text));
     }
-    var from = cue.wire.peer;
-    var messages = start.flying().getOrElse(sent, Vector.empty());
-    var c = start.with(start.unsent(), start.flying().remove(sent));
+    var from = logged.message.peer;
+    var messages = start.inFlight().getOrElse(sent, Vector.empty());
+    var c = start.with(start.unsent(), start.inFlight().remove(sent));
     for (var message : messages) {
       var event = Enabled.deliveries(r(), from, message).head();
       // A reply can overtake the map that its sender has seen.
@@ -193,18 +194,21 @@ record EventInference(Recording recording, Span span, Set<AllowedDeviation> allo
       if (c.mds(r()).draining() && allowed.contains(AllowedDeviation.STEP_ORDER)) {
         c =
             c.correct(
-                AllowedDeviation.STEP_ORDER, cue.at, r(), t -> t.with(m -> m.withDraining(false)));
+                AllowedDeviation.STEP_ORDER,
+                logged.at,
+                r(),
+                t -> t.with(m -> m.withDraining(false)));
       }
       while (!Network.channel(c.cluster().net(), from, r()).headOption().forAll(message::equals)) {
         var drop = new Event.DropStale(r(), from);
         if (!c.can(drop) && !allowed.contains(AllowedDeviation.MESSAGE_ORDER)) {
           throw new LogMismatch(
-              cue.at,
+              logged.at,
               "the kernel must first deliver an earlier message from rank %s".formatted(from));
         }
-        c = c.can(drop) ? c.infer(drop) : c.overtake(new Mail(from, r(), message), cue.at);
+        c = c.can(drop) ? c.infer(drop) : c.overtake(new Mail(from, r(), message), logged.at);
       }
-      c = c.take(trims ? trimming(event, cue.at) : event, true, cue.at);
+      c = c.take(trims ? trimming(event, logged.at) : event, true, logged.at);
     }
     return c;
   }
@@ -234,7 +238,7 @@ record EventInference(Recording recording, Span span, Set<AllowedDeviation> allo
     boolean boots = start.mds(r()).halted();
     var replay =
         new JournalComparison(
-            recording, span.owner, allowed.contains(AllowedDeviation.JOURNAL_ORDER));
+            recording, span.incarnation, allowed.contains(AllowedDeviation.JOURNAL_ORDER));
     var c =
         boots && replay.anyOrder()
             ? start.correct(AllowedDeviation.JOURNAL_ORDER, at, r(), t -> t)
@@ -246,17 +250,17 @@ record EventInference(Recording recording, Span span, Set<AllowedDeviation> allo
   }
 
   /// Takes the step of the environment that sends a discover or a dentry's link.
-  private CandidateRun send(CandidateRun c, Span.Wire wire) {
-    var words = wire.says.split(" ", -1);
+  private CandidateRun send(CandidateRun c, Span.LoggedMessage message) {
+    var words = message.says.split(" ", -1);
     var d = new Dir(words[words.length - 1]);
     return take(
         c,
         words[0].equals("dentry_link")
-            ? new Event.SendDentryLink(r(), d, wire.peer)
+            ? new Event.SendDentryLink(r(), d, message.peer)
             : words[1].equals(words[2])
                 ? new Event.LookUpDirfrag(r(), d)
                 : new Event.LookUpInode(r(), d),
-        wire.at);
+        message.at);
   }
 
   private CandidateRun trim(CandidateRun start, Dir d, boolean inode, LogEntry at) {
@@ -268,18 +272,18 @@ record EventInference(Recording recording, Span span, Set<AllowedDeviation> allo
     return take(start, event, at);
   }
 
-  private CandidateRun retry(CandidateRun start, Cue cue, Dir d) {
+  private CandidateRun retry(CandidateRun start, LoggedEvent logged, Dir d) {
     var m = start.mds(r());
     Predicate<Context> wanted =
         it ->
             it instanceof Context.DispatchExportDir x && x.dir().equals(d) && !isQuiet(m).test(it);
     var peers = m.remoteRequests().unanswered(d);
     if (m.contexts().exists(wanted) || peers.isEmpty()) {
-      return run(start, wanted, cue.at);
+      return run(start, wanted, logged.at);
     }
-    return cue.attempts.getFirst().outcome == Span.Outcome.AWAITS_LOCK
+    return logged.attempts.getFirst().outcome == Span.Outcome.AWAITS_LOCK
         ? start
-        : imply(start, new Event.ScatterAcked(r(), d, peers.head()), cue.at);
+        : imply(start, new Event.ScatterAcked(r(), d, peers.head()), logged.at);
   }
 
   /// Ends the requests that keep the subtree at `d` from freezing.

@@ -130,13 +130,13 @@ final class ExportLines {
     var peer = requests.computeIfAbsent(request, _ -> peers.getOrDefault(log.ino, Rank.NONE));
     boolean answered =
         step != null
-            && step.wire != null
-            && step.wire.text.contains("(" + request + ".")
+            && step.message != null
+            && step.message.text.contains("(" + request + ".")
             && step.attempts.isEmpty();
     boolean within = first ? automatic.remove(log.ino) : answered;
-    var cue = within && step != null ? step : log.step(first ? Kind.START : Kind.RETRY);
+    var event = within && step != null ? step : log.step(first ? Kind.START : Kind.RETRY);
     attempt = new Attempt(log.ino, peer);
-    cue.attempts.add(attempt);
+    event.attempts.add(attempt);
   }
 
   private void inAttempt(Consumer<Attempt> change) {
@@ -153,13 +153,13 @@ final class ExportLines {
   private void forget(Attempt idle) {
     var step = log.step;
     if (step != null && step.attempts.remove(idle) && step.kind != Kind.RECEIVE) {
-      log.span().cues.remove(step);
+      log.span().events.remove(step);
     }
     endAttempt();
   }
 
   private void cancel() {
-    if (log.span().cues.isEmpty() || (log.step != null && log.step.kind == Kind.STALE)) {
+    if (log.span().events.isEmpty() || (log.step != null && log.step.kind == Kind.STALE)) {
       log.step(Kind.STALE);
     } else if (attempt != null && attempt.ino.equals(log.ino)) {
       attempt.checksTarget &= attempt.outcome != Outcome.AWAITS_TARGET;
@@ -178,7 +178,7 @@ final class ExportLines {
   }
 
   private void freeze() {
-    log.cue(Kind.FREEZE);
+    log.note(Kind.FREEZE);
     if (log.receives("export_discover_ack(" + log.ino + " ") && freezing.containsKey(log.ino)) {
       freezing.get(log.ino).freezesLate = false;
     }

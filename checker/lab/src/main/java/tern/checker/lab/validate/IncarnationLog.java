@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tern.checker.lab.log.LogEntry;
 import tern.checker.lab.log.LoggedDirfrag;
-import tern.checker.lab.validate.Span.Cue;
 import tern.checker.lab.validate.Span.Kind;
-import tern.checker.lab.validate.Span.Wire;
+import tern.checker.lab.validate.Span.LoggedEvent;
+import tern.checker.lab.validate.Span.LoggedMessage;
 import tern.kernel.Rank;
 
 /// The time in which one daemon holds one rank. Reads the daemon's lines, and cuts them into spans.
@@ -37,9 +37,9 @@ final class IncarnationLog {
     RULES.on("handle_export_discover (on )?#", (it, _) -> it.resume(Kind.RESUME_DISCOVER));
     RULES.on(
         "handle_export_prep (on .*subsequent|obsolete)", (it, _) -> it.resume(Kind.RESUME_PREP));
-    RULES.on("(create aux subtree|set auxsubtree bit) on", (it, _) -> it.cue(Kind.PIN));
-    RULES.on("clear auxsubtree on", (it, _) -> it.cue(Kind.UNPIN));
-    RULES.on("force file system read-only", (it, _) -> it.cue(Kind.READ_ONLY));
+    RULES.on("(create aux subtree|set auxsubtree bit) on", (it, _) -> it.note(Kind.PIN));
+    RULES.on("clear auxsubtree on", (it, _) -> it.note(Kind.UNPIN));
+    RULES.on("force file system read-only", (it, _) -> it.note(Kind.READ_ONLY));
     RULES.on("request_state down:stopped", (it, _) -> it.stop());
     RULES.on("trim_lru trimm(ing|ed)", (it, m) -> it.trimming = m.group(1).equals("ing"));
     RULES.on("rdlock_try on \\(idft sync\\) on \\[inode (\\w+)", IncarnationLog::trimInode);
@@ -48,10 +48,10 @@ final class IncarnationLog {
     RULES.on("dir expire on \\[", (it, _) -> it.expired());
     RULES.on(
         "handle_discover mds\\.\\d+ wants basedir",
-        (it, _) -> it.inDiscover(wire -> wire.wantsBaseDir = true));
+        (it, _) -> it.inDiscover(message -> message.wantsBaseDir = true));
     RULES.on(
         "handle_discover added dentry \\[dentry .*/(.*?) \\[\\S+\\] auth\\S* NULL ",
-        (it, m) -> it.inDiscover(wire -> wire.missing = m.group(1)));
+        (it, m) -> it.inDiscover(message -> message.missing = m.group(1)));
     RULES.on(
         "handle_discover added (dir|inode) \\[\\w+ (\\w+)",
         (it, m) -> it.replicas.add(m.group(1) + " " + m.group(2)));
@@ -79,7 +79,7 @@ final class IncarnationLog {
   final Rank rank;
   final String address;
   final List<Span> spans = new ArrayList<>();
-  final List<Wire> arrivals = new ArrayList<>();
+  final List<LoggedMessage> arrivals = new ArrayList<>();
   final java.util.TreeMap<Integer, String> states = new java.util.TreeMap<>();
   final List<Loss> losses = new ArrayList<>();
 
@@ -111,11 +111,11 @@ final class IncarnationLog {
   /// The first lines of that report, with the stack.
   final List<String> report = new ArrayList<>();
 
-  private final Map<String, Wire> unhandled = new HashMap<>();
+  private final Map<String, LoggedMessage> unhandled = new HashMap<>();
   private final List<String> replicas = new ArrayList<>();
   private TreeMap<String, String> subtrees = TreeMap.empty();
   private @Nullable Span open;
-  @Nullable Cue step;
+  @Nullable LoggedEvent step;
   private @Nullable LoggedDirfrag print;
   String ino = "";
 
@@ -193,28 +193,28 @@ final class IncarnationLog {
     if (body.contains("imposter mds") || body.contains("queued contexts")) {
       unhandled.remove(line.thread());
     } else if (HANDLER.matcher(part).matches()) {
-      var cue = receive();
-      if (cue != null && print != null && part.startsWith("mig")) {
-        cue.before.add(print);
+      var event = receive();
+      if (event != null && print != null && part.startsWith("mig")) {
+        event.before.add(print);
       }
     }
     var _ = RULES.apply(this, body) || ExportLines.RULES.apply(exports, body);
   }
 
-  private @Nullable Cue receive() {
+  private @Nullable LoggedEvent receive() {
     if (!unhandled.containsKey(line.thread())) {
       return null;
     }
     open = null;
     step = span().add(Kind.RECEIVE, line, ino);
-    step.wire = unhandled.remove(line.thread());
+    step.message = unhandled.remove(line.thread());
     return step;
   }
 
   private void message(Matcher m) {
     if (!m.lookingAt()) {
-      if (BETWEEN_RANKS.matcher(line.text()).find() && span().flaw == null) {
-        span().flaw =
+      if (BETWEEN_RANKS.matcher(line.text()).find() && span().damage == null) {
+        span().damage =
             new LogMismatch(line, "this message's line is cut off or in an unknown format");
       }
       return;
@@ -227,7 +227,7 @@ final class IncarnationLog {
           && m.group(3).matches("\\d{1,3}")
           && MessageText.isRead(text)
           && !m.group(4).equals(address)) {
-        arrivals.add(new Wire(m.group(4), address, text, line));
+        arrivals.add(new LoggedMessage(m.group(4), address, text, line));
         arrivals.getLast().peer = rank(m.group(3));
         unhandled.put(line.thread(), arrivals.getLast());
       }
@@ -237,13 +237,13 @@ final class IncarnationLog {
       span().flushes.add(step.ino);
     } else if (MessageText.isRead(text) && !m.group(1).equals(address)) {
       receive(); // The server of the snapshot table logs only its reply.
-      var wire = new Wire(address, m.group(1), text, line);
-      span().sends.add(wire);
+      var message = new LoggedMessage(address, m.group(1), text, line);
+      span().sends.add(message);
       if (text.startsWith("discover_reply")) {
-        wire.replicas.addAll(replicas);
+        message.replicas.addAll(replicas);
         replicas.clear();
       } else if (text.startsWith("discover(") || text.startsWith("dentry_link(")) {
-        cue(Kind.SEND).wire = wire;
+        note(Kind.SEND).message = message;
       } else if (text.startsWith("export_discover(")) {
         exports.contactPeer();
       }
@@ -262,18 +262,18 @@ final class IncarnationLog {
     return open;
   }
 
-  Cue cue(Kind kind) {
+  LoggedEvent note(Kind kind) {
     return span().add(kind, line, ino);
   }
 
-  Cue step(Kind kind) {
-    var cue = cue(kind);
+  LoggedEvent step(Kind kind) {
+    var event = note(kind);
     if (print != null) {
-      cue.before.add(print);
+      event.before.add(print);
     }
-    step = cue;
+    step = event;
     exports.endAttempt();
-    return cue;
+    return event;
   }
 
   private void completion(Kind kind) {
@@ -290,7 +290,7 @@ final class IncarnationLog {
 
   private void stop() {
     if (!stops) {
-      cue(Kind.STOP);
+      note(Kind.STOP);
     }
     stops = true;
   }
@@ -301,7 +301,7 @@ final class IncarnationLog {
   }
 
   boolean receives(String start) {
-    return step != null && step.wire != null && step.wire.text.startsWith(start);
+    return step != null && step.message != null && step.message.text.startsWith(start);
   }
 
   // The cache
@@ -315,7 +315,7 @@ final class IncarnationLog {
 
   private void removeSubtree() {
     if (states.containsValue("active")) {
-      cue(Kind.TRIM_DIRFRAG);
+      note(Kind.TRIM_DIRFRAG);
     }
     var last = subtrees.getOrElse(ino, MessageText.INHERITED);
     setAuthority(MessageText.INHERITED);
@@ -336,8 +336,8 @@ final class IncarnationLog {
         && print.details().contains(" state=")
         && !MessageText.authority(print).equals(known)
         && !closing.equals(ino + " " + MessageText.authority(print))
-        && span().flaw == null) {
-      span().flaw =
+        && span().damage == null) {
+      span().damage =
           new LogMismatch(
               line,
               "lines are missing or altered: %s has the authority %s here, but was last given %s"
@@ -351,9 +351,9 @@ final class IncarnationLog {
     }
   }
 
-  private void inDiscover(Consumer<Wire> change) {
-    if (step != null && step.wire != null && receives("discover(") && !span().runsContexts) {
-      change.accept(step.wire);
+  private void inDiscover(Consumer<LoggedMessage> change) {
+    if (step != null && step.message != null && receives("discover(") && !span().runsContexts) {
+      change.accept(step.message);
     }
   }
 

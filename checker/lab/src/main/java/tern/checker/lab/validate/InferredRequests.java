@@ -4,7 +4,7 @@ import io.vavr.collection.Vector;
 import java.util.List;
 import java.util.function.Predicate;
 import tern.checker.lab.log.LogEntry;
-import tern.checker.lab.validate.Span.Cue;
+import tern.checker.lab.validate.Span.LoggedEvent;
 import tern.checker.lab.validate.Span.Outcome;
 import tern.kernel.Dir;
 import tern.kernel.Event;
@@ -16,16 +16,17 @@ import tern.kernel.exporting.Export;
 ///
 /// @param shares whether a request may share a lock with a migration, as a departure
 record InferredRequests(Recording recording, Rank r, boolean shares) {
-  /// Starts the requests that will delay the exports of a later cue, as far as they can start yet.
-  CandidateRun prepare(CandidateRun start, Cue cue) {
+  /// Starts the requests that will delay the exports of a later logged event, as far as they can
+  /// start yet.
+  CandidateRun prepare(CandidateRun start, LoggedEvent event) {
     var c = start;
-    for (var attempt : cue.attempts) {
+    for (var attempt : event.attempts) {
       var d = recording.dir(attempt.ino);
       if (attempt.outcome == Outcome.GOES && attempt.freezesLate) {
         c = c.infer(new Event.AuthPin(r, d));
       } else if (attempt.outcome == Outcome.AWAITS_PIN) {
         for (var ino : attempt.remotePins) {
-          c = lockReplica(c, recording.dir(ino), cue.at);
+          c = lockReplica(c, recording.dir(ino), event.at);
         }
       }
       for (var peer : List.of(attempt.lockPeer, r)) {
@@ -38,9 +39,9 @@ record InferredRequests(Recording recording, Rank r, boolean shares) {
     return c;
   }
 
-  /// Starts a request that holds a lock for which a later cue gives up its migration.
-  CandidateRun refuse(CandidateRun c, Cue cue) {
-    var busy = recording.dir(cue.busy);
+  /// Starts a request that holds a lock for which a later logged event gives up its migration.
+  CandidateRun refuse(CandidateRun c, LoggedEvent event) {
+    var busy = recording.dir(event.busy);
     return busy.equals(Dir.NONE) ? c : lock(c, c.model().rules().tree().path(busy).reverse());
   }
 
@@ -62,14 +63,14 @@ record InferredRequests(Recording recording, Rank r, boolean shares) {
     return dirs.foldLeft(start, (x, d) -> holds.test(x) ? x : x.infer(new Event.TakeLock(r, d)));
   }
 
-  /// Checks that each export of a cue is still in LOCKING exactly if Ceph's is.
-  CandidateRun confirm(CandidateRun c, Cue cue) {
-    for (var attempt : Vector.ofAll(cue.attempts).reverse().distinctBy(it -> it.ino)) {
+  /// Checks that each export of a logged event is still in LOCKING exactly if Ceph's is.
+  CandidateRun confirm(CandidateRun c, LoggedEvent event) {
+    for (var attempt : Vector.ofAll(event.attempts).reverse().distinctBy(it -> it.ino)) {
       var d = recording.dir(attempt.ino);
       boolean waits = c.mds(r).exports().get(d).exists(Export.Locking.class::isInstance);
       if (waits == (attempt.outcome == Outcome.GOES || attempt.outcome == Outcome.ENDS)) {
         throw new LogMismatch(
-            cue.at,
+            event.at,
             "the export of %s stays in LOCKING only in %s"
                 .formatted(d, waits ? "the kernel" : "Ceph"));
       }

@@ -33,7 +33,7 @@ final class LateDirs {
     var roots = new HashMap<Dir, Long>();
     for (var span : Vector.ofAll(recording.incarnations).flatMap(it -> it.spans)) {
       span.subtrees.keySet().forEach(ino -> roots.putIfAbsent(recording.dir(ino), Long.MAX_VALUE));
-      for (var it : Vector.ofAll(span.cues).flatMap(cue -> cue.attempts)) {
+      for (var it : Vector.ofAll(span.events).flatMap(event -> event.attempts)) {
         roots.merge(recording.dir(it.ino), span.at.micros(), Math::min);
       }
     }
@@ -74,8 +74,8 @@ final class LateDirs {
                   t -> t.with(m -> without(m, d)));
         }
       } else if (c.cluster().mds().values().forAll(m -> !m.holds(d))) {
-        var m = c.mds(span.owner.rank);
-        var last = span.cues.isEmpty() ? span.at : span.cues.getLast().at;
+        var m = c.mds(span.rank());
+        var last = span.events.isEmpty() ? span.at : span.events.getLast().at;
         boolean creates = line.rank() == m.rank().number() && line.micros() <= last.micros();
         // An import brings the inodes of all children in the tree.
         c = creates ? create(c, m, d) : c.with(without(m, d));

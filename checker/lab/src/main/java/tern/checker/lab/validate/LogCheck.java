@@ -46,17 +46,11 @@ public final class LogCheck {
   /// Reads and follows the logs. Throws a `UserError` if they are not of the kind that it needs.
   public LogCheck(Logs logs) {
     recording = new Recording(logs);
-    var follower = new LogValidator(recording, model(recording));
-    LogMismatch mismatch = null;
-    try {
-      follower.follow();
-    } catch (LogMismatch e) {
-      mismatch = e;
-    }
-    lost = mismatch;
-    end = follower.end;
-    run = follower.best();
-    reasons = follower.reasons;
+    var result = new LogValidator(recording, model(recording)).validate();
+    run = result.run();
+    reasons = result.reasons();
+    lost = result.lost();
+    end = result.end();
     if (isExact() && !replay(run.model()).last().cluster().equals(run.cluster())) {
       throw new IllegalStateException("the steps of an exact run do not replay");
     }
@@ -73,9 +67,9 @@ public final class LogCheck {
     var exports =
         spans
             .flatMap(span ->
-                Vector.ofAll(span.cues)
-                    .flatMap(cue -> cue.attempts)
-                    .map(it -> new Wish(span.owner.rank, recording.dir(it.ino), it.peer)))
+                Vector.ofAll(span.events)
+                    .flatMap(event -> event.attempts)
+                    .map(it -> new Wish(span.rank(), recording.dir(it.ino), it.peer)))
             .filter(
                 it -> parents.containsKey(it.dir()) && ranks.remove(it.from()).contains(it.to()));
     var shape =

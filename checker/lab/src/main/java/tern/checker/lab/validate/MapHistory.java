@@ -109,7 +109,8 @@ final class MapHistory {
           wakes.add(span.epoch);
           waits = false;
         }
-        for (var attempt : span.cues.stream().flatMap(cue -> cue.attempts.stream()).toList()) {
+        for (var attempt :
+            span.events.stream().flatMap(event -> event.attempts.stream()).toList()) {
           var link = new Link(it.rank, attempt.peer);
           boolean isTarget = attempt.outcome != Outcome.AWAITS_TARGET;
           waits |= !isTarget;
@@ -133,7 +134,7 @@ final class MapHistory {
     return heads.stream()
         .allMatch(head ->
             changes
-                    .getOrDefault(head.owner.rank, new TreeSet<>())
+                    .getOrDefault(head.rank(), new TreeSet<>())
                     .headSet(epoch, true)
                     .higher(head.epoch)
                 == null);

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import tern.checker.lab.log.LoggedDirfrag;
-import tern.checker.lab.validate.Span.Wire;
+import tern.checker.lab.validate.Span.LoggedMessage;
 import tern.kernel.Dir;
 import tern.kernel.Message;
 import tern.kernel.cache.DirAuth;
@@ -25,7 +25,7 @@ final class MessageText {
   private final Map<String, Dir> dirs;
   private final Set<Dir> paths;
   private final Set<String> requests;
-  private final Map<String, Wire> discovers = new HashMap<>();
+  private final Map<String, LoggedMessage> discovers = new HashMap<>();
 
   /// Takes the directories by inode number, and the ids of the exports' requests.
   MessageText(Map<String, Dir> dirs, Set<String> requests) {
@@ -55,8 +55,8 @@ final class MessageText {
   /// directories or a client's request. A discover must be passed before its reply.
   ///
   /// @param opening whether a discover is a new rank's first, whose result the kernel starts with
-  String of(Wire wire, boolean opening) {
-    var words = wire.text.split("[( )]+", -1);
+  String of(LoggedMessage message, boolean opening) {
+    var words = message.text.split("[( )]+", -1);
     var type = words[0];
     var dir =
         dirs.get(
@@ -69,29 +69,29 @@ final class MessageText {
           requests.contains(words[1].replaceFirst("\\.\\d+$", "")) ? "request " + words[2] : "";
       case String _ when dir == null -> "";
       case "dentry_link" -> {
-        var child = below(dir, wire.text.replaceFirst("\\S+ (.*)\\)", "$1"), "");
+        var child = below(dir, message.text.replaceFirst("\\S+ (.*)\\)", "$1"), "");
         yield child.equals(dir) ? "" : type + " " + child;
       }
       case "discover" -> {
-        var name = wire.text.replaceFirst("\\S+ \\S+ (.*)\\)", "$1");
-        var want = below(dir, name, wire.twin == null ? "" : wire.twin.missing);
-        discovers.put(wire.from + " " + words[1], wire);
+        var name = message.text.replaceFirst("\\S+ \\S+ (.*)\\)", "$1");
+        var want = below(dir, name, message.otherEnd == null ? "" : message.otherEnd.missing);
+        discovers.put(message.from + " " + words[1], message);
         boolean forFile = want.equals(dir) && !name.isEmpty();
-        yield opening || (forFile && !(wire.twin != null && wire.twin.wantsBaseDir))
+        yield opening || (forFile && !(message.otherEnd != null && message.otherEnd.wantsBaseDir))
             ? ""
             : "discover %s %s".formatted(dir, want);
       }
       case "discover_reply" -> {
-        var request = discovers.get(wire.to + " " + words[1]);
+        var request = discovers.get(message.to + " " + words[1]);
         var replicas =
-            TreeSet.ofAll(wire.replicas).filter(it -> dirs.containsKey(it.split(" ", 2)[1]));
+            TreeSet.ofAll(message.replicas).filter(it -> dirs.containsKey(it.split(" ", 2)[1]));
         yield request == null || request.says.isEmpty()
             ? ""
             : reply(
                 dir, replicas.map(it -> it.split(" ", 2)[0] + " " + dirs.get(it.split(" ", 2)[1])));
       }
       case "export_discover" -> type + " " + dir;
-      default -> wire.text.replace("(" + words[1], " " + dir).replaceFirst("\\)$", "");
+      default -> message.text.replace("(" + words[1], " " + dir).replaceFirst("\\)$", "");
     };
   }
 

@@ -23,7 +23,7 @@ import tern.checker.lab.log.LogLine;
 import tern.checker.lab.log.LoggedDirfrag;
 import tern.checker.lab.log.Logs;
 import tern.checker.lab.validate.Span.Kind;
-import tern.checker.lab.validate.Span.Wire;
+import tern.checker.lab.validate.Span.LoggedMessage;
 import tern.kernel.Dir;
 import tern.kernel.Rank;
 import tern.tla.UserError;
@@ -87,11 +87,11 @@ final class Recording {
     return dirs.getOrDefault(ino, Dir.NONE);
   }
 
-  /// Whether a cue concerns the kernel's directories and messages.
-  boolean concerns(Span.Cue cue) {
-    return switch (cue.kind) {
-      case TRIM_INODE, TRIM_DIRFRAG -> dirs.containsKey(cue.ino);
-      case SEND -> cue.wire != null && !cue.wire.says.isEmpty();
+  /// Whether a logged event concerns the kernel's directories and messages.
+  boolean concerns(Span.LoggedEvent event) {
+    return switch (event.kind) {
+      case TRIM_INODE, TRIM_DIRFRAG -> dirs.containsKey(event.ino);
+      case SEND -> event.message != null && !event.message.says.isEmpty();
       default -> true;
     };
   }
@@ -175,11 +175,13 @@ final class Recording {
   private void pair() {
     var ranks = new HashMap<String, Rank>();
     var requests = new HashSet<String>();
-    var sent = new HashMap<List<String>, Deque<Wire>>();
+    var sent = new HashMap<List<String>, Deque<LoggedMessage>>();
     for (var it : incarnations) {
       ranks.put(it.address, it.rank);
       requests.addAll(it.exports.requests.keySet());
-      sends(it).forEach(wire -> sent.computeIfAbsent(key(wire), _ -> new ArrayDeque<>()).add(wire));
+      sends(it)
+          .forEach(
+              message -> sent.computeIfAbsent(key(message), _ -> new ArrayDeque<>()).add(message));
     }
     for (var arrival : incarnations.stream().flatMap(it -> it.arrivals.stream()).toList()) {
       if (!ranks.containsKey(arrival.from)) {
@@ -189,36 +191,37 @@ final class Recording {
       }
       var send = sent.getOrDefault(key(arrival), new ArrayDeque<>()).poll();
       if (send != null && arrival.peer.equals(ranks.get(arrival.from))) {
-        arrival.twin = send;
-        send.twin = arrival;
+        arrival.otherEnd = send;
+        send.otherEnd = arrival;
       }
     }
-    var wording = new MessageText(dirs, requests);
+    var texts = new MessageText(dirs, requests);
     for (boolean replies : List.of(false, true)) {
       for (var it : incarnations) {
-        for (var wire : sends(it)) {
-          if (wire.text.startsWith("discover_reply") == replies) {
-            wire.peer = ranks.getOrDefault(wire.to, Rank.NONE);
-            wire.says = wording.of(wire, it.isFirst() && wire.text.equals("discover(1 0x1.* )"));
+        for (var message : sends(it)) {
+          if (message.text.startsWith("discover_reply") == replies) {
+            message.peer = ranks.getOrDefault(message.to, Rank.NONE);
+            message.says =
+                texts.of(message, it.isFirst() && message.text.equals("discover(1 0x1.* )"));
           }
         }
       }
     }
   }
 
-  static List<Wire> sends(IncarnationLog it) {
+  static List<LoggedMessage> sends(IncarnationLog it) {
     return it.spans.stream().flatMap(span -> span.sends.stream()).toList();
   }
 
-  private static List<String> key(Wire wire) {
-    return List.of(wire.from, wire.to, wire.text);
+  private static List<String> key(LoggedMessage message) {
+    return List.of(message.from, message.to, message.text);
   }
 
   /// Merges the spans by time, except that none precedes its cause, since clocks are coarse.
   private void order() {
     var queues = new ArrayList<Deque<Span>>();
     incarnations.forEach(it -> queues.add(new ArrayDeque<>(it.spans)));
-    var sent = new HashSet<Wire>();
+    var sent = new HashSet<LoggedMessage>();
     while (!queues.isEmpty()) {
       queues.sort(comparingLong(queue -> queue.getFirst().at.micros()));
       var heads = queues.stream().map(Deque::getFirst).toList();
@@ -234,12 +237,12 @@ final class Recording {
     }
   }
 
-  private static boolean hasArrived(Span span, Set<Wire> sent) {
-    return span.cues.stream()
-        .allMatch(cue ->
-            cue.kind != Kind.RECEIVE
-                || cue.wire == null
-                || cue.wire.twin == null
-                || sent.contains(cue.wire.twin));
+  private static boolean hasArrived(Span span, Set<LoggedMessage> sent) {
+    return span.events.stream()
+        .allMatch(event ->
+            event.kind != Kind.RECEIVE
+                || event.message == null
+                || event.message.otherEnd == null
+                || sent.contains(event.message.otherEnd));
   }
 }

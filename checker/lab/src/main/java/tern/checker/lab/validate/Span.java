@@ -15,8 +15,8 @@ import tern.kernel.Rank;
 /// completion, or with none of these, and includes the continuations that the thread then runs.
 /// Directories are named by their inode numbers.
 final class Span {
-  /// The kinds of cue. Ceph does the last four in the midst of other work, where the kernel takes
-  /// steps of their own.
+  /// The kinds of logged event. Ceph does the last four in the midst of other work, where the
+  /// kernel takes steps of their own.
   enum Kind {
     RECEIVE,
     MAP,
@@ -40,18 +40,26 @@ final class Span {
     FREEZE,
     SEND;
 
-    /// Returns the same value for the kinds whose cues keep their order.
-    Kind lane() {
+    Sequence sequence() {
       return switch (this) {
-        case TRIM_INODE, TRIM_DIRFRAG -> TRIM_INODE;
-        case FREEZE, SEND -> this;
-        default -> RECEIVE;
+        case TRIM_INODE, TRIM_DIRFRAG -> Sequence.TRIMS;
+        case FREEZE -> Sequence.FREEZES;
+        case SEND -> Sequence.LOOK_UPS;
+        default -> Sequence.STEPS;
       };
     }
   }
 
+  /// The events of a sequence keep their logged order. The kernel may interleave the sequences.
+  enum Sequence {
+    STEPS,
+    TRIMS,
+    FREEZES,
+    LOOK_UPS
+  }
+
   /// A line that stands for a step of the kernel.
-  static final class Cue {
+  static final class LoggedEvent {
     final Kind kind;
     final LogEntry at;
     final String ino;
@@ -60,12 +68,12 @@ final class Span {
     final List<LoggedDirfrag> before = new ArrayList<>();
 
     final List<Attempt> attempts = new ArrayList<>();
-    @Nullable Wire wire;
+    @Nullable LoggedMessage message;
 
     /// The directory whose export or import the step gave up for a busy lock, or an empty string.
     String busy = "";
 
-    Cue(Kind kind, LogEntry at, String ino) {
+    LoggedEvent(Kind kind, LogEntry at, String ino) {
       this.kind = kind;
       this.at = at;
       this.ino = ino;
@@ -106,7 +114,7 @@ final class Span {
   }
 
   /// A message between two addresses, as its sender or its receiver logged it.
-  static final class Wire {
+  static final class LoggedMessage {
     final String from;
     final String to;
     final String text;
@@ -116,7 +124,7 @@ final class Span {
     final List<String> replicas = new ArrayList<>();
 
     /// The record of this message in the log of its other end: the sender or the receiver.
-    @Nullable Wire twin;
+    @Nullable LoggedMessage otherEnd;
 
     /// The text to compare, as [MessageText] defines it; empty if the kernel has no such message.
     String says = "";
@@ -129,7 +137,7 @@ final class Span {
     /// The name on a discover's path that does not exist, or an empty string.
     String missing = "";
 
-    Wire(String from, String to, String text, LogEntry at) {
+    LoggedMessage(String from, String to, String text, LogEntry at) {
       this.from = from;
       this.to = to;
       this.text = text;
@@ -137,11 +145,11 @@ final class Span {
     }
   }
 
-  final IncarnationLog owner;
+  final IncarnationLog incarnation;
   final LogEntry at;
   final int epoch;
-  final List<Cue> cues = new ArrayList<>();
-  final List<Wire> sends = new ArrayList<>();
+  final List<LoggedEvent> events = new ArrayList<>();
+  final List<LoggedMessage> sends = new ArrayList<>();
 
   /// The nonces of the dirfrags, and the inodes, of which the rank has received replicas.
   final java.util.Map<String, Integer> nonces = new HashMap<>();
@@ -163,22 +171,36 @@ final class Span {
   /// Whether the daemon has yet to hold the root dirfrag for the first time.
   boolean opensRoot;
 
-  /// A sign that lines are missing or altered.
-  @Nullable LogMismatch flaw;
+  /// The first sign that lines are missing or altered.
+  @Nullable LogMismatch damage;
 
-  Span(IncarnationLog owner, LogEntry at, int epoch, Map<String, String> subtrees) {
-    this.owner = owner;
+  Span(IncarnationLog incarnation, LogEntry at, int epoch, Map<String, String> subtrees) {
+    this.incarnation = incarnation;
     this.at = at;
     this.epoch = epoch;
     this.subtrees = subtrees;
   }
 
-  Cue add(Kind kind, LogEntry line, String ino) {
-    cues.add(new Cue(kind, line, ino));
-    return cues.getLast();
+  Rank rank() {
+    return incarnation.rank;
+  }
+
+  /// Whether the daemon may have died in the midst of this span.
+  boolean isCutOff() {
+    return this == incarnation.cutOff;
+  }
+
+  /// Returns the line that reports a crash in this span, if there is one.
+  @Nullable LogEntry crash() {
+    return isCutOff() ? incarnation.crash : null;
+  }
+
+  LoggedEvent add(Kind kind, LogEntry line, String ino) {
+    events.add(new LoggedEvent(kind, line, ino));
+    return events.getLast();
   }
 
   boolean has(Kind kind) {
-    return cues.stream().anyMatch(cue -> cue.kind == kind);
+    return events.stream().anyMatch(event -> event.kind == kind);
   }
 }

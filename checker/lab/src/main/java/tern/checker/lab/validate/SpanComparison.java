@@ -10,8 +10,8 @@ import java.util.function.UnaryOperator;
 import tern.checker.lab.log.LogEntry;
 import tern.checker.lab.log.LoggedDirfrag;
 import tern.checker.lab.validate.CandidateRun.Mail;
-import tern.checker.lab.validate.Span.Cue;
 import tern.checker.lab.validate.Span.Kind;
+import tern.checker.lab.validate.Span.LoggedEvent;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
@@ -32,13 +32,13 @@ record SpanComparison(Recording recording, Span span, Set<AllowedDeviation> allo
           Dirfrag.Flag.AUXSUBTREE);
 
   private Rank r() {
-    return span.owner.rank;
+    return span.rank();
   }
 
   /// Compares the dirfrags that Ceph prints at the start of a step.
-  CandidateRun before(CandidateRun start, Cue cue) {
+  CandidateRun before(CandidateRun start, LoggedEvent event) {
     var c = start;
-    for (var print : cue.before) {
+    for (var print : event.before) {
       var d = recording.dir(print.id());
       if (d.equals(Dir.NONE)) {
         continue;
@@ -48,20 +48,20 @@ record SpanComparison(Recording recording, Span span, Set<AllowedDeviation> allo
               .cache()
               .get(d)
               .getOrElseThrow(
-                  () -> new LogMismatch(cue.at, "only Ceph has %s in its cache".formatted(d)));
-      require(cue.at, "the state of " + d, state(print), state(d, f));
+                  () -> new LogMismatch(event.at, "only Ceph has %s in its cache".formatted(d)));
+      require(event.at, "the state of " + d, state(print), state(d, f));
       var replicas =
-          replicas(print, cue.at)
-              .merge(f.replicas().filterKeys(q -> d.equals(Dir.ROOT) && isNew(q, cue)));
+          replicas(print, event.at)
+              .merge(f.replicas().filterKeys(q -> d.equals(Dir.ROOT) && isNew(q, event)));
       int nonce =
           f.auth()
               ? f.nonce()
-              : number("0" + print.field("rep@").replaceAll(".*\\.|\\D", ""), cue.at);
+              : number("0" + print.field("rep@").replaceAll(".*\\.|\\D", ""), event.at);
       if (!replicas.equals(f.replicas()) || nonce != f.nonce()) {
         c =
             replica(
                 c,
-                cue.at,
+                event.at,
                 "%s is %s%s in Ceph, but has the replicas %s and the nonce %s in the kernel"
                     .formatted(
                         d,
@@ -79,10 +79,10 @@ record SpanComparison(Recording recording, Span span, Set<AllowedDeviation> allo
 
   /// Whether a rank has yet to ask for the root, of which the kernel's has a replica from the
   /// start.
-  private boolean isNew(Rank q, Cue cue) {
-    return span.owner.isFirst()
-        && span.owner.arrivals.stream()
-            .takeWhile(it -> it != cue.wire)
+  private boolean isNew(Rank q, LoggedEvent event) {
+    return span.incarnation.isFirst()
+        && span.incarnation.arrivals.stream()
+            .takeWhile(it -> it != event.message)
             .noneMatch(it -> it.peer.equals(q) && it.text.startsWith("discover("));
   }
 
@@ -133,51 +133,51 @@ record SpanComparison(Recording recording, Span span, Set<AllowedDeviation> allo
   /// @param partial whether Ceph died before it had sent all
   CandidateRun sends(CandidateRun start, Vector<Mail> earlier, boolean partial) {
     var unsent = start.unsent();
-    var flying = start.flying();
+    var inFlight = start.inFlight();
     var c = start;
-    for (var wire : span.sends) {
+    for (var message : span.sends) {
       var channel =
           unsent.filter(
-              it -> it.from().equals(r()) && it.to().equals(wire.peer) && isCurrent(it, start));
-      var same = channel.filter(it -> MessageText.of(it.message()).equals(wire.says));
+              it -> it.from().equals(r()) && it.to().equals(message.peer) && isCurrent(it, start));
+      var same = channel.filter(it -> MessageText.of(it.message()).equals(message.says));
       same =
-          wire.says.equals(MessageText.EXPIRE)
-              ? same.filter(it -> isTrimmedBefore(it, wire))
+          message.says.equals(MessageText.EXPIRE)
+              ? same.filter(it -> isTrimmedBefore(it, message))
               : same.take(1);
       // A look-up of a file also gets the file's dirfrag, where the kernel's ends at its inode.
       for (var mail : channel) {
         if (same.isEmpty()
             && mail.message() instanceof Message.MDiscoverReply reply
-            && wire.says.replace("dir " + reply.want() + ", ", "").equals(MessageText.of(reply))
+            && message.says.replace("dir " + reply.want() + ", ", "").equals(MessageText.of(reply))
             && c.mds(r()).holds(reply.want())) {
           same = Vector.of(mail);
           c =
               replica(
                   c,
-                  wire.at,
+                  message.at,
                   "only Ceph replies to a look-up with the dirfrag " + reply.want(),
-                  t -> Discovery.replicateDir(t, reply.want(), wire.peer));
+                  t -> Discovery.replicateDir(t, reply.want(), message.peer));
         }
       }
       // Ceph also expires files, and asks for the snapshot table outside recoveries.
       if (same.isEmpty()
-          && !wire.says.isEmpty()
-          && !wire.says.equals(MessageText.EXPIRE)
-          && !wire.says.startsWith(MessageText.QUERY)) {
+          && !message.says.isEmpty()
+          && !message.says.equals(MessageText.EXPIRE)
+          && !message.says.startsWith(MessageText.QUERY)) {
         throw new LogMismatch(
-            wire.at,
+            message.at,
             "Ceph sends %s to %s, but the kernel sends it %s"
                 .formatted(
-                    wire.says,
-                    wire.peer.isSomebody() ? "rank " + wire.peer : "an unknown address",
+                    message.says,
+                    message.peer.isSomebody() ? "rank " + message.peer : "an unknown address",
                     channel.isEmpty()
                         ? "nothing"
                         : channel.map(it -> MessageText.of(it.message())).mkString(" and ")));
       }
       unsent = same.foldLeft(unsent, Vector::remove);
-      flying = same.isEmpty() ? flying : flying.put(wire, same.map(Mail::message));
+      inFlight = same.isEmpty() ? inFlight : inFlight.put(message, same.map(Mail::message));
     }
-    c = c.with(unsent.reject(it -> partial && it.from().equals(r())), flying);
+    c = c.with(unsent.reject(it -> partial && it.from().equals(r())), inFlight);
     var extra = c.unsent().removeAll(earlier).filter(it -> it.from().equals(r()) && !mayFollow(it));
     if (!extra.isEmpty()) {
       throw new LogMismatch(
@@ -197,13 +197,13 @@ record SpanComparison(Recording recording, Span span, Set<AllowedDeviation> allo
             && mail.message().receiver() == m.map().incarnationOf(mail.to()));
   }
 
-  private boolean isTrimmedBefore(Mail mail, Span.Wire wire) {
+  private boolean isTrimmedBefore(Mail mail, Span.LoggedMessage message) {
     return mail.message() instanceof Message.MCacheExpire expire
-        && span.cues.stream()
+        && span.events.stream()
             .anyMatch(it ->
-                it.kind.lane() == Kind.TRIM_INODE
+                it.kind.sequence() == Span.Sequence.TRIMS
                     && recording.dir(it.ino).equals(expire.dir())
-                    && it.at.line() < wire.at.line());
+                    && it.at.line() < message.at.line());
   }
 
   /// Whether Ceph sends a message only after an exchange that the kernel omits. A query waits for
@@ -231,7 +231,7 @@ record SpanComparison(Recording recording, Span span, Set<AllowedDeviation> allo
         TreeMap.ofEntries(span.subtrees.iterator().map(it -> it.map1(recording::dir)).toVector())
             .remove(Dir.NONE);
     // The kernel starts with a replica of the root at every rank.
-    boolean opening = span.owner.isFirst() && span.opensRoot;
+    boolean opening = span.incarnation.isFirst() && span.opensRoot;
     require(
         span.at,
         "the subtree map after this line",
@@ -260,7 +260,7 @@ record SpanComparison(Recording recording, Span span, Set<AllowedDeviation> allo
       int nonce = entry.getValue();
       if (!m.holds(d)
           && !trimmed.appendAll(trimmed(Kind.TRIM_DIRFRAG)).append(Dir.NONE).contains(d)) {
-        var from = Vector.ofAll(span.cues).headOption().flatMap(it -> Option.of(it.wire));
+        var from = Vector.ofAll(span.events).headOption().flatMap(it -> Option.of(it.message));
         c =
             replica(
                 c,
@@ -284,7 +284,7 @@ record SpanComparison(Recording recording, Span span, Set<AllowedDeviation> allo
   }
 
   private Vector<Dir> trimmed(Kind kind) {
-    return Vector.ofAll(span.cues).filter(it -> it.kind == kind).map(it -> recording.dir(it.ino));
+    return Vector.ofAll(span.events).filter(it -> it.kind == kind).map(it -> recording.dir(it.ino));
   }
 
   /// Checks that Ceph gets each replica of a dirfrag that the kernel gets in the span.
@@ -304,18 +304,18 @@ record SpanComparison(Recording recording, Span span, Set<AllowedDeviation> allo
   /// Checks that the kernel held all that Ceph trims in the span, unless Ceph also gets it there.
   private CandidateRun drops(CandidateRun start, Mds earlier) {
     var c = start;
-    for (var cue : span.cues) {
-      var d = recording.dir(cue.ino);
+    for (var event : span.events) {
+      var d = recording.dir(event.ino);
       boolean lacks =
-          switch (cue.kind) {
-            case TRIM_INODE -> !earlier.inodes().containsKey(d) && !span.inodes.contains(cue.ino);
-            case TRIM_DIRFRAG -> !earlier.holds(d) && !span.nonces.containsKey(cue.ino);
+          switch (event.kind) {
+            case TRIM_INODE -> !earlier.inodes().containsKey(d) && !span.inodes.contains(event.ino);
+            case TRIM_DIRFRAG -> !earlier.holds(d) && !span.nonces.containsKey(event.ino);
             default -> false;
           };
       if (lacks && !d.equals(Dir.NONE)) {
         c =
             replica(
-                c, cue.at, "Ceph trims %s, which the kernel does not hold".formatted(d), t -> t);
+                c, event.at, "Ceph trims %s, which the kernel does not hold".formatted(d), t -> t);
       }
     }
     return c;

@@ -1,9 +1,9 @@
 /// Decides whether the logs of a real cluster are a behaviour of the kernel.
 ///
-/// [IncarnationLog] cuts a daemon's log into spans, and [Recording] orders the spans of all
-/// daemons. [LogValidator] searches for the kernel's events that account for each span,
-/// [EventInference] proposes those events, and [SpanComparison] compares their results with the
-/// log.
+/// [IncarnationLog] cuts a daemon's log into spans: the lines that one thread writes as it handles
+/// one input. [Recording] orders the spans of all daemons, and [LogValidator] follows them. For
+/// each, [SpanSearch] tries the moves that [EventInference] proposes, which are steps of the
+/// kernel, and [SpanComparison] compares their results with the log.
 @Internal
 @NullMarked
 package tern.checker.lab.validate;

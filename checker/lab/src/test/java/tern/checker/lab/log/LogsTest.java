@@ -34,7 +34,7 @@ final class LogsTest {
 
   private static List<LogEntry> entries(Path... paths) {
     var entries = new ArrayList<LogEntry>();
-    try (var logs = new Logs(List.of(paths), _ -> {})) {
+    try (var logs = Logs.open(List.of(paths), _ -> {})) {
       logs.read(_ -> true, entries::add);
     }
     return entries;

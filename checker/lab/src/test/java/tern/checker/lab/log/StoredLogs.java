@@ -21,7 +21,7 @@ final class StoredLogs {
   private StoredLogs() {}
 
   static List<String> lines(String name) throws IOException {
-    try (var file = new LogFile(HOME.resolve(name + ".log.xz"), _ -> {})) {
+    try (var file = new LogFile(HOME.resolve(name + ".log.xz"))) {
       return new String(file.content().readAllBytes(), UTF_8).lines().toList();
     }
   }
@@ -29,7 +29,7 @@ final class StoredLogs {
   /// Returns the report with its notes, and a last line `STUCK` if it has a stuck migration.
   static String report(boolean json, Path... paths) {
     var lines = new ArrayList<String>();
-    try (var logs = new Logs(List.of(paths), _ -> {})) {
+    try (var logs = Logs.open(List.of(paths), _ -> {})) {
       var report = new LogReport(sign -> Symptoms.withSign(FINDINGS, sign), json, lines::add);
       if (!report.write(logs, lines::add)) {
         lines.add("STUCK");

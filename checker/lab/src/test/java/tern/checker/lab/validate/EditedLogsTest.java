@@ -51,7 +51,7 @@ final class EditedLogsTest extends LogCheckCase {
 
   private CrashMatcher death(RecordedLogs logs) {
     var _ = logs.check(directory);
-    try (var files = new Logs(List.of(directory), _ -> {})) {
+    try (var files = Logs.open(List.of(directory), _ -> {})) {
       var first = new Recording(files).incarnations.getFirst();
       return CrashMatcher.of(requireNonNull(first.crash), first.report);
     }

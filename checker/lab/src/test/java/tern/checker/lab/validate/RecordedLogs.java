@@ -27,7 +27,7 @@ record RecordedLogs(SortedMap<String, List<String>> files) {
     var files = new TreeMap<String, List<String>>();
     try (var paths = Files.newDirectoryStream(directory, "mds.*.log*")) {
       for (var path : paths) {
-        try (var file = new LogFile(path, _ -> {})) {
+        try (var file = new LogFile(path)) {
           var name = String.valueOf(path.getFileName()).replace(".xz", "");
           files.put(
               name,
@@ -65,7 +65,7 @@ record RecordedLogs(SortedMap<String, List<String>> files) {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    try (var logs = new Logs(paths, _ -> {})) {
+    try (var logs = Logs.open(paths, _ -> {})) {
       return new LogCheck(logs);
     }
   }
