@@ -87,9 +87,8 @@ public final class Interner<T> {
     return this;
   }
 
-  @SuppressWarnings("ReferenceEquality")
-  public // a value is not its own twin
-  int number(T value) {
+  @SuppressWarnings("ReferenceEquality") // a value is not its own twin
+  public int number(T value) {
     var key = key(value);
     var known = numbers.get(key);
     int number = known != null ? known : numbers.computeIfAbsent(key, unused -> add(value));

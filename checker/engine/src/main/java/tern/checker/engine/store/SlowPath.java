@@ -24,9 +24,8 @@ public final class SlowPath {
   }
 
   /// Returns `code.get()`, and throws whatever that throws.
-  @SuppressWarnings("unchecked")
-  public // X is inferred as RuntimeException, and its cast is erased
-  static <T, X extends Throwable> T call(Supplier<T> code) throws X {
+  @SuppressWarnings("unchecked") // X is inferred as RuntimeException, and its cast is erased
+  public static <T, X extends Throwable> T call(Supplier<T> code) throws X {
     try {
       return (T) GET[0].invokeExact(code);
     } catch (Throwable e) {

@@ -16,7 +16,7 @@ import tern.checker.ceph.phases.ReplicaCaps;
 import tern.checker.ceph.phases.Role;
 import tern.checker.ceph.phases.SessionPhases;
 import tern.checker.engine.StateGraph;
-import tern.checker.tools.rules.RowCounter;
+import tern.checker.tools.rules.RuleCounter;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.Input;
@@ -48,7 +48,7 @@ public record Reached(
   public static Reached in(StateGraph<Cluster, Event> graph, Rules rules) {
     var cells = new TreeSet<CoverageCell>();
     var edges = new TreeSet<Edge>();
-    var rows = new RowCounter(rules);
+    var rows = new RuleCounter(rules);
     for (int number = 0; number < graph.expanded(); number++) {
       var before = graph.state(number);
       graph.forEachStep(

@@ -8,7 +8,7 @@ import tern.checker.tools.coverage.Coverage;
 import tern.checker.tools.coverage.Matrix;
 import tern.checker.tools.coverage.Unreached;
 import tern.checker.tools.rules.Reasons;
-import tern.checker.tools.rules.RuleReport;
+import tern.checker.tools.coverage.RuleReport;
 import tern.tla.UserError;
 import tern.tla.support.OutputFile;
 import tern.tla.support.TextFiles;

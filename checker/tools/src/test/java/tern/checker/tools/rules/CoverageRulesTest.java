@@ -1,5 +1,7 @@
 package tern.checker.tools.rules;
 
+import tern.checker.tools.coverage.RuleReport;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

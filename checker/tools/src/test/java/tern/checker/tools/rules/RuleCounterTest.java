@@ -16,7 +16,7 @@ import tern.checker.tools.coverage.AllModels;
 import tern.checker.tools.coverage.Coverage;
 
 /// Tests that small models cover the rows that they must, and no row that is impossible in them.
-final class RowCounterTest {
+final class RuleCounterTest {
   private static final String MODEL = "importer-dies";
 
   private static Set<String> rowsOf(String model) {

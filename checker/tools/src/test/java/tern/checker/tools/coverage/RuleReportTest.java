@@ -1,4 +1,6 @@
-package tern.checker.tools.rules;
+package tern.checker.tools.coverage;
+
+import tern.checker.tools.rules.Reasons;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -18,8 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tern.checker.tools.coverage.Coverage;
-import tern.checker.tools.coverage.Reached;
 import tern.tla.UserError;
 
 final class RuleReportTest {

@@ -20,13 +20,13 @@ import tern.kernel.cluster.Cluster;
 /// Counts the steps that exercise each protocol rule ([CoverageRule]). Steps that have the same
 /// event and input, and start from the same local state of a rank, count as one even if the rest of
 /// the cluster differs.
-public final class RowCounter {
+public final class RuleCounter {
   private final Rules rules;
   private final Set<Seen> seen = new HashSet<>();
   private final SortedMap<String, Integer> counts = new TreeMap<>();
 
   /// Creates a counter for one model, whose constants are given by `rules`.
-  public RowCounter(Rules rules) {
+  public RuleCounter(Rules rules) {
     this.rules = rules;
   }
 
