@@ -122,7 +122,8 @@ public final class Check<S, E> {
 
   @SuppressWarnings("unchecked") // a protocol declares properties of its own state type
   @Internal
-  public static <S> List<Property<S>> all(NodeSystem<S, ?, ?, ?> protocol, List<Property<S>> others) {
+  public static <S> List<Property<S>> all(
+      NodeSystem<S, ?, ?, ?> protocol, List<Property<S>> others) {
     var declared =
         protocol instanceof Promises<?> promises
             ? ((Promises<S>) promises).properties()

@@ -1,5 +1,5 @@
-/// Support code for reading specs and running TLC: files, child processes, the terminal, and
-/// [UserError] for errors that the user can correct.
+/// [UserError], the exception for errors that the user can correct. The subpackages read TLA+
+/// modules, configurations and traces.
 @Internal
 @NullMarked
 package tern.tla;

@@ -22,9 +22,9 @@ import tern.checker.tools.corruption.Structure;
 import tern.checker.tools.corruption.UndetectedCorruptions;
 import tern.checker.tools.coverage.CoverageReport;
 import tern.checker.tools.coverage.Matrix;
+import tern.checker.tools.coverage.RuleReport;
 import tern.checker.tools.coverage.Unreached;
 import tern.checker.tools.rules.Reasons;
-import tern.checker.tools.coverage.RuleReport;
 import tern.tla.UserError;
 
 /// The command `tern coverage`, which reports which parts of the protocol the models cover.

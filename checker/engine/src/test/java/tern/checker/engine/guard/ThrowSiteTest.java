@@ -36,7 +36,7 @@ class ThrowSiteTest {
   void assertionsThroughALibraryOrAHelperDifferByTheirCallers() {
     var first = origin(() -> assertEquals(1, 2));
     assertNotEquals(first, origin(() -> assertEquals(1, 2)));
-    assertTrue(first.matches(" at OriginTest.java:\\d+"), first);
+    assertTrue(first.matches(" at ThrowSiteTest.java:\\d+"), first);
     var helped = origin(() -> check(false));
     assertNotEquals(helped, origin(() -> check(false)));
     assertEquals("P throws E", ThrowSite.without("P throws E" + helped));

@@ -1,9 +1,5 @@
 package tern.checker.tools.coverage;
 
-import tern.checker.tools.rules.CoverageRule;
-import tern.checker.tools.rules.CoverageRules;
-import tern.checker.tools.rules.Reasons;
-
 import static tern.checker.ceph.model.Manifest.Protocol.SEED;
 import static tern.checker.ceph.model.Manifest.Protocol.SOUND;
 
@@ -11,6 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.engine.Text;
+import tern.checker.tools.rules.CoverageRule;
+import tern.checker.tools.rules.CoverageRules;
+import tern.checker.tools.rules.Reasons;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The output of `tern coverage --rows`: for each protocol rule ([CoverageRule]), the smallest

@@ -6,9 +6,9 @@ import static java.util.stream.Collectors.joining;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import tern.checker.tools.rules.Reasons;
 import tern.checker.tools.coverage.RuleReport;
 import tern.checker.tools.coverage.RuleReport.Line;
+import tern.checker.tools.rules.Reasons;
 
 /// Generates the report that shows which model exercises each rule of the protocol, or why none
 /// does. The rules, called rows, are taken from Ceph's source and concern failure, recovery and

@@ -1,7 +1,5 @@
 package tern.checker.tools.coverage;
 
-import tern.checker.tools.rules.Reasons;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tern.checker.tools.rules.Reasons;
 import tern.tla.UserError;
 
 final class RuleReportTest {

@@ -1,7 +1,5 @@
 package tern.checker.tools.rules;
 
-import tern.checker.tools.coverage.RuleReport;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +9,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.tools.coverage.AllModels;
+import tern.checker.tools.coverage.RuleReport;
 import tern.checker.tools.rules.CoverageRule.Proof;
 
 final class CoverageRulesTest {
