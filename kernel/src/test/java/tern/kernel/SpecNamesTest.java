@@ -162,7 +162,7 @@ final class SpecNamesTest {
   }
 
   @Test
-  void whatTheEnvironmentDoesIsMarkedAsSuch() throws IOException {
+  void theSpecAndTheKernelHaveTheSameEnvironmentActions() throws IOException {
     var environment = text("Migration").split("Environment ==", 2)[1].split("Failing ==", 2)[0];
     assertEquals(
         TreeSet.ofAll(DISJUNCT.matcher(environment).results().map(r -> r.group(1))),
@@ -170,7 +170,7 @@ final class SpecNamesTest {
   }
 
   @Test
-  void whatAJavadocCitesFromTheSpecIsThere() throws IOException {
+  void everySpecNameThatAJavadocCitesExists() throws IOException {
     var words = found("(\\w+)", allText());
     var source = Path.of(System.getProperty("tern.home"), "kernel/src/main/java/tern/kernel");
     try (var files = Files.walk(source)) {

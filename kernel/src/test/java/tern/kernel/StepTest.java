@@ -27,7 +27,7 @@ final class StepTest {
   }
 
   @Test
-  void whatComesAfterAnAssertionDoesNotHappen() {
+  void aFailedAssertionSkipsTheRestOfTheStep() {
     var dead = begin().die(Assertion.Audit);
     assertEquals(
         dead,
@@ -41,7 +41,7 @@ final class StepTest {
   }
 
   @Test
-  void whatComesAfterAKillPointThatIsArmedDoesNotHappen() {
+  void anArmedKillPointSkipsTheRestOfTheStep() {
     var model =
         Model.of(Shapes.named("nested"), Budget.NONE, TreeSet.empty())
             .killingAt(TreeSet.of(KillPoint.ExportWarned));
@@ -109,7 +109,7 @@ final class StepTest {
   }
 
   @Test
-  void whoWaitsForSomethingElseGoesOnWaiting() {
+  void aWaiterForAnotherConditionKeepsWaiting() {
     var waiting = begin().waitFor(On.Dir, TreeSet.of(A), FIRST);
     assertEquals(waiting, waiting.wake(On.Dentry, A).wake(On.Dir, B));
   }
@@ -122,7 +122,7 @@ final class StepTest {
   }
 
   @Test
-  void takingWhatWaitsInADirfragTakesWhatWaitsForItsInodesAndNoMap() {
+  void takingADirfragsWaitersIncludesThoseForItsInodesButNotThoseForAMap() {
     var t =
         begin()
             .waitFor(On.Dentry, TreeSet.of(B), FIRST)
@@ -135,7 +135,7 @@ final class StepTest {
   }
 
   @Test
-  void whatWaitsInAnImportedDirfragWaitsForItsThawInstead() {
+  void waitersInAnImportedDirfragWaitForTheUnfreezeInstead() {
     var t =
         begin()
             .waitFor(On.Dentry, TreeSet.of(B), FIRST)

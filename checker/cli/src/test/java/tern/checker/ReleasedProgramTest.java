@@ -42,13 +42,13 @@ final class ReleasedProgramTest {
   }
 
   @Test
-  void itsClassFilesRun() throws Exception {
+  void theReleasedClassFilesRun() throws Exception {
     assertEquals(FOUND, run(RELEASED.resolve("program.jar")));
   }
 
   @Test
   @Tag("exhaustive")
-  void itsSourceCompilesAndRuns() throws Exception {
+  void theReleasedSourceCompilesAndRuns() throws Exception {
     var messages = new StringWriter();
     var compiler = ToolProvider.getSystemJavaCompiler();
     var files = compiler.getStandardFileManager(null, null, null);

@@ -219,7 +219,7 @@ class ChangedInPlaceTest {
   }
 
   @Test
-  void twoStepsMayShareASetThatNobodyChanges() {
+  void twoStepsMayShareASetThatIsNeverChanged() {
     var machine =
         new Machine<State<Set<Integer>>>(
             new State<>(0, Set.of()),

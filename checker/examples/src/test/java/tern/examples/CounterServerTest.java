@@ -101,7 +101,7 @@ class CounterServerTest {
   }
 
   @Test
-  void itIsShort() throws IOException {
+  void theExampleHasAtMost150Lines() throws IOException {
     assertTrue(
         Files.readAllLines(Path.of("src/main/java/tern/examples/CounterServer.java")).size()
             <= 150);

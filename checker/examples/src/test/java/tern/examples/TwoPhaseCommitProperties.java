@@ -16,7 +16,7 @@ class TwoPhaseCommitProperties {
   }
 
   @Property(tries = 200)
-  void nobodyCommitsWhatAnotherAborts(@ForAll("schedules") Schedule<State, Event> schedule) {
+  void noManagerCommitsIfAnotherAborts(@ForAll("schedules") Schedule<State, Event> schedule) {
     schedule.requireHolds();
   }
 }

@@ -17,7 +17,7 @@ class TwoPhaseCommitTest {
   @ParameterizedTest
   @CsvSource({"3, 288", "5, 8832", "7, 296448"})
   @Tag("exhaustive")
-  void nobodyCommitsWhatAnotherAborts(int managers, int states) {
+  void noManagerCommitsIfAnotherAborts(int managers, int states) {
     var result = Check.of(new TwoPhaseCommit(managers)).run().requireHolds();
     assertEquals(states, result.graph().size());
   }

@@ -48,7 +48,7 @@ class BackPressureTest {
   }
 
   @Test
-  void aFullRankRefusesWritesEvenInABurstAndRecoversWhatItAcknowledged() {
+  void aFullRankRefusesWritesEvenInABurstAndRecoversAcknowledgedOnes() {
     cluster.capacity = 10_000;
     assertEquals(Answer.DONE, cluster.call("r0", write(A, 7500)));
     var burst = Vector.fill(4, () -> cluster.ask("r0", write(A, 1000)));

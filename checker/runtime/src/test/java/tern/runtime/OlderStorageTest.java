@@ -55,7 +55,7 @@ final class OlderStorageTest {
   }
 
   @Test
-  void itsWritesAreNotLimitedToAnEighthOfTheHeap() throws Exception {
+  void writesToOlderStorageAreNotLimitedToAnEighthOfTheHeap() throws Exception {
     var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     var classes = System.getProperty("java.class.path");
     var process =

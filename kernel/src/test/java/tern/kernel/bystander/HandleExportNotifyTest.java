@@ -67,19 +67,19 @@ final class HandleExportNotifyTest {
   }
 
   @Test
-  void whoBelievesSomethingElseGoesOnBelievingItAndAnswers() {
+  void aBystanderWithAnotherAuthorityKeepsItAndAcknowledges() {
     var scene = believing(NEW, news(BOTH, OLD));
     assertEquals(taken(scene.at(R2), send(R0, answer(OLD))), scene.step(NOTIFY));
   }
 
   @Test
-  void whoHoldsNoReplicaAnswers() {
+  void aBystanderWithoutAReplicaAcknowledges() {
     var scene = told("attempts", news(OLD, BOTH));
     assertEquals(taken(scene.at(R2), send(R0, answer(BOTH))), scene.step(NOTIFY));
   }
 
   @Test
-  void whereNoAnswerIsWantedNoneIsGiven() {
+  void noAckIsSentUnlessRequested() {
     var quiet = new Message.MExportDirNotify(1, 1, 1, A, 1, false, OLD, BOTH, TreeSet.empty());
     var scene = told("bystander", quiet);
     assertEquals(taken(scene.at(R2).withDirfrag(A, f -> f.withDirAuth(BOTH))), scene.step(NOTIFY));

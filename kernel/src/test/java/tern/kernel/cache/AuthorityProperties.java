@@ -50,7 +50,7 @@ final class AuthorityProperties {
   }
 
   @Property
-  void theRegionIsWhatInheritsWithoutARootBetween(@ForAll World w) {
+  void theRegionEndsAtNestedSubtreeRoots(@ForAll World w) {
     var expected =
         below(w, w.d())
             .filter(x -> !w.mds().dirfrag(x).isSubtreeRoot())
@@ -102,7 +102,7 @@ final class AuthorityProperties {
   }
 
   @Property
-  void aMergeChangesNobodysAuthority(@ForAll World w) {
+  void aMergeChangesTheAuthorityOfNoDirfrag(@ForAll World w) {
     var adjusted =
         w.some()
             .foldLeft(w.begin(), (t, d) -> adjustSubtreeAuth(t, d, DirAuth.sole(new Rank(1))))
@@ -121,7 +121,7 @@ final class AuthorityProperties {
   }
 
   @Property
-  void aBoundedAdjustmentGivesExactlyTheseBoundsAndKeepsWhatIsBeyond(@ForAll World w) {
+  void aBoundedAdjustmentGivesExactlyTheseBoundsAndKeepsAuthoritiesBeyondThem(@ForAll World w) {
     var named = antichain(w);
     var t = adjustBoundedSubtreeAuth(w.begin(), w.d(), named, NEW);
     assertNull(t.died());

@@ -45,7 +45,7 @@ final class AuthorityTest {
   }
 
   @Test
-  void anInodeIsOwnedByWhoeverOwnsTheDirfragThatHoldsIt() {
+  void anInodeHasTheAuthorityOfItsParentDirfrag() {
     var scene = Fixture.of("bound");
     var tree = scene.model().rules().tree();
     assertTrue(Authority.isInodeAuth(tree, scene.at(R0), B));
@@ -55,7 +55,7 @@ final class AuthorityTest {
   }
 
   @Test
-  void whoWaitsForASingleAuthorityGoesOnWhenThereIsOne() {
+  void aSingleAuthorityWakesItsWaiters() {
     var context = new Context.RetryDiscoverPath(A, B);
     var waiting =
         Authority.adjustSubtreeAuth(begin("nested"), A, SHARED)
@@ -92,7 +92,7 @@ final class AuthorityTest {
   }
 
   @Test
-  void aMergeOfWhatIsNoSubtreeRootKillsTheRank() {
+  void mergingADirfragThatIsNotASubtreeRootAborts() {
     var t = Authority.trySubtreeMerge(begin("nested"), A);
     assertEquals(Assertion.TrySubtreeMergeRoot, t.died());
   }

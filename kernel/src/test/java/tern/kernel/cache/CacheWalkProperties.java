@@ -25,7 +25,7 @@ class CacheWalkProperties {
 
   @Property(tries = 300)
   @Tag("exhaustive")
-  void aScanFindsWhatLookUpsFind(@ForAll long seed) {
+  void aScanAgreesWithIndividualLookups(@ForAll long seed) {
     var random = new Random(seed);
     var parent = TreeMap.of(Dir.ROOT, Dir.NONE);
     for (int i = 0; i < 80; i++) {

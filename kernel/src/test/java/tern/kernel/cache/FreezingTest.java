@@ -33,13 +33,13 @@ final class FreezingTest {
   }
 
   @Test
-  void whatIsNotTheRootOfAFreezeDoesNotThaw() {
+  void unfreezingBelowTheRootOfAFreezeAborts() {
     var t = Freezing.freezeTree(begin("nested"), A);
     assertEquals(Assertion.UnfreezeTreeRoot, Freezing.unfreezeTree(t, B).died());
   }
 
   @Test
-  void aPinThatNobodyHoldsIsNotDropped() {
+  void droppingAnAuthPinThatIsNotHeldAborts() {
     assertEquals(Assertion.AuthUnpinUnpinned, Freezing.authUnpinOn(begin("nested"), A).died());
   }
 
@@ -64,14 +64,14 @@ final class FreezingTest {
   }
 
   @Test
-  void aThawWakesWhoWaitsForItAnywhereInTheTree() {
+  void anUnfreezeWakesWaitersAnywhereInTheTree() {
     var context = new Context.RetryDiscoverPath(B, C);
     var t = Freezing.freezeTree(begin("enclosing"), A).waitFor(On.Unfreeze, TreeSet.of(B), context);
     assertEquals(Vector.of(context), Freezing.unfreezeTree(t, A).mds().contexts());
   }
 
   @Test
-  void aFreezeThatIsGivenUpForgetsWhoWaitsForIt() {
+  void anAbandonedFreezeDropsItsWaiters() {
     var context = new Context.ExportFrozen(A, 1);
     var t =
         Freezing.freezeTree(Freezing.authPinOn(begin("nested"), A), A)
@@ -83,7 +83,7 @@ final class FreezingTest {
   }
 
   @Test
-  void aRequestMayPinWhatIsOwnedAndInNoFreeze() {
+  void onlyAnOwnedDirfragOutsideAFreezeCanBeAuthPinned() {
     var t = begin("bound");
     assertTrue(Freezing.canAuthPin(t.mds(), A));
     assertFalse(Freezing.canAuthPin(t.mds(), B));

@@ -63,7 +63,7 @@ final class HandleCacheExpireTest {
   }
 
   @Test
-  void whoHasDroppedItsReplicaIsStruckFromTheReplicaMap() {
+  void anExpireRemovesItsSenderFromTheReplicaMap() {
     assertStruck(expired(1));
   }
 
@@ -73,7 +73,7 @@ final class HandleCacheExpireTest {
   }
 
   @Test
-  void whoHasGotANewerReplicaIsNotStruck() {
+  void anExpireWithAnOldNonceIsIgnored() {
     var scene = expired(1).with(R0, m -> m.withDirfrag(A, f -> f.withReplicas(TreeMap.of(R2, 2))));
     assertEquals(taken(scene.at(R0)), scene.step(EXPIRE));
   }
@@ -125,7 +125,7 @@ final class HandleCacheExpireTest {
   }
 
   @Test
-  void anExpireOfWhoHasHeardTheNewsKillsTheExporter() {
+  void anExpireFromANotifiedBystanderAbortsTheExporter() {
     var scene = exporting(notifying(TreeSet.of(R1)));
     assertEquals(died(Assertion.HandleCacheExpireNotified), scene.step(EXPIRE));
   }
@@ -189,7 +189,7 @@ final class HandleCacheExpireTest {
   }
 
   @Test
-  void aRankThatHasYetToHearWhatOthersHoldDoesNotListen() {
+  void anExpireIsIgnoredInReplayAndResolve() {
     for (var state : Vector.of(State.REPLAY, State.RESOLVE)) {
       var scene = expired(1).with(R0, m -> m.withMap(m.map().withState(R0, state)));
       assertEquals(taken(scene.at(R0)), scene.step(EXPIRE));

@@ -57,7 +57,7 @@ final class HandleDiscoverReplyTest {
   }
 
   @Test
-  void anInodeThatHasComeIsKnownAndWhoWaitedForItGoesOn() {
+  void aDiscoveredInodeIsCachedAndWakesItsWaiters() {
     var found =
         new Message.MDiscoverReply(
             0, 1, 1, ROOT, false, A, NO_DIRS, TreeSet.of(A), Rank.UNKNOWN, false);
@@ -115,7 +115,7 @@ final class HandleDiscoverReplyTest {
   }
 
   @Test
-  void whoIsNamedIsAskedForADirfrag() {
+  void theHintedRankIsAskedForTheDirfrag() {
     var scene = waiting("bound", On.Dir, B).mail(R0, R1, hint(B, true, Dir.NONE, R2, false));
     assertEquals(
         taken(asking(scene.at(R1), R2, B, true, Dir.NONE), send(R2, ask(B, true, Dir.NONE))),
@@ -123,7 +123,7 @@ final class HandleDiscoverReplyTest {
   }
 
   @Test
-  void theInodesOwnerIsAskedWhenTheAskerItselfOrNobodyIsNamed() {
+  void theInodesOwnerIsAskedIfTheHintIsUnknownOrTheAskerItself() {
     var itself = waiting("bound", On.Dir, B).mail(R2, R1, hint(B, true, Dir.NONE, R1, false));
     var reply = new Event.HandleDiscoverReply(R1, R2);
     assertEquals(
@@ -143,7 +143,7 @@ final class HandleDiscoverReplyTest {
   }
 
   @Test
-  void whatNobodyWaitsForIsNotAskedFor() {
+  void aHintIsNotFollowedWithoutAWaiter() {
     var dir = waiting("bound", On.Map, A).mail(R0, R1, hint(B, true, Dir.NONE, R2, false));
     assertEquals(taken(dir.at(R1)), dir.step(REPLY));
     var path = waiting("bound", On.Map, A).mail(R0, R1, hint(ROOT, false, A, R2, false));

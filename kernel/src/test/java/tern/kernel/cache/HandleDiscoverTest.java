@@ -69,7 +69,7 @@ final class HandleDiscoverTest {
   }
 
   @Test
-  void allThatLeadsToWhatIsWantedComesAlong() {
+  void theReplyIncludesThePathToTheWantedInode() {
     var scene = asked("nested", ROOT, false, B);
     var found =
         new Message.MDiscoverReply(
@@ -112,19 +112,19 @@ final class HandleDiscoverTest {
   }
 
   @Test
-  void whoDoesNotOwnItNamesWhomItBelievesToOwnIt() {
+  void aReplicaHolderHintsAtTheAuthority() {
     var scene = asked("bound", B, true, Dir.NONE);
     assertEquals(taken(scene.at(R0), send(R1, hint(B, R2))), scene.step(DISCOVER));
   }
 
   @Test
-  void whoDoesNotHoldItNamesTheOwnerOfItsInode() {
+  void aRankWithoutTheDirfragHintsAtTheOwnerOfItsInode() {
     var scene = asked("bound", B, true, Dir.NONE).with(R0, m -> m.withCache(m.cache().remove(B)));
     assertEquals(taken(scene.at(R0), send(R1, hint(B, R0))), scene.step(DISCOVER));
   }
 
   @Test
-  void whoDoesNotKnowTheInodeSaysSo() {
+  void anUnknownInodeIsAnsweredWithAnError() {
     var scene = Fixture.of("one").mail(R0, R1, new Message.MDiscover(1, 1, 1, A, true, Dir.NONE));
     var error =
         new Message.MDiscoverReply(

@@ -65,7 +65,7 @@ final class CapOrderProperties {
   }
 
   @Property
-  void soItDoesIfTheNewRankHadIssuedTheCapBefore(
+  void eitherOrderEndsTheSameIfTheNewRankHadIssuedTheCapBefore(
       @ForAll @IntRange(min = 1, max = 9) int oldId,
       @ForAll @IntRange(min = 1, max = 9) int newId,
       @ForAll @IntRange(min = 1, max = 9) int sent,

@@ -48,7 +48,7 @@ final class ClientFaultsTest {
   }
 
   @Test
-  void dropCallLosesWhatIsSaidToAClientThatIsGone() {
+  void dropCallDiscardsAMessageToAClientThatIsGone() {
     var drop = new Event.DropCall(C1, R0);
     assertEquals("clients[c].gone", guard(flushing(), drop));
     var gone = flushing().then(new Event.ClientGone(C1));

@@ -91,7 +91,7 @@ final class ClientHandleCapsTest {
   }
 
   @Test
-  void aCapThatHasComeReplacesTheOldOneAndTheOldRanksWordIsNothing() {
+  void anImportedCapReplacesTheOldOneAndALateExportIsIgnored() {
     assertEquals(taken(MIGRATED), hears(BOTH, R1, IMPORT));
     assertEquals(taken(MIGRATED), hears(MIGRATED, R0, EXPORT));
   }
@@ -149,12 +149,12 @@ final class ClientHandleCapsTest {
   }
 
   @Test
-  void whatComesWithoutASessionIsDropped() {
+  void aMessageWithoutASessionIsDropped() {
     assertEquals(taken(START), hears(START, R1, IMPORT));
   }
 
   @Test
-  void whoIsGoneHearsNothing() {
+  void aClientThatIsGoneReceivesNothing() {
     assertEquals(new Reaction.Disabled("clients[c].gone"), hears(ClientState.GONE, R1, IMPORT));
   }
 
@@ -191,7 +191,7 @@ final class ClientHandleCapsTest {
       new Call.CapImport(A, 5, 1, 1, new Cap.Peer(1, 1, 0, R0, 1), true);
 
   @Test
-  void whatIsSaidOfAnInstanceThatIsStillToCallWaitsIfThatIsRepaired() {
+  void withTheRepairACapExportWaitsForThePeersNewInstance() {
     var rules = Fixture.of("client", Repair.AwaitInstance).model().rules();
     var event = new Event.ClientHandleCaps(C1, R0);
     var newer = new Call.CapExport(A, 1, 0, new Cap.Peer(4, 1, 1, R1, 2));

@@ -49,14 +49,14 @@ final class ClientHandleSessionTest {
   }
 
   @Test
-  void itSaysThatAllHasCome() {
+  void aFlushIsAcknowledged() {
     assertEquals(
         taken(START, new Reaction.Say(R0, new Call.FlushMsgAck(3))),
         hears(START, R0, new Call.FlushMsg(3)));
   }
 
   @Test
-  void whatComesWithoutASessionIsDropped() {
+  void aMessageWithoutASessionIsDropped() {
     for (var call :
         Vector.of(new Call.SessionOpen(), new Call.SessionClose(), new Call.FlushMsg(1))) {
       assertEquals(taken(START), hears(START, R1, call), call.toString());
@@ -64,14 +64,14 @@ final class ClientHandleSessionTest {
   }
 
   @Test
-  void whoIsGoneHearsNothing() {
+  void aClientThatIsGoneReceivesNothing() {
     assertEquals(
         new Reaction.Disabled("clients[c].gone"),
         hears(ClientState.GONE, R0, new Call.SessionOpen()));
   }
 
   @Test
-  void nothingIsHeardBeforeItIsSaid() {
+  void theHandlerNeedsAMessageOfItsType() {
     var guard = "Head(calls[c][r].down).type \\in types";
     var scene = Fixture.of("client");
     var event = new Event.ClientHandleSession(C1, R0);

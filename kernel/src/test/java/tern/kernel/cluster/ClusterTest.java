@@ -49,7 +49,7 @@ final class ClusterTest {
   }
 
   @Test
-  void atTheStartTheOwnerHoldsWhatItOwnsAndTheOthersHoldTheWayThere() {
+  void initiallyOwnersHoldTheirDirfragsAndOtherRanksReplicateThePaths() {
     var cluster = Cluster.initial(model("bystander"));
     var root = Dirfrag.auth(DirAuth.sole(ZERO), TreeMap.of(ONE, 1, TWO, 1));
     var a = Dirfrag.auth(DirAuth.INHERIT, TreeMap.of(TWO, 1));
@@ -62,7 +62,7 @@ final class ClusterTest {
   }
 
   @Test
-  void whatIsSentIsAtTheTailOfTheChannelUnderTheSendersEpoch() {
+  void aSentMessageIsAppendedToTheChannelWithTheSendersEpoch() {
     var cluster = after(model("one"), new Event.ExportDir(ZERO, A, ONE));
     assertEquals(
         Vector.of(new Message.MExportDirDiscover(1, 1, 1, A, 1)),
@@ -71,7 +71,7 @@ final class ClusterTest {
   }
 
   @Test
-  void whatIsHandledIsOffTheChannel() {
+  void aHandledMessageLeavesTheChannel() {
     var cluster =
         after(
             model("one"),

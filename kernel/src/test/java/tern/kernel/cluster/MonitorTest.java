@@ -287,7 +287,7 @@ final class MonitorTest {
   }
 
   @Test
-  void whatARankHasAskedThatHasFailedIsForgottenWithTheNextMap() {
+  void theRequestOfAFailedRankIsDroppedWithTheNextMap() {
     var late = in(State.FAILED, R1).ask(R1, State.STOPPED);
     assertEquals(
         new Publication.Published(new Monitor(late.map().nextEpoch(), NONE), TreeSet.of(R0)),

@@ -57,7 +57,7 @@ final class ShapeTest {
   }
 
   @Test
-  void whatIsInADirectoryThatIsMissingIsRefused() {
+  void aDirectoryWithoutItsParentIsRefused() {
     refusedTree("/a/b cannot be in \"/x\": there is no such directory", TREE.put(B, NOWHERE));
     refusedTree("/a/b cannot be in \"\": there is no such directory", TREE.put(B, Dir.NONE));
     refusedTree("/ cannot be in \"/a\": there is no such directory", TREE.put(Dir.ROOT, A));
@@ -118,7 +118,7 @@ final class ShapeTest {
   }
 
   @Test
-  void aClientIsOfWhatIsThere() {
+  void aClientMayNameOnlyExistingRanksAndDirectories() {
     refused(
         "/x is listed for a cap of c1, but there is no such directory",
         client(TreeSet.of(NOWHERE), TreeSet.empty(), TreeMap.empty()));
@@ -137,7 +137,7 @@ final class ShapeTest {
   }
 
   @Test
-  void whatElseIsNamedIsThere() {
+  void otherFieldsMayNameOnlyExistingRanksAndDirectories() {
     refused(
         "rank 7 is the source of an untargeted pair, but the ranks are 0 to 1",
         shape -> shape.withUntargeted(TreeSet.of(new Link(R7, R1))));

@@ -42,7 +42,7 @@ final class AuthPinTest {
   }
 
   @Test
-  void whatIsNotHeldIsNotPinned() {
+  void anUncachedDirfragIsNotPinned() {
     assertEquals(disabled("d \\in Held(m)"), Fixture.of("one").step(new Event.AuthPin(R1, A)));
   }
 
@@ -53,7 +53,7 @@ final class AuthPinTest {
   }
 
   @Test
-  void aRankThatRecoversServesNobody() {
+  void aRecoveringRankServesNoRequest() {
     var scene =
         Fixture.of("one").with(R0, m -> m.withMap(m.map().withState(R0, MdsMap.State.REJOIN)));
     assertEquals(disabled("State(mds[r]) \\in Serving"), scene.step(PIN));

@@ -29,7 +29,7 @@ final class AuthUnpinTest {
   }
 
   @Test
-  void theLastPinThatGoesQueuesWhoWaitsForTheFrozenTree() {
+  void droppingTheLastPinQueuesTheWaitersForTheFreeze() {
     var scene =
         Fixture.of("one")
             .then(new Event.AuthPin(R0, A), new Event.ExportDir(R0, A, R1))

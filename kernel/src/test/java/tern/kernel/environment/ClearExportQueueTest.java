@@ -21,7 +21,7 @@ final class ClearExportQueueTest {
   }
 
   @Test
-  void whatIsQueuedIsForgottenAndWhatIsUnderWayGoesOn() {
+  void queuedExportsAreDroppedAndRunningOnesContinue() {
     var m = Fixture.of("queue").then(nicely("/a"), nicely("/b"), CLEAR).at(R0);
     assertEquals(TreeSet.of(A), m.exports().keySet());
     assertEquals(Vector.empty(), m.exportQueue().entries());

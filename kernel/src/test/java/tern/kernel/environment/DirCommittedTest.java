@@ -42,7 +42,7 @@ final class DirCommittedTest {
   }
 
   @Test
-  void whatIsCommittedIsNotCommittedAgain() {
+  void aCommittedDirfragIsNotCommittedAgain() {
     assertEquals(disabled("d \\in m.uncommitted"), Fixture.of("one").step(COMMITTED));
   }
 }

@@ -20,7 +20,7 @@ final class EmptyDirTest {
   private static final Event.AtRank EMPTY = new Event.EmptyDir(R0, A);
 
   @Test
-  void whatIsInADirectoryIsRemovedWhereItIsOwned() {
+  void theAuthorityEmptiesADirectory() {
     var scene = Fixture.of("one");
     assertEquals(taken(scene.at(R0).withDirfrag(A, f -> f.flag(Flag.EMPTY))), scene.step(EMPTY));
     assertEquals(disabled("~IsEmpty(m, d)"), scene.then(EMPTY).step(EMPTY));
@@ -41,19 +41,19 @@ final class EmptyDirTest {
   }
 
   @Test
-  void whatIsNotHeldIsNotEmptied() {
+  void anUncachedDirfragIsNotEmptied() {
     assertEquals(disabled("d \\in Held(m)"), Fixture.of("one").step(new Event.EmptyDir(R1, A)));
   }
 
   @Test
-  void aRankThatRecoversServesNobody() {
+  void aRecoveringRankServesNoRequest() {
     var scene =
         Fixture.of("one").with(R0, m -> m.withMap(m.map().withState(R0, MdsMap.State.REJOIN)));
     assertEquals(disabled("State(mds[r]) \\in Serving"), scene.step(EMPTY));
   }
 
   @Test
-  void thatItIsEmptyGoesWithTheTreeAndIsForgottenWhereItWas() {
+  void theEmptyFlagMovesWithTheTree() {
     var scene =
         Fixture.of("nested").then(new Event.EmptyDir(R0, B), new Event.ExportDir(R0, A, R1)).rest();
     assertTrue(scene.at(R1).dirfrag(B).isEmpty());

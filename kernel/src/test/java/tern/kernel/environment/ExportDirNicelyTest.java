@@ -36,7 +36,7 @@ final class ExportDirNicelyTest {
   }
 
   @Test
-  void oneThatFindsATreeUnderWayThatIsTooLargeWaits() {
+  void aQueuedExportWaitsWhileARunningExportExceedsTheLimit() {
     var m = at(Fixture.of("queue").then(nicely(A), nicely(B)));
     assertEquals(TreeSet.of(A), m.exports().keySet());
     assertEquals(Vector.of(new Queued(B, R1)), m.exportQueue().entries());
@@ -53,7 +53,7 @@ final class ExportDirNicelyTest {
   }
 
   @Test
-  void thatTheLocksAreTakenLetsNothingElseBegin() {
+  void releasingALockStartsNoFurtherQueuedExport() {
     var scene =
         Fixture.of("queue")
             .then(new Event.TakeLock(R0, A), nicely(A), new Event.TakeLock(R0, B), nicely(B))
@@ -81,14 +81,14 @@ final class ExportDirNicelyTest {
   }
 
   @Test
-  void oneThatMayNotBeExportedWhenItsTurnComesIsLost() {
+  void aQueuedExportThatIsRefusedInItsTurnIsDropped() {
     var m = at(Fixture.of("queue").then(nicely(A), nicely(A)).rest());
     assertEquals(Vector.empty(), m.exportQueue().entries());
     assertEquals(TreeSet.empty(), m.exports().keySet());
   }
 
   @Test
-  void oneWhoseDirfragIsInAFreezeIsLost() {
+  void aQueuedExportOfAFreezingDirfragIsDropped() {
     var m =
         at(
             Fixture.of("queue")
@@ -98,7 +98,7 @@ final class ExportDirNicelyTest {
   }
 
   @Test
-  void onlyWhatTheRankOwnsIsQueued() {
+  void onlyAnOwnedDirfragIsQueued() {
     var scene = Fixture.of("queue").then(nicely(A)).rest();
     assertEquals(disabled("m.cache[d].auth"), scene.step(nicely(A)));
   }

@@ -31,20 +31,20 @@ final class ExportDirTest {
   }
 
   @Test
-  void theBalancerWishesOnlyWhatTheModelLists() {
+  void theBalancerRequestsOnlyTheExportsThatTheModelLists() {
     assertEquals(
         disabled("<<r, d, p>> \\in Tree.exports"),
         Fixture.of("one").step(new Event.ExportDir(R1, A, R0)));
   }
 
   @Test
-  void whatIsNotHeldIsNotExported() {
+  void anUncachedDirfragIsNotExported() {
     assertEquals(
         disabled("d \\in Held(m)"), Fixture.of("back").step(new Event.ExportDir(R1, A, R0)));
   }
 
   @Test
-  void whatIsNotOwnedIsNotExported() {
+  void aReplicaIsNotExported() {
     var scene =
         Fixture.of("one")
             .with(R0, m -> m.withDirfrag(A, f -> f.withAuth(false, TreeMap.empty(), 1)));
@@ -52,7 +52,7 @@ final class ExportDirTest {
   }
 
   @Test
-  void nobodyExportsToItself() {
+  void anExportToTheExporterItselfAborts() {
     var scene = Fixture.of("one");
     var step = Dispatch.startExport(Step.begin(scene.model().rules(), scene.at(R0)), A, R0);
     assertEquals(Assertion.ExportDirSelf, step.died());

@@ -57,7 +57,7 @@ final class FailExportDiscoverTest {
   }
 
   @Test
-  void whereNothingIsRenamedThePathStays() {
+  void aPathCannotFailWithoutRenames() {
     assertEquals(disabled("Tree.settings.renames"), cancelled("away").step(LOST));
   }
 }

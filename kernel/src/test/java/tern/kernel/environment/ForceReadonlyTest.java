@@ -38,14 +38,14 @@ final class ForceReadonlyTest {
   }
 
   @Test
-  void itTakesNoTree() {
+  void aReadOnlyRankImportsNothing() {
     var rest = Fixture.of("one").then(new Event.ForceReadonly(R1), EXPORT).rest();
     assertTrue(rest.at(R0).dirfrag(A).auth());
     assertTrue(rest.at(R1).imports().isEmpty());
   }
 
   @Test
-  void whatIsUnderWayGoesOn() {
+  void aRunningExportContinues() {
     assertTrue(Fixture.of("one").then(EXPORT, FORCE).rest().at(R1).dirfrag(A).auth());
   }
 

@@ -24,7 +24,7 @@ final class HandleAckAfterSplitTest {
       disabled("LocksWithout(mds[r], Head(net[p][r]).dir, p)");
 
   @Test
-  void whereNothingIsSplitTheAnswerFindsItsDirfrag() {
+  void theEventIsDisabledWithoutRenames() {
     var answer = new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, true);
     assertEquals(
         disabled("Tree.settings.renames"), Fixture.of("away").mail(R2, R1, answer).step(SPLIT));

@@ -27,7 +27,7 @@ final class HandleConfChangeTest {
   }
 
   @Test
-  void thatThereIsRoomNowIsNoticedAtTheNextOccasionOnly() {
+  void aRaisedLimitTakesEffectAtTheNextRequest() {
     var scene = Fixture.of("queue").then(nicely(A), nicely(B), limit(2000));
     assertEquals(Vector.of(new Queued(B, R1)), scene.at(R0).exportQueue().entries());
     var next = scene.then(nicely(new Dir("/c"))).at(R0);
@@ -42,7 +42,7 @@ final class HandleConfChangeTest {
   }
 
   @Test
-  void whatIsQueuedWhileNothingIsSmallEnoughStays() {
+  void aQueuedExportStaysQueuedWhileNoPartIsSmallEnough() {
     var scene = Fixture.of("queuePaused").then(limit(0), nicely(A), limit(1500)).rest();
     assertEquals(Vector.of(new Queued(A, R1)), scene.at(R0).exportQueue().entries());
   }

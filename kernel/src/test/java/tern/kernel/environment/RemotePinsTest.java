@@ -46,7 +46,7 @@ final class RemotePinsTest {
   }
 
   @Test
-  void beginRequestNeedsWhatTheModelListsAndAnOwnerThatIsKnown() {
+  void beginRequestNeedsAListedRequestAndAKnownOwner() {
     var scene = Fixture.of("crossing");
     assertEquals(
         disabled("<<r, d, x>> \\in Tree.requests"),
@@ -60,7 +60,7 @@ final class RemotePinsTest {
   }
 
   @Test
-  void handleSlaveAuthPinGivesThePinOrSaysThatItIsSomebodyElses() {
+  void handleSlaveAuthPinAcknowledgesWhetherOrNotTheRankIsTheAuthority() {
     var scene = Fixture.of("crossing").then(AT_0);
     var answer = send(R0, new Message.MMDSSlaveAuthPinAck(1, 1, 1, A, B));
     assertEquals(taken(scene.at(R1), answer), scene.step(ASKED));
@@ -83,7 +83,7 @@ final class RemotePinsTest {
   }
 
   @Test
-  void aFreezeThatIsNobodysExportKillsTheRank() {
+  void aFreezeWithoutAnExportAbortsTheRank() {
     var scene =
         Fixture.of("crossing")
             .then(AT_0)

@@ -31,17 +31,17 @@ final class RemoteWaiterTest {
   }
 
   @Test
-  void itNotesThatOnce() {
+  void aRemoteWaiterIsRecordedOnce() {
     assertEquals(disabled("~m.exports[d].remoteWaiters"), discovering().then(WAIT).step(WAIT));
   }
 
   @Test
-  void withoutAnExportNobodyWaits() {
+  void aRemoteWaiterNeedsAnExport() {
     assertEquals(disabled("d \\in DOMAIN m.exports"), Fixture.of("one").step(WAIT));
   }
 
   @Test
-  void anExportThatTakesItsLocksKeepsNobodyWaiting() {
+  void anExportThatIsStillLockingHasNoRemoteWaiter() {
     var scene = Fixture.of("one").then(new Event.TakeLock(R0, A), new Event.ExportDir(R0, A, R1));
     assertEquals(
         disabled("m.exports[d].state \\in {\"DISCOVERING\", \"FREEZING\"}"), scene.step(WAIT));

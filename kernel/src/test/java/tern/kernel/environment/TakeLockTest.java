@@ -42,7 +42,7 @@ final class TakeLockTest {
   }
 
   @Test
-  void whatIsNotInTheCacheIsNotLocked() {
+  void anUncachedInodeIsNotLocked() {
     assertEquals(
         disabled("d \\in DOMAIN m.inodes"), Fixture.of("one").step(new Event.TakeLock(R1, A)));
   }
@@ -53,7 +53,7 @@ final class TakeLockTest {
   }
 
   @Test
-  void whatAnExportHasLockedIsNotLocked() {
+  void aLockHeldByAnExportIsNotTaken() {
     var scene = Fixture.of("one").then(new Event.ExportDir(R0, A, R1));
     assertEquals(disabled("~HeldByMigration(m, d)"), scene.step(TAKE));
   }
@@ -77,7 +77,7 @@ final class TakeLockTest {
   }
 
   @Test
-  void whatAnImportHasPreparedIsNotLocked() {
+  void aLockHeldByAPreppedImportIsNotTaken() {
     var prepped = new Import.Prepped(R0, 1, TreeSet.empty(), TreeSet.empty());
     var scene = Fixture.of("away").with(R1, m -> m.withImport(A, prepped));
     assertEquals(disabled("~HeldByMigration(m, d)"), scene.step(new Event.TakeLock(R1, A)));

@@ -78,19 +78,19 @@ final class TrimDirfragTest {
   }
 
   @Test
-  void whatIsNoReplicaOfASubtreeRootStays() {
+  void onlyAReplicaOfASubtreeRootIsTrimmed() {
     assertStays(m -> m.withCache(m.cache().remove(A)));
     assertStays(m -> m.withDirfrag(A, f -> f.withDirAuth(DirAuth.INHERIT)));
     assertStays(m -> m.withDirfrag(A, f -> f.withAuth(true, TreeMap.empty(), 0)));
   }
 
   @Test
-  void whatHangsOnAnInodeOfThisRankStays() {
+  void aDirfragOfAnOwnedInodeIsNotTrimmed() {
     assertStays(m -> m.withDirfrag(ROOT, f -> f.withAuth(true, TreeMap.empty(), 0)));
   }
 
   @Test
-  void whatAMigrationNeedsStays() {
+  void aDirfragThatAMigrationNeedsIsNotTrimmed() {
     assertStays(m -> m.pin(A, Pin.STICKY));
     assertStays(m -> m.withDirfrag(A, f -> f.flag(Flag.EXPORTBOUND)));
     assertStays(m -> m.withDirfrag(A, f -> f.flag(Flag.IMPORTING)));
@@ -98,24 +98,24 @@ final class TrimDirfragTest {
   }
 
   @Test
-  void whatARequestHoldsStays() {
+  void aLockedDirfragIsNotTrimmed() {
     assertStays(m -> m.withLocked(TreeMap.of(A, false)));
   }
 
   @Test
-  void whatHasSomethingInItStays() {
+  void aDirfragWithCachedInodesIsNotTrimmed() {
     assertStays(m -> m.withInodes(m.inodes().put(B, TreeSet.empty())));
   }
 
   @Test
-  void whatIsWaitedForStays() {
+  void aDirfragWithWaitersIsNotTrimmed() {
     assertStays(m -> waiting(m, On.Dentry, B));
     assertStays(m -> waiting(m, On.SingleAuth, A));
     assertStays(m -> waiting(m, On.Unfreeze, A));
   }
 
   @Test
-  void whatBelongsToOneWhoHasYetToAnswerTheRejoinStays() {
+  void aDirfragIsNotTrimmedBeforeItsAuthorityAcknowledgesTheRejoin() {
     assertStays(m -> m.withRecovery(m.recovery().withRejoinAckGather(TreeSet.of(R0))));
   }
 

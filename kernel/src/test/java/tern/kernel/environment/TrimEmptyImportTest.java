@@ -41,32 +41,32 @@ final class TrimEmptyImportTest {
   }
 
   @Test
-  void whatIsNotHereDoesNotGo() {
+  void anUncachedDirfragIsNotHandedBack() {
     assertStays(m -> m.withCache(m.cache().remove(A)));
   }
 
   @Test
-  void whatIsNoSubtreeRootStays() {
+  void onlyASubtreeRootIsHandedBack() {
     assertStays(m -> m.withDirfrag(A, f -> f.withDirAuth(DirAuth.INHERIT)));
   }
 
   @Test
-  void oneWhoseInodeIsItsOwnStays() {
+  void aDirfragOfAnOwnedInodeIsNotHandedBack() {
     assertStays(m -> m.withDirfrag(ROOT, f -> f.withAuth(true, TreeMap.empty(), 0)));
   }
 
   @Test
-  void whatIsNotItsOwnStays() {
+  void aReplicaIsNotHandedBack() {
     assertStays(m -> m.withDirfrag(A, f -> f.withAuth(false, TreeMap.empty(), 1)));
   }
 
   @Test
-  void whatIsInAFreezeStays() {
+  void aFreezingDirfragIsNotHandedBack() {
     assertStays(m -> m.withDirfrag(A, f -> f.withFreeze(A, false)));
   }
 
   @Test
-  void whatHasSomethingInItStays() {
+  void aNonEmptyDirfragIsNotHandedBack() {
     assertStays(m -> m.withDirfrag(A, f -> f.unflag(Flag.EMPTY)));
   }
 
@@ -85,13 +85,13 @@ final class TrimEmptyImportTest {
   }
 
   @Test
-  void oneWhoseHomeIsNotKnownStays() {
+  void aDirfragIsNotHandedBackIfItsParentsAuthorityIsUnknown() {
     assertStays(
         m -> m.withDirfrag(ROOT, f -> f.withDirAuth(new DirAuth(Rank.UNKNOWN, Rank.UNKNOWN))));
   }
 
   @Test
-  void oneThatMayNotBeExportedStays() {
+  void aDirfragThatMayNotBeExportedIsNotHandedBack() {
     assertStays(m -> m.withDirfrag(A, f -> f.flag(Flag.EXPORTING)));
     assertStays(m -> m.withMap(m.map().withState(R0, State.STOPPING)));
   }

@@ -62,7 +62,7 @@ final class TrimInodeTest {
   }
 
   @Test
-  void anImporterSaysNothingOfWhatItIsAboutToGet() {
+  void anImporterSendsNoExpireForAnInodeThatItIsImporting() {
     var importing = Dirfrag.replica(new DirAuth(R0, R1), 1).flag(Flag.IMPORTING);
     var scene =
         Fixture.of("nested")
@@ -80,7 +80,7 @@ final class TrimInodeTest {
   }
 
   @Test
-  void whatIsNotHereStaysAway() {
+  void anUncachedInodeIsNotTrimmed() {
     assertStays(m -> m.withInodes(m.inodes().remove(A)));
   }
 
@@ -91,7 +91,7 @@ final class TrimInodeTest {
   }
 
   @Test
-  void whatIsThisRanksOwnStays() {
+  void anOwnedInodeIsNotTrimmed() {
     assertStays(m -> m.withDirfrag(ROOT, f -> f.withAuth(true, TreeMap.empty(), 0)));
     assertStays(m -> m.withDirfrag(A, f -> f.withAuth(true, TreeMap.empty(), 0)));
   }
@@ -102,14 +102,14 @@ final class TrimInodeTest {
   }
 
   @Test
-  void whatAMigrationNeedsStays() {
+  void anInodeThatAMigrationNeedsIsNotTrimmed() {
     assertStays(m -> m.pin(A, Pin.IMPORTING));
     assertStays(m -> m.withDirfrag(A, f -> f.flag(Flag.IMPORTBOUND)));
   }
 
   /// The journal may still have an entry for an import that has ended, or for a cancelled export.
   @Test
-  void whatTheMigratorIsToBeToldOfStays() {
+  void anInodeWithAPendingMigratorCallbackIsNotTrimmed() {
     assertStays(m -> m.withJournal(Vector.of(new Entry.EImportStart(A, TreeSet.empty(), R0))));
     assertStays(m -> m.withJournal(Vector.of(new Entry.ExportGo(A, 1))));
     assertStays(m -> m.withFlushes(TreeSet.of(new Flush(A, 1))));
@@ -123,12 +123,12 @@ final class TrimInodeTest {
   }
 
   @Test
-  void whatARequestHoldsStays() {
+  void aLockedInodeIsNotTrimmed() {
     assertStays(m -> m.withLocked(TreeMap.of(A, false)));
   }
 
   @Test
-  void whatIsWaitedForStays() {
+  void anInodeWithWaitersIsNotTrimmed() {
     var context = new Context.RetryDiscoverPath(ROOT, A);
     var waiter = new Waiter(On.Dir, TreeSet.of(A), context);
     assertStays(m -> m.withWaiting(Vector.of(waiter)).withCache(m.cache().remove(A)));

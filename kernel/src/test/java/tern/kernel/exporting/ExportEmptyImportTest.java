@@ -60,7 +60,7 @@ final class ExportEmptyImportTest {
   }
 
   @Test
-  void oneThatHasSomethingInItStays() {
+  void aNonEmptyImportIsKept() {
     var rest = finishing(UnaryOperator.identity()).rest();
     assertEquals(true, rest.at(R2).dirfrag(A).auth());
   }
@@ -101,14 +101,14 @@ final class ExportEmptyImportTest {
   }
 
   @Test
-  void whatIsNoSubtreeKillsTheRank() {
+  void aDirfragThatIsNotASubtreeRootAbortsTheRank() {
     assertEquals(
         Assertion.ExportEmptyImportRoot,
         handedBack(m -> m.withDirfrag(A, f -> f.withDirAuth(DirAuth.INHERIT))).died());
   }
 
   @Test
-  void oneThatWouldGoToItsOwnerKillsTheRank() {
+  void handingAnImportBackToItsOwnRankAborts() {
     assertEquals(
         Assertion.ExportEmptyImportSelf,
         handedBack(m -> m.withDirfrag(ROOT, f -> f.withDirAuth(DirAuth.sole(R1)))).died());

@@ -62,7 +62,7 @@ final class ExportFrozenTest {
   }
 
   @Test
-  void whatLeadsToABoundComesAlong() {
+  void thePrepIncludesThePathToEachBound() {
     var scene =
         frozen("enclosing").with(R0, m -> m.withDirfrag(C, f -> f.withDirAuth(DirAuth.sole(R1))));
     var prep =

@@ -63,7 +63,7 @@ final class ExportGoSyncedTest {
   }
 
   @Test
-  void allThatInheritsFromTheRootGoesWithIt() {
+  void theExportIncludesEveryDirfragOfTheSubtree() {
     var scene = warned("nested").then(SYNCED);
     var tree = (Message.MExportDir) scene.channel(R0, R1).last();
     assertEquals(TreeMap.of(A, TreeMap.of(R1, 1), B, TreeMap.empty()), tree.replicas());

@@ -58,7 +58,7 @@ final class ExportLoggedFinishTest {
   }
 
   @Test
-  void bystandersHearWhoOwnsTheTreeAndTheImporterMayBegin() {
+  void bystandersLearnTheNewAuthorityAndTheImporterMayBegin() {
     var scene = logging("bystander");
     var news =
         new Message.MExportDirNotify(
@@ -73,7 +73,7 @@ final class ExportLoggedFinishTest {
   }
 
   @Test
-  void withNobodyToTellTheExportEndsAndTheTreeIsAReplica() {
+  void withoutBystandersTheExportEndsAndTheTreeBecomesAReplica() {
     var scene = logging("one");
     assertEquals(
         taken(
@@ -82,7 +82,7 @@ final class ExportLoggedFinishTest {
   }
 
   @Test
-  void whoWaitedInTheTreeLooksAgainAndExpiresThatWerePutAsideAreForgotten() {
+  void waitersInTheTreeRetryAndDelayedExpiresAreDropped() {
     var context = new Context.RetryDiscoverPath(A, B);
     var late = new Late(R1, new Message.MCacheExpire(1, 1, 1, A, A, 1));
     var scene =

@@ -69,7 +69,7 @@ final class FindStaleExportFreezeTest {
   }
 
   @Test
-  void anExportThatNobodyWaitsForGoesOn() {
+  void anExportWithoutWaitersIsNotCancelled() {
     assertEquals(disabled("e.remoteWaiters \\/ IsFreezing(m, Parent[d])"), freezing().step(STALE));
   }
 

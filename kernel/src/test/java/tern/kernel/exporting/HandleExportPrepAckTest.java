@@ -57,7 +57,7 @@ final class HandleExportPrepAckTest {
   }
 
   @Test
-  void withNobodyToWarnTheJournalIsSynced() {
+  void withoutBystandersTheJournalIsSynced() {
     var scene = answered(prepping("one"), true);
     assertEquals(
         taken(

@@ -28,7 +28,7 @@ final class RefusalsTest {
   }
 
   @Test
-  void whatIsToBeAtAnotherRankStaysUnlessTheRankStops() {
+  void aDirfragPinnedToARankGoesElsewhereOnlyIfTheExporterIsStopping() {
     UnaryOperator<Mds> stopping = m -> m.withMap(m.map().withState(R0, State.STOPPING));
     assertEquals(false, may("pinned", B, R1, m -> m));
     assertEquals(true, may("pinned", B, R1, stopping));
@@ -66,7 +66,7 @@ final class RefusalsTest {
   }
 
   @Test
-  void whatIsReadOnlyInAFreezeOrOnItsWayStays() {
+  void aReadOnlyRankOrAFreezingOrExportingDirfragIsRefused() {
     assertRefused(m -> m.withReadonly(true));
     assertRefused(m -> m.withDirfrag(A, f -> f.withFreeze(A, false)));
     assertRefused(m -> m.withDirfrag(A, f -> f.flag(Flag.EXPORTING)));

@@ -95,7 +95,7 @@ final class SplitExportTest {
   }
 
   @Test
-  void whatIsNotBusyInATreeThatFitsGoesOnItsOwn() {
+  void anIdlePartOfASmallEnoughTreeIsExportedSeparately() {
     var scene = Fixture.of("splitNested").then(new Event.ExportDir(R0, B, R1), ASK);
     assertEquals(TreeSet.of(B, C), scene.at(R0).exports().keySet());
     assertEquals(TreeMap.of(C, 2), scene.at(R0).exportQueue().parents());

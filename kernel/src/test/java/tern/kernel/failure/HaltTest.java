@@ -36,7 +36,7 @@ final class HaltTest {
   }
 
   @Test
-  void nothingIsLeftButTheJournalAndOfThatNoSyncs() {
+  void aHaltKeepsOnlyTheJournalWithoutItsSyncs() {
     var scene =
         exporting().with(R0, m -> m.withJournal(Vector.of(new Entry.ExportGo(A, 1), EXPORT)));
     var start = Fixture.of("one");
@@ -47,7 +47,7 @@ final class HaltTest {
   }
 
   @Test
-  void whatIsUnderWayToItIsLostAndWhatItHasSentIsNot() {
+  void aHaltLosesIncomingMessagesButNotOutgoingOnes() {
     var before = exporting().then(new Event.PublishEpoch());
     var after = before.then(new Event.HandleExportDir(R1, R0), HALT);
     assertEquals(Vector.empty(), after.cluster().maps().get(R0).get());
@@ -58,7 +58,7 @@ final class HaltTest {
   }
 
   @Test
-  void itHappensOnceAndNotToARankThatHasLeft() {
+  void aHaltedOrStoppedRankCannotHalt() {
     assertEquals(disabled("~mds[r].halted"), Fixture.of("one").then(HALT).step(HALT));
     var map = Fixture.of("one").cluster().monitor().map();
     var left = Fixture.of("one").standing(map.withState(R0, State.STOPPED));
@@ -91,7 +91,7 @@ final class HaltTest {
   }
 
   @Test
-  void whatElseARankDoesThatHasFailedButRunsOnStillCosts() {
+  void otherStepsOfARankThatIsMarkedFailedStillSpendTheBudget() {
     var failed = Fixture.of("one").then(new Event.PublishFailed(R0));
     var left = failed.cluster().budget().left(Kind.PINS);
     var pinned = failed.then(new Event.AuthPin(R0, A));
@@ -111,7 +111,7 @@ final class HaltTest {
   }
 
   @Test
-  void thatItHasGotRidOfAllOutlivesTheInstance() {
+  void theRequestToStopSurvivesAHalt() {
     var scene = Fixture.of("one").with(R0, m -> m.withAskedToStop(true)).then(HALT);
     assertTrue(scene.at(R0).askedToStop());
   }

@@ -154,7 +154,7 @@ final class KillPointTest {
 
   @ParameterizedTest
   @MethodSource("left")
-  void whatIsLeftIsWhatThePlaceSays(Left left) {
+  void eachKillPointLeavesItsDocumentedMessagesAndJournal(Left left) {
     var moment = before(left.point());
     assertEquals(left.event(), moment.event().getClass());
     var killed = taken(moment.step(armed(moment.scene(), left.point())));
@@ -192,7 +192,7 @@ final class KillPointTest {
 
   @ParameterizedTest
   @EnumSource(names = "ImportAborting", mode = EnumSource.Mode.EXCLUDE)
-  void itIsAPrefixOfWhatTheStepOwesAndNothingElseOfTheRankIsLeft(KillPoint point) {
+  void aKilledStepKeepsAPrefixOfItsEffectsAndNoVolatileState(KillPoint point) {
     var moment = before(point);
     var whole = taken(moment.step(moment.scene().model()));
     var killed = taken(moment.step(armed(moment.scene(), point)));
@@ -206,7 +206,7 @@ final class KillPointTest {
   }
 
   @Test
-  void whatWasUnderWayToItIsLostAndWhatItHasSentIsNot() {
+  void aKillLosesIncomingMessagesButNotOutgoingOnes() {
     var moment = before(KillPoint.ImportAckSent);
     var scene =
         moment
@@ -221,7 +221,7 @@ final class KillPointTest {
   }
 
   @Test
-  void itCostsNothingAndThatTheMonitorHearsOfItIsOwed() {
+  void aKillSpendsNoBudgetAndTheMonitorMustPublishTheFailure() {
     var moment = before(KillPoint.ExportWarned);
     var scene = moment.scene();
     var after =

@@ -108,7 +108,7 @@ final class LossTest {
   }
 
   @Test
-  void anExportThatIsNotWarnedYetTurnsBackWhoeverFails() {
+  void beforeTheWarningTheFailureOfAnyRankCancelsTheExport() {
     for (var before :
         Vector.of(
             exporter(Export.Discovering.class), freezing(), exporter(Export.Prepping.class))) {
@@ -220,7 +220,7 @@ final class LossTest {
   }
 
   @Test
-  void whoWasNotAskedKillsAnImporterThatTurnsBackWithItsAnswer() {
+  void anAckFromARankThatWasNotNotifiedKillsAnAbortingImporter() {
     var aborting = fails(importer(Import.Prepped.class), R0, R1);
     var other =
         aborting.with(
@@ -239,7 +239,7 @@ final class LossTest {
   }
 
   @Test
-  void whoHasFailedTooIsNotToldOfAnAbort() {
+  void aFailedBystanderIsNotNotifiedOfAnAbort() {
     var both =
         importer(Import.Prepped.class)
             .then(new Event.PublishFailed(R0), new Event.PublishFailed(R2));

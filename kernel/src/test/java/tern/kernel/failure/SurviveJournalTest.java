@@ -31,7 +31,7 @@ final class SurviveJournalTest {
   }
 
   @Test
-  void theHeadOfTheJournalIsDurableAndNobodyIsTold() {
+  void theHeadOfTheJournalBecomesDurableWithoutACallback() {
     var scene = halted();
     var expected =
         scene
@@ -42,7 +42,7 @@ final class SurviveJournalTest {
   }
 
   @Test
-  void itNeedNotHappen() {
+  void theEventIsOptional() {
     assertFalse(halted().cluster().isOwed(SURVIVE));
   }
 

@@ -61,7 +61,7 @@ final class HandleExportDirTest {
   }
 
   @Test
-  void whatWasNotHereComesAsPartOfTheFreeze() {
+  void newlyImportedDirfragsAreFrozenWithTheTree() {
     var scene = sent("enclosing");
     var below = Dirfrag.auth(DirAuth.INHERIT, TreeMap.of(R0, 1)).withFreeze(A, true);
     var cache = scene.at(R1).cache().put(B, below).put(C, below);
@@ -76,7 +76,7 @@ final class HandleExportDirTest {
   }
 
   @Test
-  void whatWaitedInTheTreeWaitsForItsThaw() {
+  void waitersInTheTreeWaitForTheUnfreeze() {
     var context = new Context.RetryDiscoverPath(A, B);
     var scene =
         sent("nested")

@@ -94,7 +94,7 @@ final class HandleExportDiscoverTest {
   }
 
   @Test
-  void whatIsAskedForAlreadyIsNotAskedForAgain() {
+  void aPendingDiscoverIsNotRepeated() {
     var other = new Waiter(On.Dentry, TreeSet.of(A), new Context.RetryDiscoverPath(ROOT, A));
     var scene = asked().with(R1, m -> m.withWaiting(Vector.of(other)));
     assertEquals(
@@ -105,7 +105,7 @@ final class HandleExportDiscoverTest {
   }
 
   @Test
-  void whileTwoRanksAnswerForTheParentNobodyIsAsked() {
+  void noDiscoverIsSentWhileTheParentsAuthorityIsAmbiguous() {
     var scene = asked().with(R1, m -> m.withDirfrag(ROOT, f -> f.withDirAuth(new DirAuth(R0, R1))));
     assertEquals(taken(waiting(scene, On.SingleAuth, ROOT)), scene.step(DISCOVER));
   }
@@ -143,7 +143,7 @@ final class HandleExportDiscoverTest {
   }
 
   @Test
-  void whoDeclinesKeepsAnEntryItHasUnlessItIsToldToForgetIt() {
+  void aDecliningImporterKeepsItsImportEntryUnlessRepaired() {
     var e = new Import.Discovering(R0, 1);
     var seed = stopping(asked()).with(R1, m -> m.withImport(A, e));
     assertEquals(taken(seed.at(R1), send(R0, answer(false))), seed.step(DISCOVER));

@@ -97,7 +97,7 @@ final class HandleExportPrepTest {
   }
 
   @Test
-  void whatLeadsToABoundIsTaken() {
+  void thePathToEachBoundIsReplicated() {
     var prep =
         new Message.MExportDirPrep(
             1, 1, 1, A, 1, TreeSet.of(C), TreeSet.of(R0), 7, TreeMap.of(B, 5));

@@ -82,7 +82,7 @@ final class ImportLoggedStartTest {
   }
 
   @Test
-  void withoutAnImportThatLogsNobodyHearsAnythingAndTheSessionsAreFree() {
+  void withoutALoggingImportNothingIsSentAndTheSessionsAreReleased() {
     var over = logging().with(R1, m -> m.withImports(TreeMap.empty()));
     assertEquals(taken(durable(over).withImporting(0)), over.step(LOGGED));
     var early = logging().with(R1, m -> m.withImport(A, new Import.Discovering(R0, 2)));

@@ -21,7 +21,7 @@ final class JournalSafeTest {
   private static final Event.AtRank SAFE = new Event.JournalSafe(R1);
 
   @Test
-  void whatHasComeToStayIsOwnedByTheJournal() {
+  void aDurableImportFinishMakesTheSubtreeOwned() {
     var scene =
         Fixture.of("bound")
             .then(new Event.ExportDir(R0, A, R1))

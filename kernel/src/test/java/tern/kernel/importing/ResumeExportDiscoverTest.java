@@ -93,7 +93,7 @@ final class ResumeExportDiscoverTest {
   }
 
   @Test
-  void whoDeclinesKeepsTheEntryUnlessItIsToldToForgetIt() {
+  void aDecliningImporterKeepsItsImportEntryUnlessRepaired() {
     var seed = stopping(found());
     assertEquals(taken(resumed(seed), send(R0, answer(false))), seed.step(RESUME));
     var repaired = stopping(found(Repair.EraseDeclinedImport));

@@ -52,7 +52,7 @@ final class BrokenTest {
   }
 
   @Test
-  void whoHasFailedForGoodIsWaitedForByImportsAlone() {
+  void onlyImportsMayWaitForAPermanentlyFailedRank() {
     var waits =
         Broken.edit(
             Broken.lost(2),

@@ -12,13 +12,13 @@ import tern.kernel.invariant.Texts.Said;
 /// spec.
 final class InvariantsTest {
   @Test
-  void whatMustHoldIsModuleProperties() {
+  void mustHoldMatchesTheModuleProperties() {
     assertSame(
         Texts.ofProperties().sortBy(Said::name), Invariants.mustHold().sortBy(Property::name));
   }
 
   @Test
-  void whatMustBeFoundIsModuleReachabilityInItsOrder() {
+  void mustBeFoundMatchesTheModuleReachabilityInOrder() {
     assertSame(Texts.ofModule("Reachability"), Invariants.mustBeFound());
   }
 
@@ -54,7 +54,7 @@ final class InvariantsTest {
   }
 
   @Test
-  void everyKindIsNamedForWhatItIs() {
+  void theNameOfEachPropertyShowsItsKind() {
     assertEquals(
         Vector.empty(),
         Invariants.all().filter(property -> kindOf(property.name()) != property.kind()));

@@ -85,7 +85,7 @@ final class ReplayTest {
   }
 
   @Test
-  void aSubtreeMapSaysWhatIsThereAlready() {
+  void aSubtreeMapMustMatchTheReplayedState() {
     var started = replay(durable(TreeMap.empty()), START);
     var map = new Entry.ESubtreeMap(started.standing(), started.imports());
     assertEquals(started, replay(started, map));
@@ -104,7 +104,7 @@ final class ReplayTest {
   }
 
   @Test
-  void whatIsSubmittedIsReplayedInOrder() {
+  void submittedEntriesAreReplayedInOrder() {
     var m =
         Fixture.of("enclosing")
             .with(

@@ -82,20 +82,20 @@ final class RemotePinningTest {
   }
 
   @Test
-  void handleExportAuthPinRefusesWhatWouldHaveToWait() {
+  void handleExportAuthPinRefusesAPinThatWouldBlock() {
     var scene =
         asking().with(R0, m -> m.withDirfrag(ROOT, f -> f.withFreeze(ROOT, false).addAuthPins(1)));
     assertEquals(taken(scene.at(R0), send(R1, answer(TreeSet.empty(), true))), scene.step(ASKED));
   }
 
   @Test
-  void handleExportAuthPinSaysNothingMoreOfWhatIsNotItsOwn() {
+  void handleExportAuthPinPinsNothingAtAReplica() {
     var scene = asking().with(R0, m -> m.withDirfrag(ROOT, f -> f.handedOver(1)));
     assertEquals(taken(scene.at(R0), send(R1, answer(TreeSet.empty(), false))), scene.step(ASKED));
   }
 
   @Test
-  void handleExportAuthPinTakesBackWhatARequestHasIfItIsRefusedMore() {
+  void handleExportAuthPinDropsEarlierPinsWhenItRefusesMore() {
     var scene = asking().then(ASKED).mail(R1, R0, QUESTION).with(R0, m -> m.withReadonly(true));
     assertEquals(
         taken(
@@ -130,7 +130,7 @@ final class RemotePinningTest {
   }
 
   @Test
-  void whatIsPinnedAtARankIsAskedForAgainWithMore() {
+  void aFurtherRequestToARankRepeatsThePinsAlreadyHeldThere() {
     var scene =
         Fixture.of("apart")
             .then(new Event.TakeLock(R2, B), new Event.ExportDir(R2, B, R0))
@@ -224,7 +224,7 @@ final class RemotePinningTest {
   }
 
   @Test
-  void whatItHasAskedForIsNotTrimmed() {
+  void aDirfragWithARequestedRemotePinIsNotTrimmed() {
     var scene = Fixture.of("apart").then(new Event.TakeLock(R2, A), new Event.ExportDir(R2, B, R0));
     var m = scene.then(new Event.ReleaseLock(R2, A)).at(R2);
     var gone =

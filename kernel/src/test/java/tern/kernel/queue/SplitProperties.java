@@ -68,7 +68,7 @@ final class SplitProperties {
   }
 
   @Property
-  void itIsTheLargestCompleteTreesAmongWhatTheSearchIsDoneWith(
+  void thePartsAreTheLargestCompleteTreesThatTheSearchHasFinished(
       @ForAll Forest tree, @ForAll boolean nullOkay) {
     var done = done(tree);
     var complete = done.filter(x -> isComplete(tree, x));
@@ -92,7 +92,7 @@ final class SplitProperties {
   }
 
   @Property
-  void thePartsAreApartFromEachOtherAndFromWhatIsBusy(
+  void thePartsOverlapNeitherEachOtherNorABusySubtree(
       @ForAll Forest tree, @ForAll boolean nullOkay) {
     if (split(tree, nullOkay) instanceof Split.Parts(var dirs)) {
       assertEquals(dirs.distinct(), dirs);
@@ -129,7 +129,7 @@ final class SplitProperties {
   }
 
   @Property
-  void whatHasNothingNestedIsExportedWholeHoweverLarge(
+  void aLeafIsExportedWholeHoweverLarge(
       @ForAll Forest tree, @ForAll boolean nullOkay) {
     var leaf = seen(tree, TOP).head();
     if (tree.nested(leaf).isEmpty()) {
@@ -139,7 +139,7 @@ final class SplitProperties {
   }
 
   @Property
-  void ofATreeAllOfWhoseInsideIsBusyTheRestIsExportedOrOfAPartNothing(@ForAll Forest tree) {
+  void ifAllNestedDirfragsAreBusyTheRestIsExportedUnlessNullIsOkay(@ForAll Forest tree) {
     var busy = new Forest(tree.children(), tree.sizes(), tree.nested(TOP), tree.maxSize());
     if (!tree.nested(TOP).isEmpty()) {
       assertEquals(new Split.Whole(tree.size(TOP)), split(busy, false));

@@ -58,7 +58,7 @@ final class BootStartTest {
   }
 
   @Test
-  void anInstanceHasWhatItsJournalSaysAndAsksToResolve() {
+  void aNewInstanceRebuildsItsCacheFromTheJournalAndAsksToResolve() {
     var scene = Comeback.failed(Fixture.of("bound"), R0);
     var cache = TreeMap.of(ROOT, own(DirAuth.sole(R0)), A, own(DirAuth.INHERIT), B, UNKNOWN);
     assertEquals(
@@ -71,7 +71,7 @@ final class BootStartTest {
   }
 
   @Test
-  void whoseTheWayToItsOwnIsItDoesNotKnow() {
+  void theAncestorsOfAnOwnedSubtreeHaveAnUnknownAuthority() {
     var scene = Comeback.failed(Fixture.of("bound"), R2);
     var way = Dirfrag.replica(DirAuth.INHERIT, 0);
     var cache = TreeMap.of(ROOT, UNKNOWN, A, way, B, own(DirAuth.sole(R2)));
@@ -91,7 +91,7 @@ final class BootStartTest {
   }
 
   @Test
-  void anImportIsInDoubtDownToWhatCameOtherwise() {
+  void anAmbiguousImportIsBoundedByOwnedSubtrees() {
     var durable =
         new Durable(
             TreeMap.of(ROOT, Standing.OWNED, A, Standing.AMBIGUOUS, B, Standing.OWNED),
@@ -106,7 +106,7 @@ final class BootStartTest {
   }
 
   @Test
-  void whatComesWithAnImportIsPartOfIt() {
+  void nestedAmbiguousDirfragsBelongToTheSameImport() {
     var durable =
         new Durable(TreeMap.of(A, Standing.AMBIGUOUS, B, Standing.AMBIGUOUS), TreeSet.of(A), null);
     var scene = Comeback.failed(Fixture.of("nested"), R1).with(R1, m -> m.withDurably(durable));
@@ -117,7 +117,7 @@ final class BootStartTest {
   }
 
   @Test
-  void whatIsNotDurableYetNeverWillBe() {
+  void entriesThatAreNotYetDurableAreLost() {
     var scene = Comeback.failed(Comeback.importer("one", Import.LoggingStart.class), R1);
     assertFalse(scene.at(R1).journal().isEmpty());
     var after = scene.then(new Event.BootStart(R1, 1)).at(R1);
@@ -126,7 +126,7 @@ final class BootStartTest {
   }
 
   @Test
-  void aRankDiesOfWhatItsJournalHolds() {
+  void aReplayErrorInTheJournalAbortsTheRank() {
     var error = Assertion.EImportFinishReplay;
     var scene =
         Comeback.failed(Fixture.of("one"), R1)
@@ -144,7 +144,7 @@ final class BootStartTest {
   }
 
   @Test
-  void whatARankThatIsAloneIsInDoubtAboutStaysSoUnlessItSettlesThat() {
+  void aLoneRankKeepsAnAmbiguousImportUnlessRepaired() {
     assertEquals(TreeMap.of(A, TreeSet.empty()), alone().ambiguousImports());
     var settled = alone(Repair.SettleAlone);
     assertEquals(TreeMap.empty(), settled.ambiguousImports());
@@ -210,7 +210,7 @@ final class BootStartTest {
   }
 
   @Test
-  void whatTheInstanceBeforeWasAskedIsLost() {
+  void messagesToThePreviousInstanceAreLost() {
     var scene = Comeback.booted(Fixture.of("one").then(new Event.ExportDir(R0, A, R1)), R1);
     assertEquals(Vector.empty(), scene.channel(R0, R1));
     var late = Fixture.of("one").then(new Event.Halt(R1), new Event.ExportDir(R0, A, R1));

@@ -115,7 +115,7 @@ final class FollowTest {
   }
 
   @Test
-  void aRankThatComesBackAfterItHasStoppedConcernsNobody() {
+  void theRestartOfAStoppedRankChangesOnlyTheMap() {
     var importing =
         knows(Fixture.of("one"), State.STOPPED)
             .with(R0, m -> m.withImport(B, new Import.Discovering(R1, 1)));
@@ -177,7 +177,7 @@ final class FollowTest {
   }
 
   @Test
-  void whoResolvesWaitsForAllAndSaysWhatIsItsOwn() {
+  void aResolvingRankWaitsForAllPeersAndClaimsItsSubtrees() {
     var replaying = Comeback.booted(Fixture.of("bound"), R0);
     var scene = changed(replaying, map -> map.withState(R0, State.RESOLVE));
     var epoch = seen(scene).map().epoch();
@@ -192,7 +192,7 @@ final class FollowTest {
   }
 
   @Test
-  void whoServesTellsThoseThatResolveWhatIsItsOwn() {
+  void aSurvivorSendsItsClaimsToResolvingRanks() {
     var scene = changed(Fixture.of("bound"), map -> map.withInstance(R2, State.RESOLVE));
     var message =
         new Message.MMDSResolve(2, 1, 2, TreeMap.of(ROOT, TreeSet.of(B)), TreeMap.empty());
@@ -233,7 +233,7 @@ final class FollowTest {
   }
 
   @Test
-  void whileARankReplaysNobodyResolves() {
+  void noResolveIsSentWhileARankReplays() {
     var scene =
         changed(
             Fixture.of("bystander"),
@@ -273,7 +273,7 @@ final class FollowTest {
   }
 
   @Test
-  void whoRejoinsWaitsForAll() {
+  void aRejoiningRankWaitsForAllPeers() {
     var resolving =
         Fixture.of("one")
             .with(
@@ -324,7 +324,7 @@ final class FollowTest {
   }
 
   @Test
-  void whoWaitedForItToServeIsAnswered() {
+  void becomingActiveWakesTheWaitingRequests() {
     var context = new Context.RetryDiscover(R1, new Message.MDiscover(1, 1, 2, A, true, Dir.NONE));
     var scene =
         changed(
@@ -342,7 +342,7 @@ final class FollowTest {
   }
 
   @Test
-  void whatComesBackIsWhatWasThere() {
+  void aRecoveryRestoresTheOwnershipBeforeTheFailure() {
     for (var r : Vector.of(R0, R1, R2)) {
       var after = Comeback.failed(Fixture.of("bound"), r).rest();
       assertEquals(State.ACTIVE, after.at(r).state());

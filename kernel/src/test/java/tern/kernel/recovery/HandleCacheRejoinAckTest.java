@@ -127,7 +127,7 @@ final class HandleCacheRejoinAckTest {
   }
 
   @Test
-  void whatIsItsOwnHasNoNonce() {
+  void anOwnedDirfragGetsNoNonce() {
     var scene =
         waits(true).with(R2, m -> m.withDirfrag(ROOT, f -> f.withAuth(true, TreeMap.empty(), 0)));
     var expected =

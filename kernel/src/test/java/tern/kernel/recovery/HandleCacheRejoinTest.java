@@ -62,7 +62,7 @@ final class HandleCacheRejoinTest {
   }
 
   @Test
-  void aRankThatRejoinsCountsWhatSurvivorsDeclareAndWaitsForTheOthers() {
+  void aRejoiningRankRecordsASurvivorsReplicasAndWaitsForTheOthers() {
     var scene = rejoining("bystander", R0, R0);
     assertEquals(TreeSet.of(R1, R2), scene.at(R0).recovery().rejoinGather());
     var expected =
@@ -75,7 +75,7 @@ final class HandleCacheRejoinTest {
   }
 
   @Test
-  void whatIsDeclaredAndNotItsOwnIsNotCounted() {
+  void aDeclaredReplicaIsRecordedOnlyByItsAuthority() {
     var scene = rejoining("bystander", R2, R2);
     assertEquals(TreeSet.of(R0, R1), scene.at(R2).recovery().rejoinGather());
     var expected =
@@ -84,7 +84,7 @@ final class HandleCacheRejoinTest {
   }
 
   @Test
-  void whoRejoinsItselfGetsNewNoncesAndHearsThemWhenAllHaveSpoken() {
+  void aRejoiningPeerGetsNewNoncesOnceAllRejoinsHaveArrived() {
     var rejoining = rejoining("one", R0, R0);
     var both =
         rejoining.with(
@@ -129,7 +129,7 @@ final class HandleCacheRejoinTest {
   }
 
   @Test
-  void whoIsNotWaitedForMustNotSpeak() {
+  void anUnexpectedRejoinAbortsTheRank() {
     var scene =
         rejoining("one", R0, R0)
             .with(R0, m -> m.withRecovery(m.recovery().withRejoinGather(TreeSet.empty())));
@@ -159,7 +159,7 @@ final class HandleCacheRejoinTest {
   }
 
   @Test
-  void whoRejoinsSaysWhatItHoldsToEachOfTheOthers() {
+  void aRejoiningRankDeclaresItsReplicasToEachPeer() {
     var scene = rejoining("bound", R0, R0);
     assertEquals(TreeSet.of(R1, R2), scene.at(R0).recovery().rejoinSent());
     assertEquals(TreeSet.of(R1, R2), scene.at(R0).recovery().rejoinAckGather());
@@ -170,7 +170,7 @@ final class HandleCacheRejoinTest {
   }
 
   @Test
-  void aMigrationUnderWayKillsWhoRejoins() {
+  void sendingRejoinsDuringAMigrationAbortsTheRank() {
     var scene = Comeback.until(Comeback.booted(Fixture.of("one"), R0), R0, State.REJOIN);
     var importing = scene.with(R1, m -> m.withImport(A, new Import.Discovering(R0, 1)));
     assertEquals(
@@ -218,7 +218,7 @@ final class HandleCacheRejoinTest {
   }
 
   @Test
-  void whoRecoversMayHaveSpokenAsASurvivor() {
+  void aRecoveringPeerMayAlreadyHaveSentAStrongRejoin() {
     var both =
         rejoining("bystander", R0, R0)
             .with(

@@ -99,7 +99,7 @@ final class HandleResolveTest {
   }
 
   @Test
-  void whatWaitedForTheImportToEndGoesOutThen() {
+  void pendingResolvesAreSentWhenTheImportEnds() {
     var scene =
         doubtful("one")
             .with(
@@ -146,7 +146,7 @@ final class HandleResolveTest {
   }
 
   @Test
-  void whatIsClaimedIsBelievedAsFarAsItIsHere() {
+  void aClaimAppliesOnlyToCachedDirfrags() {
     var scene = Comeback.sees(Comeback.resolving(Fixture.of("bystander"), R0), R2);
     var claim = TreeMap.of(A, TreeSet.of(B), B, TreeSet.<Dir>empty());
     var after = after(hears(scene, R2, R0, new Message.MMDSResolve(claim, NOTHING)));
@@ -156,7 +156,7 @@ final class HandleResolveTest {
   }
 
   @Test
-  void whatAnotherRankDoesNotKnowIsNoted() {
+  void theSendersAmbiguousImportsAreRecorded() {
     var scene = Comeback.sees(Comeback.resolving(Fixture.of("one"), R0), R1);
     var unknown = TreeMap.of(A, TreeSet.of(B));
     assertEquals(
@@ -189,7 +189,7 @@ final class HandleResolveTest {
   }
 
   @Test
-  void whatNobodyClaimsIsItsOwn() {
+  void anUnclaimedAmbiguousImportSucceeds() {
     var result = hears(resolving("one"), ALL_BUT_A, NOTHING);
     var after = after(result);
     assertEquals(DirAuth.sole(R1), after.dirfrag(A).dirAuth());
@@ -204,7 +204,7 @@ final class HandleResolveTest {
   }
 
   @Test
-  void whatAnotherClaimsIsNotAndGoes() {
+  void anAmbiguousImportThatAPeerClaimsFailsAndIsTrimmed() {
     var after = after(hears(resolving("one"), ALL, NOTHING));
     assertEquals(TreeMap.empty(), after.cache());
     assertEquals(TreeSet.of(ROOT), TreeSet.ofAll(after.inodes().keySet()));
@@ -212,7 +212,7 @@ final class HandleResolveTest {
   }
 
   @Test
-  void whatTheOtherDoesNotKnowIsTheOthersIfNobodyClaimsIt() {
+  void aPeersAmbiguousImportSucceedsIfItIsUnclaimed() {
     var scene = Comeback.sees(Comeback.resolving(Fixture.of("one"), R0), R0);
     var unclaimed = scene.with(R0, m -> m.withDirfrag(A, f -> f.withDirAuth(DirAuth.UNDEF)));
     var message = new Message.MMDSResolve(NOTHING, TreeMap.of(A, TreeSet.of(B)));
@@ -231,7 +231,7 @@ final class HandleResolveTest {
   }
 
   @Test
-  void whatAnotherClaimsMustNotBeItsOwn() {
+  void aLostImportThatStillNamesThisRankAborts() {
     var half =
         resolving("one").with(R1, m -> m.withDirfrag(A, f -> f.withDirAuth(new DirAuth(R1, R0))));
     assertEquals(died(Assertion.DisambiguateMyImportsOwner), hears(half, NOTHING, NOTHING));

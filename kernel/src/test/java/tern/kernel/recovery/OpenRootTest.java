@@ -43,7 +43,7 @@ final class OpenRootTest {
   }
 
   @Test
-  void itDiscoversTheRootWhenItBecomesActive() {
+  void aRankDiscoversTheRootWhenItBecomesActive() {
     assertEquals(Vector.of(new Message.MDiscover(ROOT, true, Dir.NONE)), discovers(recovered()));
     var rest = recovered().rest();
     assertEquals(Dirfrag.replica(DirAuth.sole(R0), 1), rest.at(R1).dirfrag(ROOT));

@@ -47,7 +47,7 @@ final class RejoinSessionsTest {
   }
 
   @Test
-  void whoRejoinsNotesTheCapAndLogsThatTheSessionOpens() {
+  void aRejoiningRankRecordsTheCapAndJournalsTheNewSession() {
     var scene = both("clientGather").until(R0, RejoinSessionsTest::opens);
     var m = scene.at(R0);
     assertEquals(Vector.of(new Entry.ERejoinSessions(NEW)), m.journal());
@@ -83,14 +83,14 @@ final class RejoinSessionsTest {
   }
 
   @Test
-  void whoServesTakesNoCapOfAClientWithoutASession() {
+  void aSurvivorTakesNoCapOfAClientWithoutASession() {
     var scene = one().rest();
     assertEquals(TreeMap.empty(), caps(scene));
     assertEquals(TreeMap.empty(), scene.at(C1).caps());
   }
 
   @Test
-  void itOpensTheSessionFirstIfThatIsRepaired() {
+  void withTheRepairASurvivorOpensTheSessionFirst() {
     var scene = one(Repair.OpenRejoinSessions);
     assertEquals(
         Vector.of(new Entry.ERejoinSessions(NEW)),
@@ -112,7 +112,7 @@ final class RejoinSessionsTest {
   }
 
   @Test
-  void whoComesLaterGetsNone() {
+  void aLateClientGetsNoCap() {
     var scene = late().rest();
     assertEquals(TreeSet.of(C2), caps(scene).keySet());
     assertEquals(TreeMap.empty(), scene.at(C1).caps());
@@ -130,7 +130,7 @@ final class RejoinSessionsTest {
   }
 
   @Test
-  void whatCameFromARankThatFailsAgainIsKept() {
+  void capsFromARankThatFailsAgainAreKept() {
     assertEquals(TreeSet.of(R1), twice().at(R0).sessionMap().rejoin().ranks());
   }
 
@@ -145,7 +145,7 @@ final class RejoinSessionsTest {
   }
 
   @Test
-  void whatIsLeftOfARejoinIsForgottenByARankThatServesAgain() {
+  void anActiveRankKeepsNoRejoinState() {
     var scene = both("clientGather").rest();
     assertEquals(Rejoin.NONE, scene.at(R0).sessionMap().rejoin());
     assertEquals(Rejoin.NONE, scene.at(R1).sessionMap().rejoin());
@@ -194,14 +194,14 @@ final class RejoinSessionsTest {
   }
 
   @Test
-  void itAnswersIfThatIsRepaired() {
+  void withTheRepairTheRejoinIsAcknowledgedAfterTheSessionsOpen() {
     var scene = early(Repair.OpenRejoinSessions).then(new Event.RejoinOpenSessionsFinish(R0));
     assertEquals(TreeSet.of(C1), caps(scene).keySet());
     assertEquals(TreeSet.of(R1), scene.at(R0).recovery().rejoinAckGather());
   }
 
   @Test
-  void whoHasNoCapsIsAnsweredThenToo() {
+  void aPeerWithoutCapsIsAlsoAcknowledgedAfterTheSessionsOpen() {
     var scene =
         early(Repair.OpenRejoinSessions)
             .with(R0, m -> m.withSessionMap(m.sessionMap().withoutRejoined(R1)))
@@ -222,7 +222,7 @@ final class RejoinSessionsTest {
   }
 
   @Test
-  void aCapOnWhatIsNotItsOwnKills() {
+  void aCapOnAnInodeOfAnotherRankAborts() {
     var scene =
         Comeback.sees(
             Comeback.until(Comeback.booted(Fixture.of("clientGather"), R1), R1, State.RECONNECT),

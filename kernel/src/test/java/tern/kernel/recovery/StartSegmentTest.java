@@ -34,7 +34,7 @@ final class StartSegmentTest {
   }
 
   @Test
-  void aSegmentBeginsWithWhatIsItsOwn() {
+  void aSegmentBeginsWithTheOwnedSubtrees() {
     var scene = Fixture.of("bound");
     assertEquals(
         taken(with(scene, R0, TreeMap.of(ROOT, Standing.OWNED, A, Standing.OWNED))),
@@ -56,7 +56,7 @@ final class StartSegmentTest {
   }
 
   @Test
-  void whatIsHandedOverIsNotItsOwnOnceThatIsSubmitted() {
+  void aSubtreeIsOmittedOnceItsExportIsSubmitted() {
     var scene = Comeback.exporter("one", Export.LoggingFinish.class);
     assertEquals(
         taken(with(scene, R0, TreeMap.of(ROOT, Standing.OWNED))),
@@ -76,20 +76,20 @@ final class StartSegmentTest {
   }
 
   @Test
-  void whoWritesToAClosedJournalAborts() {
+  void writingToAClosedJournalAborts() {
     var entry = new Entry.ESubtreeMap(TreeMap.empty(), TreeSet.empty());
     var step = Step.begin(capped().model().rules(), capped().at(R1)).submit(entry);
     assertEquals(Assertion.SubmitEntryCapped, step.died());
   }
 
   @Test
-  void nobodyWaitsForIt() {
+  void aDurableSubtreeMapHasNoCallback() {
     var scene = Fixture.of("one").then(new Event.StartSegment(R0), new Event.JournalSafe(R0));
     assertEquals(Fixture.of("one").at(R0), scene.at(R0));
   }
 
   @Test
-  void itAgreesWithTheReplayInEveryPhase() {
+  void theSubtreeMapAgreesWithTheReplayInEveryPhase() {
     for (var phase :
         Vector.of(Export.Warning.class, Export.Exporting.class, Export.LoggingFinish.class)) {
       var scene =

@@ -53,7 +53,7 @@ final class CapExportsTest {
   }
 
   @Test
-  void gatherCapsAsksWhoHoldsAReplica() {
+  void gatherCapsAsksTheReplicaHolders() {
     var scene = Fixture.of("clientGather");
     assertEquals(
         taken(scene.at(R0), send(R1, new Message.MGatherCaps(1, 1, 1, A))), scene.step(GATHER));
@@ -89,7 +89,7 @@ final class CapExportsTest {
   }
 
   @Test
-  void whoHasNoCapsOrIsTheAuthorityOrDoesNotKnowItHandsNothingOver() {
+  void noCapsAreExportedIfThereAreNoneOrTheAuthorityIsThisRankOrUnknown() {
     assertHandsNothingOver(
         gathering().with(R1, m -> m.withSessionMap(m.sessionMap().withCaps(A, TreeMap.empty()))));
     assertHandsNothingOver(
@@ -101,7 +101,7 @@ final class CapExportsTest {
   }
 
   @Test
-  void exportCapsInsistsOnWhatItsCallerHasSeenTo() {
+  void exportCapsAssertsItsPreconditions() {
     var scene = gathering();
     var rules = scene.model().rules();
     var none = scene.at(R1).withSessionMap(SessionMap.NONE);

@@ -81,7 +81,7 @@ final class CapReleasesTest {
   }
 
   @Test
-  void aClientGivesBackWhatItWasToldTo() {
+  void aClientReleasesTheCapThatAnImportReplaces() {
     var scene =
         Fixture.of("clientsGather")
             .then(new Event.GatherCaps(R0, A), new Event.HandleGatherCaps(R1, R0))

@@ -54,7 +54,7 @@ final class CapsMigrationTest {
   }
 
   @Test
-  void theTreeGoesWithWhatTheCapWillBe() {
+  void theExportCarriesTheFutureStateOfTheCap() {
     var tree = (Message.MExportDir) sent("client").channel(R0, R1).last();
     assertEquals(TreeMap.of(A, TreeMap.of(C1, new Cap.Exported(1, 1, 1, 1))), tree.caps());
     assertEquals(TreeMap.of(C1, FIRST), cap(sent("client"), R0), "it stays as it is until the end");
@@ -100,7 +100,7 @@ final class CapsMigrationTest {
   }
 
   @Test
-  void theExporterRemembersWhatTheImporterHasAndTellsTheClientInTheEnd() {
+  void theExporterRemembersTheImportedCapsAndFinallyTellsTheClient() {
     var imported = TreeMap.of(A, TreeMap.of(C1, new Cap.Imported(1, 1, 1, 1)));
     var scene = acknowledged().then(ACK);
     assertEquals(
@@ -115,7 +115,7 @@ final class CapsMigrationTest {
   }
 
   @Test
-  void whoHasNoSessionAnyMoreIsNotTold() {
+  void aClientWithoutASessionIsNotTold() {
     var scene =
         acknowledged()
             .then(ACK)
@@ -138,7 +138,7 @@ final class CapsMigrationTest {
   }
 
   @Test
-  void theImporterTellsTheClientWhoseItsCapWasAndTheSessionIsFree() {
+  void theImporterTellsTheClientTheCapsOriginAndReleasesTheSession() {
     var scene = acknowledged().then(ACK, LEFT, FINISH);
     assertEquals(TreeMap.of(C1, new Cap(1, 1, 1, false)), cap(scene, R1));
     var session = clients(scene, R1).session(C1);
@@ -161,7 +161,7 @@ final class CapsMigrationTest {
   }
 
   @Test
-  void whatIsSaidBeforeAClientConnectsWaitsForIt() {
+  void messagesToAClientAreQueuedUntilItConnects() {
     var scene = acknowledged().then(ACK, LEFT, FINISH, new Event.ClientHandleCaps(C1, R0));
     assertEquals(Vector.of(new Call.RequestOpen()), scene.line(C1, R1).up());
     assertEquals(Vector.empty(), scene.line(C1, R1).down());

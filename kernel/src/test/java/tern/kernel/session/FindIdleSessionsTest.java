@@ -36,7 +36,7 @@ final class FindIdleSessionsTest {
   }
 
   @Test
-  void whoeverWaitsForItsFlushGoesOn() {
+  void aStaleSessionWakesTheWaitersForItsFlush() {
     var scene = meets(gone(), R0, flushing(State.OPEN));
     var expected =
         meets(scene.at(R0), in(State.OPEN).counted().enter(State.STALE))

@@ -25,7 +25,7 @@ final class HandleAcceptTest {
   }
 
   @Test
-  void whatIsToBeSaidGoesOutInOrder() {
+  void queuedMessagesAreSentInOrder() {
     var scene = connected(silent(new Call.SessionOpen(), CAP_IMPORT));
     assertEquals(
         taken(
@@ -50,13 +50,13 @@ final class HandleAcceptTest {
   }
 
   @Test
-  void aConnectionWithoutASessionIsNothing() {
+  void aConnectionWithoutASessionIsIgnored() {
     var scene = Fixture.of("client", Repair.ResendFlush).says(C1, R1, new Call.Accept());
     assertEquals(taken(scene.at(R1)), scene.step(ACCEPTED));
   }
 
   @Test
-  void whatIsAboutASessionIsNotTakenForAConnection() {
+  void aSessionRequestIsNotHandledAsAnAccept() {
     assertEquals(
         disabled("Head(calls[c][r].up).type \\in types"),
         Fixture.of("client").says(C1, R1, new Call.RequestOpen()).step(ACCEPTED));

@@ -45,7 +45,7 @@ final class HandleClientSessionTest {
   }
 
   @Test
-  void whatIsToBeSaidGoesOutWhenTheClientAsks() {
+  void queuedMessagesAreSentWhenTheClientRequestsASession() {
     var scene = meets(asked(), R1, silent(new Call.SessionOpen(), CAP_IMPORT));
     assertEquals(
         taken(
@@ -100,7 +100,7 @@ final class HandleClientSessionTest {
   }
 
   @Test
-  void whatIsNotAboutASessionIsNotTakenForThat() {
+  void onlyASessionMessageEnablesTheHandler() {
     var guard = disabled("Head(calls[c][r].up).type \\in types");
     assertEquals(guard, Fixture.of("client").step(HEARD));
     assertEquals(guard, Fixture.of("client").says(C1, R1, new Call.Accept()).step(HEARD));

@@ -34,7 +34,7 @@ final class KillSessionTest {
   }
 
   @Test
-  void whoeverWaitsForAFlushGoesOn() {
+  void killingASessionWakesTheWaitersForItsFlush() {
     var scene = of(Meeting.flushing(State.STALE));
     var after = scene.then(KILL).at(R0);
     assertEquals(TreeSet.of(new Flush(Fixture.A, 1)), after.flushes());

@@ -57,7 +57,7 @@ final class ReconnectTest {
   }
 
   @Test
-  void whatItHadSaidOnTheOldConnectionIsLost() {
+  void clientMessagesOnTheOldConnectionAreLost() {
     var scene =
         Fixture.of("client")
             .then(new Event.Halt(R0))
@@ -68,7 +68,7 @@ final class ReconnectTest {
   }
 
   @Test
-  void whatItSaysBeforeItHasHeardOfTheCallIsLost() {
+  void clientMessagesSentBeforeTheReconnectRequestArrivesAreLost() {
     var scene =
         waiting()
             .tells(R1, C1, new Call.CapImport(A, 1, 1, 1, FROM_R0, true))
@@ -88,7 +88,7 @@ final class ReconnectTest {
   }
 
   @Test
-  void aCapOnWhatTheRankOwnsGoesOnUnderItsNumber() {
+  void aCapOnAnOwnedInodeKeepsItsId() {
     var scene = waiting().rest();
     assertEquals(TreeMap.of(C1, new Cap(1, 0, 0, false)), scene.at(R0).sessionMap().capsOn(A));
     assertEquals(TreeMap.of(A, TreeMap.of(R0, new Held(1, 0, 0))), scene.at(C1).caps());
@@ -182,7 +182,7 @@ final class ReconnectTest {
   }
 
   @Test
-  void itIsNotKilledIfItIsNotOpenYetOrMarkedAsImporting() {
+  void aSessionThatIsOpeningOrImportingIsNotKilled() {
     assertEquals(Vector.empty(), late(Session.State.OPENING, 1).at(R0).journal());
     assertEquals(Vector.empty(), late(Session.State.OPEN, 1).at(R0).journal());
     assertEquals(
@@ -237,13 +237,13 @@ final class ReconnectTest {
   }
 
   @Test
-  void whoLivesAndHasASessionIsNotGivenUp() {
+  void aLiveClientWithASessionDoesNotTimeOut() {
     assertFalse(
         waiting().cluster().enabled(waiting().model()).contains(new Event.ReconnectTick(R0, C1)));
   }
 
   @Test
-  void aRankWithoutSessionsWaitsForNobody() {
+  void aRankWithoutSessionsWaitsForNoClient() {
     var scene =
         Fixture.of("client")
             .then(new Event.Halt(R1), new Event.PublishFailed(R1), new Event.PublishReplay(R1))
@@ -253,7 +253,7 @@ final class ReconnectTest {
   }
 
   @Test
-  void aCapOnWhatAnotherRankOwnsGoesThereAndTheClientHearsOfIt() {
+  void aCapOnAnotherRanksInodeMovesThereAndTheClientIsTold() {
     var exported =
         Fixture.of("client")
             .then(new Event.ExportDir(R0, A, R1))

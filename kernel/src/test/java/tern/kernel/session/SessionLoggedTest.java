@@ -55,13 +55,13 @@ final class SessionLoggedTest {
   }
 
   @Test
-  void whoseSessionClosesHearsOfIt() {
+  void aClientIsToldThatItsSessionHasClosed() {
     var scene = logging(in(State.CLOSING), false, 3);
     assertEquals(taken(without(scene), say(C1, new Call.SessionClose())), scene.step(LOGGED));
   }
 
   @Test
-  void whoHasNoConnectionNeverHearsThatItsSessionCloses() {
+  void anUnconnectedClientIsNotToldThatItsSessionHasClosed() {
     var silent = new Session(State.CLOSING, 3, 0, false, Vector.empty(), 0, TreeSet.empty());
     var scene = logging(silent, false, 3);
     assertEquals(taken(without(scene)), scene.step(LOGGED));

@@ -67,7 +67,7 @@ final class HandleMdsMapTest {
   }
 
   @Test
-  void whoWaitsForAMapGoesOn() {
+  void aNewMapWakesItsWaiters() {
     var scene =
         Fixture.of("oneWaits").then(new Event.ExportDir(R0, A, R1), new Event.PublishEpoch());
     var expected =
@@ -156,7 +156,7 @@ final class HandleMdsMapTest {
   }
 
   @Test
-  void aRankThatHasStoppedItselfLosesNobody() {
+  void aStoppedRankIgnoresTheLossOfAPeer() {
     var scene = stopped(importing(new Import.Discovering(R1, 1)));
     var map = seen(scene).map().withState(R0, State.STOPPED);
     var last =
@@ -192,7 +192,7 @@ final class HandleMdsMapTest {
   }
 
   @Test
-  void whoHasStoppedIsWaitedForInARecoveryUnlessItIsForgotten() {
+  void aRecoveryWaitsForAStoppedRankUnlessRepaired() {
     var who = TreeSet.of(R1);
     goesOn(State.RESOLVE, ask(State.RECONNECT), r -> r.withResolveGather(who));
     goesOn(State.REJOIN, ask(State.ACTIVE), r -> r.withRejoinGather(who).withRejoinAckGather(who));
@@ -205,7 +205,7 @@ final class HandleMdsMapTest {
   }
 
   @Test
-  void whoIsStillWaitedForIsWaitedFor() {
+  void theRepairKeepsWaitingForRanksThatHaveNotStopped() {
     var both = TreeSet.of(R1, R2);
     for (var state : Vector.of(State.RESOLVE, State.REJOIN)) {
       var repaired =

@@ -56,7 +56,7 @@ final class ShutdownExportTest {
   }
 
   @Test
-  void whatIsNotHeldIsNotSent() {
+  void anUncachedSubtreeIsNotExported() {
     var scene = stopping().with(R2, m -> m.withCache(m.cache().remove(B)));
     assertEquals(disabled("Drains(m) # {}"), scene.step(DRAIN));
   }
@@ -68,14 +68,14 @@ final class ShutdownExportTest {
   }
 
   @Test
-  void allThatItOwnsIsQueuedAndTheFirstGoes() {
+  void allOwnedSubtreesAreQueuedAndTheFirstIsExported() {
     var m = withTwo().then(DRAIN_TWO).at(R1);
     assertEquals(TreeSet.of(A), m.exports().keySet());
     assertEquals(Vector.of(new Queued(OTHER, R0)), m.exportQueue().entries());
   }
 
   @Test
-  void whatHasBeenQueuedIsForgottenAndQueuedAnew() {
+  void theQueueIsClearedAndFilledAgain() {
     var m = withTwo().then(DRAIN_TWO, DRAIN_TWO).at(R1);
     assertEquals(Vector.of(new Queued(OTHER, R0)), m.exportQueue().entries());
     assertEquals(3, m.exportQueue().gen());

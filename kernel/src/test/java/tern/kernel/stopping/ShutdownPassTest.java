@@ -41,19 +41,19 @@ final class ShutdownPassTest {
   }
 
   @Test
-  void itAsksOnce() {
+  void aRankAsksToStopOnlyOnce() {
     assertEquals(disabled("MayAskToStop(m)"), empty().then(PASS).step(PASS));
   }
 
   @Test
-  void whatIsStillHeldKeepsIt() {
+  void aNonEmptyCacheKeepsTheRankFromStopping() {
     var scene =
         Fixture.of("one").then(new Event.PublishStopping(R1), new Event.HandleMdsMap(R1, 1));
     assertEquals(disabled("MayAskToStop(m)"), scene.step(PASS));
   }
 
   @Test
-  void whatIsNotDurableKeepsIt() {
+  void anUnflushedJournalKeepsTheRankFromStopping() {
     var scene = empty().with(R1, m -> m.withJournal(Vector.of(new Entry.ExportGo(A, 1))));
     assertEquals(disabled("MayAskToStop(m)"), scene.step(PASS));
   }

@@ -57,7 +57,7 @@ final class ShutdownSessionsTest {
   }
 
   @Test
-  void itClosesThemOnce() {
+  void sessionsAreClosedOnlyOnce() {
     assertEquals(disabled("MayTerminate(mds[r])"), stopping().then(CLOSE).step(CLOSE));
   }
 

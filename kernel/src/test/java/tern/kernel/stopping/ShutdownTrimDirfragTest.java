@@ -44,7 +44,7 @@ final class ShutdownTrimDirfragTest {
   }
 
   @Test
-  void whatSomebodyWaitsForStays() {
+  void aDirfragWithWaitersIsNotTrimmed() {
     var scene =
         stopping()
             .with(

@@ -34,12 +34,12 @@ final class ShutdownTrimEmptyImportTest {
   }
 
   @Test
-  void itCountsAsAnExportOfAStoppingRank() {
+  void handingBackSpendsTheBudgetForDrains() {
     assertEquals(8, stopping().then(TRIM).cluster().budget().drains());
   }
 
   @Test
-  void whatHasSomethingInItWaitsForItsTurn() {
+  void aNonEmptyImportIsNotHandedBack() {
     assertEquals(
         disabled("MayTrimEmptyImport(mds[r], d)"),
         stopping().step(new Event.ShutdownTrimEmptyImport(R1, OTHER)));

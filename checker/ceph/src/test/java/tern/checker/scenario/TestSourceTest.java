@@ -168,7 +168,7 @@ final class TestSourceTest {
   }
 
   @Test
-  void theExampleIsWhatReplayWritesToday() throws Exception {
+  void theExampleEqualsTheTestThatReplayGenerates() throws Exception {
     var seed = cancel("cancel-unknown.ndjson");
     var named =
         new TestSource.Case("Model cancel (seed), 7 steps", "one", seed.model(), seed.path());

@@ -78,7 +78,7 @@ class ExploreCommandTest {
   }
 
   @Test
-  void theLastLineAndTheJsonSayWhatWasLeftOut() {
+  void theLastLineAndTheJsonNameTheSkippedChecks() {
     assertEquals(
         "The search is complete and found no violation. Liveness was not checked: see tern liveness.",
         MainTest.tern("explore", "handover").out().lines().toList().getLast());

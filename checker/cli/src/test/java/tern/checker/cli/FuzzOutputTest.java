@@ -267,7 +267,7 @@ final class FuzzOutputTest {
   }
 
   @Test
-  void aListOfStepsWithoutAHeaderExplainsWhatIsMissing() throws IOException {
+  void aListOfStepsWithoutAHeaderNeedsAModelOption() throws IOException {
     Files.writeString(directory.resolve("old.steps"), "ExportDir(r0, /a, r1)\nLose(r0, r1)\n");
     tern(1, LOSS + "--replay TMP/old.steps");
     assertContains(tern(2, "fuzz --replay TMP/old.steps").err(), "does not name its model");

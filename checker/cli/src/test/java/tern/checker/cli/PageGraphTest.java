@@ -198,7 +198,7 @@ final class PageGraphTest {
   }
 
   @Test
-  void aLaterStartLeavesOutWhatItCannotReach() {
+  void aLaterStartLeavesOutUnreachableStates() {
     var graph =
         new PageGraph<>(
             new Machine<>(

@@ -349,7 +349,7 @@ final class ValidateCommandTest {
 
   @Test
   @Tag("exhaustive")
-  void theSpecAllowsWhatTheKernelAllows() throws IOException {
+  void kernelAndSpecAcceptTheSameLog() throws IOException {
     var log =
         afterExport("{'mds':[{'cache':{'/a':{'state':['EXPORTING']}}},{}]}")
             + "{}\n{'ts':1,'action':'HandleDiscover','state':null}\n";

@@ -160,7 +160,7 @@ class CheckpointTest {
 
   @Test
   @Tag("exhaustive")
-  void whateverByteIsChangedTheCountsAreRightOrTheFileIsRefused() throws IOException {
+  void aChangeToAnyByteLeavesTheCountsRightOrIsRefused() throws IOException {
     save(100);
     resume();
     byte[] bytes = Files.readAllBytes(file());
@@ -238,7 +238,7 @@ class CheckpointTest {
   }
 
   @Test
-  void anErrorLeavesWhatWasSaved() throws IOException {
+  void anErrorKeepsTheSavedCheckpoint() throws IOException {
     var file = CheckpointFile.create(file(), IDENTITY);
     var checkpoints = new Checkpoints<>(file, TextEncoding.COUNTERS, Duration.ZERO, message -> {});
     var explorer = new Explorer(2);

@@ -52,7 +52,7 @@ class LostMessagesTest {
   }
 
   @Test
-  void whereANodeIsGoneForGoodTheOthersMayWaitForIt() {
+  void nodesMayWaitForAPermanentlyFailedNode() {
     var rest =
         new Question<String, Lamp.Node>("Rest", Question.Kind.INVARIANT, new Question.AtRest<>());
     var graph = explore(List.of(rest));

@@ -13,7 +13,7 @@ import tern.harness.Fuzz;
 class TwoPhaseTest {
   /// The expected counts are those of Lamport's TLA+ spec of the same protocol.
   @Test
-  void nobodyCommitsWhatAnotherAborts() {
+  void noManagerCommitsIfAnotherAborts() {
     assertEquals(288, Check.of(new TwoPhase()).requireHolds().states());
     assertEquals(8_832, Check.of(new TwoPhase(5, 0, false)).requireHolds().states());
   }

@@ -211,7 +211,7 @@ final class LabTest {
   }
 
   @Test
-  void aMachineWithoutNamespacesOrNftIsToldWhatToDo() throws IOException {
+  void missingNamespacesOrNftAreReportedWithARemedy() throws IOException {
     var programs = new Programs(List.of(directory));
     var root = new ClusterSetup(new CephRoot(directory));
     assertRefused("needs Linux with util-linux", () -> new Lab(root, programs));

@@ -83,7 +83,7 @@ class MismatchStoryTest {
   }
 
   @Test
-  void whatTheSpecCannotEvaluateIsReported() {
+  void anEvaluationErrorOfTheSpecIsReported() {
     assertStory(
         new Mismatch.Unevaluated(List.of(PIN), STATE, "Exporting.tla:3:4: no field\n  x"),
         """

@@ -118,7 +118,7 @@ final class SpecComparisonTest {
   }
 
   @Test
-  void aCertificateSaysWhatWasAndWasNotCompared() throws IOException {
+  void aCertificateListsTheComparedAndTheSkippedDefinitions() throws IOException {
     var definitions =
         """
         Small == FALSE  Tiny == x < 3  Done == x = 3

@@ -29,7 +29,7 @@ final class CarriedValuesProperties {
   }
 
   @Property(tries = 200, edgeCases = EdgeCasesMode.NONE)
-  void tlcGivesBackWhatItIsGiven(@ForAll("values") List<Value> values) {
+  void aValueSurvivesARoundTripThroughTlc(@ForAll("values") List<Value> values) {
     List<Value> states = values.stream().map(value -> state(value, value)).toList();
     List<List<TraceStep>> steps = ZOO.submit(states).await();
     for (int i = 0; i < states.size(); i++) {
@@ -38,7 +38,7 @@ final class CarriedValuesProperties {
   }
 
   @Property(tries = 200, edgeCases = EdgeCasesMode.NONE)
-  void tlcWrapsWhatItIsGiven(@ForAll("values") List<Value> values) {
+  void tlcBuildsNewValuesFromTheGivenOnes(@ForAll("values") List<Value> values) {
     List<Value> states = values.stream().map(value -> state(value, value)).toList();
     List<List<TraceStep>> steps = ZOO.submit(states).await();
     for (int i = 0; i < values.size(); i++) {

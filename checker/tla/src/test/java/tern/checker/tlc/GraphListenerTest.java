@@ -138,7 +138,7 @@ final class GraphListenerTest {
   }
 
   @Test
-  void aPredicateIsWhatTheConfigurationSubstitutesForIt(@TempDir Path directory)
+  void aPredicateFollowsTheSubstitutionsOfTheConfiguration(@TempDir Path directory)
       throws IOException {
     String definitions = "Low == x < 1\nHigh == x > 1\nSpec == x = 0 /\\ [][x' = x]_x";
     Recorder recorder = all("Low");
@@ -180,7 +180,7 @@ final class GraphListenerTest {
   }
 
   @Test
-  void whoIsReportedMayEndTheSearch() {
+  void aListenerCanCancelTheSearch() {
     Recorder recorder = new Recorder(3);
     assertEquals(new Verdict.Cancelled(), run(Specs.grid(2000, LINES), recorder).verdict());
     assertEquals(3, recorder.expansions.size());

@@ -172,7 +172,7 @@ final class SpecServiceTest {
   }
 
   @Test
-  void whatAnAnswerSharesWithTheQuestionIsTheSameObject() {
+  void aValueSharedByQuestionAndAnswerIsTheSameObject() {
     try (SpecService zoo = open("Zoo")) {
       Value animal = Value.tuple(Value.set(Value.of(1)), Value.of("x"));
       List<TraceStep> steps = zoo.expand(List.of(twins(animal))).getFirst();

@@ -187,7 +187,7 @@ final class TlcRunTest {
   }
 
   @Test
-  void aTlcThatLacksWhatTernNeedsIsReported() throws URISyntaxException {
+  void anIncompatibleTlcIsReported() throws URISyntaxException {
     TlcResult result =
         TlcRun.run(
             new TlcJar(otherJar()), Specs.grid(2, "INIT Init\nNEXT Next"), TlcOptions.workers(1));

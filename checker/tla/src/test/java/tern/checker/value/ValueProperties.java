@@ -47,7 +47,7 @@ final class ValueProperties {
   }
 
   @Property
-  void anAnswerNamesWhatTheQuestionHeld(@ForAll Value value, @ForAll Value other) {
+  void anAnswerCanReferToTheValuesOfTheQuestion(@ForAll Value value, @ForAll Value other) {
     ByteWriter question = new ByteWriter();
     ValueEncoder encoder = new ValueEncoder(question);
     encoder.write(value);

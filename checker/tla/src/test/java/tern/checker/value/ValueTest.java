@@ -26,7 +26,7 @@ final class ValueTest {
   }
 
   @Test
-  void whatIsEmptyIsTheEmptySequence() {
+  void anEmptyFunctionOrRecordIsTheEmptySequence() {
     assertEquals(Value.tuple(), Value.function(Map.of()));
     assertEquals(Value.tuple(), Value.record(Map.of()));
   }

@@ -54,7 +54,7 @@ final class ConfigTest {
   }
 
   @Test
-  void whatIsWrittenIsReadAgain() {
+  void aConfigurationSurvivesWritingAndParsing() {
     Config config = parse(TEXT);
     assertEquals(config, parse(config.text()));
     Config other = config.over(new Config.Behaviours.InitNext("Init", "Next"));
@@ -164,7 +164,7 @@ final class ConfigTest {
   }
 
   @Test
-  void whatIsTooLargeIsRefusedInAShortLine() {
+  void anOversizedValueIsRefusedInAShortLine() {
     assertEquals(
         "m.cfg:1: the value is nested too deeply",
         error(() -> parse("CONSTANT A = " + "{".repeat(100_000) + "}".repeat(100_000)).text()));

@@ -43,7 +43,7 @@ final class CheckedOutputTest {
   }
 
   @Test
-  void whatIsPrintedArrives() {
+  void printedTextReachesTheStream() {
     var bytes = new ByteArrayOutputStream();
     assertNull(printed(bytes).failure());
     assertEquals("text" + System.lineSeparator(), bytes.toString(StandardCharsets.UTF_8));

@@ -107,7 +107,7 @@ final class OutputFileTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void whatStandardOutputGetsComesInOrder() throws Exception {
+  void writesToStandardOutputKeepTheirOrder() throws Exception {
     var file = directory.resolve("x");
     var run =
         new ProcessBuilder(

@@ -120,7 +120,7 @@ final class ApproximationsTest {
   }
 
   @Test
-  void anImporterKnowsWhoOwnsTheNextDirectoryOnThePath() {
+  void anImporterKnowsTheOwnerOfTheNextDirectoryOnThePath() {
     var model = model("renamed", Protocol.SEED);
     var asked =
         states(model).stream()

@@ -114,7 +114,7 @@ final class ImpactTest {
   }
 
   @Test
-  void aReproducedFindingMustSayWhatWasSeen() throws IOException {
+  void aReproducedFindingNeedsTheFieldSeen() throws IOException {
     var said =
         refused(finding ->
             finding.withObject("/evidence").putObject("reef").put("verdict", "reproduced"));

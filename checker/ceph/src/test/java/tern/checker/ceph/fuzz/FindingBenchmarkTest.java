@@ -28,7 +28,7 @@ final class FindingBenchmarkTest {
 
   @Test
   @Tag("exhaustive")
-  void guidedWalksFindAndReduceWhatIsPinned() {
+  void guidedWalksFindAndReduceThePinnedFindings() {
     var report =
         new FindingBenchmarkReport(
             findings(PINNED)

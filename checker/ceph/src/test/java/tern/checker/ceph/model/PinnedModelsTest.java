@@ -19,7 +19,7 @@ final class PinnedModelsTest {
       Manifest.read(SmallModel.SPEC.resolve("models/manifest.json"));
 
   @Test
-  void everyModelIsPinnedUnderBothProtocolsForWhatItsFileSays() {
+  void everyModelIsPinnedUnderBothProtocolsWithThePurposeInItsFile() {
     var files = ModelFile.all(SmallModel.SPEC.resolve("models"));
     assertEquals(
         files.stream().collect(toMap(ModelFile::name, file -> file.purpose().replace('\n', ' '))),

@@ -105,7 +105,7 @@ class LivenessGraphTest {
   }
 
   @Test
-  void aStepThatChangesNothingServesNobodyAndIsNoWayOut() {
+  void aStutteringStepNeitherSatisfiesFairnessNorEndsALasso() {
     var graph = SmallGraph.of("0-1>1 1-1>1").with(Map.of("A", List.of(1)));
     assertEquals("0 1 |", lasso(graph.ends("A")));
   }

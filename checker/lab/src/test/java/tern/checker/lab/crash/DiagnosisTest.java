@@ -197,7 +197,7 @@ final class DiagnosisTest {
   }
 
   @Test
-  void eachFindingWithoutAnAssertionSaysWhatWouldConfirmIt() {
+  void eachFindingWithoutAnAssertionHasAConfirmation() {
     for (var finding : FINDINGS.all()) {
       if (finding.evidence().results().stream().allMatch(run -> run.function().isEmpty())) {
         assertFalse(finding.production().confirmation().isEmpty(), finding.name());

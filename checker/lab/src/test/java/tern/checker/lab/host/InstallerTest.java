@@ -89,7 +89,7 @@ final class InstallerTest {
   }
 
   @Test
-  void aMachineWithoutAMirrorOrTheKeyringOrAptIsToldWhatToDo() throws IOException {
+  void aMissingMirrorKeyringOrAptIsReportedWithARemedy() throws IOException {
     program("apt-get", "true");
     assertInstallRefused("name one with --mirror URL");
     Files.delete(directory.resolve("keys"));

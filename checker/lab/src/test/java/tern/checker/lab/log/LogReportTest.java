@@ -66,7 +66,7 @@ final class LogReportTest {
   }
 
   @Test
-  void aStuckExportNamesWhomItWaitsOnAndTheCandidates() {
+  void aStuckExportNamesTheAwaitedPeerAndTheCandidates() {
     var bystander = report(HOME.resolve("warned-stopped"));
     assertHas(
         bystander,
@@ -155,7 +155,7 @@ final class LogReportTest {
   }
 
   @Test
-  void aLogThatBeginsAfterTheLastStepSaysWhatItCannotShow() throws IOException {
+  void aLogThatBeginsAfterTheLastStepStatesItsLimits() throws IOException {
     assertHas(reportOf(lines(STUCK).stream().skip(1200)), "0 migrations", "get subtrees");
     assertHas(
         reportOf(Stream.of("2024-01-01 00:00:00.001 7f0000000700 -1 mds.a stops")), "0 migrations");

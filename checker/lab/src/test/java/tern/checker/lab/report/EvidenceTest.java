@@ -90,7 +90,7 @@ final class EvidenceTest {
   }
 
   @Test
-  void aReportHasWhatADeveloperNeeds() {
+  void aBugReportContainsTheSymptomCrashAndVersions() {
     assertHas(
         report(FINDINGS.named("alone-in-doubt")),
         "# mds: the file system is offline (MDCache::rejoin_send_rejoins)\n",

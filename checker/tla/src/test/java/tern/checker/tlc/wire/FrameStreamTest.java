@@ -36,7 +36,7 @@ final class FrameStreamTest {
   }
 
   @Test
-  void whatAJvmLogsBetweenFramesIsSkipped() throws IOException {
+  void jvmLogOutputBetweenFramesIsSkipped() throws IOException {
     wire.write("[info] Started recording\n".getBytes(StandardCharsets.UTF_8));
     sender.send(text("one"));
     wire.write("!".getBytes(StandardCharsets.UTF_8));

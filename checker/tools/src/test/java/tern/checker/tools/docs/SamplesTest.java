@@ -50,7 +50,7 @@ final class SamplesTest {
   @ParameterizedTest
   @MethodSource("pagesWithSamples")
   @Tag("exhaustive")
-  void everySamplePrintsWhatThePageShows(Page page) throws IOException {
+  void everySamplePrintsTheOutputOnItsPage(Page page) throws IOException {
     createFiles(page);
     var checks = new ArrayList<Executable>();
     var updated = new StringBuilder();

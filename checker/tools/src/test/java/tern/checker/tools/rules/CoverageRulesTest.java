@@ -31,7 +31,7 @@ final class CoverageRulesTest {
   }
 
   @Test
-  void rowsAreWellNamedAndSayWhatHappensInALine() {
+  void everyRuleHasAValidIdAndAOneLineDescription() {
     for (var row : CoverageRules.byId().values()) {
       assertTrue(ID.matcher(row.id()).matches(), row.id());
       assertTrue(row.words().endsWith(".") && row.words().length() <= 160, row.words());
