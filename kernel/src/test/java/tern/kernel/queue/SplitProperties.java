@@ -129,8 +129,7 @@ final class SplitProperties {
   }
 
   @Property
-  void aLeafIsExportedWholeHoweverLarge(
-      @ForAll Forest tree, @ForAll boolean nullOkay) {
+  void aLeafIsExportedWholeHoweverLarge(@ForAll Forest tree, @ForAll boolean nullOkay) {
     var leaf = seen(tree, TOP).head();
     if (tree.nested(leaf).isEmpty()) {
       assertEquals(

@@ -62,7 +62,8 @@ final class ConfigProperties {
   }
 
   @Property(tries = 300, seed = "2")
-  void layoutAndKeywordSpellingDoNotChangeAConfiguration(@ForAll("configs") Config config, @ForAll long seed) {
+  void layoutAndKeywordSpellingDoNotChangeAConfiguration(
+      @ForAll("configs") Config config, @ForAll long seed) {
     var random = new Random(seed);
     var sections = new ArrayList<>(List.of("SPECIFICATION Spec"));
     config
@@ -88,7 +89,8 @@ final class ConfigProperties {
   }
 
   @Property(tries = 300, seed = "3")
-  void aTruncatedValueIsRefusedWithItsPosition(@ForAll("configs") Config config, @ForAll long seed) {
+  void aTruncatedValueIsRefusedWithItsPosition(
+      @ForAll("configs") Config config, @ForAll long seed) {
     var whole = config.text() + "CONSTANT Last = {\"a\", \"b\"}";
     int cut = 1 + new Random(seed).nextInt("Last = {\"a\", \"b\"}".length() - 1);
     assertRefused(whole.substring(0, whole.length() - cut));

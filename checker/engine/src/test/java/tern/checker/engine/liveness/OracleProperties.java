@@ -45,7 +45,8 @@ class OracleProperties {
 
   @Property(tries = 2000, edgeCases = EdgeCasesMode.NONE)
   @Tag("exhaustive")
-  void livenessAgreesWithTheOracleUnderStrongFairnessAPremiseAndABound(@ForAll("withAssumptions") SmallGraph graph) {
+  void livenessAgreesWithTheOracleUnderStrongFairnessAPremiseAndABound(
+      @ForAll("withAssumptions") SmallGraph graph) {
     compare(graph);
     requireEveryOutcome("A");
     requireEveryOutcome("R");

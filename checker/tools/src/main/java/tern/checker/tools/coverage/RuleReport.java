@@ -28,7 +28,7 @@ public record RuleReport(List<Line> lines, boolean ofAll) {
   ///
   /// @param steps the number of the model's steps that exercise the rule; the count can vary
   ///   between runs
-  public record Taking(Protocol protocol, String model, int steps) {
+  public record CoveringModel(Protocol protocol, String model, int steps) {
     /// Returns the model's name. Appends "(sound only)" if the rule is exercised only in the
     /// repaired protocol (`sound`), and not in the unrepaired one (`seed`).
     public String where() {
@@ -43,14 +43,15 @@ public record RuleReport(List<Line> lines, boolean ofAll) {
 
   /// The result for one protocol rule: the smallest model that exercises it, or the hand-written
   /// reason why none does.
-  public record Line(CoverageRule row, Optional<Taking> taking, Optional<Reasons.Reason> reason) {
+  public record Line(
+      CoverageRule row, Optional<CoveringModel> coveredBy, Optional<Reasons.Reason> reason) {
     /// Checks this rule against `rows.json`, which lists the rules that no model exercises. Returns
     /// an error message if the rule is both listed and exercised, or neither.
     Optional<String> problem() {
-      if (taking.isPresent()) {
+      if (coveredBy.isPresent()) {
         return reason.map(_ ->
             "row %s is listed in rows.json, but is covered by model %s"
-                .formatted(row, taking.get()));
+                .formatted(row, coveredBy.get()));
       }
       return reason.isPresent()
           ? Optional.empty()
@@ -73,19 +74,20 @@ public record RuleReport(List<Line> lines, boolean ofAll) {
   private static RuleReport of(Coverage coverage, Reasons reasons, boolean ofAll) {
     return new RuleReport(
         CoverageRules.byId().values().stream()
-            .map(row -> new Line(row, taking(coverage, row), reasons.of(row)))
+            .map(row -> new Line(row, coveringModel(coverage, row), reasons.of(row)))
             .toList(),
         ofAll);
   }
 
-  private static Optional<Taking> taking(Coverage coverage, CoverageRule row) {
-    return taking(coverage, row, SEED).or(() -> taking(coverage, row, SOUND));
+  private static Optional<CoveringModel> coveringModel(Coverage coverage, CoverageRule row) {
+    return coveringModel(coverage, row, SEED).or(() -> coveringModel(coverage, row, SOUND));
   }
 
-  private static Optional<Taking> taking(Coverage coverage, CoverageRule row, Protocol protocol) {
+  private static Optional<CoveringModel> coveringModel(
+      Coverage coverage, CoverageRule row, Protocol protocol) {
     return coverage
         .smallest(protocol, row)
-        .map(model -> new Taking(protocol, model, coverage.steps(protocol, model, row)));
+        .map(model -> new CoveringModel(protocol, model, coverage.steps(protocol, model, row)));
   }
 
   /// Checks the coverage against `rows.json`, which lists the rules that no model exercises.
@@ -128,14 +130,14 @@ public record RuleReport(List<Line> lines, boolean ofAll) {
   }
 
   private String outcome(Line line) {
-    return line.taking()
-        .map(Taking::toString)
+    return line.coveredBy()
+        .map(CoveringModel::toString)
         .or(() -> line.reason().map(reason -> reason.kind() + ": " + reason.why()))
         .orElse(ofAll ? "NEITHER COVERED NOR EXPLAINED" : "not covered by the given models");
   }
 
   private String summary() {
-    long taken = lines.stream().filter(line -> line.taking().isPresent()).count();
+    long taken = lines.stream().filter(line -> line.coveredBy().isPresent()).count();
     long explained = lines.stream().filter(line -> line.reason().isPresent()).count();
     return ofAll
         ? "%s rows, %s covered, %s explained, %s problems%n"
@@ -154,12 +156,12 @@ public record RuleReport(List<Line> lines, boolean ofAll) {
               .put("row", line.row().id())
               .put("section", line.row().section())
               .put("words", line.row().words());
-      line.taking()
-          .ifPresent(taking ->
+      line.coveredBy()
+          .ifPresent(model ->
               object
-                  .put("protocol", taking.protocol().toString())
-                  .put("model", taking.model())
-                  .put("steps", taking.steps()));
+                  .put("protocol", model.protocol().toString())
+                  .put("model", model.model())
+                  .put("steps", model.steps()));
       line.reason().ifPresent(reason -> object.put(reason.kind().field(), reason.why()));
       text.append(object).append('\n');
     }

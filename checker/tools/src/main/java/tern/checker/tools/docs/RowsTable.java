@@ -54,7 +54,7 @@ final class RowsTable {
   private static List<String> counts(String section, List<Line> lines) {
     var cells =
         new ArrayList<>(List.of(section, ABOUT.getOrDefault(section, ""), "" + lines.size()));
-    cells.add("" + lines.stream().filter(line -> line.taking().isPresent()).count());
+    cells.add("" + lines.stream().filter(line -> line.coveredBy().isPresent()).count());
     for (var kind : Reasons.Kind.values()) {
       long count =
           lines.stream()
@@ -71,15 +71,15 @@ final class RowsTable {
             "<details>\n<summary>Every row, with the smallest model that exercises it</summary>\n\n");
     text.append(Tables.head(List.of("section", "row", "rule", "model")));
     for (var line : report.lines()) {
-      line.taking()
-          .ifPresent(taking ->
+      line.coveredBy()
+          .ifPresent(model ->
               text.append(
                   Tables.row(
                       List.of(
                           line.row().section(),
                           "`" + line.row().id() + "`",
                           line.row().words(),
-                          taking.where()))));
+                          model.where()))));
     }
     return text.append("\n</details>\n").toString();
   }

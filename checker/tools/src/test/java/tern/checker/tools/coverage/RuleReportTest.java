@@ -53,8 +53,8 @@ final class RuleReportTest {
   void theSmallestModelIsNamedWithItsSteps() throws IOException {
     var report =
         RuleReport.of(taking(new TreeMap<>(Map.of(ROW, 7))), read("reverse.caps", "cannot"));
-    var taking = line(report, ROW).taking().orElseThrow();
-    assertEquals(new RuleReport.Taking(SEED, "small", 7), taking);
+    var model = line(report, ROW).coveredBy().orElseThrow();
+    assertEquals(new RuleReport.CoveringModel(SEED, "small", 7), model);
     assertTrue(line(report, ROW).problem().isEmpty());
   }
 
