@@ -39,11 +39,6 @@ public final class Units {
     return value;
   }
 
-  /// Returns a number with its noun, such as `1 step` or `2,000 steps`.
-  public static String count(long number, String noun) {
-    return Text.count(number, noun);
-  }
-
   /// Rounds seconds to milliseconds, for JSON.
   public static double rounded(double seconds) {
     return Math.round(seconds * 1000) / 1000.0;

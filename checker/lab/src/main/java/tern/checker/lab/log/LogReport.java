@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import tern.checker.binding.report.Units;
 import tern.checker.ceph.findings.Bug;
+import tern.checker.engine.Text;
 import tern.checker.lab.log.LoggedMigration.Phase;
 import tern.harness.Paper;
 import tern.harness.Plain;
@@ -56,7 +57,7 @@ public record LogReport(
       var counts =
           outcomes.entrySet().stream().map(it -> Units.number(it.getValue()) + " " + it.getKey());
       out.accept(
-          Units.count(count, "migration")
+          Text.count(count, "migration")
               + (count == 0 ? "" : counts.collect(joining(", ", ": ", ""))));
       unfinished.forEach(this::explain);
     }
