@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Tests the launcher script `checker/tern` in a temporary clone, with stub scripts in place of the
-/// JDK and Maven.
+/// Tests the launcher script `checker/tern` and its `build.sh` in a temporary clone, with stub
+/// scripts in place of the JDK and Maven.
 final class LauncherTest {
   private static final Path SCRIPT =
       Path.of(System.getProperty("tern.home", ".."), "checker", "tern");
@@ -52,6 +52,7 @@ final class LauncherTest {
     }
     Files.createFile(home().resolve("pom.xml"));
     Files.copy(SCRIPT, home().resolve("checker/tern"));
+    Files.copy(SCRIPT.resolveSibling("build.sh"), home().resolve("checker/build.sh"));
     script("jdk/bin/javac", "");
     script("jdk/bin/java", "echo \"$LC_ALL\"; echo \"${@: -1}\"");
     Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
@@ -184,6 +185,14 @@ final class LauncherTest {
         home().resolve("checker/page/src/main/a.js"), FileTime.from(Instant.now().plusSeconds(1)));
     assertEquals("", run().err(), "no other command waits for it");
     assertEquals(built, outcome(start("--build-page")));
+  }
+
+  @Test
+  void aDistributionRunsWithoutTheBuildScript() throws Exception {
+    var unpack = "mkdir bin lib spec; touch lib/tla-1.jar; mv checker/tern bin; rm -r checker; ";
+    assertEquals(
+        new Outcome(0, "C.UTF-8\nversion\n", ""),
+        shell(unpack + "bin/tern --build-page && bin/tern version"));
   }
 
   @Test

@@ -1,0 +1,117 @@
+# shellcheck shell=bash disable=SC2154
+# Builds what is missing or out of date in a clone. The launcher `tern` sources this file, and supplies `home`, `jdk`,
+# `fail` and `run`. A distribution has no such file.
+
+# The artifacts that Tern runs from.
+parts=("$home"/{kernel,checker/{runtime,engine,tla,examples,binding,ceph,lab,cli,tools}})
+spark=$home/checker/spark/target
+
+# Builds the target $1, which is tern, page or spark, unless it is up to date. The functions below read these variables:
+# a build that succeeds writes `stamp` last, and `inputs` tells `find` what to compare with it, besides Tern's sources.
+build() {
+  local target=$1 stamp inputs goals outputs=() title note='' subject log=$home/checker/target/$1.log
+  # The other targets do not compile Tern again, since it is running.
+  local partial=(-am -Dmaven.compiler.useIncrementalCompilation=false)
+  case $target in
+    tern)
+      stamp=$home/checker/target/.built inputs=("${parts[@]/%//pom.xml}") goals=(compile)
+      title=Tern subject='the build' log=$home/checker/target/build.log
+      ;;
+    page)
+      stamp=$home/checker/page/target/page/tern.html outputs=("$home"/checker/page/target/{classes,page})
+      inputs=("$home"/{spec,docs/glossary.md,checker/page/{pom.xml,src/main}} -type f)
+      goals=(-Pdistribution -pl checker/page "${partial[@]}" process-classes)
+      title='the page' note='about a minute' subject='the build of the page'
+      ;;
+    spark)
+      stamp=$spark/.built outputs=("$spark"/{.built,classes,home/jars})
+      inputs=("$home"/{spec,checker/spark/{pom.xml,src/main}} -type f)
+      goals=(-Pspark -pl checker/spark "${partial[@]}" -Dmaven.source.skip package)
+      title='Tern for Spark' note='the first build downloads 220 MB' subject='the build for Spark'
+      ;;
+  esac
+  ! is_stale || with_lock rebuild
+}
+
+rebuild() {
+  is_stale || return 0 # another process may have built it meanwhile
+  command -v mvn >/dev/null || fail "Maven is missing: install it (apt install maven, brew install maven) to build $title"
+  printf 'building %s (%s) ...\n' "$title" "${note:-$(reason)}" >&2
+  if [[ $target == tern ]]; then discard_tern; else rm -rf "${outputs[@]}"; fi
+  run maven || fail "$subject failed, see $log: $(complaint)"
+  case $target in
+    tern)
+      sum_of_build >"$stamp.sum"
+      mv "$stamp.now" "$stamp"
+      ;;
+    spark) touch "$stamp" ;;
+  esac
+}
+
+# Whether a source is newer than the last build, or that build is not whole.
+is_stale() {
+  [[ -n $(find "$home/pom.xml" "${parts[@]/%//src/main}" "${inputs[@]}" -newer "$stamp" -print -quit 2>&1) ]] || ! is_whole
+}
+
+# Whether all that the last build made is there still.
+is_whole() {
+  case $target in
+    tern) [[ -f $stamp && -f $stamp.sum && $(sum_of_build) == "$(<"$stamp.sum")" ]] ;;
+    spark) [[ -f $spark/tern-spark.jar && -d $spark/home/jars ]] ;;
+  esac
+}
+
+# A sum over the names and sizes of all files that Tern runs from: it tells whether a build was cut off.
+sum_of_build() {
+  local folders=("${parts[@]/%//target/classes}")
+  (cd "$home" && find "${folders[@]#"$home"/}" checker/target/lib -type f -exec wc -c {} + 2>/dev/null || true) |
+    LC_ALL=C sort | cksum
+}
+
+# Says why Tern itself is built.
+reason() {
+  if [[ ! -d $home/checker/target/lib || (! -f $stamp.sum && ! -f $stamp.now) ]]; then
+    echo 'first use'
+  else
+    is_whole && echo 'sources changed' || echo 'the last build is not whole'
+  fi
+}
+
+# Maven takes what is there for good: half a class or jar, and jars of another version, must not stay behind.
+discard_tern() {
+  is_whole || rm -rf "${parts[@]/%//target/classes}" "$home/checker/target/lib"
+  [[ $home/pom.xml -ot $stamp && $home/checker/cli/pom.xml -ot $stamp ]] || rm -rf "$home/checker/target/lib"
+  rm -f "$stamp"
+  touch "$stamp.now" # becomes the stamp, so that a source that changes during the build is newer
+}
+
+maven() {
+  JAVA_HOME=$jdk exec mvn -B -q -Dstyle.color=never -Dquick -f "$home/pom.xml" "${goals[@]}" >"$log" 2>&1
+}
+
+# The line of Maven's log that tells what is wrong.
+complaint() {
+  grep -m1 -E '^\[(ERROR|WARNING)\] .*\.java:' "$log" || grep -m1 -F '[FATAL]' "$log" || grep -m1 -F '[ERROR]' "$log" ||
+    grep . "$log" | tail -n 1 || echo 'it is empty, is the disk full?'
+}
+
+# Runs the function $1 under a lock, so that two first uses at the same time do not meet.
+with_lock() {
+  local folder=$home/checker/target lock=$home/checker/target/build.lock
+  { mkdir -p "$folder" && [[ -w $folder ]] && : >>"$lock"; } 2>/dev/null ||
+    fail "cannot write to $folder, where Tern is to be built"
+  if command -v flock >/dev/null; then
+    exec 9>"$lock"
+    run flock 9
+    "$1"
+    exec 9>&-
+  else
+    [[ ! -d $lock.d ]] || printf 'waiting for another build (if there is none, delete %s) ...\n' "$lock.d" >&2
+    until mkdir "$lock.d" 2>/dev/null; do run sleep 0.2; done
+    # shellcheck disable=SC2064 # `lock` is gone when the trap runs
+    trap "rmdir $(printf %q "$lock.d")" EXIT
+    "$1"
+    trap - EXIT
+    rmdir "$lock.d"
+  fi
+}
