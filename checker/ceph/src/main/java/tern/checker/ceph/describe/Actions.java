@@ -26,14 +26,14 @@ public final class Actions {
   public static final class Action {
     private final String name;
     private final List<String> parameters;
-    private final Labels.ActionLabel texts;
+    private final ActionLabel texts;
 
     private Action(Class<?> type) {
       var parts = KernelReflection.parts(type);
       var blanks = parts.components().stream().map(it -> it.type().raw() == int.class ? 0 : null);
       name = type.getSimpleName();
       parameters = EVENTS.parameters(name);
-      texts = Labels.of((Event) parts.constructor().apply(blanks.toArray()));
+      texts = ActionLabel.of((Event) parts.constructor().apply(blanks.toArray()));
     }
 
     public String name() {

@@ -174,7 +174,8 @@ public final class DeliveryLog {
           var how = delivery.lost().contains(it) ? "lost" : received;
           return Optional.of(
               "%s of step %s was %s in step %s"
-                  .formatted(Labels.brief(message), it.sentIn(), how, delivery.step()));
+                  .formatted(
+                      MessageLabel.of(message).briefTitle(), it.sentIn(), how, delivery.step()));
         }
       }
     }

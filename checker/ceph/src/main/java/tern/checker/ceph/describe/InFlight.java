@@ -9,11 +9,11 @@ import tern.kernel.session.Call;
 /// @param message a [Message] between ranks, a [Call] to or from a client, or an [MdsMap]
 /// @param sentIn the step that sent the message; 0 if it was in flight in the initial state
 public record InFlight(Participant from, Participant to, Object message, int sentIn) {
-  public Labels.MessageLabel label() {
+  public MessageLabel label() {
     return switch (message) {
-      case Message it -> Labels.of(it);
-      case Call it -> Labels.of(it);
-      default -> Labels.of((MdsMap) message);
+      case Message it -> MessageLabel.of(it);
+      case Call it -> MessageLabel.of(it);
+      default -> MessageLabel.of((MdsMap) message);
     };
   }
 

@@ -105,7 +105,7 @@ public final class RankChanges extends Changes<Mds> {
     lines.addAll(MigrationChanges.between(before, after));
     after
         .journal()
-        .forEach(it -> say(Labels.of(it).title() + " may or may not have reached the journal"));
+        .forEach(it -> say(EntryLabel.of(it).title() + " may or may not have reached the journal"));
   }
 
   private void all() {
@@ -195,12 +195,15 @@ public final class RankChanges extends Changes<Mds> {
     for (var context : removed(Mds::waiting).map(Waiter::context)) {
       boolean kept =
           queued.contains(context) || after.waiting().map(Waiter::context).contains(context);
-      sayIf(!kept, Labels.title(context) + " is cancelled");
+      sayIf(!kept, CallbackLabels.title(context) + " is cancelled");
     }
     for (var waiter : added(Mds::waiting)) {
-      say(Labels.title(waiter.context()) + " waits until " + Labels.condition(waiter));
+      say(
+          CallbackLabels.title(waiter.context())
+              + " waits until "
+              + CallbackLabels.condition(waiter));
     }
-    queued.forEach(context -> say("ready to run: " + Labels.title(context)));
+    queued.forEach(context -> say("ready to run: " + CallbackLabels.title(context)));
   }
 
   /// Describes the journal entries that the step has submitted, made durable or lost.
@@ -208,7 +211,7 @@ public final class RankChanges extends Changes<Mds> {
     boolean restarts = differs(Mds::incarnation);
     for (var entry : removed(Mds::journal)) {
       if (!(entry instanceof Entry.ExportGo)) {
-        say(Labels.of(entry).title() + (restarts ? " is lost" : " is durable"));
+        say(EntryLabel.of(entry).title() + (restarts ? " is lost" : " is durable"));
       } else if (!restarts) {
         say("the journal is flushed");
       }
@@ -217,7 +220,7 @@ public final class RankChanges extends Changes<Mds> {
       say(
           entry instanceof Entry.ExportGo
               ? "waits for its journal to be flushed"
-              : "journals " + Labels.of(entry).title());
+              : "journals " + EntryLabel.of(entry).title());
     }
   }
 
@@ -290,7 +293,8 @@ public final class RankChanges extends Changes<Mds> {
       int earlier = old.deferred().getOrElse(held._1, Vector.empty()).size();
       held._2
           .drop(earlier)
-          .forEach(it -> say("holds back " + Labels.brief(it) + " for r" + held._1));
+          .forEach(
+              it -> say("holds back " + MessageLabel.of(it).briefTitle() + " for r" + held._1));
     }
     for (var other : now.otherAmbiguousImports()) {
       var known = old.otherAmbiguousImports().getOrElse(other._1, TreeMap.empty());

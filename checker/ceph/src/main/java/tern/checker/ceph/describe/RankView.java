@@ -64,7 +64,7 @@ public record RankView(
 
   /// Describes the monitor's current MDS map in everyday words.
   public static String map(Cluster state) {
-    return Labels.of(state.monitor().map()).says();
+    return MessageLabel.of(state.monitor().map()).says();
   }
 
   private static RankView of(Mds mds, List<String> dirs) {
@@ -85,7 +85,7 @@ public record RankView(
         mds.durable()
             .map(it -> it._2 == Replay.Standing.OWNED ? it._1 + " is mine" : "I am taking " + it._1)
             .toJavaList(),
-        mds.journal().map(entry -> Labels.of(entry).says()).toJavaList());
+        mds.journal().map(entry -> EntryLabel.of(entry).says()).toJavaList());
   }
 
   private static Optional<Cached> cached(Mds mds, Dir dir) {

@@ -85,7 +85,7 @@ final class SessionChanges extends Changes<SessionMap> {
 
   private void outbox(Client client, Session session, int known) {
     for (var call : session.outbox().drop(known)) {
-      say("queued until " + client + " connects: " + Labels.of(call).title());
+      say("queued until " + client + " connects: " + MessageLabel.of(call).title());
     }
   }
 

@@ -5,8 +5,8 @@
 /// ```
 ///
 /// [tern.checker.ceph.describe.TraceDescription] decodes the states of a trace into the kernel's
-/// types, whichever tool wrote it. [tern.checker.ceph.describe.DeliveryLog] follows the messages,
-/// and [tern.checker.ceph.describe.Labels] holds the text for every action and message.
+/// types, whichever tool wrote it. [tern.checker.ceph.describe.DeliveryLog] follows the messages.
+/// [ActionLabel], [MessageLabel] and [EntryLabel] hold the texts for the kernel's types.
 @Internal
 @NullMarked
 package tern.checker.ceph.describe;

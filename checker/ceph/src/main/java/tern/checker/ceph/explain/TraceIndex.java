@@ -9,8 +9,9 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import tern.checker.ceph.codec.EventCodec;
 import tern.checker.ceph.describe.Actions;
+import tern.checker.ceph.describe.CallbackLabels;
+import tern.checker.ceph.describe.EntryLabel;
 import tern.checker.ceph.describe.InFlight;
-import tern.checker.ceph.describe.Labels;
 import tern.checker.ceph.describe.Participant;
 import tern.checker.ceph.describe.Phrases;
 import tern.checker.ceph.describe.StepDescriber;
@@ -30,18 +31,20 @@ import tern.tla.trace.Fields;
 /// Steps are numbered from 1; state 0 is the initial state.
 ///
 /// @param inFlight the messages in flight in the last state
-
 record TraceIndex(
     Path<Cluster, Event> path, List<StepDescription> scenes, List<InFlight> inFlight) {
+  /// The name that every action of the spec gives to the dirfrag on which it acts.
+  private static final String DIRFRAG_PARAMETER = "d";
+
   static TraceIndex of(Path<Cluster, Event> path) {
-    var commentary = new StepDescriber(path.initial());
+    var describer = new StepDescriber(path.initial());
     var scenes = new ArrayList<StepDescription>();
     var before = path.initial();
     for (var step : path.steps()) {
-      scenes.add(commentary.follow(before, Actions.call(step.event()), step.next()));
+      scenes.add(describer.follow(before, Actions.call(step.event()), step.next()));
       before = step.next();
     }
-    return new TraceIndex(path, scenes, commentary.inFlight());
+    return new TraceIndex(path, scenes, describer.inFlight());
   }
 
   StepDescription scene(int step) {
@@ -123,12 +126,13 @@ record TraceIndex(
   /// from the action's parameter `d`, or else from the message, callback or journal entry that the
   /// step processes.
   Dir subject(int step) {
-    var dir = Actions.call(event(step)).parameters().get("d");
+    var dir = Actions.call(event(step)).parameters().get(DIRFRAG_PARAMETER);
     return switch (event(step)) {
       case Event _ when dir != null -> new Dir(Fields.text(dir));
       case Event.Delivery _ -> message(step).map(it -> it.label().dir()).orElse(Dir.NONE);
-      case Event.RunsContext it -> Labels.dir(before(it, step).contexts().head());
-      case Event.Completes it -> Labels.of(Enabled.completedBy(before(it, step), it).get()).dir();
+      case Event.RunsContext it -> CallbackLabels.dir(before(it, step).contexts().head());
+      case Event.Completes it ->
+          EntryLabel.of(Enabled.completedBy(before(it, step), it).get()).dir();
       default -> Dir.NONE;
     };
   }
@@ -147,22 +151,24 @@ record TraceIndex(
       return Optional.empty();
     }
     var entry = Enabled.completedBy(before(event, step), event).get();
-    // Syncs complete in order, and so do the other entries.
-    IntFunction<Vector<Entry>> queue =
+    // Syncs complete in order, and so do the other entries, so each of the two is a queue.
+    IntFunction<Vector<Entry>> queueBefore =
         at ->
             before(event, at)
                 .journal()
                 .filter(it -> (it instanceof Entry.ExportGo) == (entry instanceof Entry.ExportGo));
-    int place = 0;
-    for (int written = step - 1; written > 0; written--) {
-      var earlier = queue.apply(written);
-      while (!queue.apply(written + 1).startsWith(earlier)) {
-        earlier = earlier.tail();
+    // Follow the entry back from the head of its queue, to the step that appended it.
+    int position = 0;
+    for (int earlier = step - 1; earlier > 0; earlier--) {
+      var queue = queueBefore.apply(earlier);
+      var kept = queue;
+      while (!queueBefore.apply(earlier + 1).startsWith(kept)) {
+        kept = kept.tail();
       }
-      if (place >= earlier.size()) {
-        return Optional.of(new Written(Labels.of(entry).title(), written));
+      if (position >= kept.size()) {
+        return Optional.of(new Written(EntryLabel.of(entry).title(), earlier));
       }
-      place += queue.apply(written).size() - earlier.size();
+      position += queue.size() - kept.size(); // the entries that this step removed from the head
     }
     return Optional.empty();
   }

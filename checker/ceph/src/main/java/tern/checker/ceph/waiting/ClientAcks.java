@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import tern.checker.ceph.describe.Participant;
 import tern.kernel.Event;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Budget;
@@ -19,14 +20,12 @@ record ClientAcks(ClusterView view, Rank r) {
   /// no such client, returns a single wait for the step that completes the flush.
   List<Wait> flushes(Activity export) {
     var acks = new ArrayList<Wait>();
-    for (var session : view.mds(r).sessionMap().sessions()) {
-      session
-          ._2
-          .flushes()
-          .filter(it -> it.dir().equals(export.dir()) && it.tid() == export.attempt())
-          .lastOption()
-          .forEach(flush -> acks.add(ack(export, session._1, flush.seq())));
-    }
+    var sessions = view.mds(r).sessionMap().sessions();
+    sessions.forEach((client, session) ->
+        session
+            .flushes()
+            .findLast(it -> it.dir().equals(export.dir()) && it.tid() == export.attempt())
+            .forEach(flush -> acks.add(ack(export, client, flush.seq()))));
     return acks.isEmpty()
         ? List.of(
             new Wait(
@@ -51,10 +50,11 @@ record ClientAcks(ClusterView view, Rank r) {
   }
 
   private String silence(Client c) {
-    return c
-        + (view.cluster().clients().get(c).get().gone()
-            ? " is gone"
-            : " does not know of its session");
+    return c + (isGone(c) ? " is gone" : " does not know of its session");
+  }
+
+  private boolean isGone(Client c) {
+    return Participant.of(c).isHalted(view.cluster());
   }
 
   /// If some client is opening a connection to the rank, returns the next delivery on that client's
@@ -77,7 +77,7 @@ record ClientAcks(ClusterView view, Rank r) {
   /// that channel as a [Blocker].
   private Optional<Blocker> toClient(Client c, Predicate<Call> wanted) {
     var down = Calls.line(view.cluster().calls(), c, r).down();
-    return down.exists(wanted) && !view.cluster().clients().get(c).get().gone()
+    return down.exists(wanted) && !isGone(c)
         ? view.step(behind(down, wanted), Enabled.listen(c, r, Budget.NONE))
         : Optional.empty();
   }

@@ -5,7 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import tern.checker.ceph.describe.Labels;
+import tern.checker.ceph.describe.EntryLabel;
+import tern.checker.ceph.describe.MessageLabel;
 import tern.kernel.Event;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
@@ -172,7 +173,7 @@ record ClusterView(Model model, Cluster cluster, TracePrefix history) {
     }
     var entry = journal.get(place);
     boolean due = Entry.due(journal).contains(entry);
-    var fact = due ? "" : Labels.brief(entry) + " is behind other entries in the journal";
+    var fact = due ? "" : EntryLabel.brief(entry) + " is behind other entries in the journal";
     return step(fact, List.of(Enabled.complete(r, due ? entry : journal.head()))).or(() -> busy(r));
   }
 
@@ -189,7 +190,10 @@ record ClusterView(Model model, Cluster cluster, TracePrefix history) {
     }
     var fact =
         "%s%s is in flight to r%s"
-            .formatted(Labels.brief(channel.get(place)), history.ofStep(from, to, place), to);
+            .formatted(
+                MessageLabel.of(channel.get(place)).briefTitle(),
+                history.ofStep(from, to, place),
+                to);
     return step(
             place == 0 ? "" : fact + ", behind other messages",
             Enabled.deliveries(to, from, channel.head()))

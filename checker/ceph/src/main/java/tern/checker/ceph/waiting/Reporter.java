@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tern.checker.ceph.describe.Actions;
-import tern.checker.ceph.describe.Labels;
+import tern.checker.ceph.describe.PendingStepLabels;
 import tern.checker.ceph.reduce.Causality;
 import tern.checker.ceph.waiting.WaitingReport.Death;
 import tern.checker.ceph.waiting.WaitingReport.Ending;
@@ -236,7 +236,7 @@ final class Reporter {
         Verdict.SOMEBODY,
         actor(event),
         Actions.call(event).toString(),
-        Labels.pending(event, view.cluster(), history.log()),
+        PendingStepLabels.of(event, view.cluster(), history.log()),
         List.of());
   }
 

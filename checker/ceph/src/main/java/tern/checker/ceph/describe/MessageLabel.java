@@ -1,0 +1,269 @@
+package tern.checker.ceph.describe;
+
+import io.vavr.collection.Traversable;
+import io.vavr.collection.TreeMap;
+import io.vavr.collection.Vector;
+import tern.kernel.Dir;
+import tern.kernel.MdsMap;
+import tern.kernel.Message;
+import tern.kernel.session.Call;
+import tern.kernel.session.Cap;
+
+/// The texts that describe a message to a user.
+///
+/// No switch here has a `default`, so a new message does not compile until it has a label.
+///
+/// @param name the message's type and any export attempt number, such as `MExportDirPrep t1`
+/// @param dir the dirfrag that the message concerns, or [Dir#NONE]
+/// @param brief the contents, as the `--waiting` report prints them
+/// @param about the contents, as diagrams print them
+/// @param says the message in everyday words
+/// @param refuses whether the message is a refusal or a cancellation
+public record MessageLabel(
+    String name, Dir dir, String brief, String about, String says, boolean refuses) {
+  /// Returns the name and the contents, such as `MExportDirPrep t1 (/a)`.
+  public String title() {
+    return titled(about);
+  }
+
+  /// Returns the title for the `--waiting` report.
+  public String briefTitle() {
+    return titled(brief);
+  }
+
+  private String titled(String contents) {
+    return contents.isEmpty() ? name : name + " (" + contents + ")";
+  }
+
+  private MessageLabel with(String contents) {
+    return new MessageLabel(name, dir, contents, contents, says, refuses);
+  }
+
+  private MessageLabel detailed(String contents) {
+    return new MessageLabel(name, dir, brief, contents, says, refuses);
+  }
+
+  private MessageLabel refusing(boolean refusal) {
+    return new MessageLabel(name, dir, brief, about, says, refusal);
+  }
+
+  private MessageLabel answering(boolean yes) {
+    return with(dir + (yes ? ": yes" : ": no")).refusing(!yes);
+  }
+
+  /// Returns the texts for a message between two ranks.
+  public static MessageLabel of(Message message) {
+    return switch (message) {
+      case Message.MExportDirDiscover m -> label(m, m.tid(), m.dir(), "Will you take @?");
+      case Message.MExportDirDiscoverAck m ->
+          label(m, m.tid(), m.dir(), m.success() ? "Yes, I will take @" : "No, I cannot take @")
+              .answering(m.success());
+      case Message.MExportDirPrep m ->
+          label(m, m.tid(), m.dir(), "@ is frozen: get ready")
+              .detailed(m.dir() + listed(", bounds ", m.bounds()));
+      case Message.MExportDirPrepAck m ->
+          label(m, m.tid(), m.dir(), m.success() ? "Ready for @" : "No, not ready for @")
+              .answering(m.success());
+      case Message.MExportDirNotify m -> notification(m);
+      case Message.MExportDirNotifyAck m -> label(m, m.tid(), m.dir(), "Noted");
+      case Message.MExportDir m -> label(m, m.tid(), m.dir(), "Here is @");
+      case Message.MExportDirAck m -> label(m, m.tid(), m.dir(), "@ is safe with me");
+      case Message.MExportDirFinish m ->
+          label(m, m.tid(), m.dir(), m.last() ? "@ is yours" : "@ is yours, but wait")
+              .with(m.dir() + (m.last() ? ", last" : ", not last"));
+      case Message.MExportDirCancel m -> label(m, m.tid(), m.dir(), "Never mind @").refusing(true);
+      case Message.MDiscover m -> discovery(m, m.base(), m.want(), "Where is @?");
+      case Message.MDiscoverReply m -> reply(m);
+      case Message.MCacheExpire m -> label(m, m.dir(), "I dropped my copy of @");
+      case Message.MMDSSnapUpdate m -> label(m, m.dir(), "@ has a new snapshot");
+      case Message.MDentryLink m -> label(m, m.dir(), "@ is a new directory");
+      case Message.MMDSSlaveAuthPin m -> pin(m, m.dir(), m.want(), "A pin on @, please");
+      case Message.MMDSSlaveAuthPinAck m -> pin(m, m.dir(), m.want(), "You have a pin on @");
+      case Message.MMDSExportAuthPin m ->
+          label(m, m.tid(), m.dir(), "Pins for moving @, please")
+              .detailed(m.dir() + ": pins for " + Phrases.list(m.wants(), "none"));
+      case Message.MMDSExportAuthPinAck m -> pins(m);
+      case Message.MMDSExportRequestFinish m ->
+          label(m, m.tid(), m.dir(), "Drop my pins for moving @");
+      case Message.MGatherCaps m -> label(m, m.dir(), "Send me your caps on @");
+      case Message.MExportCaps m ->
+          label(m, m.dir(), "Here are my caps on @").detailed(m.dir() + ": " + keys(m.caps()));
+      case Message.MExportCapsAck m ->
+          label(m, m.dir(), "I have the caps on @").detailed(m.dir() + ": " + keys(m.imported()));
+      case Message.MMDSResolve m -> resolve(m);
+      case Message.MMDSTableQuery m -> named(name(m), Dir.NONE, "Which snapshots exist?");
+      case Message.MMDSTableQueryReply m -> named(name(m), Dir.NONE, "These snapshots exist");
+      case Message.MMDSOpenIno m -> label(m, m.dir(), "Who owns the file in @?");
+      case Message.MMDSOpenInoReply m -> fileOwner(m);
+      case Message.MMDSCacheRejoin m ->
+          label(m, Dir.NONE, "These are my copies")
+              .detailed((m.strong() ? "strong: " : "weak: ") + keys(m.dirs()));
+      case Message.MMDSCacheRejoinAck m ->
+          label(m, Dir.NONE, "I have noted your copies").detailed(keys(m.dirs()));
+    };
+  }
+
+  /// Returns the texts for a message between a rank and a client.
+  public static MessageLabel of(Call call) {
+    return switch (call) {
+      case Call.SessionOpen m -> label(m, Dir.NONE, "Your session is open");
+      case Call.SessionClose m -> label(m, Dir.NONE, "Your session is closed");
+      case Call.FlushMsg m -> numbered(m, m.seq(), "Confirm that you have all my messages");
+      case Call.Reconnect m -> label(m, Dir.NONE, "I am back: reconnect");
+      case Call.CapExport m ->
+          cap(
+              m,
+              m.dir(),
+              m.capId(),
+              "I no longer issue your cap on @",
+              peer(m.peer(), " is now %s", " is gone"));
+      case Call.CapImport m ->
+          cap(
+              m,
+              m.dir(),
+              m.capId(),
+              "I now issue your cap on @",
+              peer(m.peer(), " was %s", ", as before") + (m.release() ? ", to be released" : ""));
+      case Call.CapGrant m -> label(m, m.dir(), "Your cap on @ has other permissions");
+      case Call.RequestOpen m -> label(m, Dir.NONE, "A session, please");
+      case Call.RequestClose m -> numbered(m, m.seq(), "Close my session, please");
+      case Call.FlushMsgAck m -> numbered(m, m.seq(), "I have all your messages");
+      case Call.Accept m -> label(m, Dir.NONE, "I am connected again");
+      case Call.CapRelease m -> cap(m, m.dir(), m.capId(), "I give up my cap on @", "");
+      case Call.ClientReconnect m -> label(m, Dir.NONE, "These are my caps").with(keys(m.caps()));
+      case Call.Silence m -> label(m, Dir.NONE, "(silence)");
+    };
+  }
+
+  /// Returns the texts for an MDS map. The everyday description lists the ranks that are not
+  /// active.
+  public static MessageLabel of(MdsMap map) {
+    var others = map.state().rejectValues(MdsMap.State.ACTIVE::equals).toVector();
+    var says = others.map(rank -> "r" + rank._1 + " " + plainly(rank._2));
+    return numbered(map, map.epoch(), Phrases.list(says, "All servers are at work"));
+  }
+
+  private static String plainly(MdsMap.State state) {
+    return switch (state) {
+      case REPLAY -> "is back and reads its journal";
+      case RESOLVE -> "may settle who owns what";
+      case RECONNECT -> "waits for its clients to reconnect";
+      case REJOIN -> "may compare copies";
+      case STOPPING -> "has to leave";
+      case STOPPED -> "has left";
+      case FAILED -> "is dead";
+      case STARTING, ACTIVE -> "is " + state;
+    };
+  }
+
+  /// Builds the texts that describe a message about the dirfrag `dir`.
+  ///
+  /// @param says the message in everyday words; each `@` in it is replaced with the path of `dir`
+  private static MessageLabel label(Object message, Dir dir, String says) {
+    return named(name(message), dir, says.replace("@", dir.path()));
+  }
+
+  /// Returns the label of a message that belongs to the export attempt `tid`.
+  private static MessageLabel label(Message message, int tid, Dir dir, String says) {
+    return named(name(message) + " t" + tid, dir, says.replace("@", dir.path()));
+  }
+
+  private static MessageLabel numbered(Object message, int number, String says) {
+    return named(name(message) + " " + number, Dir.NONE, says);
+  }
+
+  private static MessageLabel named(String name, Dir dir, String says) {
+    return new MessageLabel(name, dir, dir.path(), dir.path(), says, false);
+  }
+
+  private static MessageLabel notification(Message.MExportDirNotify m) {
+    var second = m.newAuth().second();
+    var owners = "r" + m.newAuth().first() + (second.isSomebody() ? " or r" + second : "");
+    return label(m, m.tid(), m.dir(), owners + " owns @")
+        .detailed(m.dir() + ": " + Phrases.auth(m.oldAuth()) + " → " + Phrases.auth(m.newAuth()));
+  }
+
+  private static MessageLabel discovery(Message m, Dir base, Dir want, String says) {
+    boolean ofBase = want.equals(Dir.NONE);
+    return named(name(m), base, says.replace("@", (ofBase ? base : want).path()))
+        .with(ofBase ? base.path() : "the inode of " + want + ", from " + base);
+  }
+
+  private static MessageLabel reply(Message.MDiscoverReply m) {
+    boolean hints = m.hint().isSomebody();
+    var answer = m.error() ? "I cannot find @" : "This is the path to @";
+    var parts =
+        Vector.of(
+                listed("", m.dirs().keySet()),
+                listed("inode ", m.inodes()),
+                hints ? "ask r" + m.hint() : "",
+                m.error() ? "not found" : "")
+            .reject(String::isEmpty);
+    return discovery(m, m.base(), m.want(), hints ? "Ask r" + m.hint() + " for @" : answer)
+        .detailed(parts.isEmpty() ? "nothing" : parts.mkString("; "));
+  }
+
+  private static MessageLabel pin(Message m, Dir dir, Dir want, String says) {
+    return named(name(m), dir, says.replace("@", want.path()))
+        .with(want.path())
+        .detailed(want + " for a request in " + dir);
+  }
+
+  private static MessageLabel pins(Message.MMDSExportAuthPinAck m) {
+    boolean refused = m.wouldblock() || m.readonly();
+    var refusal = m.readonly() ? "no, read-only" : "no, it would have to wait";
+    var granted = m.pinned().isEmpty() ? "not the authority" : listed("pinned ", m.pinned());
+    var says = refused || m.pinned().isEmpty() ? "No pins" : "You have pins";
+    return label(m, m.tid(), m.dir(), says + " for moving @")
+        .answering(!refused)
+        .detailed(m.dir() + ": " + (refused ? refusal : granted));
+  }
+
+  private static MessageLabel resolve(Message.MMDSResolve m) {
+    var ambiguous = m.ambiguousImports().keySet();
+    var claims =
+        m.subtrees()
+            .toVector()
+            .map(tree -> "all of " + tree._1 + listed(" but ", tree._2))
+            .append(listed("perhaps ", ambiguous))
+            .reject(String::isEmpty);
+    var says = "I own " + (claims.isEmpty() ? "nothing" : claims.mkString(" and "));
+    return named(name(m), Dir.NONE, says)
+        .detailed("owns " + keys(m.subtrees()) + listed("; ambiguous: ", ambiguous));
+  }
+
+  private static MessageLabel fileOwner(Message.MMDSOpenInoReply m) {
+    var other = m.hint().isSomebody() ? "ask r" + m.hint() : "unknown";
+    return label(m, m.dir(), m.found() ? "The file in @ is mine" : "The file in @ is not mine")
+        .detailed(m.dir() + ": " + (m.found() ? "mine" : other));
+  }
+
+  private static MessageLabel cap(Call m, Dir dir, int capId, String says, String more) {
+    return label(m, dir, says).with(dir + ": cap " + capId + more);
+  }
+
+  /// Describes `peer`, the capability (cap) at another rank that corresponds to a client's
+  /// migrating cap.
+  ///
+  /// @param format the text to return, with a placeholder for that cap's id and rank
+  /// @param none the text to return if there is no such cap
+  private static String peer(Cap.Peer peer, String format, String none) {
+    return peer.capId() == 0
+        ? none
+        : format.formatted("cap " + peer.capId() + " of r" + peer.rank());
+  }
+
+  private static String name(Object value) {
+    return value.getClass().getSimpleName();
+  }
+
+  /// Joins the items with commas, and prepends `prefix`. Returns an empty string if there are no
+  /// items.
+  private static String listed(String prefix, Traversable<?> items) {
+    return items.isEmpty() ? "" : prefix + items.mkString(", ");
+  }
+
+  private static String keys(TreeMap<?, ?> map) {
+    return Phrases.list(map.keySet(), "nothing");
+  }
+}
