@@ -64,7 +64,7 @@ is_whole() {
 # A sum over the names and sizes of all files that Tern runs from: it tells whether a build was cut off.
 sum_of_build() {
   local folders=("${parts[@]/%//target/classes}")
-  (cd "$home" && find "${folders[@]#"$home"/}" checker/target/lib -type f -exec wc -c {} + 2>/dev/null || true) |
+  (cd "$home" || exit; find "${folders[@]#"$home"/}" checker/target/lib -type f -exec wc -c {} + 2>/dev/null || true) |
     LC_ALL=C sort | cksum
 }
 

@@ -1,5 +1,6 @@
 package tern.checker.ceph.describe;
 
+import tern.kernel.Dir;
 import tern.kernel.MdsMap;
 import tern.kernel.Message;
 import tern.kernel.session.Call;
@@ -9,7 +10,7 @@ import tern.kernel.session.Call;
 /// @param message a [Message] between ranks, a [Call] to or from a client, or an [MdsMap]
 /// @param sentIn the step that sent the message; 0 if it was in flight in the initial state
 public record InFlight(Participant from, Participant to, Object message, int sentIn) {
-  public MessageLabel label() {
+  MessageLabel label() {
     return switch (message) {
       case Message it -> MessageLabel.of(it);
       case Call it -> MessageLabel.of(it);
@@ -36,6 +37,16 @@ public record InFlight(Participant from, Participant to, Object message, int sen
   /// Returns the name and the contents, such as `MExportDirPrep t1 (/a)`.
   public String title() {
     return label().title();
+  }
+
+  /// Returns the dirfrag that the message concerns, or [Dir#NONE].
+  public Dir dir() {
+    return label().dir();
+  }
+
+  /// Whether the message is a refusal or a cancellation.
+  public boolean refuses() {
+    return label().refuses();
   }
 
   /// Returns a suffix that names the sending step, such as `, sent in step 3`. The suffix is empty

@@ -52,7 +52,7 @@ public final class StepDescriber {
     var call = ActionInference.call(given, before, after, actor, delivery);
     boolean refused =
         Stream.concat(Optional.ofNullable(taken).stream(), delivery.sent().stream())
-            .anyMatch(message -> message.label().refuses());
+            .anyMatch(InFlight::refuses);
     var changes = new ArrayList<>(changes(before, after, actor));
     for (var lost : delivery.lost()) {
       boolean skipped = lost.from().isMonitor() && taken != null && !actor.isHalted(after);

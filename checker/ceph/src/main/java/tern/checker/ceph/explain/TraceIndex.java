@@ -129,7 +129,7 @@ record TraceIndex(
     var dir = Actions.call(event(step)).parameters().get(DIRFRAG_PARAMETER);
     return switch (event(step)) {
       case Event _ when dir != null -> new Dir(Fields.text(dir));
-      case Event.Delivery _ -> message(step).map(it -> it.label().dir()).orElse(Dir.NONE);
+      case Event.Delivery _ -> message(step).map(it -> it.dir()).orElse(Dir.NONE);
       case Event.RunsContext it -> CallbackLabels.dir(before(it, step).contexts().head());
       case Event.Completes it ->
           EntryLabel.of(Enabled.completedBy(before(it, step), it).get()).dir();

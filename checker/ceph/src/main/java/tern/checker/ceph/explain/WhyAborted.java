@@ -41,7 +41,7 @@ final class WhyAborted extends Paragraph {
     super(trace);
     node = trace.scene(last).actor();
     fatal = trace.scene(last).arrival();
-    dir = node.isClient() && fatal != null ? fatal.label().dir() : trace.subject(last);
+    dir = node.isClient() && fatal != null ? fatal.dir() : trace.subject(last);
     history = new RankHistory(trace, node, last - 1);
   }
 
@@ -240,7 +240,7 @@ final class WhyAborted extends Paragraph {
   private void inFlight() {
     var messages =
         Vector.ofAll(trace.inFlight())
-            .filter(it -> it.isOfMigration() && dirs().contains(it.label().dir()))
+            .filter(it -> it.isOfMigration() && dirs().contains(it.dir()))
             .map(it ->
                 it.name()
                     + " from "

@@ -205,7 +205,7 @@ final class WhyStuck extends Paragraph {
     var received =
         trace
             .received(to, from)
-            .filterValues(it -> it.isOfMigration() && it.label().dir().equals(dir))
+            .filterValues(it -> it.isOfMigration() && it.dir().equals(dir))
             .map((step, it) ->
                 Tuple.of(step, it.name() + " (sent in step " + it.sentIn() + ") in step " + step));
     var dropped = received.filterKeys(step -> trace.event(step) instanceof Event.DropStale);
