@@ -3,6 +3,7 @@ package tern.harness;
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
+import tern.checker.engine.Internal;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
 
@@ -88,10 +89,15 @@ public record Result<S, E>(
   /// a summary line with the size of the graph.
   @Override
   public String toString() {
+    return violations.stream().map(it -> it + "\n").collect(joining()) + summary();
+  }
+
+  /// Returns the text that follows the diagrams.
+  @Internal
+  public String summary() {
     long cuts = graph.extent().outside();
     long states = graph.extent().size() - cuts;
-    return violations.stream().map(it -> it + "\n").collect(joining())
-        + warnings.stream().map(it -> "Warning: " + Plain.of(it) + ".\n").collect(joining())
+    return warnings.stream().map(it -> "Warning: " + Plain.of(it) + ".\n").collect(joining())
         + (fairness.isEmpty() ? "" : "Liveness assumes " + Plain.of(fairness) + ".\n")
         + (cuts == 0
             ? ""

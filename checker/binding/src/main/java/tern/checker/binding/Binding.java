@@ -66,8 +66,8 @@ public interface Binding<S, N, E> {
   CommandResult evaluate(StateGraph<S, E> graph, Limits limits, double seconds);
 
   /// Returns the text with which [#evaluate] will report a violation that a running search has
-  /// found.
-  String describe(String violation, StateGraph<S, E> graph, Paper paper);
+  /// found, or empty if it will not report it under this name.
+  Optional<String> violationText(String violation, StateGraph<S, E> graph, Paper paper);
 
   /// Checks the liveness properties; throws a [tern.tla.UserError] if a limit is reached.
   CommandResult liveness(Limits limits);

@@ -8,9 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.Binding;
 import tern.checker.binding.CommandResult;
@@ -21,7 +19,6 @@ import tern.checker.binding.report.Deadline;
 import tern.checker.binding.report.TraceConclusion;
 import tern.checker.ceph.check.Case;
 import tern.checker.ceph.check.ConformReport;
-import tern.checker.ceph.check.Counterexample;
 import tern.checker.ceph.check.ExploreReport;
 import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.correction.StoredTrace;
@@ -68,7 +65,6 @@ import tern.tla.trace.TraceFormatException;
 import tern.tla.trace.TraceHeader;
 import tern.tla.trace.TraceReplay;
 import tern.tla.trace.ValuePath;
-import tools.jackson.databind.node.ObjectNode;
 
 /// A model of Ceph with the chosen protocol variant and bounds. It implements [Binding], the
 /// interface through which the commands work on a model.
@@ -126,29 +122,23 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
 
   @Override
   public CommandResult evaluate(StateGraph<Cluster, Event> graph, Limits limits, double seconds) {
-    var found = new ExploreReport(graph, seconds);
-    return new CommandResult(
-        found.violations()::isEmpty,
-        _ -> CommandResult.text(found.lines(name() + " " + protocol())),
-        () -> withSkipped(found.addTo(describe(graph))),
-        () -> found.counterexample().map(path -> view(path, "")),
-        Counterexample.pageCommand(arguments(), found.violations()));
+    return new ExploreReport(this, graph, onlyForTlc(), seconds);
   }
 
   @Override
-  public String describe(String violation, StateGraph<Cluster, Event> graph, Paper paper) {
-    return ExploreReport.describe(violation, graph);
+  public Optional<String> violationText(
+      String violation, StateGraph<Cluster, Event> graph, Paper paper) {
+    return ExploreReport.violationText(violation, graph);
   }
 
-  /// Adds the properties of the model's file that only TLC can check, if there are any, to `json`.
-  private ObjectNode withSkipped(ObjectNode json) {
-    file.properties().all().forEach(it -> json.withArrayProperty("notChecked").add(it.name()));
-    return json;
+  /// Returns the properties of the model's file that only TLC can check.
+  List<String> onlyForTlc() {
+    return file.properties().all().stream().map(it -> it.name()).toList();
   }
 
   @Override
   public CommandResult liveness(Limits limits) {
-    return result(liveness(Set.of(), Deadline.in(limits.time())));
+    return new CephLiveness(this, liveness(Set.of(), Deadline.in(limits.time())));
   }
 
   /// Checks the liveness properties; throws a [UserError] at the deadline.
@@ -163,22 +153,6 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
           .orElseThrow(
               () -> new UserError(name() + " ran out of time; raise the limit with --time"));
     }
-  }
-
-  /// Converts a liveness report of this model to a command's result, which includes the shortest
-  /// counterexample.
-  public CommandResult result(LivenessReport report) {
-    Supplier<Optional<TraceView>> trace =
-        () ->
-            report
-                .story()
-                .shortest(report.liveness(), listedRepairs())
-                .map(it -> view(it.behaviour(), it.ending()));
-    Function<Paper, String> text =
-        paper ->
-            CommandResult.text(report.lines())
-                + trace.get().map(it -> "\n" + it.diagram(paper)).orElse("");
-    return new CommandResult(report::holds, text, () -> withSkipped(report.json()), trace, "");
   }
 
   @Override
@@ -398,7 +372,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
     return listedRepairs().checkedOn(behaviour);
   }
 
-  private ListedRepairs listedRepairs() {
+  ListedRepairs listedRepairs() {
     return new ListedRepairs(manifest(), file.name(), model);
   }
 }

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -165,24 +166,27 @@ abstract class BindingCommand extends Subcommand {
   /// Prints a result as JSON, as text, or as its counterexample in the chosen format. Returns true
   /// if no property is violated.
   boolean print(CommandResult result, FormatOptions formats) {
+    return print(result, formats, Set.of());
+  }
+
+  /// Prints a result without the violations whose texts have been `printed`.
+  boolean print(CommandResult result, FormatOptions formats, Set<String> printed) {
     var trace =
-        json || formats.printsDiagram()
-            ? Optional.<TraceView>empty()
-            : result.counterexample().get();
+        json || formats.printsDiagram() ? Optional.<TraceView>empty() : result.counterexample();
     if (json) {
-      print(result.json().get().toString());
+      print(result.json().toString());
     } else if (trace.isPresent()) {
       formats.print(trace.get(), out());
     } else {
-      out().print(result.text().apply(formats.paper()));
-      if (!result.pageCommand().isEmpty()) {
-        PageHint.print(result.pageCommand(), out());
-      } else if (Browser.isTerminal() && result.counterexample().get().isPresent()) {
+      out().print(result.text(formats.paper(), printed));
+      if (result.pageCommand().isPresent()) {
+        PageHint.print(result.pageCommand().get(), out());
+      } else if (Browser.isTerminal() && result.counterexample().isPresent()) {
         PageHint.again(spec);
       }
     }
     out().flush();
-    return result.holds().getAsBoolean();
+    return result.holds();
   }
 
   /// Rejects a command line that names a Java class together with other classes or models, by

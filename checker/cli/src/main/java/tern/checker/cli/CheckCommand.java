@@ -20,7 +20,7 @@ import tern.checker.ceph.check.CaseList;
 import tern.checker.ceph.check.CaseReport;
 import tern.checker.ceph.check.CaseSuites;
 import tern.checker.ceph.check.Checker;
-import tern.checker.ceph.check.Counterexample;
+import tern.checker.ceph.check.CounterexamplePage;
 import tern.checker.ceph.check.ReportJson;
 import tern.checker.ceph.check.ReportTable;
 import tern.checker.ceph.check.ReportText;
@@ -222,7 +222,7 @@ final class CheckCommand extends BindingCommand {
     if (junitXml != null) {
       OutputFile.write(junitXml, check.junitXml());
     }
-    return print(printer.remainderOf(check.result()), formats);
+    return printer.finish(check);
   }
 
   private List<CaseReport> json(List<Case> cases, Deadline deadline) {
@@ -243,8 +243,8 @@ final class CheckCommand extends BindingCommand {
     reports.stream()
         .filter(report -> !report.violations().isEmpty())
         .findFirst()
-        .ifPresent(it ->
-            PageHint.print(Counterexample.pageCommand(it.work().words(), it.violations()), out()));
+        .flatMap(it -> CounterexamplePage.command(it.work().words(), it.violations()))
+        .ifPresent(it -> PageHint.print(it, out()));
     return reports;
   }
 

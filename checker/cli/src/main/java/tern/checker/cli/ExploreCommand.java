@@ -146,7 +146,7 @@ final class ExploreCommand extends BindingCommand {
             ? spark.explore(binding, effectiveLimits, this::note)
             : graph(binding, binding.searched(), effectiveLimits, progress, printer);
     var result = binding.evaluate(graph, effectiveLimits, (System.nanoTime() - begin) / 1e9);
-    boolean holds = print(printer.remainderOf(result), formats);
+    boolean holds = printer.finish(result);
     var stop = graph.stopped();
     if (stop.isPresent() && !json) {
       var hint =

@@ -1,8 +1,7 @@
 package tern.checker.cli;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.regex.Pattern;
+import java.util.HashSet;
+import java.util.Set;
 import tern.checker.binding.Binding;
 import tern.checker.binding.CommandResult;
 import tern.checker.engine.ExploreProgress;
@@ -18,7 +17,7 @@ final class ViolationPrinter<S, E> implements ExploreProgress {
   private final FormatOptions formats;
   private final StatusLine progress;
   private final ExploreStatus line;
-  private final List<String> printed = new ArrayList<>();
+  private final Set<String> printed = new HashSet<>();
   private final FoundSoFar held = new FoundSoFar();
 
   ViolationPrinter(
@@ -44,30 +43,18 @@ final class ViolationPrinter<S, E> implements ExploreProgress {
   @SuppressWarnings("unchecked") // the graph is that of the binding
   public void found(String violation, StateGraph<?, ?> graph) {
     boolean isText = !command.json && formats.printsDiagram();
-    var text =
-        binding.describe(
-            violation, (StateGraph<S, E>) graph, isText ? formats.paper() : Paper.PLAIN);
+    var paper = isText ? formats.paper() : Paper.PLAIN;
+    var text = binding.violationText(violation, (StateGraph<S, E>) graph, paper);
     if (!isText) {
-      held.add(text);
-    } else if (!printed.contains(text)) {
-      printed.add(text);
+      text.ifPresent(held::add);
+    } else if (text.isPresent() && printed.add(text.get())) {
       progress.clear();
-      formats.print(_ -> text, command.out());
+      formats.print(_ -> text.get(), command.out());
     }
   }
 
-  /// Returns `result` without the parts of its text that have been printed.
-  CommandResult remainderOf(CommandResult result) {
-    return new CommandResult(
-        result.holds(),
-        result.text().andThen(this::remainderOf),
-        result.json(),
-        result.counterexample(),
-        result.pageCommand());
-  }
-
-  private String remainderOf(String text) {
-    return printed.stream()
-        .reduce(text, (rest, part) -> rest.replaceFirst(Pattern.quote(part), ""));
+  /// Prints the rest of the search's result, and returns whether no property is violated.
+  boolean finish(CommandResult result) {
+    return command.print(result, formats, printed);
   }
 }

@@ -17,6 +17,7 @@ import tern.checker.binding.Binding;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.FuzzTarget;
 import tern.checker.binding.GoalSearch;
+import tern.checker.binding.PropertyVerdicts;
 import tern.checker.binding.TraceView;
 import tern.checker.binding.report.TraceConclusion;
 import tern.checker.conform.ComparisonOptions;
@@ -37,6 +38,7 @@ import tern.harness.Plain;
 import tern.harness.Promises;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
+import tern.harness.Violation;
 import tern.harness.Walk;
 import tern.harness.page.PageGraph;
 import tern.tla.UserError;
@@ -203,19 +205,30 @@ public record ClassBinding(
   /// Returns the verdicts on the class's properties, including liveness if the graph has every
   /// state.
   @Override
-  public CommandResult evaluate(StateGraph<Object, Object> graph, Limits limits, double seconds) {
-    if (graph.isExcerpt()) {
-      var safety = properties().stream().filter(it -> !it.kind().isLiveness()).toList();
-      return new ClassResult(this, safety, check().within(limits).withoutLiveness(), graph)
-          .forCommand();
-    }
-    return new ClassResult(this, properties(), check().within(limits), graph).forCommand();
+  public PropertyVerdicts<Object, Object> evaluate(
+      StateGraph<Object, Object> graph, Limits limits, double seconds) {
+    var check = check().within(limits);
+    return graph.isExcerpt() ? safety(check, graph) : verdicts(properties(), check, graph);
   }
 
   @Override
-  public String describe(String violation, StateGraph<Object, Object> graph, Paper paper) {
+  public Optional<String> violationText(
+      String violation, StateGraph<Object, Object> graph, Paper paper) {
+    return safety(check(), graph).violationText(violation, paper);
+  }
+
+  private PropertyVerdicts<Object, Object> safety(
+      Check<Object, Object> check, StateGraph<Object, Object> graph) {
     var safety = properties().stream().filter(it -> !it.kind().isLiveness()).toList();
-    return new ClassResult(this, safety, check().withoutLiveness(), graph).text(violation, paper);
+    return verdicts(safety, check.withoutLiveness(), graph);
+  }
+
+  private PropertyVerdicts<Object, Object> verdicts(
+      List<Property<Object>> checked,
+      Check<Object, Object> check,
+      StateGraph<Object, Object> graph) {
+    return new PropertyVerdicts<>(
+        this, properties(), checked, check, check.evaluate(graph), this::view);
   }
 
   @Override
@@ -227,8 +240,7 @@ public record ClassBinding(
     }
     var graph =
         GoalSearch.requireComplete(name, GoalSearch.explore(name, system, List.of(), limits));
-    return new ClassResult(this, wanted, Check.of(system).onlyLiveness().within(limits), graph)
-        .forCommand();
+    return verdicts(wanted, Check.of(system).onlyLiveness().within(limits), graph);
   }
 
   @Override
@@ -339,6 +351,14 @@ public record ClassBinding(
     var under = change.kind() == Change.Kind.NEW ? (ClassBinding) other : this;
     return new ClassTrace(
         under, ClassMachine.path(under, behaviour(change.way())), -1, false, lines);
+  }
+
+  private TraceView view(Violation<Object, Object> violation) {
+    var steps = Stream.concat(violation.path().steps().stream(), violation.cycle().stream());
+    var path = new Path<>(violation.path().initial(), steps.toList());
+    boolean endless = liveness().anyMatch(it -> it.name().equals(violation.property()));
+    int repeated = endless ? violation.cycle().size() : -1;
+    return new ClassTrace(this, path, repeated, true, List.of(violation.what()));
   }
 
   /// Returns a sentence for each invariant that a state violates, and for each property that throws

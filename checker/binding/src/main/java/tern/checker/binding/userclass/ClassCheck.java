@@ -1,12 +1,15 @@
 package tern.checker.binding.userclass;
 
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.CommandResult;
+import tern.checker.binding.PropertyVerdicts;
+import tern.checker.binding.TraceView;
 import tern.checker.binding.report.CaseVerdict;
 import tern.checker.binding.report.Deadline;
 import tern.checker.binding.report.JUnitXml;
@@ -23,10 +26,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Implements `tern check` for a user's class: checks its properties, then compares it with its
 /// TLA+ spec if it has one.
-public final class ClassCheck {
+public final class ClassCheck implements CommandResult {
   private final ClassBinding binding;
-  private final CommandResult explored;
-  private final @Nullable CommandResult compared;
+  private final PropertyVerdicts<Object, Object> explored;
+  private final ClassConformance.@Nullable Compared compared;
   private final String skipped;
   private final double seconds;
 
@@ -72,68 +75,54 @@ public final class ClassCheck {
     return graph.complete() ? "the class throws an exception" : "the exploration is incomplete";
   }
 
-  /// Returns the combined result of checking the class's properties and of comparing the class with
-  /// its TLA+ spec.
-  public CommandResult result() {
-    return new CommandResult(
-        () -> explored.holds().getAsBoolean() && !comparisonFails(),
-        paper -> explored.text().apply(paper) + comparison(),
-        this::json,
-        () ->
-            explored
-                .counterexample()
-                .get()
-                .or(() -> compared == null ? Optional.empty() : compared.counterexample().get()),
-        "");
+  @Override
+  public boolean holds() {
+    return explored.holds() && !comparisonFails();
   }
 
   private boolean comparisonFails() {
-    return compared != null && !compared.holds().getAsBoolean();
+    return compared != null && !compared.holds();
+  }
+
+  @Override
+  public Optional<TraceView> counterexample() {
+    return explored
+        .counterexample()
+        .or(() -> compared == null ? Optional.empty() : compared.counterexample());
+  }
+
+  @Override
+  public String text(Paper paper, Set<String> printed) {
+    return explored.text(paper, printed) + comparison();
   }
 
   private String comparison() {
-    if (compared == null) {
-      return "Not compared with a TLA+ spec: " + skipped + "\n";
-    }
-    return compared.text().apply(Paper.PLAIN);
+    return compared == null
+        ? "Not compared with a TLA+ spec: " + skipped + "\n"
+        : compared.text(Paper.PLAIN, Set.of());
   }
 
-  private ObjectNode json() {
-    var json = explored.json().get();
-    var comparison = compared == null ? null : compared.json().get();
-    var verdict = json.get("complete").asBoolean() ? CaseVerdict.HOLDS : CaseVerdict.UNFINISHED;
-    if (comparison != null && comparison.has("story")) {
-      verdict = CaseVerdict.DIFFERENT;
-    } else if (comparisonFails() || !json.get("violations").isEmpty()) {
-      verdict = CaseVerdict.VIOLATED;
+  private CaseVerdict verdict() {
+    if (compared != null && compared.differs()) {
+      return CaseVerdict.DIFFERENT;
     }
-    json.put("verdict", verdict.toString());
-    return comparison == null
+    return comparisonFails() ? CaseVerdict.VIOLATED : explored.verdict();
+  }
+
+  @Override
+  public ObjectNode json() {
+    var json = explored.json().put("verdict", verdict().toString());
+    return compared == null
         ? json.putNull("equal").put("notCompared", skipped)
-        : json.set("equal", comparison.get("equal")).set("comparison", comparison);
+        : json.put("equal", compared.equal()).set("comparison", compared.json());
   }
 
-  /// Returns the results as a JUnit XML report. Each property is a test case, and so is the
-  /// comparison with the spec. A violation that belongs to no property, such as a node's fatal
-  /// failure, adds another test case.
+  /// Returns a JUnit XML report with the cases of the properties, and one for the comparison.
   public String junitXml() {
-    var json = explored.json().get();
-    var cases = new LinkedHashMap<String, PropertyCase>();
-    for (var property : json.get("properties")) {
-      var name = property.get("name").asString();
-      var outcome = property.get("decided").asBoolean() ? Outcome.PASSED : Outcome.SKIPPED;
-      cases.put(name, new PropertyCase(name, outcome, ""));
-    }
-    for (var violation : json.get("violations")) {
-      var name = violation.get("property").asString();
-      cases.put(name, new PropertyCase(name, Outcome.FAILURE, violation.get("what").asString()));
-    }
+    var cases = new ArrayList<>(explored.cases());
     var outcome =
         compared == null ? Outcome.SKIPPED : comparisonFails() ? Outcome.FAILURE : Outcome.PASSED;
-    cases.put("", new PropertyCase("equal to the spec", outcome, OneLine.of(comparison())));
-    return JUnitXml.of(
-        List.of(
-            new JUnitXml.Suite(
-                binding.name(), binding.name(), seconds, List.copyOf(cases.values()))));
+    cases.add(new PropertyCase("equal to the spec", outcome, OneLine.of(comparison())));
+    return JUnitXml.of(List.of(new JUnitXml.Suite(binding.name(), binding.name(), seconds, cases)));
   }
 }

@@ -4,10 +4,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.TraceView;
-import tern.checker.binding.report.ScopeJson;
+import tern.checker.binding.report.ResultJson;
 import tern.checker.conform.ComparisonOptions;
 import tern.checker.conform.ComparisonResult;
 import tern.checker.conform.Mismatch;
@@ -19,6 +20,7 @@ import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcSpec;
 import tern.checker.value.ValueJson;
+import tern.harness.Paper;
 import tern.harness.SpecMapping;
 import tern.tla.UserError;
 import tern.tla.support.StatusLine;
@@ -48,7 +50,7 @@ final class ClassConformance {
 
   /// Runs the comparison. Throws a [UserError] if a limit is reached first, or if the module's
   /// variables or actions do not match the class.
-  CommandResult run(TlcJar tlc, Duration time) {
+  Compared run(TlcJar tlc, Duration time) {
     var result = compare(tlc, new Limits(binding.limits().states(), time, binding.limits().heap()));
     if (result.outcome() instanceof Outcome.Unfinished(int states)) {
       throw new UserError(
@@ -61,20 +63,7 @@ final class ClassConformance {
         && (ownNames || mismatch instanceof Mismatch.Beginning)) {
       SpecNameCheck.rejectIfNamesDiffer(mismatch, result.actions(), binding, module);
     }
-    return new CommandResult(
-        () -> result.outcome() instanceof Outcome.Equal,
-        _ -> result.text(binding.name() + " and " + module.name()) + "\n",
-        () -> json(result),
-        () -> trace(result),
-        "");
-  }
-
-  /// Returns the class's steps to the state in which the graphs differ.
-  @SuppressWarnings("unchecked") // the path is one of the class
-  private Optional<TraceView> trace(ComparisonResult result) {
-    var lines = result.text(binding.name() + " and " + module.name()).lines().toList();
-    return Optional.ofNullable((tern.checker.engine.Path<Object, Object>) result.approach())
-        .map(path -> new ClassTrace(binding, path, -1, true, lines));
+    return new Compared(result);
   }
 
   private ComparisonResult compare(TlcJar tlc, Limits limits) {
@@ -91,31 +80,68 @@ final class ClassConformance {
     }
   }
 
-  private ObjectNode json(ComparisonResult result) {
-    var json = binding.identify(JsonNodeFactory.instance.objectNode());
-    json.put("config", Objects.toString(options.config(), null));
-    var library = json.putArray("library");
-    options.library().forEach(place -> library.add(place.toString()));
-    json.put("namesCompared", comparison.comparesNames()).put("states", result.states());
-    boolean equal = result.graphs() instanceof Outcome.Equal;
-    if (result.graphs() instanceof Outcome.Equal(var it)) {
-      json.put("transitions", it.transitions()).put("graphHash", it.graphHash());
-      it.scope().compared().forEach(json.putArray("properties")::add);
-    } else if (result.graphs() instanceof Outcome.Different) {
-      result.difference().forEach(json.putArray("story")::add);
+  /// The result of the comparison.
+  final class Compared implements CommandResult {
+    private final ComparisonResult result;
+
+    private Compared(ComparisonResult result) {
+      this.result = result;
     }
-    ScopeJson.add(json, result.scope(), equal);
-    var warnings = result.warnings();
-    if (!warnings.isEmpty()) {
-      warnings.forEach(json.putArray("warnings")::add);
+
+    @Override
+    public boolean holds() {
+      return result.outcome() instanceof Outcome.Equal;
     }
-    var violation = result.violation();
-    if (violation != null) {
-      violation(json.putObject("specViolation"), violation);
+
+    boolean differs() {
+      return result.graphs() instanceof Outcome.Different;
     }
-    return result.graphs() instanceof Outcome.Unfinished
-        ? json.putNull("equal")
-        : json.put("equal", equal);
+
+    /// Whether the graphs are equal; null if a violation in the spec has ended the comparison.
+    @Nullable Boolean equal() {
+      return result.graphs() instanceof Outcome.Unfinished
+          ? null
+          : result.graphs() instanceof Outcome.Equal;
+    }
+
+    @Override
+    public String text(Paper paper, Set<String> printed) {
+      return text() + "\n";
+    }
+
+    private String text() {
+      return result.text(binding.name() + " and " + module.name());
+    }
+
+    /// Returns the class's steps to the state in which the graphs differ.
+    @Override
+    @SuppressWarnings("unchecked") // the path is one of the class
+    public Optional<TraceView> counterexample() {
+      return Optional.ofNullable((tern.checker.engine.Path<Object, Object>) result.approach())
+          .map(path -> new ClassTrace(binding, path, -1, true, text().lines().toList()));
+    }
+
+    @Override
+    public ObjectNode json() {
+      var json = binding.identify(JsonNodeFactory.instance.objectNode());
+      json.put("config", Objects.toString(options.config(), null));
+      var library = json.putArray("library");
+      options.library().forEach(place -> library.add(place.toString()));
+      json.put("namesCompared", comparison.comparesNames()).put("states", result.states());
+      if (result.graphs() instanceof Outcome.Equal(var it)) {
+        json.put("transitions", it.transitions()).put("graphHash", it.graphHash());
+        it.scope().compared().forEach(json.putArray("properties")::add);
+      } else if (differs()) {
+        result.difference().forEach(json.putArray("story")::add);
+      }
+      ResultJson.addScope(json, result.scope(), result.graphs() instanceof Outcome.Equal);
+      ResultJson.addIfAny(json, "warnings", result.warnings());
+      var violation = result.violation();
+      if (violation != null) {
+        violation(json.putObject("specViolation"), violation);
+      }
+      return json.put("equal", equal());
+    }
   }
 
   private static void violation(ObjectNode json, Mismatch.Violation violation) {

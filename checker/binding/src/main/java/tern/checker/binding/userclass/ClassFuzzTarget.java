@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.FuzzTarget;
 import tern.checker.binding.TraceView;
+import tern.checker.binding.report.ResultJson;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
@@ -112,9 +113,7 @@ final class ClassFuzzTarget implements FuzzTarget {
     if (bounded) {
       json.put("bounded", true);
     }
-    if (!liveness.isEmpty()) {
-      liveness.forEach(json.putArray("notChecked")::add);
-    }
+    ResultJson.addIfAny(json, "notChecked", liveness);
     return Stream.of(
             "Not searched: " + (bounded ? "states beyond the class's bound" : ""),
             "Not reached: " + String.join(", ", unreached),

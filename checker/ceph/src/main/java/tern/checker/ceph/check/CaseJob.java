@@ -201,7 +201,8 @@ final class CaseJob {
       var expected = work.expected();
       if (expected == null
           || expected.violations().stream().noneMatch(it -> it.property().equals(violation))) {
-        var text = ExploreReport.describe(violation, (StateGraph<Cluster, Event>) graph);
+        var text =
+            ExploreReport.violationText(violation, (StateGraph<Cluster, Event>) graph).orElse("");
         found.add(text.isEmpty() ? "" : work + ": " + text);
       }
     }

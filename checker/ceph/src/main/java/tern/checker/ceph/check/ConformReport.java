@@ -8,11 +8,12 @@ import static tern.checker.binding.report.Units.number;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.report.Deadline;
 import tern.checker.binding.report.PropertyReport;
-import tern.checker.binding.report.ScopeJson;
+import tern.checker.binding.report.ResultJson;
 import tern.checker.binding.report.TextTable;
 import tern.checker.binding.report.Units;
 import tern.checker.ceph.describe.Actions;
@@ -24,6 +25,7 @@ import tern.checker.conform.Outcome;
 import tern.checker.engine.Text;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcWarning;
+import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.tla.UserError;
 import tern.tla.support.StatusLine;
@@ -31,7 +33,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Runs `tern conform` on one case: compares the kernel with the spec and formats the result.
-public final class ConformReport {
+public final class ConformReport implements CommandResult {
   private static final String DEADLOCK =
       "deadlock was not checked, since a bounded model has last states; the invariant RestInv finds a stuck migration";
 
@@ -84,15 +86,18 @@ public final class ConformReport {
       var spec = SpecJob.checking(work, pool, deadline).withoutProperties();
       var job = new CaseJob(work, spec, threads, deadline, new ProgressLine(progress, 1, 1));
       var found = job.run(new TlcUse.Uncached(), TlcInputs.of(tlc));
-      var it =
-          new ConformReport(work, found, tlc, spec.warnings(), (System.nanoTime() - begin) / 1e9);
-      var page = Counterexample.pageCommand(work.words(), it.named.violations());
-      return new CommandResult(
-          it::holds, _ -> CommandResult.text(it.lines()), it::json, Optional::empty, page);
+      return new ConformReport(
+          work, found, tlc, spec.warnings(), (System.nanoTime() - begin) / 1e9);
     }
   }
 
-  private boolean holds() {
+  @Override
+  public Optional<String> pageCommand() {
+    return CounterexamplePage.command(work.words(), named.violations());
+  }
+
+  @Override
+  public boolean holds() {
     if (!(outcome instanceof Outcome.Different
         || (outcome instanceof Outcome.Equal && named.complete()))) {
       throw new UserError("the comparison ran out of time; raise the limit with --time");
@@ -100,10 +105,11 @@ public final class ConformReport {
     return outcome instanceof Outcome.Equal && named.violations().isEmpty();
   }
 
-  /// Returns the lines of the report. They begin with the size of the state graph if spec and
-  /// kernel are equal, and otherwise with an explanation of the first difference. The results of
-  /// the properties that only TLC checks follow.
-  private List<String> lines() {
+  /// Returns the report, which begins with the size of the state graph if spec and kernel are
+  /// equal, and otherwise with an explanation of the first difference. The results of the
+  /// properties that only TLC checks follow.
+  @Override
+  public String text(Paper paper, Set<String> printed) {
     var lines = new ArrayList<>(compared());
     for (var property : named.properties()) {
       if (property.holds()) {
@@ -111,7 +117,7 @@ public final class ConformReport {
       }
     }
     named.violations().forEach(violation -> lines.addAll(violation.lines()));
-    return lines.stream().map(Plain::of).toList();
+    return CommandResult.text(lines.stream().map(Plain::of).toList());
   }
 
   private List<String> compared() {
@@ -155,8 +161,8 @@ public final class ConformReport {
     return lines;
   }
 
-  /// Returns the result as a JSON object.
-  private ObjectNode json() {
+  @Override
+  public ObjectNode json() {
     var json = JsonNodeFactory.instance.objectNode();
     json.put("model", work.model()).put("protocol", work.protocol());
 
@@ -179,7 +185,7 @@ public final class ConformReport {
       json.set("properties", ReportJson.properties(named.properties()));
       json.set("violations", ReportJson.violations(named.violations(), _ -> ""));
     }
-    ScopeJson.add(json, scope, outcome instanceof Outcome.Equal);
+    ResultJson.addScope(json, scope, outcome instanceof Outcome.Equal);
     return json.put("equal", outcome instanceof Outcome.Equal)
         .put("seconds", Units.rounded(seconds));
   }

@@ -6,22 +6,28 @@ import static tern.checker.binding.report.Units.number;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import tern.checker.binding.Binding;
+import tern.checker.binding.CommandResult;
+import tern.checker.binding.TraceView;
 import tern.checker.binding.report.MemoryReport;
 import tern.checker.binding.report.PropertyReport;
+import tern.checker.binding.report.ResultJson;
 import tern.checker.binding.report.TextTable;
 import tern.checker.binding.report.Units;
 import tern.checker.ceph.codec.EventCodec;
-import tern.checker.engine.Path;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
+import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The report of `tern explore` on one model, as text and as JSON.
-public final class ExploreReport {
-
+public final class ExploreReport implements CommandResult {
+  private final Binding<Cluster, ?, Event> binding;
+  private final List<String> notChecked;
   private final StateGraph<Cluster, Event> graph;
   private final StateGraph.Extent extent;
   private final double seconds;
@@ -29,7 +35,16 @@ public final class ExploreReport {
   private final List<Counterexample> violations;
   private final MemoryReport memory;
 
-  public ExploreReport(StateGraph<Cluster, Event> graph, double seconds) {
+  /// Evaluates an exploration.
+  ///
+  /// @param notChecked the properties of the model's file that only TLC can check
+  public ExploreReport(
+      Binding<Cluster, ?, Event> binding,
+      StateGraph<Cluster, Event> graph,
+      List<String> notChecked,
+      double seconds) {
+    this.binding = binding;
+    this.notChecked = notChecked;
     this.graph = graph;
     this.extent = graph.extent();
     this.seconds = seconds;
@@ -38,38 +53,52 @@ public final class ExploreReport {
     this.memory = new MemoryReport(graph);
   }
 
-  /// Returns the text of one violation, as it appears among the [#lines], or an empty string if
-  /// they omit it.
-  public static String describe(String property, StateGraph<Cluster, Event> graph) {
+  /// Returns the text of one violation, unless the report has no violation of that name.
+  public static Optional<String> violationText(String property, StateGraph<Cluster, Event> graph) {
     return PropertyResults.violations(graph, new EventCodec()).stream()
         .filter(it -> it.property().equals(property))
-        .map(it -> it.lines().stream().map(Plain::of).collect(joining("\n", "", "\n\n")))
         .findFirst()
-        .orElse("");
+        .map(ExploreReport::text);
   }
 
-  /// Returns the violations, shortest trace first.
-  public List<Counterexample> violations() {
-    return violations;
+  private static String text(Counterexample violation) {
+    return violation.lines().stream().map(Plain::of).collect(joining("\n", "", "\n\n"));
   }
 
-  /// Returns the path to the first of the [#violations].
-  public Optional<Path<Cluster, Event>> counterexample() {
+  @Override
+  public boolean holds() {
+    return violations.isEmpty();
+  }
+
+  @Override
+  public Optional<TraceView> counterexample() {
     return violations.stream()
         .findFirst()
-        .map(it -> PropertyResults.paths(graph).get(it.property()));
+        .map(it -> binding.view(PropertyResults.paths(graph).get(it.property()), ""));
   }
 
-  /// Returns the report as lines of text. The first line begins with `name`, the name of the model.
-  public List<String> lines(String name) {
+  @Override
+  public Optional<String> pageCommand() {
+    return CounterexamplePage.command(binding.arguments(), violations);
+  }
+
+  @Override
+  public String text(Paper paper, Set<String> printed) {
     var lines = new ArrayList<String>();
     lines.add(
         Text.format(
-            "%s: %,d states, %,d transitions, depth %d, %s",
-            name, extent.size(), graph.transitions(), graph.depth(), completeness()));
+            "%s %s: %,d states, %,d transitions, depth %d, %s",
+            binding.name(),
+            binding.protocol(),
+            extent.size(),
+            graph.transitions(),
+            graph.depth(),
+            completeness()));
     for (var violation : violations) {
-      lines.add("");
-      lines.addAll(violation.lines());
+      if (!printed.contains(text(violation))) {
+        lines.add("");
+        lines.addAll(violation.lines());
+      }
     }
     var claims = new TextTable(0);
     for (var property : properties) {
@@ -83,7 +112,7 @@ public final class ExploreReport {
     section(lines, "Memory", memory.lines());
     lines.add("");
     lines.add(pace());
-    return lines.stream().map(Plain::of).toList();
+    return CommandResult.text(lines.stream().map(Plain::of).toList());
   }
 
   private String pace() {
@@ -116,13 +145,15 @@ public final class ExploreReport {
             graph.completeDepth(), extent.size() - extent.expanded());
   }
 
-  /// Adds this report's duration, property results, memory usage and violations to `json`, and
-  /// returns `json`.
-  public ObjectNode addTo(ObjectNode json) {
+  @Override
+  public ObjectNode json() {
+    var json = binding.describe(graph);
     json.withObjectProperty("kernel").put("seconds", Units.rounded(seconds));
     json.put("livenessChecked", false);
     json.set("properties", ReportJson.properties(properties));
     json.set("memory", memory.json());
-    return json.set("violations", ReportJson.violations(violations, _ -> ""));
+    json.set("violations", ReportJson.violations(violations, _ -> ""));
+    ResultJson.addIfAny(json, "notChecked", notChecked);
+    return json;
   }
 }

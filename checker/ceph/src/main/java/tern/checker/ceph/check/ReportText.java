@@ -81,7 +81,7 @@ public final class ReportText {
     return report.violations().stream()
         .filter(violation -> !report.work().properties().has(violation.property()))
         .findFirst()
-        .flatMap(Counterexample::situation)
+        .flatMap(it -> CounterexamplePage.situation(it.property()))
         .map(it -> "  %s find %s '%s'".formatted(Installation.COMMAND, report.work().words(), it));
   }
 

@@ -1,14 +1,20 @@
 package tern.checker.binding.report;
 
+import java.util.List;
 import tern.checker.conform.ComparisonScope;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Formats a [ComparisonScope] as JSON, for Ceph's models and users' classes alike.
-public final class ScopeJson {
-  private ScopeJson() {}
+/// The JSON fields that the results of all kinds of protocol share.
+public final class ResultJson {
+  private ResultJson() {}
+
+  /// Adds a list to `json`, unless it is empty.
+  public static void addIfAny(ObjectNode json, String name, List<String> values) {
+    values.forEach(it -> json.withArrayProperty(name).add(it));
+  }
 
   /// Adds TLC's version and warnings to `json`, and the rest of the scope if the graphs are equal.
-  public static void add(ObjectNode json, ComparisonScope scope, boolean equal) {
+  public static void addScope(ObjectNode json, ComparisonScope scope, boolean equal) {
     if (equal) {
       var covered = json.putObject("scope");
       scope.compared().forEach(covered.putArray("compared")::add);

@@ -1,0 +1,141 @@
+package tern.checker.binding;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import tern.checker.binding.report.CaseVerdict;
+import tern.checker.binding.report.PropertyCase;
+import tern.checker.binding.report.PropertyCase.Outcome;
+import tern.checker.binding.report.ResultJson;
+import tern.harness.Check;
+import tern.harness.Paper;
+import tern.harness.Plain;
+import tern.harness.Property;
+import tern.harness.Property.Kind;
+import tern.harness.Result;
+import tern.harness.Violation;
+import tools.jackson.databind.node.ObjectNode;
+
+/// The verdicts of a [Check] on any protocol that has [properties][Property], as text, JSON and
+/// JUnit cases.
+///
+/// @param declared all properties of the protocol
+/// @param checked those that `check` has evaluated
+/// @param view explains a violation
+public record PropertyVerdicts<S, E>(
+    Binding<S, ?, E> binding,
+    List<Property<S>> declared,
+    List<Property<S>> checked,
+    Check<S, E> check,
+    Result<S, E> result,
+    Function<Violation<S, E>, TraceView> view)
+    implements CommandResult {
+  @Override
+  public boolean holds() {
+    return check.requireEnded(result).holds();
+  }
+
+  public CaseVerdict verdict() {
+    if (!result.violations().isEmpty()) {
+      return CaseVerdict.VIOLATED;
+    }
+    return result.graph().complete() ? CaseVerdict.HOLDS : CaseVerdict.UNFINISHED;
+  }
+
+  /// Returns the names of the properties that the command has left out.
+  private List<String> unchecked() {
+    var names = checked.stream().map(Property::name).toList();
+    return declared.stream().map(Property::name).filter(it -> !names.contains(it)).toList();
+  }
+
+  /// Returns the part of the text that shows the violation of `property`, if there is one.
+  public Optional<String> violationText(String property, Paper paper) {
+    return result.violations().stream()
+        .filter(it -> it.property().equals(property))
+        .findFirst()
+        .map(it -> text(it, paper));
+  }
+
+  private String text(Violation<S, E> violation, Paper paper) {
+    return (hasTrace(violation) ? view.apply(violation).diagram(paper) : violation.text()) + "\n";
+  }
+
+  @Override
+  public String text(Paper paper, Set<String> printed) {
+    var violations = result.violations().stream().map(it -> text(it, paper));
+    var others = Plain.of(String.join(", ", unchecked()));
+    return violations.filter(it -> !printed.contains(it)).collect(joining())
+        + result.summary()
+        + (others.isEmpty() ? "" : "; not checked: " + others)
+        + "\n";
+  }
+
+  @Override
+  public Optional<TraceView> counterexample() {
+    return result.violations().stream().filter(this::hasTrace).findFirst().map(view);
+  }
+
+  /// Whether a violation has a trace. A reachability property that fails has none.
+  private boolean hasTrace(Violation<S, E> violation) {
+    return declared.stream()
+        .noneMatch(it -> it.kind() == Kind.SOMETIMES && it.name().equals(violation.property()));
+  }
+
+  private boolean isDecided(Property<S> property) {
+    return !result.undecided().contains(property.name());
+  }
+
+  /// Returns a test case for each property, and for each violation that belongs to no property,
+  /// such as a node's fatal failure.
+  public List<PropertyCase> cases() {
+    var cases = new LinkedHashMap<String, PropertyCase>();
+    for (var it : checked) {
+      var outcome = isDecided(it) ? Outcome.PASSED : Outcome.SKIPPED;
+      cases.put(it.name(), new PropertyCase(it.name(), outcome, ""));
+    }
+    for (var it : result.violations()) {
+      cases.put(it.property(), new PropertyCase(it.property(), Outcome.FAILURE, it.what()));
+    }
+    return List.copyOf(cases.values());
+  }
+
+  @Override
+  public ObjectNode json() {
+    var json = binding.describe(result.graph());
+    var violated = result.violations().stream().map(Violation::property).toList();
+    var verdicts = json.putArray("properties");
+    for (var it : checked) {
+      var verdict = verdicts.addObject().put("name", it.name()).put("kind", it.kind().toString());
+      boolean decided = isDecided(it);
+      verdict.put("holds", decided && !violated.contains(it.name())).put("decided", decided);
+    }
+    json.put("livenessChecked", !result.fairness().isEmpty());
+    if (!result.fairness().isEmpty()) {
+      json.put("fairness", result.fairness());
+    }
+    var extent = result.graph().extent();
+    if (extent.outside() > 0) {
+      json.put("cuts", extent.outside());
+      json.withObjectProperty("kernel").put("distinct", extent.size() - extent.outside());
+    }
+    if (result.symmetrySample() > 0) {
+      json.put("symmetrySample", result.symmetrySample());
+    }
+    ResultJson.addIfAny(json, "warnings", result.warnings());
+    ResultJson.addIfAny(json, "notChecked", unchecked());
+    var violations = json.putArray("violations");
+    for (var it : result.violations()) {
+      var object = violations.addObject().put("property", it.property());
+      object.put("what", it.what()).put("steps", it.path().length());
+      if (!it.cycle().isEmpty()) {
+        object.put("repeated", it.cycle().size());
+      }
+      object.putArray("trace").addAll(view.apply(it).steps());
+    }
+    return json;
+  }
+}

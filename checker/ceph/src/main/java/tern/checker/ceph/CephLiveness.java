@@ -1,0 +1,39 @@
+package tern.checker.ceph;
+
+import java.util.Optional;
+import java.util.Set;
+import tern.checker.binding.CommandResult;
+import tern.checker.binding.TraceView;
+import tern.checker.binding.report.ResultJson;
+import tern.checker.ceph.liveness.LivenessReport;
+import tern.harness.Paper;
+import tools.jackson.databind.node.ObjectNode;
+
+/// The liveness report of one model, with its shortest counterexample.
+record CephLiveness(CephBinding binding, LivenessReport report) implements CommandResult {
+  @Override
+  public boolean holds() {
+    return report.holds();
+  }
+
+  @Override
+  public String text(Paper paper, Set<String> printed) {
+    return CommandResult.text(report.lines())
+        + counterexample().map(it -> "\n" + it.diagram(paper)).orElse("");
+  }
+
+  @Override
+  public ObjectNode json() {
+    var json = report.json();
+    ResultJson.addIfAny(json, "notChecked", binding.onlyForTlc());
+    return json;
+  }
+
+  @Override
+  public Optional<TraceView> counterexample() {
+    return report
+        .story()
+        .shortest(report.liveness(), binding.listedRepairs())
+        .map(it -> binding.view(it.behaviour(), it.ending()));
+  }
+}
