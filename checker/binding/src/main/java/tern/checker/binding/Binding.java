@@ -24,12 +24,12 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The interface through which commands use a protocol: either one of Ceph's models or a user's
-/// class.
+/// class. [Capabilities] has its optional parts.
 ///
 /// @param <S> the type of a state
 /// @param <N> the type of one node's state
 /// @param <E> the type of an event
-public interface Binding<S, N, E> {
+public interface Binding<S, N, E> extends Capabilities<S, N, E> {
   /// The largest number of states that [#dot] draws; a larger graph would be unreadable.
   int MOST_DRAWN = 400;
 
@@ -64,6 +64,11 @@ public interface Binding<S, N, E> {
   ///
   /// @param seconds the duration of the exploration
   CommandResult evaluate(StateGraph<S, E> graph, Limits limits, double seconds);
+
+  /// Whether [#evaluate] checks liveness, given a graph with every state.
+  default boolean evaluatesLiveness() {
+    return true;
+  }
 
   /// Returns the text with which [#evaluate] will report a violation that a running search has
   /// found, or empty if it will not report it under this name.
@@ -112,9 +117,28 @@ public interface Binding<S, N, E> {
   /// result of [#replay].
   TraceView view(Trace trace, TraceReplay.Outcome outcome);
 
-  /// Returns a readable explanation of a path through the state graph, with `headline` as its
-  /// conclusion.
-  TraceView view(Path<S, E> path, String headline);
+  /// Returns a readable explanation of a path through the state graph, with `headline` and `notes`
+  /// as its conclusion.
+  TraceView view(Path<S, E> path, String headline, List<String> notes);
+
+  /// Returns the data of a browser page on which the user chooses each step.
+  ObjectNode page(PageStart start);
+
+  /// Throws a [tern.tla.UserError] if a trace is too malformed to be explained.
+  default void requireViewable(Trace trace) {}
+
+  /// Throws a [tern.tla.UserError], without replaying the trace, if it is too long for the page.
+  default void requireFitsPage(Trace trace) {}
+
+  /// Returns the fields of the state that an older trace lacks, and that [#replay] has skipped.
+  default List<String> missingFields(Trace trace, TraceReplay.Outcome outcome) {
+    return List.of();
+  }
+
+  /// Whether [#replay] requires the violation that the header of a trace names.
+  default boolean requiresNamedViolation() {
+    return false;
+  }
 
   /// Explains a trace that [#replay] rejects, using the states recorded in the trace. Returns empty
   /// if that is not possible.

@@ -2,6 +2,7 @@ package tern.checker.binding;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.harness.Paper;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -35,6 +36,19 @@ public interface TraceView {
 
   /// Returns the trace in Apalache's Informal Trace Format.
   String itf();
+
+  /// Returns a log with vector clocks for ShiViz; see [Capabilities#exportsTraces].
+  default Optional<String> shiviz() {
+    return Optional.empty();
+  }
+
+  /// The texts of a `.tla` and a `.cfg` file with which TLC replays a trace.
+  record TlaModule(String text, String configuration) {}
+
+  /// Returns the trace as the TLA+ module `name`; see [Capabilities#exportsTraces].
+  default Optional<TlaModule> module(String name) {
+    return Optional.empty();
+  }
 
   /// Returns the JSON data that the browser page needs to show the trace.
   ObjectNode page();

@@ -8,12 +8,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.Binding;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.FuzzTarget;
 import tern.checker.binding.Installation;
+import tern.checker.binding.PageStart;
 import tern.checker.binding.TraceView;
 import tern.checker.binding.report.Deadline;
 import tern.checker.binding.report.TraceConclusion;
@@ -30,6 +33,7 @@ import tern.checker.ceph.format.Dot;
 import tern.checker.ceph.format.EnabledRepairs;
 import tern.checker.ceph.format.ExplainedTrace;
 import tern.checker.ceph.format.Legend;
+import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.liveness.FairSource;
 import tern.checker.ceph.liveness.LivenessReport;
 import tern.checker.ceph.liveness.LivenessRun;
@@ -45,6 +49,7 @@ import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.diff.Change;
+import tern.checker.explore.ClusterEncoding;
 import tern.checker.explore.ClusterQuestions;
 import tern.checker.explore.ClusterSystem;
 import tern.checker.explore.Member;
@@ -65,6 +70,7 @@ import tern.tla.trace.TraceFormatException;
 import tern.tla.trace.TraceHeader;
 import tern.tla.trace.TraceReplay;
 import tern.tla.trace.ValuePath;
+import tools.jackson.databind.node.ObjectNode;
 
 /// A model of Ceph with the chosen protocol variant and bounds. It implements [Binding], the
 /// interface through which the commands work on a model.
@@ -123,6 +129,11 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
   @Override
   public CommandResult evaluate(StateGraph<Cluster, Event> graph, Limits limits, double seconds) {
     return new ExploreReport(this, graph, onlyForTlc(), seconds);
+  }
+
+  @Override
+  public boolean evaluatesLiveness() {
+    return false;
   }
 
   @Override
@@ -207,6 +218,31 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
   }
 
   @Override
+  public boolean requiresNamedViolation() {
+    return true;
+  }
+
+  @Override
+  public List<String> missingFields(Trace trace, TraceReplay.Outcome outcome) {
+    return List.copyOf(new StoredTrace(trace, model).missingFields(outcome.behaviour()));
+  }
+
+  @Override
+  public void requireViewable(Trace trace) {
+    TraceFile.requireRanks(trace);
+  }
+
+  @Override
+  public void requireFitsPage(Trace trace) {
+    CephTrace.requirePageLength(trace);
+  }
+
+  @Override
+  public ObjectNode page(PageStart start) {
+    return CephPage.data(this, start);
+  }
+
+  @Override
   public CephTrace view(Trace trace, TraceReplay.Outcome outcome) {
     var behaviour = outcome.behaviour().withoutStuttering();
     return view(
@@ -217,8 +253,8 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
   }
 
   @Override
-  public CephTrace view(Path<Cluster, Event> path, String headline) {
-    return view(behaviour(path), headline, List.of());
+  public CephTrace view(Path<Cluster, Event> path, String headline, List<String> notes) {
+    return view(behaviour(path), headline, notes);
   }
 
   /// Returns a behaviour with an explanation for display. The explanation concludes with the
@@ -327,6 +363,36 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
         : manifest()
             .entry(name())
             .map(entry -> entry.protocols().get(Protocol.of(EnabledRepairs.of(model))));
+  }
+
+  @Override
+  public Optional<Checkpointing<Cluster, Member, ?, Event>> checkpointing() {
+    return Optional.of(new Checkpointing<>(system(), new ClusterEncoding(), config.constants()));
+  }
+
+  @Override
+  public Optional<Analysis<Cluster, Event>> analysis() {
+    return Optional.of(new CephAnalysis(this));
+  }
+
+  @Override
+  public Optional<WaitingReports> waitingReports() {
+    return Optional.of(new CephAnalysis(this));
+  }
+
+  @Override
+  public Optional<Function<java.nio.file.Path, TestWriter>> testWriter() {
+    return Optional.of(TestFile::new);
+  }
+
+  @Override
+  public boolean exportsTraces() {
+    return true;
+  }
+
+  @Override
+  public Optional<IntFunction<Binding<Cluster, Member, Event>>> scaling() {
+    return Optional.of(this::scaled);
   }
 
   /// Returns a copy of this model in which every budget (a limit on the number of events of one

@@ -2,19 +2,24 @@ package tern.checker.ceph;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.TraceView;
 import tern.checker.ceph.codec.ConstantLines;
 import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.format.ExplainedTrace;
 import tern.checker.ceph.format.TraceFormat;
+import tern.checker.ceph.format.TraceModule;
 import tern.checker.ceph.model.ModelPath;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.engine.Text;
 import tern.harness.Paper;
 import tern.tla.UserError;
 import tern.tla.trace.NdjsonTrace;
+import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHeader;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -90,14 +95,38 @@ public record CephTrace(ExplainedTrace account, Function<Paper, String> drawing)
     return text(TraceFormat.ITF);
   }
 
+  @Override
+  public Optional<String> shiviz() {
+    return Optional.of(text(TraceFormat.SHIVIZ));
+  }
+
+  @Override
+  public Optional<TlaModule> module(String name) {
+    return Optional.ofNullable(account.config())
+        .map(config ->
+            new TlaModule(
+                TraceFormat.TLA.text(account, name, Paper.PLAIN),
+                TraceModule.configuration(config, account)));
+  }
+
   /// Returns the trace as text in the given format. The layout is fixed, and does not adapt to the
   /// user's terminal.
   public String text(TraceFormat format) {
     return format.text(account, "", Paper.PLAIN);
   }
 
-  /// Throws a [UserError] if the page cannot open a trace of Ceph's protocol with this many steps.
-  public static void requirePageLength(int steps) {
+  /// Throws a [UserError] if a trace of Ceph's protocol has too many steps for the page.
+  public static void requirePageLength(Trace trace) {
+    var steps = trace.steps();
+    requirePageLength(
+        trace.hasStates()
+            ? IntStream.range(1, steps.size())
+                .map(i -> Objects.equals(steps.get(i - 1).state(), steps.get(i).state()) ? 0 : 1)
+                .sum()
+            : steps.size());
+  }
+
+  private static void requirePageLength(int steps) {
     if (steps > TraceFormat.MAX_PAGE_STEPS) {
       throw new UserError(
           Text.format(

@@ -5,8 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import javax.lang.model.SourceVersion;
+import tern.checker.binding.Binding;
+import tern.checker.binding.Capabilities;
 import tern.checker.binding.JavaSources;
 import tern.checker.ceph.describe.KernelMachine;
+import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.scenario.TestSource;
 import tern.checker.value.Str;
 import tern.tla.UserError;
@@ -14,7 +17,7 @@ import tern.tla.support.OutputFile;
 import tern.tla.trace.ValuePath;
 
 /// Builds and writes a JUnit source file with one test for each added trace.
-public final class TestFile {
+public final class TestFile implements Capabilities.TestWriter {
   private static final Pattern CLASS_FILE =
       Pattern.compile("([A-Z][\\p{L}\\p{Nd}\\p{Mn}\\p{Mc}_]*)\\.java");
 
@@ -46,6 +49,23 @@ public final class TestFile {
     OutputFile.check(file);
   }
 
+  /// A test can check a final state, but not an infinite behaviour. So this method rejects a
+  /// liveness counterexample, unless it also ends in a safety violation.
+  @Override
+  public void add(Path source, Binding<?, ?, ?> binding, ValuePath behaviour) {
+    if (!(binding instanceof CephBinding chosen)) {
+      throw new UserError(
+          source + " is not a trace of Ceph's protocol, as the traces before it are");
+    }
+    var path = KernelMachine.path(behaviour.withoutStuttering());
+    if (behaviour.repeated().isPresent() && KernelViolation.at(chosen.model(), path).isEmpty()) {
+      throw new UserError(
+          source
+              + " is a liveness counterexample, which never ends; --as-test needs a finite trace");
+    }
+    add(chosen, behaviour);
+  }
+
   public void add(CephBinding chosen, ValuePath behaviour) {
     var told = behaviour.withoutStuttering();
     var title =
@@ -59,6 +79,7 @@ public final class TestFile {
     cases.add(new TestSource.Case(title, shape.text(), chosen.model(), KernelMachine.path(told)));
   }
 
+  @Override
   public void write() {
     OutputFile.write(file, TestSource.of(home, name, cases));
   }

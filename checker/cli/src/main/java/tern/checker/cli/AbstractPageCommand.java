@@ -1,9 +1,5 @@
 package tern.checker.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.joining;
-
-import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,21 +12,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tern.checker.binding.TraceView;
+import tern.checker.binding.PageStart;
 import tern.checker.binding.report.Units;
-import tern.checker.binding.userclass.ClassBinding;
-import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.cli.html.Browser;
-import tern.checker.cli.html.CephPage;
 import tern.checker.cli.html.PageFile;
 import tern.checker.cli.html.PageServer;
 import tern.checker.cli.html.SavedTrace;
 import tern.checker.cli.lesson.Course;
 import tern.harness.Plain;
-import tern.harness.page.PageGraph;
-import tern.tla.UserError;
-import tools.jackson.databind.node.ObjectNode;
 
 /// The options that choose the content of the browser page, for `page` and `serve`.
 @Command(modelTransformer = AbstractPageCommand.WithoutJson.class)
@@ -100,11 +90,7 @@ abstract class AbstractPageCommand extends BindingCommand {
       return name == null ? null : PageFile.of(SavedTrace.read(Path.of(name)));
     }
     var titles = Stream.of(steps.split(";", -1)).filter(it -> !it.isBlank()).toList();
-    var binding = bind(models, name);
-    return PageFile.of(
-        binding instanceof ClassBinding own
-            ? data(own, titles)
-            : data((CephBinding) binding, titles));
+    return PageFile.of(bind(models, name).page(new PageStart(titles, goal)));
   }
 
   private Course course() {
@@ -127,57 +113,6 @@ abstract class AbstractPageCommand extends BindingCommand {
       err().flush();
     }
     return course;
-  }
-
-  private ObjectNode data(CephBinding binding, List<String> titles) {
-    var moment = CephPage.after(binding, titles);
-    var data = binding.view(moment.behaviour(), "", List.of()).page();
-    if (goal != null) {
-      requireTask(moment.distance(goal));
-      data.put("goal", goal);
-    }
-    return data;
-  }
-
-  private ObjectNode data(ClassBinding binding, List<String> titles) {
-    var graph = new PageGraph<>(binding.system());
-    try {
-      if (goal != null) {
-        graph.goal(goal.strip(), binding.situation(goal));
-      }
-      var address =
-          "#lesson=free"
-              + word("model", List.of(binding.name()))
-              + word("set", binding.settings().lines().toList())
-              + word("steps", graph.start(titles));
-      if (goal != null) {
-        requireTask(graph.way(titles, goal.strip()).map(List::size).orElse(-1));
-        address += word("goal", List.of(goal.strip()));
-      }
-      var json = graph.json(binding.name(), binding.settings());
-      return TraceView.pageData(binding.heading(), json).put("open", address);
-    } catch (PageGraph.NotEnabled e) {
-      throw new UserError("--steps: " + e.getMessage(), e);
-    } catch (PageGraph.TooLarge e) {
-      throw binding.tooLarge(e);
-    }
-  }
-
-  /// Returns a part of the page's address.
-  private static String word(String key, List<String> values) {
-    var coded = values.stream().map(it -> URLEncoder.encode(it, UTF_8));
-    return values.isEmpty() ? "" : coded.collect(joining(";", "&" + key + "=", ""));
-  }
-
-  private void requireTask(int distance) {
-    if (distance <= 0) {
-      throw new UserError(
-          "--goal: %s %s %s"
-              .formatted(
-                  goal,
-                  distance == 0 ? "is already true in" : "cannot be reached from",
-                  steps.isBlank() ? "the initial state" : "the state after --steps"));
-    }
   }
 
   /// Serves the page and opens it in a browser. Blocks until a signal ends the process.

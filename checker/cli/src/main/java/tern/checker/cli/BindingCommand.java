@@ -16,8 +16,6 @@ import tern.checker.binding.report.TraceConclusion;
 import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.binding.userclass.ClassPath;
 import tern.checker.binding.userclass.UserCodeErrors;
-import tern.checker.ceph.CephBinding;
-import tern.checker.ceph.correction.StoredTrace;
 import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.format.TraceFormat;
 import tern.checker.ceph.generated.ClusterSize;
@@ -38,9 +36,6 @@ abstract class BindingCommand extends Subcommand {
       "these commands accept a class: check, conform, diff, explain, explore, find, fuzz, liveness, page, replay, serve";
 
   private static final String VARIABLE = "TERN_CLASS_PATH";
-  private static final Pattern ONLY_FOR_CEPH =
-      Pattern.compile(
-          "--(protocol|repair|all|shard|scale|without|waiting|at|reduce|fewest-faults|as-test|checkpoint.*|resume)");
 
   /// A pattern that extracts the model's name from the header of a JSON trace.
   private static final Pattern MODEL =
@@ -121,14 +116,12 @@ abstract class BindingCommand extends Subcommand {
   /// Replays a trace, and names on stderr any fields of the state that an older trace lacks.
   TraceReplay.Outcome replay(Binding<?, ?, ?> binding, Trace trace) {
     var outcome = binding.replay(trace);
-    if (binding instanceof CephBinding ceph) {
-      var missing = new StoredTrace(trace, ceph.model()).missingFields(outcome.behaviour());
-      if (!missing.isEmpty()) {
-        note(
-            Plain.of(
-                "%s was written when the state had fewer fields; not comparing %s"
-                    .formatted(trace.file(), String.join(", ", missing))));
-      }
+    var missing = binding.missingFields(trace, outcome);
+    if (!missing.isEmpty()) {
+      note(
+          Plain.of(
+              "%s was written when the state had fewer fields; not comparing %s"
+                  .formatted(trace.file(), String.join(", ", missing))));
     }
     return outcome;
   }
@@ -141,20 +134,39 @@ abstract class BindingCommand extends Subcommand {
     }
   }
 
-  /// Loads a protocol that the user has written as a Java class. Throws a `UserError` if the
-  /// command line has an option that applies only to Ceph's models. Code that handles such an
-  /// option can therefore safely cast its binding to `CephBinding`.
+  /// Loads a protocol that the user has written as a Java class.
   ClassBinding load(String name, SortedMap<String, String> components) {
-    var refusal = " applies only to models of Ceph's protocol, but " + name + " is a class";
-    refuse(ONLY_FOR_CEPH.asMatchPredicate(), "%s" + refusal);
-    var format =
-        spec.commandLine().getParseResult().matchedOptionValue("--format", TraceFormat.TERMINAL);
-    if (!format.isForAnyModel()) {
-      throw new UserError("--format " + format + refusal);
-    }
     loaded = name;
     var path = classPath != null ? classPath : System.getenv().getOrDefault(VARIABLE, ".");
-    return ClassBinding.load(name, ClassPath.parse(path), components);
+    var binding = ClassBinding.load(name, ClassPath.parse(path), components);
+    requireCapabilities(binding, "a class");
+    return binding;
+  }
+
+  /// Throws a [UserError] if an option needs a part that a binding lacks. The code for an option
+  /// can therefore rely on that part.
+  private void requireCapabilities(Binding<?, ?, ?> binding, String kind) {
+    var refusal =
+        " applies only to models of Ceph's protocol, but " + binding.name() + " is " + kind;
+    refuse(option -> !supports(binding, option), "%s" + refusal);
+    var format =
+        spec.commandLine().getParseResult().matchedOptionValue("--format", TraceFormat.TERMINAL);
+    if (!format.isForAnyModel() && !binding.exportsTraces()) {
+      throw new UserError("--format " + format + refusal);
+    }
+  }
+
+  private static boolean supports(Binding<?, ?, ?> binding, String option) {
+    return switch (option) {
+      case "--protocol", "--repair", "--all", "--shard" -> !binding.protocol().isEmpty();
+      case "--scale" -> binding.scaling().isPresent();
+      case "--checkpoint", "--checkpoint-interval", "--resume" ->
+          binding.checkpointing().isPresent();
+      case "--reduce", "--fewest-faults", "--without" -> binding.analysis().isPresent();
+      case "--waiting", "--at" -> binding.waitingReports().isPresent();
+      case "--as-test" -> binding.testWriter().isPresent();
+      default -> true;
+    };
   }
 
   void refuseClassOptions() {

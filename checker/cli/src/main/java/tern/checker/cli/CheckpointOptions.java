@@ -4,23 +4,27 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tern.checker.binding.Binding;
+import tern.checker.binding.Capabilities;
 import tern.checker.ceph.CephBinding;
 import tern.checker.engine.CheckpointFile;
 import tern.checker.engine.Checkpoints;
+import tern.checker.engine.ExploreProgress;
+import tern.checker.engine.Explorer;
+import tern.checker.engine.Limits;
+import tern.checker.engine.Question;
+import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
-import tern.checker.explore.ClusterEncoding;
-import tern.checker.explore.Member;
-import tern.kernel.Event;
-import tern.kernel.Input;
 import tern.tla.UserError;
 import tern.tla.support.Cleanup;
 import tern.tla.support.FilesInUse;
 import tern.tla.support.OutputFile;
-import tern.tla.support.StatusLine;
 import tern.tla.trace.TraceHeader;
 
 /// The options of `tern explore` that save an exploration to a checkpoint file and resume it.
@@ -52,7 +56,7 @@ final class CheckpointOptions {
   private String note = "";
 
   private volatile @Nullable CheckpointFile file;
-  private volatile @Nullable Checkpoints<Member, Input, Event> checkpoints;
+  private volatile @Nullable Checkpoints<?, ?, ?> checkpoints;
 
   /// Validates the checkpoint options, and returns the file to resume from, if any.
   ///
@@ -112,8 +116,7 @@ final class CheckpointOptions {
       err.println("tern: " + note);
     }
     if (checkpoint != null) {
-      file =
-          CheckpointFile.create(checkpoint, SavedModel.identity((CephBinding) binding, checkpoint));
+      file = CheckpointFile.create(checkpoint, SavedModel.identity(binding, checkpoint));
     }
     Cleanup.onInterrupt(() -> {
       if (checkpoints != null) {
@@ -123,22 +126,22 @@ final class CheckpointOptions {
     });
   }
 
-  /// Returns the object that saves the exploration periodically, or null if there is no checkpoint
-  /// file.
-  @SuppressWarnings("unchecked") // only Ceph's models take the options of this class
-  <N, M, E> @Nullable Checkpoints<N, M, E> checkpoints(StatusLine progress, PrintWriter err) {
-    if (file != null) {
-      checkpoints =
-          new Checkpoints<>(
-              file,
-              new ClusterEncoding(),
-              interval == null ? Duration.ofMinutes(5) : interval,
-              message -> {
-                progress.clear();
-                err.println("tern: " + message);
-              });
-    }
-    return (Checkpoints<N, M, E>) checkpoints;
+  boolean isSaving() {
+    return file != null;
+  }
+
+  /// Explores a protocol, and saves the exploration periodically.
+  <S, N, M, E> StateGraph<S, E> explore(
+      Explorer explorer,
+      Capabilities.Checkpointing<S, N, M, E> parts,
+      List<Question<S, N>> questions,
+      Limits limits,
+      ExploreProgress progress,
+      Consumer<String> warnings) {
+    var every = interval == null ? Duration.ofMinutes(5) : interval;
+    var saver = new Checkpoints<>(Objects.requireNonNull(file), parts.encoding(), every, warnings);
+    checkpoints = saver;
+    return explorer.explore(parts.system(), questions, limits, progress, saver);
   }
 
   /// Returns a message that tells the user how to resume the exploration, or empty if nothing was

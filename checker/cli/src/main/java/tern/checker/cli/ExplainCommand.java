@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -12,19 +11,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.binding.Binding;
 import tern.checker.binding.TraceView;
-import tern.checker.binding.report.TraceConclusion;
-import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.CephTrace;
-import tern.checker.ceph.check.FewestFaults;
-import tern.checker.ceph.describe.KernelMachine;
-import tern.checker.ceph.explain.Reduction;
 import tern.checker.ceph.explain.TraceConclusions;
 import tern.checker.ceph.format.ExplainedTrace;
 import tern.checker.ceph.format.Legend;
 import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.liveness.FairSource;
 import tern.checker.ceph.liveness.TraceEnding;
-import tern.checker.ceph.reduce.KernelViolation;
 import tern.tla.UserError;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceFormatException;
@@ -103,12 +96,6 @@ final class ExplainCommand extends BindingCommand {
     }
     var opened = open(models, file, model);
     try {
-      if (opened.binding() == null || opened.binding() instanceof CephBinding) {
-        TraceFile.requireRanks(opened.trace());
-        if (!reduce) {
-          formats.checkLength(opened.trace());
-        }
-      }
       return explain(opened.trace(), opened.binding());
     } catch (TraceFormatException e) {
       var message = String.valueOf(e.getMessage());
@@ -122,9 +109,13 @@ final class ExplainCommand extends BindingCommand {
       formats.print(withoutModel(trace), out());
       return true;
     }
+    binding.requireViewable(trace);
+    if (formats.isPage() && !reduce) {
+      binding.requireFitsPage(trace);
+    }
     var outcome = replay(binding, trace);
     if (outcome instanceof TraceReplay.Divergence cut && cut.correction() != null) {
-      explainOlder((CephBinding) binding, trace, cut);
+      explainOlder(binding, trace, cut);
       return false;
     }
     if (outcome instanceof TraceReplay.Divergence(_, int line, int step, var what, _, _)) {
@@ -134,7 +125,7 @@ final class ExplainCommand extends BindingCommand {
       var view = needsModel() ? Optional.<TraceView>empty() : binding.viewRejected(trace, problem);
       formats.print(view.orElseThrow(() -> new UserError(problem)), out());
     } else if (reduce || fewestFaults || waiting.wanted() || !without.isEmpty()) {
-      analyse((CephBinding) binding, outcome.behaviour().withoutStuttering());
+      analyse(binding, outcome.behaviour().withoutStuttering());
     } else {
       formats.print(binding.view(trace, outcome), out());
     }
@@ -143,20 +134,24 @@ final class ExplainCommand extends BindingCommand {
 
   /// Shows an older trace, of which the model allows only the beginning. That has no violation to
   /// reduce or to search for, so of the analyses only `--waiting` applies.
-  private void explainOlder(CephBinding ceph, Trace trace, TraceReplay.Divergence cut) {
+  private void explainOlder(Binding<?, ?, ?> binding, Trace trace, TraceReplay.Divergence cut) {
     if (waiting.wanted() || !formats.printsDiagram()) {
       noteCorrection(trace, cut);
     }
     ignore("--reduce", CUT_SHORT);
     ignore("--fewest-faults", CUT_SHORT);
     if (waiting.wanted()) {
-      waiting.print(ceph, cut.behaviour().withoutStuttering(), formats, json, out());
+      waiting.print(binding, cut.behaviour().withoutStuttering(), formats, json, out());
     } else {
-      formats.print(ceph.view(trace, cut), out());
+      formats.print(binding.view(trace, cut), out());
     }
   }
 
   private CephTrace withoutModel(Trace trace) {
+    TraceFile.requireRanks(trace);
+    if (formats.isPage() && !reduce) {
+      CephTrace.requirePageLength(trace);
+    }
     if (needsModel() || !trace.hasStates()) {
       throw new UserError(file + " does not name its model; add --model MODEL");
     }
@@ -171,55 +166,23 @@ final class ExplainCommand extends BindingCommand {
     return !formats.format().isForAnyModel() || reduce || fewestFaults || waiting.wanted();
   }
 
-  /// Analyses a trace of one of Ceph's models, and prints the result. This implements the options
-  /// that only those models support, such as `--reduce`.
-  private void analyse(CephBinding ceph, ValuePath replayed) {
-    var behaviour = replayed;
+  /// Prints the result of the options that need an analysis, such as `--reduce`.
+  private void analyse(Binding<?, ?, ?> binding, ValuePath replayed) {
     var notes = new ArrayList<String>();
-    if (reduce) {
-      var reduced = Reduction.of(ceph.model(), replayed);
-      behaviour = reduced.behaviour();
-      notes.add(reduced.sentence());
-    }
+    var behaviour =
+        reduce ? binding.analysis().orElseThrow().reduce(replayed, notes::add) : replayed;
     if (waiting.wanted()) {
       if (behaviour.repeated().orElse(0) > 0) {
-        err()
-            .println(
-                "tern: --waiting describes a single state, and ignores the cycle at the end of this trace");
+        note("--waiting describes a single state, and ignores the cycle at the end of this trace");
       }
-      waiting.print(ceph, behaviour, formats, json, out());
+      waiting.print(binding, behaviour, formats, json, out());
       return;
     }
-    var ending =
-        new TraceEnding(ceph.model(), Set.copyOf(without), ceph.repairs(behaviour)).of(behaviour);
+    var analysis = binding.analysis().orElseThrow();
+    var ending = analysis.conclusion(behaviour, FairSource.names(without));
     if (fewestFaults) {
-      notes.add(fewestFaults(ceph, behaviour, ending));
+      notes.add(analysis.fewestFaults(behaviour, ending));
     }
-    formats.print(ceph.view(behaviour, ending.with(notes)), out());
-  }
-
-  /// Returns a sentence that gives the minimum number of faults needed to reach the violation at
-  /// the end of `behaviour`.
-  static String fewestFaults(CephBinding ceph, ValuePath behaviour, TraceConclusion ending) {
-    var model = ceph.model();
-    var breaches = KernelViolation.at(model, KernelMachine.path(behaviour));
-    if (breaches.isEmpty() && ending.bad()) {
-      return "The minimum number of faults is unknown: --fewest-faults needs a trace whose last state violates a safety property.";
-    }
-    if (breaches.isEmpty()) {
-      throw new TraceFormatException(
-          "--fewest-faults needs a trace that ends in a violation, and this trace does not");
-    }
-    for (var breach : breaches) {
-      if (breach instanceof KernelViolation.Forbidden(var property)) {
-        throw new TraceFormatException(
-            "--fewest-faults searches for states, but "
-                + property.name()
-                + " is a property of steps; remove the option");
-      }
-    }
-    return FewestFaults.fewest(
-            model, state -> breaches.stream().allMatch(it -> it.isIn(model, state, state)))
-        .sentence(model.bounds());
+    formats.print(analysis.view(behaviour, ending.with(notes)), out());
   }
 }

@@ -1,6 +1,7 @@
 package tern.checker.cli;
 
 import java.nio.file.Path;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -8,12 +9,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.binding.Binding;
 import tern.checker.binding.report.Units;
-import tern.checker.binding.userclass.ClassBinding;
-import tern.checker.ceph.CephBinding;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
-import tern.checker.engine.NodeSystem;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Stop;
 import tern.checker.engine.Text;
@@ -103,11 +101,11 @@ final class ExploreCommand extends BindingCommand {
       throw new UserError("--dot draws every state, so it cannot be combined with --symmetry");
     }
     var saved = checkpointOptions.check(name);
-    if (saved.isEmpty() || isClass(name)) {
-      var binding = bind(models, name);
-      return binding instanceof ClassBinding own
-          ? explore(symmetry.applyTo(own))
-          : explore(binding);
+    if (isClass(name)) {
+      return explore(symmetry.applyTo(load(name, models.set.over(Map.of()))));
+    }
+    if (saved.isEmpty()) {
+      return explore(bind(models, name));
     }
     refuseClassOptions();
     var _ = limits.limits(Limits.NONE); // validate before renaming an old checkpoint
@@ -144,7 +142,7 @@ final class ExploreCommand extends BindingCommand {
     var graph =
         onSpark
             ? spark.explore(binding, effectiveLimits, this::note)
-            : graph(binding, binding.searched(), effectiveLimits, progress, printer);
+            : graph(binding, effectiveLimits, progress, printer);
     var result = binding.evaluate(graph, effectiveLimits, (System.nanoTime() - begin) / 1e9);
     boolean holds = printer.finish(result);
     var stop = graph.stopped();
@@ -157,7 +155,7 @@ final class ExploreCommand extends BindingCommand {
       report.println(
           "%nStopped by %s. %s".formatted(limits.limitName(stop.get(), effectiveLimits), hint));
       report.println(conclusion(false, holds));
-    } else if ((onSpark || binding instanceof CephBinding)
+    } else if ((onSpark || !binding.evaluatesLiveness())
         && !json
         && (holds || formats.printsDiagram())) {
       print(conclusion(true, holds));
@@ -182,18 +180,23 @@ final class ExploreCommand extends BindingCommand {
         .formatted(holds ? "no violation so far" : "a violation");
   }
 
-  private <S, N, M, E> StateGraph<S, E> graph(
-      Binding<S, N, E> binding,
-      NodeSystem<S, N, M, E> system,
-      Limits effectiveLimits,
-      StatusLine progress,
-      ExploreProgress line) {
+  private <S, N, E> StateGraph<S, E> graph(
+      Binding<S, N, E> binding, Limits effectiveLimits, StatusLine progress, ExploreProgress line) {
     try (progress) {
-      var checkpoints = checkpointOptions.<N, M, E>checkpoints(progress, err());
       var explorer = new Explorer(threads).catching().stopping(limits.earlyStop());
-      return checkpoints == null
-          ? explorer.explore(Guard.of(system), binding.questions(), effectiveLimits, line)
-          : explorer.explore(system, binding.questions(), effectiveLimits, line, checkpoints);
+      return checkpointOptions.isSaving()
+          ? checkpointOptions.explore(
+              explorer,
+              binding.checkpointing().orElseThrow(),
+              binding.questions(),
+              effectiveLimits,
+              line,
+              warning -> {
+                progress.clear();
+                note(warning);
+              })
+          : explorer.explore(
+              Guard.of(binding.searched()), binding.questions(), effectiveLimits, line);
     } catch (OutOfMemoryError e) {
       throw new UserError(
           "out of memory. " + continuationHint(binding, Stop.MEMORY, effectiveLimits), e);

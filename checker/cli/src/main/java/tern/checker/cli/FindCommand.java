@@ -1,8 +1,8 @@
 package tern.checker.cli;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -10,17 +10,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.binding.Binding;
 import tern.checker.binding.GoalSearch;
-import tern.checker.binding.TraceView;
-import tern.checker.ceph.CephBinding;
-import tern.checker.ceph.CephTrace;
-import tern.checker.ceph.check.FewestFaults;
 import tern.checker.ceph.situation.Situation;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.Text;
 import tern.harness.OneLine;
 import tern.tla.support.OutputFile;
 import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /// The command `tern find`, which searches for a shortest trace to a state that satisfies a
 /// predicate.
@@ -85,11 +80,15 @@ final class FindCommand extends BindingCommand {
 
   private <S, N, E> boolean find(Binding<S, N, E> binding, String text) {
     var result = binding.identify(JsonNodeFactory.instance.objectNode());
-    var found =
+    var goal = binding.situation(text);
+    var notes = new ArrayList<String>();
+    var search =
         fewestFaults
-            ? withFewestFaults((CephBinding) binding, text, result)
-            : shortest(binding, text, result);
-    if (found.isEmpty()) {
+            ? binding.analysis().orElseThrow().fewestFaults(goal, notes::add)
+            : GoalSearch.find(binding.name(), binding.system(), goal, binding.limits());
+    result.put("found", search.path().isPresent()).put("states", search.states());
+    notes.forEach(it -> result.put("faults", it));
+    if (search.path().isEmpty()) {
       boolean bounded = !Bounded.of(binding.system()).isEmpty();
       if (bounded) {
         result.put("bounded", true);
@@ -99,18 +98,16 @@ final class FindCommand extends BindingCommand {
               ? result.toString()
               : Text.format(
                   "not reachable in %s: searched all %,d states%s",
-                  binding.title(),
-                  result.get("states").asLong(),
-                  bounded ? " up to its bound" : ""));
+                  binding.title(), search.states(), bounded ? " up to its bound" : ""));
       return false;
     }
-    var view = found.get();
+    var path = search.path().get();
+    var view = binding.view(path, headline(path.length(), text), notes);
     if (trace != null) {
       OutputFile.write(trace, view.storedIn(trace).ndjson());
     }
     if (waiting.wanted()) {
-      waiting.print(
-          (CephBinding) binding, ((CephTrace) view).account().behaviour(), formats, json, out());
+      waiting.print(binding, binding.behaviour(path), formats, json, out());
     } else if (json) {
       result.put("steps", view.length()).putArray("trace").addAll(view.steps());
       print(result.toString());
@@ -118,29 +115,6 @@ final class FindCommand extends BindingCommand {
       formats.print(view, out());
     }
     return true;
-  }
-
-  private static <S, N, E> Optional<TraceView> shortest(
-      Binding<S, N, E> binding, String text, ObjectNode result) {
-    var search =
-        GoalSearch.find(
-            binding.name(), binding.system(), binding.situation(text), binding.limits());
-    result.put("found", search.path().isPresent()).put("states", search.states());
-    return search.path().map(path -> binding.view(path, headline(path.length(), text)));
-  }
-
-  private static Optional<TraceView> withFewestFaults(
-      CephBinding ceph, String text, ObjectNode result) {
-    var faults = FewestFaults.fewest(ceph.model(), ceph.situation(text));
-    var needs = faults.sentence(ceph.model().bounds());
-    result
-        .put("found", faults.way().isPresent())
-        .put("states", faults.states())
-        .put("faults", needs);
-    return faults
-        .way()
-        .map(
-            path -> ceph.view(ceph.behaviour(path), headline(path.length(), text), List.of(needs)));
   }
 
   private static String headline(int steps, String situation) {

@@ -2,15 +2,12 @@ package tern.checker.cli;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tern.checker.binding.TraceView;
-import tern.checker.ceph.CephTrace;
 import tern.checker.ceph.format.TraceFormat;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageFile;
@@ -18,7 +15,6 @@ import tern.checker.cli.html.PageHint;
 import tern.harness.Paper;
 import tern.tla.UserError;
 import tern.tla.support.OutputFile;
-import tern.tla.trace.Trace;
 
 /// The options `--format`, `--output` and `--width` of the commands that print a trace.
 final class FormatOptions {
@@ -64,6 +60,10 @@ final class FormatOptions {
     return format == TraceFormat.TERMINAL && output == null;
   }
 
+  boolean isPage() {
+    return format == TraceFormat.HTML;
+  }
+
   /// Rejects invalid option values with a [UserError], before any slow work begins.
   void check() {
     if (width != null && width < Paper.LEAST) {
@@ -88,19 +88,6 @@ final class FormatOptions {
     }
     if (format == TraceFormat.HTML) {
       var _ = PageFile.lessons();
-    }
-  }
-
-  /// Rejects `--format html` for a trace of Ceph's protocol that is too long for the page.
-  void checkLength(Trace trace) {
-    if (format == TraceFormat.HTML) {
-      var steps = trace.steps();
-      CephTrace.requirePageLength(
-          trace.hasStates()
-              ? IntStream.range(1, steps.size())
-                  .map(i -> Objects.equals(steps.get(i - 1).state(), steps.get(i).state()) ? 0 : 1)
-                  .sum()
-              : steps.size());
     }
   }
 
@@ -163,8 +150,8 @@ final class FormatOptions {
       case NDJSON -> print(_ -> trace.storedIn(output).ndjson(), out);
       case ITF -> print(_ -> trace.storedIn(output).itf(), out);
       case HTML -> Browser.deliver(PageFile.of(trace), output, out);
-      case SHIVIZ -> print(_ -> ((CephTrace) trace).text(format), out);
-      case TLA -> module().write(((CephTrace) trace).account());
+      case SHIVIZ -> print(_ -> trace.shiviz().orElseThrow(), out);
+      case TLA -> module().write(trace);
     }
     if (printsDiagram() && trace.violates() && command != null && !hinted) {
       PageHint.again(command);

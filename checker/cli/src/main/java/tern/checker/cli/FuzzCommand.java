@@ -14,7 +14,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.binding.Binding;
 import tern.checker.binding.report.Units;
-import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.fuzz.FindingBenchmark;
 import tern.checker.ceph.fuzz.FindingBenchmarkReport;
@@ -220,7 +219,7 @@ final class FuzzCommand extends BindingCommand {
   }
 
   private Binding<?, ?, ?> scaled(Binding<?, ?, ?> binding) {
-    return scale == 1 ? binding : ((CephBinding) binding).scaled(scale);
+    return scale == 1 ? binding : binding.scaling().orElseThrow().apply(scale);
   }
 
   /// Replays a list of steps with the settings in its header, which the command line overrides.

@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -67,15 +66,12 @@ final class LivenessCommand extends BindingCommand {
       return checkSeveral();
     }
     var binding = bind(models, names.getFirst());
-    if (without.isEmpty()) {
-      return print(binding.liveness(time.limits(binding.limits())), formats);
-    }
-    var ceph = (CephBinding) binding;
-    return print(ceph.result(ceph.liveness(unfair(), time.deadline())), formats);
-  }
-
-  private Set<FairSource> unfair() {
-    return new TreeSet<>(without);
+    var limits = time.limits(binding.limits());
+    return print(
+        without.isEmpty()
+            ? binding.liveness(limits)
+            : binding.analysis().orElseThrow().liveness(FairSource.names(without), limits),
+        formats);
   }
 
   /// Checks several of Ceph's models, and prints a line for each.
@@ -87,7 +83,7 @@ final class LivenessCommand extends BindingCommand {
     var reports = new ArrayList<LivenessReport>();
     var hint = "";
     for (var ceph : chosen()) {
-      reports.add(ceph.liveness(unfair(), deadline));
+      reports.add(ceph.liveness(new TreeSet<>(without), deadline));
       if (json) {
         print(reports.getLast().json().toString());
       } else if (hint.isEmpty() && !reports.getLast().holds()) {

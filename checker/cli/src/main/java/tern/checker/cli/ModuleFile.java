@@ -3,13 +3,9 @@ package tern.checker.cli;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.Objects;
 import java.util.regex.Pattern;
-import tern.checker.ceph.format.ExplainedTrace;
-import tern.checker.ceph.format.TraceFormat;
-import tern.checker.ceph.format.TraceModule;
+import tern.checker.binding.TraceView;
 import tern.checker.tlc.ModuleNames;
-import tern.harness.Paper;
 import tern.tla.UserError;
 import tern.tla.config.Config;
 import tern.tla.config.Config.Behaviours.Specification;
@@ -59,15 +55,14 @@ record ModuleFile(Path module, String name) {
     requireReplaceable();
   }
 
-  void write(ExplainedTrace account) {
+  void write(TraceView trace) {
     requireReplaceable();
     FilesInUse.requireUnread(module);
     FilesInUse.requireUnread(configuration());
     var texts = new LinkedHashMap<Path, String>();
-    texts.put(module, TraceFormat.TLA.text(account, name, Paper.PLAIN));
-    texts.put(
-        configuration(),
-        TraceModule.configuration(Objects.requireNonNull(account.config()), account));
+    var written = trace.module(name).orElseThrow();
+    texts.put(module, written.text());
+    texts.put(configuration(), written.configuration());
     OutputFile.write(texts);
   }
 

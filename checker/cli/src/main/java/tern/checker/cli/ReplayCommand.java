@@ -9,10 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.binding.Binding;
-import tern.checker.ceph.CephBinding;
-import tern.checker.ceph.TestFile;
-import tern.checker.ceph.describe.KernelMachine;
-import tern.checker.ceph.reduce.KernelViolation;
+import tern.checker.binding.Capabilities;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
 import tern.checker.engine.Text;
@@ -64,6 +61,8 @@ final class ReplayCommand extends BindingCommand {
   @Mixin private ModelOptions models = new ModelOptions();
   @Mixin private FormatOptions formats = new FormatOptions();
 
+  private Capabilities.@Nullable TestWriter written;
+
   @Override
   boolean run() {
     formats.check();
@@ -72,10 +71,9 @@ final class ReplayCommand extends BindingCommand {
     } else if (json) {
       formats.checkJson();
     }
-    var written = test == null ? null : new TestFile(test);
     int agreeing = 0;
     for (var file : files) {
-      agreeing += replay(file, written) ? 1 : 0;
+      agreeing += replay(file) ? 1 : 0;
     }
     if (written != null && agreeing == files.size()) {
       written.write();
@@ -86,15 +84,18 @@ final class ReplayCommand extends BindingCommand {
     return agreeing == files.size();
   }
 
-  private boolean replay(Path file, @Nullable TestFile written) {
+  private boolean replay(Path file) {
     var opened = open(models, file, model);
     var trace = opened.trace();
     var binding = opened.binding();
     if (binding == null) {
       throw new UserError(file + " does not name its model; add --model MODEL");
     }
-    if (binding instanceof CephBinding) {
-      formats.checkLength(trace);
+    if (test != null && written == null) {
+      written = binding.testWriter().orElseThrow().apply(test);
+    }
+    if (formats.isPage()) {
+      binding.requireFitsPage(trace);
     }
     var outcome = replay(binding, trace);
     var warnings = warnings(trace, binding, outcome);
@@ -113,8 +114,7 @@ final class ReplayCommand extends BindingCommand {
       noteCorrection(trace, outcome);
     }
     if (written != null && outcome instanceof TraceReplay.Agreement(var behaviour)) {
-      requireEnd(file, (CephBinding) binding, behaviour);
-      written.add((CephBinding) binding, behaviour);
+      written.add(file, binding, behaviour);
     }
     return outcome instanceof TraceReplay.Agreement;
   }
@@ -125,23 +125,12 @@ final class ReplayCommand extends BindingCommand {
     if (outcome instanceof TraceReplay.Agreement(var behaviour) && behaviour.moves().isEmpty()) {
       warnings.add("Warning: the trace has no step, so only its initial state was checked");
     }
-    if (trace.head().violates() != null && !(binding instanceof CephBinding)) {
+    if (trace.head().violates() != null && !binding.requiresNamedViolation()) {
       warnings.add(
           "Warning: the header names a violation of %s, which is not checked for a class"
               .formatted(trace.head().violates()));
     }
     return warnings;
-  }
-
-  /// Throws a `UserError` if `--as-test` cannot turn a trace into a JUnit test. Such a test can
-  /// check a final state, but not an infinite behaviour. So a liveness counterexample is rejected,
-  /// unless it also ends in a safety violation.
-  static void requireEnd(Path file, CephBinding chosen, ValuePath behaviour) {
-    var path = KernelMachine.path(behaviour.withoutStuttering());
-    if (behaviour.repeated().isPresent() && KernelViolation.at(chosen.model(), path).isEmpty()) {
-      throw new UserError(
-          file + " is a liveness counterexample, which never ends; --as-test needs a finite trace");
-    }
   }
 
   private static List<String> lines(
@@ -210,7 +199,7 @@ final class ReplayCommand extends BindingCommand {
       var array =
           json.put("line", line).put("step", step).put("what", what).putArray("differences");
       // Scripts rely on these exact values: "nothing" for Ceph's models, "null" for classes.
-      var missing = json.has("protocol") ? "nothing" : "null";
+      var missing = binding.protocol().isEmpty() ? "null" : "nothing";
       for (var it : differences) {
         array
             .addObject()

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tern.checker.binding.Binding;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.model.Manifest.Protocol;
@@ -34,11 +35,11 @@ record SavedModel(CephBinding chosen, boolean current) {
   /// of the running version of Tern.
   ///
   /// @param path the checkpoint file
-  static SortedMap<String, String> identity(CephBinding chosen, Path path) {
+  static SortedMap<String, String> identity(Binding<?, ?, ?> chosen, Path path) {
     var head = ModelPath.stored(chosen.head(), path);
     var identity = new TreeMap<String, String>();
     identity.put(CODE, Code.hash());
-    identity.put(CONSTANTS, lines(chosen.config().constants()));
+    identity.put(CONSTANTS, lines(chosen.checkpointing().orElseThrow().constants()));
     identity.put(MODEL, String.valueOf(head.model()));
     identity.put(PROTOCOL, String.valueOf(head.protocol()));
     identity.put(REPAIRS, String.join("\n", head.repairs()));

@@ -3,11 +3,7 @@ package tern.checker.cli;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import tern.checker.ceph.CephBinding;
-import tern.checker.ceph.describe.KernelMachine;
-import tern.checker.ceph.waiting.WaitingJson;
-import tern.checker.ceph.waiting.WaitingReport;
-import tern.checker.ceph.waiting.WaitingText;
+import tern.checker.binding.Binding;
 import tern.tla.UserError;
 import tern.tla.trace.ValuePath;
 
@@ -54,7 +50,7 @@ final class WaitingOptions {
   ///
   /// @throws UserError if `--at` is not a step of the trace
   void print(
-      CephBinding chosen,
+      Binding<?, ?, ?> binding,
       ValuePath behaviour,
       FormatOptions formats,
       boolean json,
@@ -65,12 +61,12 @@ final class WaitingOptions {
       throw new UserError(
           "--at %s is not a step of this trace; choose a step from 0 to %s".formatted(step, steps));
     }
-    var report = WaitingReport.of(chosen.model(), KernelMachine.path(behaviour), step);
+    var reports = binding.waitingReports().orElseThrow();
     if (json) {
-      out.println(WaitingJson.of(chosen.file().name(), chosen.protocol(), report));
+      out.println(reports.json(behaviour, step));
       out.flush();
     } else {
-      formats.print(paper -> WaitingText.of(report, paper), out);
+      formats.print(paper -> reports.text(behaviour, step, paper), out);
     }
   }
 }

@@ -10,6 +10,7 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import tern.checker.binding.report.TraceConclusion;
 import tern.checker.ceph.CephBinding;
+import tern.checker.ceph.TestFile;
 import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.explain.Reduction;
 import tern.tla.UserError;
@@ -39,11 +40,13 @@ final class LoopOptionsTest {
   @Test
   void asTestRejectsALivenessCounterexample() {
     var file = Path.of("loop.ndjson");
-    ReplayCommand.requireEnd(file, CLIENT, behaviour(OptionalInt.empty()));
+    new TestFile(Path.of("LoopTest.java")).add(file, CLIENT, behaviour(OptionalInt.empty()));
     var refused =
         assertThrows(
             UserError.class,
-            () -> ReplayCommand.requireEnd(file, CLIENT, behaviour(OptionalInt.of(0))));
+            () ->
+                new TestFile(Path.of("LoopTest.java"))
+                    .add(file, CLIENT, behaviour(OptionalInt.of(0))));
     assertEquals(
         "loop.ndjson is a liveness counterexample, which never ends; --as-test needs a finite trace",
         refused.getMessage());
@@ -62,6 +65,6 @@ final class LoopOptionsTest {
     assertEquals(
         "The minimum number of faults is unknown: --fewest-faults needs a trace"
             + " whose last state violates a safety property.",
-        ExplainCommand.fewestFaults(CLIENT, behaviour(OptionalInt.of(0)), NEVER_ENDS));
+        CLIENT.analysis().orElseThrow().fewestFaults(behaviour(OptionalInt.of(0)), NEVER_ENDS));
   }
 }

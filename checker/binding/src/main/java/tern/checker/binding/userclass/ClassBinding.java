@@ -17,6 +17,7 @@ import tern.checker.binding.Binding;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.FuzzTarget;
 import tern.checker.binding.GoalSearch;
+import tern.checker.binding.PageStart;
 import tern.checker.binding.PropertyVerdicts;
 import tern.checker.binding.TraceView;
 import tern.checker.binding.report.TraceConclusion;
@@ -46,6 +47,7 @@ import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHeader;
 import tern.tla.trace.TraceReplay;
 import tern.tla.trace.ValuePath;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The [Binding] for a protocol that a user has written as a Java class.
 ///
@@ -301,6 +303,11 @@ public record ClassBinding(
         + '"';
   }
 
+  @Override
+  public ObjectNode page(PageStart start) {
+    return ClassPage.data(this, start);
+  }
+
   /// Parses a trace; throws a `BadTrace` unless its states have the variables of this class.
   public Trace parse(String file, String text) {
     return new ClassTraceFile(this).parse(file, text);
@@ -329,9 +336,9 @@ public record ClassBinding(
   }
 
   @Override
-  public TraceView view(Path<Object, Object> path, String headline) {
-    return new ClassTrace(
-        this, path, -1, violated(path.last()).findAny().isPresent(), List.of(headline));
+  public TraceView view(Path<Object, Object> path, String headline, List<String> notes) {
+    var conclusion = Stream.concat(Stream.of(headline), notes.stream()).toList();
+    return new ClassTrace(this, path, -1, violated(path.last()).findAny().isPresent(), conclusion);
   }
 
   @Override

@@ -74,7 +74,8 @@ public final class ExploreReport implements CommandResult {
   public Optional<TraceView> counterexample() {
     return violations.stream()
         .findFirst()
-        .map(it -> binding.view(PropertyResults.paths(graph).get(it.property()), ""));
+        .map(it -> PropertyResults.paths(graph).get(it.property()))
+        .map(path -> binding.view(path, "", List.of()));
   }
 
   @Override

@@ -1,6 +1,8 @@
 package tern.checker.ceph.liveness;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tern.kernel.Event;
 import tern.kernel.Rank;
@@ -96,6 +98,10 @@ public enum FairSource {
   /// Returns the name of this kind's fairness condition in the module `Liveness`.
   String condition() {
     return name().charAt(0) + toString().substring(1);
+  }
+
+  public static Set<String> names(List<FairSource> sources) {
+    return Set.copyOf(sources.stream().map(FairSource::toString).toList());
   }
 
   /// Returns the name used on the command line.

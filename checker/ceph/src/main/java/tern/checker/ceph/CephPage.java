@@ -1,10 +1,11 @@
-package tern.checker.cli.html;
+package tern.checker.ceph;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import tern.checker.binding.GoalSearch;
-import tern.checker.ceph.CephBinding;
+import tern.checker.binding.PageStart;
 import tern.checker.ceph.correction.Corrections;
 import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.engine.Limits;
@@ -12,13 +13,25 @@ import tern.checker.engine.Path;
 import tern.harness.Walk;
 import tern.tla.UserError;
 import tern.tla.trace.ValuePath;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The moment of one of Ceph's models at which the page opens.
-public record CephPage(CephBinding binding, ValuePath behaviour) {
+record CephPage(CephBinding binding, ValuePath behaviour) {
   private static final Limits LIMITS = new Limits(2_000_000, Duration.ofMinutes(2));
 
+  static ObjectNode data(CephBinding binding, PageStart start) {
+    var moment = after(binding, start.steps());
+    var data = binding.view(moment.behaviour, "", List.of()).page();
+    var goal = start.goal();
+    if (goal != null) {
+      start.requireTask(moment.distance(goal));
+      data.put("goal", goal);
+    }
+    return data;
+  }
+
   /// Takes the steps with the given titles; throws a [UserError] if one is not enabled.
-  public static CephPage after(CephBinding chosen, List<String> steps) {
+  private static CephPage after(CephBinding chosen, List<String> steps) {
     var machine = new KernelMachine(chosen.model());
     var moves = new ArrayList<ValuePath.Move>();
     for (var step : steps) {
@@ -36,8 +49,8 @@ public record CephPage(CephBinding binding, ValuePath behaviour) {
     return new CephPage(chosen, new ValuePath(machine.initial(), moves));
   }
 
-  /// Returns the number of steps from this moment to a goal, or -1 if it cannot be reached.
-  public int distance(String goal) {
+  /// Returns the number of steps from this moment to a goal, if it can be reached.
+  private Optional<Integer> distance(String goal) {
     var walk = new Walk<>(binding.system());
     for (var move : behaviour.moves()) {
       var from = walk.state();
@@ -48,7 +61,7 @@ public record CephPage(CephBinding binding, ValuePath behaviour) {
               .orElseThrow());
     }
     var search = GoalSearch.find(binding.name(), walk.ahead(), binding.situation(goal), LIMITS);
-    return search.path().map(Path::length).orElse(-1);
+    return search.path().map(Path::length);
   }
 
   private static ValuePath.Move findEnabled(List<ValuePath.Move> enabled, String step, int number) {

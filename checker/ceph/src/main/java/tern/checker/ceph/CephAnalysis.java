@@ -1,0 +1,104 @@
+package tern.checker.ceph;
+
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tern.checker.binding.Capabilities;
+import tern.checker.binding.CommandResult;
+import tern.checker.binding.GoalSearch;
+import tern.checker.binding.TraceView;
+import tern.checker.binding.report.Deadline;
+import tern.checker.binding.report.TraceConclusion;
+import tern.checker.ceph.check.FewestFaults;
+import tern.checker.ceph.describe.KernelMachine;
+import tern.checker.ceph.explain.Reduction;
+import tern.checker.ceph.liveness.FairSource;
+import tern.checker.ceph.liveness.TraceEnding;
+import tern.checker.ceph.reduce.KernelViolation;
+import tern.checker.ceph.waiting.WaitingJson;
+import tern.checker.ceph.waiting.WaitingReport;
+import tern.checker.ceph.waiting.WaitingText;
+import tern.checker.engine.Limits;
+import tern.harness.Paper;
+import tern.kernel.Event;
+import tern.kernel.cluster.Cluster;
+import tern.tla.trace.TraceFormatException;
+import tern.tla.trace.ValuePath;
+
+/// The analyses that only Ceph's models offer.
+record CephAnalysis(CephBinding ceph)
+    implements Capabilities.Analysis<Cluster, Event>, Capabilities.WaitingReports {
+  @Override
+  public ValuePath reduce(ValuePath behaviour, Consumer<String> notes) {
+    var reduced = Reduction.of(ceph.model(), behaviour);
+    notes.accept(reduced.sentence());
+    return reduced.behaviour();
+  }
+
+  @Override
+  public TraceConclusion conclusion(ValuePath behaviour, Set<String> unfair) {
+    return new TraceEnding(ceph.model(), sources(unfair), ceph.repairs(behaviour)).of(behaviour);
+  }
+
+  @Override
+  public TraceView view(ValuePath behaviour, TraceConclusion conclusion) {
+    return ceph.view(behaviour, conclusion);
+  }
+
+  @Override
+  public String fewestFaults(ValuePath behaviour, TraceConclusion ending) {
+    var model = ceph.model();
+    var breaches = KernelViolation.at(model, KernelMachine.path(behaviour));
+    if (breaches.isEmpty() && ending.bad()) {
+      return "The minimum number of faults is unknown: --fewest-faults needs a trace whose last state violates a safety property.";
+    }
+    if (breaches.isEmpty()) {
+      throw new TraceFormatException(
+          "--fewest-faults needs a trace that ends in a violation, and this trace does not");
+    }
+    for (var breach : breaches) {
+      if (breach instanceof KernelViolation.Forbidden(var property)) {
+        throw new TraceFormatException(
+            "--fewest-faults searches for states, but "
+                + property.name()
+                + " is a property of steps; remove the option");
+      }
+    }
+    return FewestFaults.fewest(
+            model, state -> breaches.stream().allMatch(it -> it.isIn(model, state, state)))
+        .sentence(model.bounds());
+  }
+
+  @Override
+  public GoalSearch<Cluster, Event> fewestFaults(Predicate<Cluster> goal, Consumer<String> notes) {
+    var faults = FewestFaults.fewest(ceph.model(), goal);
+    notes.accept(faults.sentence(ceph.model().bounds()));
+    return new GoalSearch<>(faults.way(), faults.states());
+  }
+
+  @Override
+  public CommandResult liveness(Set<String> unfair, Limits limits) {
+    return new CephLiveness(ceph, ceph.liveness(sources(unfair), Deadline.in(limits.time())));
+  }
+
+  private static Set<FairSource> sources(Set<String> names) {
+    return new TreeSet<>(
+        Stream.of(FairSource.values()).filter(it -> names.contains(it.toString())).toList());
+  }
+
+  @Override
+  public String text(ValuePath behaviour, int steps, Paper paper) {
+    return WaitingText.of(waiting(behaviour, steps), paper);
+  }
+
+  @Override
+  public String json(ValuePath behaviour, int steps) {
+    return WaitingJson.of(ceph.name(), ceph.protocol(), waiting(behaviour, steps));
+  }
+
+  private WaitingReport waiting(ValuePath behaviour, int steps) {
+    return WaitingReport.of(ceph.model(), KernelMachine.path(behaviour), steps);
+  }
+}
