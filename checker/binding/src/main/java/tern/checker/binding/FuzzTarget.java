@@ -3,6 +3,7 @@ package tern.checker.binding;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
 import tern.checker.engine.fuzz.Campaign;
@@ -66,6 +67,22 @@ public interface FuzzTarget {
   /// shortest schedule comes first.
   default Comparator<ShrunkViolation> order() {
     return Comparator.comparingInt(found -> found.schedule().size());
+  }
+
+  /// Whether the browser page can show every trace, including those with network faults.
+  default boolean hasPageForEveryTrace() {
+    return true;
+  }
+
+  /// Explains why `step` cannot follow the steps `taken` of a file from an older `revision` of the
+  /// protocol, if a correction of the protocol is the cause.
+  default Optional<String> correctionAt(String step, List<String> taken, int revision) {
+    return Optional.empty();
+  }
+
+  /// Describes the last correction since `revision` that has changed the effect of a step `taken`.
+  default Optional<String> lastCorrection(List<String> taken, int revision) {
+    return Optional.empty();
   }
 
   /// Throws a `UserError` that says why, if no JUnit tests can be written to `directory`.

@@ -10,6 +10,7 @@ import tern.checker.binding.Installation;
 import tern.checker.binding.JavaSources;
 import tern.checker.binding.TraceView;
 import tern.checker.binding.report.TraceConclusion;
+import tern.checker.ceph.correction.Corrections;
 import tern.checker.ceph.explain.TraceConclusions;
 import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.format.Diagram;
@@ -158,6 +159,25 @@ final class CephFuzzTarget implements FuzzTarget {
   @Override
   public boolean isExhausted() {
     return reach != null && reach.isAll();
+  }
+
+  @Override
+  public boolean hasPageForEveryTrace() {
+    return false;
+  }
+
+  @Override
+  public Optional<String> correctionAt(String step, List<String> taken, int revision) {
+    return corrections(taken, revision).explain(step).map(Object::toString);
+  }
+
+  @Override
+  public Optional<String> lastCorrection(List<String> taken, int revision) {
+    return corrections(taken, revision).lastChange().map(Object::toString);
+  }
+
+  private Corrections corrections(List<String> taken, int revision) {
+    return new Corrections(ceph.model(), revision).follow(target.behaviour(taken));
   }
 
   @Override

@@ -126,6 +126,10 @@ final class FuzzCommand extends BindingCommand {
     }
   }
 
+  FuzzReport.Output output() {
+    return new FuzzReport.Output(out(), err(), json, options.output());
+  }
+
   /// Measures how quickly the fuzzer rediscovers known bugs: those named on the command line, or
   /// else all of them. Each bug is searched for with several random seeds. Returns true if, for
   /// every bug, most of these searches found it.

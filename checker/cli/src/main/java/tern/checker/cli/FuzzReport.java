@@ -1,23 +1,22 @@
 package tern.checker.cli;
 
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import tern.checker.binding.Binding;
 import tern.checker.binding.report.Units;
+import tern.checker.cli.ViolationFiles.TraceText;
 import tern.checker.engine.Text;
 import tern.checker.engine.fuzz.CampaignSettings;
 import tern.harness.OneLine;
 import tern.harness.Paper;
 import tern.harness.Plain;
 import tern.tla.UserError;
-import tern.tla.support.Cleanup;
 import tern.tla.support.StatusLine;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -25,24 +24,26 @@ import tools.jackson.databind.node.ObjectNode;
 /// The report of one run of the fuzzer, as text or JSON. Timings go to standard error, so that
 /// repeating a run gives the same standard output.
 final class FuzzReport {
-  /// The report as JSON. Callers add the fields that are specific to their kind of run.
-  final ObjectNode json = JsonNodeFactory.instance.objectNode();
-
-  private final FuzzOptions options;
-  private final FuzzCommand command;
+  private final ObjectNode json = JsonNodeFactory.instance.objectNode();
+  private final String model;
+  private final Output output;
   private final LongSupplier events;
   private final StatusLine progress = new StatusLine();
   private final long begin = System.nanoTime();
   private final List<String> lines = new ArrayList<>();
   private final List<ObjectNode> violations = new ArrayList<>();
-  private final Map<String, Path> unshrunk = new HashMap<>();
+
+  /// The destinations of a report.
+  ///
+  /// @param json whether the report is JSON rather than text
+  /// @param files the directory for violations; empty if they are printed
+  record Output(PrintWriter out, PrintWriter err, boolean json, Optional<ViolationFiles> files) {}
 
   /// Prints the heading and starts the clock.
   ///
   /// @param events returns the number of steps taken so far
-  FuzzReport(
-      Binding<?, ?, ?> binding, CampaignSettings plan, FuzzCommand command, LongSupplier events) {
-    this(String.valueOf(binding.head().model()), binding, plan, command, events);
+  FuzzReport(Binding<?, ?, ?> binding, CampaignSettings plan, Output output, LongSupplier events) {
+    this(String.valueOf(binding.head().model()), binding, plan, output, events);
   }
 
   /// Begins a report that gives the model another name.
@@ -50,13 +51,13 @@ final class FuzzReport {
       String model,
       Binding<?, ?, ?> binding,
       CampaignSettings plan,
-      FuzzCommand command,
+      Output output,
       LongSupplier events) {
-    this.options = command.options;
-    this.command = command;
+    this.model = model;
+    this.output = output;
     this.events = events;
     var title = model + binding.title().substring(binding.name().length());
-    (command.json ? command.err() : command.out())
+    (output.json ? output.err : output.out)
         .println(Plain.of("Fuzzing %s, --random-seed %s".formatted(title, plan.seed())));
     binding.head().set().forEach(binding.identify(json).put("model", model).putObject("set")::put);
     json.put("randomSeed", plan.seed()).put("threads", plan.threads());
@@ -71,7 +72,7 @@ final class FuzzReport {
   void stopClock() {
     progress.close();
     if (events.getAsLong() > 0) {
-      command.err().println(rate());
+      output.err.println(rate());
     }
   }
 
@@ -83,34 +84,16 @@ final class FuzzReport {
   /// Prints a line on standard error, apart from the progress line.
   void note(String line) {
     progress.clear();
-    command.err().println(Plain.of(line));
-    command.err().flush();
+    output.err.println(Plain.of(line));
+    output.err.flush();
   }
-
-  /// The text of a trace file.
-  ///
-  /// @param suffix the extension of the file, with its dot
-  /// @param text returns the text for a file, of which only the directory matters
-  record TraceText(String suffix, Function<Path, String> text) {}
 
   /// With `--output`, saves a violation's trace until [#publish] saves the shrunk trace. Shrinking
   /// can be slow, and the run may be killed meanwhile.
   ///
   /// @param words the words from which the file's name is made
   void keep(String property, String words, TraceText trace) {
-    try {
-      options
-          .output()
-          .ifPresent(files ->
-              unshrunk.computeIfAbsent(
-                  property, _ -> files.writeUnshrunk(words, trace.suffix, text(trace, files))));
-    } catch (UserError _) {
-      // If the problem persists, `publish` prints the violation and reports the problem.
-    }
-  }
-
-  private static String text(TraceText trace, ViolationFiles files) {
-    return trace.text.apply(files.directory().resolve(trace.suffix));
+    output.files.ifPresent(files -> files.keep(model + " " + property, words, trace));
   }
 
   /// Reports a violation at once. With `--output`, writes its diagram and its trace to that
@@ -125,42 +108,47 @@ final class FuzzReport {
       TraceText trace,
       Supplier<List<ObjectNode>> steps) {
     progress.clear();
-    var files = options.output().orElse(null);
+    var files = output.files.orElse(null);
     if (files == null) {
-      if (command.json) {
+      if (output.json) {
         note("Found %s: %s".formatted(property, json.arrayNode().addAll(steps.get())));
       } else {
-        new FormatOptions().print(paper -> "\n" + diagram.apply(paper), command.out());
+        new FormatOptions().print(paper -> "\n" + diagram.apply(paper), output.out);
       }
       return Optional.empty();
     }
     var drawn = diagram.apply(Paper.PLAIN);
     Path file;
     try {
-      file = files.write(words, trace.suffix, text(trace, files), drawn);
+      file = files.write(model + " " + property, words, trace, drawn);
     } catch (UserError e) {
-      command.err().print(drawn);
+      output.err.print(drawn);
       throw e;
     }
-    Optional.ofNullable(unshrunk.remove(property)).ifPresent(Cleanup::delete);
     note("Found %s: %s".formatted(property, file));
     return Optional.of(file);
   }
 
-  /// Adds a violation to the final summary. Returns the violation's JSON object, to which the
-  /// caller may add fields.
+  /// Returns an empty object for the JSON fields that are specific to a kind of run.
+  static ObjectNode fields() {
+    return JsonNodeFactory.instance.objectNode();
+  }
+
+  /// Adds a violation to the final summary.
   ///
   /// @param repair the name of the protocol repair that prevents the violation; empty if none is
   ///   known
   /// @param details extra text for the violation's line in the summary, printed after the trace's
   ///   length
-  ObjectNode add(
+  /// @param fields the violation's JSON fields that are specific to the kind of run
+  void add(
       String name,
       String repair,
       int steps,
       String details,
       Optional<Path> file,
-      Supplier<List<ObjectNode>> trace) {
+      Supplier<List<ObjectNode>> trace,
+      ObjectNode fields) {
     var object = json.objectNode().put("property", name);
     object.put("repair", repair.isEmpty() ? null : repair).put("steps", steps);
     lines.add("✗ %s: %s %s".formatted(OneLine.of(name), Text.count(steps, "step"), details));
@@ -169,19 +157,20 @@ final class FuzzReport {
     }
     file.ifPresent(it -> lines.add("  " + it));
     file.ifPresent(it -> object.put("file", it.toString()));
-    if (command.json) {
+    if (output.json) {
       object.putArray("trace").addAll(trace.get());
     }
-    violations.add(object);
-    return object;
+    violations.add(object.setAll(fields));
   }
 
   /// Prints the summary of the run, and returns whether a violation was found.
   ///
   /// @param more extra text for the line of totals, printed after the number of random walks
   /// @param notes the lines to print at the end
-  boolean finish(long walks, String more, List<String> notes) {
-    json.put("events", events.getAsLong())
+  /// @param fields the JSON fields that are specific to the kind of run
+  boolean finish(long walks, String more, List<String> notes, ObjectNode fields) {
+    json.setAll(fields)
+        .put("events", events.getAsLong())
         .put("walks", walks)
         .putArray("violations")
         .addAll(violations);
@@ -191,7 +180,8 @@ final class FuzzReport {
         Text.format(
             "%,d events in %s%s%s", events.getAsLong(), Text.count(walks, "walk"), more, found));
     lines.addAll(notes);
-    command.print(command.json ? List.of(json.toString()) : lines);
+    (output.json ? List.of(json.toString()) : lines).forEach(output.out::println);
+    output.out.flush();
     return !violations.isEmpty();
   }
 }

@@ -18,11 +18,8 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.binding.Binding;
 import tern.checker.binding.FuzzTarget;
 import tern.checker.binding.TraceView;
-import tern.checker.ceph.CephBinding;
-import tern.checker.ceph.CephTrace;
-import tern.checker.ceph.correction.Corrections;
 import tern.checker.ceph.fuzz.FaultyTarget;
-import tern.checker.cli.FuzzReport.TraceText;
+import tern.checker.cli.ViolationFiles.TraceText;
 import tern.checker.cli.html.BuiltPage;
 import tern.checker.cli.html.PageFile;
 import tern.checker.cli.html.PageHint;
@@ -99,7 +96,7 @@ final class FuzzRun {
     var subject = new Watchdog(plan.time()).call(target::subject);
     var campaign = new Campaign(subject, plan, corpus.orElse(null), workers);
     var triage = target.triage();
-    var report = new FuzzReport(binding, plan, command, campaign::events);
+    var report = new FuzzReport(binding, plan, command.output(), campaign::events);
     options.output().ifPresent(it -> checkTests(it.directory(), report));
     var outOfTime = plan.clock();
     var warnings = new ArrayList<String>();
@@ -136,17 +133,18 @@ final class FuzzRun {
     report.stopClock();
     showNewNotes(campaign, report);
     traces.keySet().stream().sorted(target.order()).forEach(found -> summarise(found, report));
-    faults.stream().map(Fault::toString).forEach(report.json.putArray("network")::add);
-    campaign.notes().forEach(report.json.putArray("corpusNotes")::add);
-    report.json.put("corpus", campaign.corpus());
-    var notes = new ArrayList<>(target.coverage(campaign, isDone(), report.json));
+    var fields = FuzzReport.fields();
+    faults.stream().map(Fault::toString).forEach(fields.putArray("network")::add);
+    campaign.notes().forEach(fields.putArray("corpusNotes")::add);
+    fields.put("corpus", campaign.corpus());
+    var notes = new ArrayList<>(target.coverage(campaign, isDone(), fields));
     for (var warning : warnings) {
       notes.add("Warning: " + warning + ".");
-      report.json.withArray("warnings").add(warning);
+      fields.withArray("warnings").add(warning);
     }
     boolean found =
         report.finish(
-            campaign.walks(), Text.format(", %,d novel states", campaign.corpus()), notes);
+            campaign.walks(), Text.format(", %,d novel states", campaign.corpus()), notes, fields);
     if (log != null) {
       OutputFile.write(log, target.log(campaign.longest(), log));
     }
@@ -155,7 +153,7 @@ final class FuzzRun {
         && options.output().isEmpty()
         && !options.wantsPage()
         && !command.json
-        && !(binding instanceof CephBinding)) {
+        && target.hasPageForEveryTrace()) {
       PageHint.again(command.spec, "--random-seed " + plan.seed());
     }
     return found;
@@ -234,7 +232,7 @@ final class FuzzRun {
           if (writesTests && !Files.exists(test)) {
             attempt(test, () -> target.writeTest(test, found.name(), found.schedule()), report);
           }
-          if (!(trace instanceof CephTrace && text.suffix().equals(StepsFile.SUFFIX))) {
+          if (target.hasPageForEveryTrace() || !text.suffix().equals(StepsFile.SUFFIX)) {
             withoutPage.add(found);
           }
         });
@@ -268,15 +266,16 @@ final class FuzzRun {
     if (situation.isEmpty() && found.cause().isEmpty() && !binding.protocol().isEmpty()) {
       details += "\n  no single repair removes it";
     }
-    var json =
-        report.add(
-            found.name(),
-            found.cause(),
-            trace.length(),
-            details,
-            Optional.ofNullable(files.get(found)),
-            trace::steps);
-    json.put("event", found.hit().events()).put("shortest", found.shortest());
+    var fields = FuzzReport.fields();
+    fields.put("event", found.hit().events()).put("shortest", found.shortest());
+    report.add(
+        found.name(),
+        found.cause(),
+        trace.length(),
+        details,
+        Optional.ofNullable(files.get(found)),
+        trace::steps,
+        fields);
   }
 
   private void writePages(FuzzReport report) {
@@ -326,7 +325,7 @@ final class FuzzRun {
       } catch (IllegalArgumentException e) {
         var step = schedule.get(i);
         var taken = schedule.subList(0, i);
-        var cause = corrections(saved, taken).flatMap(it -> it.explain(step));
+        var cause = target.correctionAt(step, taken, saved.head().revision());
         if (cause.isPresent()) {
           draw("the next step is impossible", taken);
           throw new UserError("%s: step %s: %s".formatted(file, i + 1, cause.get()), e);
@@ -346,8 +345,8 @@ final class FuzzRun {
     }
     draw(violated.orElse("no violation"), schedule);
     if (violated.isEmpty()) {
-      corrections(saved, schedule)
-          .flatMap(Corrections::lastChange)
+      target
+          .lastCorrection(schedule, saved.head().revision())
           .ifPresent(it -> command.note(Plain.of(file + ": " + it)));
     }
     return violated.isPresent();
@@ -360,16 +359,5 @@ final class FuzzRun {
   private void draw(String outcome, List<String> schedule) {
     new FormatOptions()
         .print(target.view(outcome, Causes.UNKNOWN, schedule)::diagram, command.out());
-  }
-
-  /// Returns the corrections of Ceph's model that a file predates, after its steps `taken`. The
-  /// result is empty for a user's class.
-  private Optional<Corrections> corrections(StepsFile saved, List<String> taken) {
-    return binding instanceof CephBinding ceph
-            && target.view("", Causes.UNKNOWN, taken) instanceof CephTrace trace
-        ? Optional.of(
-            new Corrections(ceph.model(), saved.head().revision())
-                .follow(trace.account().behaviour()))
-        : Optional.empty();
   }
 }

@@ -30,7 +30,7 @@ record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command
     var plan = command.options.plan(1, LargeFuzz.STEPS);
     var initial = Cluster.initial(ceph.model());
     var fuzz = new LargeFuzz(ceph.model(), initial, plan, checkEvery);
-    var report = new FuzzReport(ceph, plan, command, fuzz::events);
+    var report = new FuzzReport(ceph, plan, command.output(), fuzz::events);
     var reported = new HashSet<String>();
     fuzz.run(() -> {
       addNew(fuzz, initial, reported, report);
@@ -41,7 +41,7 @@ record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command
     report.stopClock();
     fuzz.checkWhole();
     addNew(fuzz, initial, reported, report);
-    boolean found = report.finish(fuzz.walks(), "", List.of());
+    boolean found = report.finish(fuzz.walks(), "", List.of(), FuzzReport.fields());
     if (log != null) {
       OutputFile.write(log, EventLog.text(ceph.head(), fuzz.longest()));
     }
@@ -67,8 +67,8 @@ record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command
     return ceph.head().model() + " " + name;
   }
 
-  private FuzzReport.TraceText text(List<Event> events) {
-    return new FuzzReport.TraceText(".ndjson", _ -> EventLog.text(ceph.head(), events));
+  private ViolationFiles.TraceText text(List<Event> events) {
+    return new ViolationFiles.TraceText(".ndjson", _ -> EventLog.text(ceph.head(), events));
   }
 
   private void add(String name, LargeTrace trace, FuzzReport report) {
@@ -80,6 +80,6 @@ record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command
     var file =
         report.publish(
             name, words(name), paper -> trace.diagram(_ -> repair, paper), text(events), steps);
-    report.add(name, repair.orElse(""), events.size(), walked, file, steps);
+    report.add(name, repair.orElse(""), events.size(), walked, file, steps, FuzzReport.fields());
   }
 }

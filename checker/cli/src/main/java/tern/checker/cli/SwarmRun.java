@@ -44,7 +44,7 @@ final class SwarmRun {
     this.options = command.options;
     this.plan = options.plan(1, CampaignSettings.STEPS);
     var base = models.choose(RandomModel.BASE, TraceHeader.UNKNOWN);
-    this.report = new FuzzReport("random models", base, plan, command, () -> events);
+    this.report = new FuzzReport("random models", base, plan, command.output(), () -> events);
     this.outOfTime = plan.clock();
   }
 
@@ -56,8 +56,8 @@ final class SwarmRun {
       fuzz(new RandomModel(seeds.nextLong()), seeds.nextLong());
     }
     report.stopClock();
-    report.json.put("models", count);
-    return report.finish(walks, " on " + Text.count(count, "model"), List.of());
+    var fields = FuzzReport.fields().put("models", count);
+    return report.finish(walks, " on " + Text.count(count, "model"), List.of(), fields);
   }
 
   private boolean isDone() {
@@ -103,12 +103,13 @@ final class SwarmRun {
     var needs = optionalActions(target.subject(), schedule);
     if (found.add(new Signature(name, repair, repair.isEmpty() ? needs : new TreeSet<>()))) {
       var trace = ceph.fuzz("", List.of(), 1).view(name, repair, schedule);
-      var text = new FuzzReport.TraceText(".ndjson", file -> trace.storedIn(file).ndjson());
+      var text = new ViolationFiles.TraceText(".ndjson", file -> trace.storedIn(file).ndjson());
       var file =
           report.publish(name, "swarm " + name + " " + repair, trace::diagram, text, trace::steps);
-      var json = report.add(name, repair, trace.length(), "with " + needs, file, trace::steps);
-      needs.forEach(json.putArray("needs")::add);
-      ceph.head().set().forEach(json.put("model", RandomModel.BASE).putObject("set")::put);
+      var fields = FuzzReport.fields();
+      needs.forEach(fields.putArray("needs")::add);
+      ceph.head().set().forEach(fields.put("model", RandomModel.BASE).putObject("set")::put);
+      report.add(name, repair, trace.length(), "with " + needs, file, trace::steps, fields);
     }
   }
 

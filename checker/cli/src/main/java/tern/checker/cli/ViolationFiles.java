@@ -8,12 +8,15 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.text.Normalizer;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tern.tla.UserError;
@@ -34,6 +37,15 @@ final class ViolationFiles {
   private final Path directory;
   private final Set<String> used = new HashSet<>();
 
+  /// The files of the traces that have yet to be shrunk, by their violation.
+  private final Map<String, Path> unshrunk = new HashMap<>();
+
+  /// The text of a trace file.
+  ///
+  /// @param suffix the extension of the file, with its dot
+  /// @param text returns the text for a file, of which only the directory matters
+  record TraceText(String suffix, Function<Path, String> text) {}
+
   ViolationFiles(Path directory) {
     this.directory = directory;
   }
@@ -42,20 +54,35 @@ final class ViolationFiles {
     return directory;
   }
 
-  /// Writes a violation's trace and diagram, and returns the trace's file.
+  /// Writes a violation's trace and diagram in place of its [kept][#keep] trace, and returns the
+  /// trace's file.
   ///
   /// @param name the words from which the stem is made
-  Path write(String name, String suffix, String trace, String diagram) {
+  Path write(String violation, String name, TraceText trace, String diagram) {
     var texts = new LinkedHashMap<String, String>();
     texts.put(".txt", diagram); // the suffix that every violation has
-    texts.put(suffix, trace);
-    return directory.resolve(write(stem(name), texts) + suffix);
+    texts.put(trace.suffix, text(trace));
+    var file = directory.resolve(write(stem(name), texts) + trace.suffix);
+    Optional.ofNullable(unshrunk.remove(violation)).ifPresent(Cleanup::delete);
+    return file;
   }
 
-  /// Writes a trace that has yet to be shrunk, and returns its file.
-  Path writeUnshrunk(String name, String suffix, String trace) {
-    var texts = new LinkedHashMap<>(Map.of(suffix, trace));
-    return directory.resolve(write(stem(name) + "-unshrunk", texts) + suffix);
+  /// Writes a trace that has yet to be shrunk, unless the violation has one.
+  void keep(String violation, String name, TraceText trace) {
+    try {
+      unshrunk.computeIfAbsent(
+          violation,
+          _ -> {
+            var texts = new LinkedHashMap<>(Map.of(trace.suffix, text(trace)));
+            return directory.resolve(write(stem(name) + "-unshrunk", texts) + trace.suffix);
+          });
+    } catch (UserError _) {
+      // If the problem persists, it is reported with the shrunk trace.
+    }
+  }
+
+  private String text(TraceText trace) {
+    return trace.text.apply(directory.resolve(trace.suffix));
   }
 
   /// Writes one file for each suffix in `texts`, and returns their stem. That is the first of
