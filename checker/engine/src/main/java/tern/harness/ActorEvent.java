@@ -1,7 +1,7 @@
 package tern.harness;
 
 /// The label of a step of an [ActorSystem]. Its text, such as `server receives Ask from client1`,
-/// is the step's name in diagrams and in [Fuzz#replay].
+/// is the step's name in [Fuzz#replay]. Diagrams add the names of a record's components.
 public sealed interface ActorEvent {
   /// Returns the actor that takes the step, or that a fault strikes.
   Address actor();
@@ -23,7 +23,7 @@ public sealed interface ActorEvent {
 
     @Override
     public String toString() {
-      return actor + ": " + StableText.name(label);
+      return ActorEventText.of(this, StableText::name);
     }
   }
 
@@ -39,7 +39,7 @@ public sealed interface ActorEvent {
 
     @Override
     public String toString() {
-      return text(actor, "receives", message, from);
+      return ActorEventText.of(this, StableText::name);
     }
   }
 
@@ -71,7 +71,7 @@ public sealed interface ActorEvent {
   record Lose(Address actor, Address from, Object message) implements ActorEvent {
     @Override
     public String toString() {
-      return text(actor, "misses", message, from);
+      return ActorEventText.of(this, StableText::name);
     }
   }
 
@@ -79,11 +79,7 @@ public sealed interface ActorEvent {
   record Duplicate(Address actor, Address from, Object message) implements ActorEvent {
     @Override
     public String toString() {
-      return text(actor, "is sent a duplicate of", message, from);
+      return ActorEventText.of(this, StableText::name);
     }
-  }
-
-  private static String text(Address actor, String verb, Object message, Address from) {
-    return actor + " " + verb + " " + StableText.name(message) + " from " + from;
   }
 }

@@ -1,10 +1,6 @@
 package tern.harness;
 
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.RecordComponent;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -16,79 +12,25 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.reflect.Details;
+import tern.checker.engine.reflect.ForeignCollections;
+import tern.checker.engine.reflect.PerClass;
+import tern.checker.engine.reflect.RecordType;
 
 /// Finds the addresses inside a value that is made of records and of the JDK's lists, sets, maps
 /// and optionals, in order to rename them or to hash the value without their names.
 final class AddressRenaming {
-  private static final ClassValue<Parts> PARTS =
-      new ClassValue<>() {
-        @Override
-        protected Parts computeValue(Class<?> type) {
-          return Parts.of(type);
-        }
-      };
-
   /// Whether a class has a field for an address, or for a collection of addresses.
   private static final ClassValue<Boolean> DECLARES_ADDRESS =
-      new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-          return Stream.of(type.getDeclaredFields())
+      PerClass.of(type ->
+          Stream.of(type.getDeclaredFields())
               .filter(it -> !Modifier.isStatic(it.getModifiers()))
-              .anyMatch(it -> it.getGenericType().getTypeName().contains(Address.class.getName()));
-        }
-      };
-
-  /// The means to take a record apart and to build it again.
-  private record Parts(List<Method> accessors, Constructor<?> constructor) {
-    static Parts of(Class<?> type) {
-      var components = List.of(type.getRecordComponents());
-      var types = components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
-      try {
-        var parts =
-            new Parts(
-                components.stream().map(RecordComponent::getAccessor).toList(),
-                type.getDeclaredConstructor(types));
-        parts.accessors.forEach(it -> it.setAccessible(true));
-        parts.constructor.setAccessible(true);
-        return parts;
-      } catch (NoSuchMethodException e) {
-        throw new IllegalStateException(e);
-      }
-    }
-
-    List<@Nullable Object> read(Record record) {
-      var values = new ArrayList<@Nullable Object>(accessors.size());
-      try {
-        for (var accessor : accessors) {
-          values.add(accessor.invoke(record));
-        }
-      } catch (ReflectiveOperationException e) {
-        throw failed(e);
-      }
-      return values;
-    }
-
-    Object build(List<?> values) {
-      try {
-        return constructor.newInstance(values.toArray());
-      } catch (ReflectiveOperationException e) {
-        throw failed(e);
-      }
-    }
-
-    private InvalidProtocolException failed(ReflectiveOperationException e) {
-      return new InvalidProtocolException(
-          "symmetry reduction cannot rename the addresses in a %s: %s"
-              .formatted(constructor.getDeclaringClass().getSimpleName(), e.getCause()),
-          "");
-    }
-  }
+              .anyMatch(it -> it.getGenericType().getTypeName().contains(Address.class.getName())));
 
   private AddressRenaming() {}
 
@@ -101,7 +43,7 @@ final class AddressRenaming {
       case Record record ->
           SymmetryTerm.sequence(
               record.getClass().getName().hashCode(),
-              terms(PARTS.get(record.getClass()).read(record)));
+              terms(orRefuse(record, () -> RecordType.parts(record))));
       case Map<?, ?> map -> term(map.entrySet());
       case Map.Entry<?, ?> it ->
           SymmetryTerm.sequence(1, List.of(term(it.getKey()), term(it.getValue())));
@@ -124,10 +66,11 @@ final class AddressRenaming {
           case null -> value;
           case Address address -> renaming.apply(address);
           case Record record -> {
-            var parts = PARTS.get(record.getClass());
-            var before = parts.read(record);
+            var before = orRefuse(record, () -> RecordType.parts(record));
             var after = rename(before, renaming);
-            yield Details.areSame(after, before) ? record : parts.build(after);
+            yield Details.areSame(after, before)
+                ? record
+                : orRefuse(record, () -> RecordType.of(record.getClass()).rebuild(after));
           }
           case Optional<?> optional -> optional.map(it -> rename(it, renaming));
           case List<?> list -> {
@@ -138,6 +81,18 @@ final class AddressRenaming {
           case Map<?, ?> map -> renameMap((Map<Object, Object>) map, renaming);
           default -> value;
         };
+  }
+
+  /// Runs the code of a record, and refuses the protocol if that throws.
+  private static <T> T orRefuse(Record record, Supplier<T> call) {
+    try {
+      return call.get();
+    } catch (IllegalStateException e) {
+      throw new InvalidProtocolException(
+          "symmetry reduction cannot rename the addresses in a %s: %s"
+              .formatted(record.getClass().getSimpleName(), e.getCause()),
+          "");
+    }
   }
 
   private static Set<Object> renameSet(Set<Object> set, UnaryOperator<Address> renaming) {

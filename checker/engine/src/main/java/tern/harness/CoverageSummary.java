@@ -10,6 +10,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.reflect.PerClass;
+import tern.checker.engine.reflect.RecordType;
 
 /// Summarises a value for the fuzzer's coverage measurement, as the sorted list of the words in its
 /// text; numbers are omitted. Two values thus have the same summary if they differ only in their
@@ -26,7 +28,19 @@ final class CoverageSummary {
   /// @param names the name of a record, or the text of each constant of an enum
   /// @param parts the accessors of a record's components that may have words, or null if the class
   ///   has its own text
-  private record Form(List<Text> names, @Nullable List<Method> parts) {}
+  private record Form(List<Text> names, @Nullable List<Method> parts) {
+    /// Returns the form of an enum or a record class.
+    static Form of(Class<?> type) {
+      if (type.isEnum()) {
+        var texts = Stream.of(type.getEnumConstants()).map(it -> Text.of(it.toString()));
+        return new Form(texts.toList(), null);
+      }
+      var record = RecordType.of(type);
+      var parts = record.accessors().stream().filter(it -> !NUMBERS.contains(it.getReturnType()));
+      return new Form(
+          List.of(Text.of(type.getSimpleName())), record.hasOwnText() ? null : parts.toList());
+    }
+  }
 
   private record Text(List<String> words, boolean hasHashCode) {
     static Text of(String text) {
@@ -35,24 +49,7 @@ final class CoverageSummary {
     }
   }
 
-  private static final ClassValue<Form> FORMS =
-      new ClassValue<>() {
-        @Override
-        protected Form computeValue(Class<?> type) {
-          if (type.isEnum()) {
-            return new Form(
-                Stream.of(type.getEnumConstants()).map(it -> Text.of(it.toString())).toList(),
-                null);
-          }
-          if (!type.isRecord() || !ValueFormat.isPlain(type)) {
-            return new Form(List.of(), null);
-          }
-          var parts = Stream.of(type.getRecordComponents()).map(ValueFormat::accessor);
-          return new Form(
-              List.of(Text.of(type.getSimpleName())),
-              parts.filter(it -> !NUMBERS.contains(it.getReturnType())).toList());
-        }
-      };
+  private static final ClassValue<Form> FORMS = PerClass.of(Form::of);
 
   /// The distinct words so far in sorted order, and the number of times that each has occurred.
   private String[] words = new String[16];
@@ -106,7 +103,7 @@ final class CoverageSummary {
     }
     add(form.names.getFirst());
     for (var accessor : form.parts) {
-      collect(ValueFormat.get(accessor, record));
+      collect(RecordType.read(accessor, record));
     }
   }
 

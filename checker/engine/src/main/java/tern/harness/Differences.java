@@ -10,12 +10,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.reflect.ForeignCollections;
+import tern.checker.engine.reflect.RecordType;
 
 /// Lists the differences between two values field by field, such as `state: WORKING → PREPARED`.
 /// Looks inside records and collections, including those of other libraries. List indices start at
 /// 1, as in TLA+.
 final class Differences {
-  private static final int LONGEST = 120;
+  private static final int LONGEST = 200;
 
   private final List<String> lines = new ArrayList<>();
 
@@ -49,21 +51,19 @@ final class Differences {
       add("", "timer set: ", to.timers(), from.timers());
       add("", "timer cleared: ", from.timers(), to.timers());
     } else if (before instanceof Address) {
-      change(path, ValueFormat.text(before), ValueFormat.text(after));
-    } else if (before instanceof Record && after != null && before.getClass() == after.getClass()) {
-      for (var component : before.getClass().getRecordComponents()) {
-        add(
-            under(path, component.getName()),
-            ValueFormat.get(component, before),
-            ValueFormat.get(component, after));
-      }
+      change(path, ValueFormat.labelled(before), ValueFormat.labelled(after));
+    } else if (before instanceof Record from
+        && after instanceof Record to
+        && from.getClass() == to.getClass()) {
+      var next = RecordType.components(to);
+      RecordType.components(from).forEach((name, it) -> add(under(path, name), it, next.get(name)));
     } else if (before instanceof Map<?, ?> from && after instanceof Map<?, ?> to) {
       var keys = new LinkedHashSet<Object>(from.keySet());
       keys.addAll(to.keySet());
       keys.stream()
-          .sorted(Comparator.comparing(ValueFormat::text))
+          .sorted(Comparator.comparing(ValueFormat::labelled))
           .forEach(
-              key -> add(path + "[" + ValueFormat.text(key) + "]", from.get(key), to.get(key)));
+              key -> add(path + "[" + ValueFormat.labelled(key) + "]", from.get(key), to.get(key)));
     } else if (before instanceof List<?> from
         && after instanceof List<?> to
         && from.size() == to.size()) {
@@ -74,7 +74,7 @@ final class Differences {
       add(path, " gains ", to, from);
       add(path, " loses ", from, to);
     } else {
-      change(path, ValueFormat.text(before), ValueFormat.text(after));
+      change(path, ValueFormat.labelled(before), ValueFormat.labelled(after));
     }
   }
 
@@ -87,7 +87,10 @@ final class Differences {
     rest.removeAll(others);
     if (!rest.isEmpty()) {
       lines.add(
-          brief(path + how + rest.stream().map(ValueFormat::text).sorted().collect(joining(", "))));
+          brief(
+              path
+                  + how
+                  + rest.stream().map(ValueFormat::labelled).sorted().collect(joining(", "))));
     }
   }
 

@@ -27,7 +27,7 @@ public final class SimulatedNetwork<M> {
       new HashMap<>();
   private final Map<Fault, Budget> faults = new EnumMap<>(Fault.class);
   private Function<? super M, String> kinds = SimulatedNetwork::kindOf;
-  private Function<? super M, String> texts = StableText::name;
+  private Function<? super M, String> texts = StableText::labelled;
 
   /// A message in flight.
   ///

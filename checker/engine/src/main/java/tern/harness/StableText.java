@@ -2,24 +2,24 @@ package tern.harness;
 
 import static java.util.stream.Collectors.joining;
 
-import java.lang.reflect.Array;
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Outline;
 import tern.checker.engine.StepTexts;
 import tern.checker.engine.reflect.ComparedFields;
+import tern.checker.engine.reflect.ForeignCollections;
+import tern.checker.engine.reflect.InstanceFields;
+import tern.checker.engine.reflect.PerClass;
+import tern.checker.engine.reflect.RecordType;
+import tern.checker.engine.reflect.ValueType;
 
 /// The texts of a protocol's values that guide the fuzzer. They are the same in every JVM: sets and
 /// maps are sorted, and no hash code appears.
@@ -30,13 +30,16 @@ public final class StableText<E> implements StepTexts<E> {
   /// The limit on nested objects whose fields are read. Unlike records, they may form a cycle.
   private static final int DEPTH = 4;
 
-  private static final ClassValue<List<Field>> FIELDS =
-      new ClassValue<>() {
-        @Override
-        protected List<Field> computeValue(Class<?> type) {
-          return ComparedFields.of(type, fields(type).toList());
-        }
-      };
+  private static final ClassValue<List<Field>> FIELDS = PerClass.of(InstanceFields::printed);
+
+  private enum Style {
+    /// With the `toString` of a user's class, which may omit fields.
+    NAME,
+    /// Like [#NAME], and with the names of a record's components.
+    LABELLED,
+    /// With all fields, whatever the `toString` of their class.
+    CONTENTS
+  }
 
   private final NodeSystem<?, ?, ?, E> system;
 
@@ -52,18 +55,27 @@ public final class StableText<E> implements StepTexts<E> {
   /// Returns an event's name. It equals [ValueFormat#stored] wherever that cannot depend on the
   /// JVM.
   public static String name(Object event) {
-    var text = format(event, true, DEPTH);
+    var text = format(event, Style.NAME, DEPTH);
     return text.contains("{") || text.contains("[") ? text : withoutHashCodes(event);
+  }
+
+  /// Returns an event or a message as a diagram shows it, with the names of a record's components.
+  public static String labelled(Object value) {
+    return switch (value) {
+      case Unreliable.OfProtocol<?> step -> labelled(step.event());
+      case ActorEvent event -> ActorEventText.of(event, StableText::labelled);
+      default -> format(value, Style.LABELLED, DEPTH);
+    };
   }
 
   static String withoutHashCodes(Object value) {
     var stored = ValueFormat.stored(value);
-    return stored.contains("@") ? format(value, true, DEPTH) : stored;
+    return stored.contains("@") ? format(value, Style.NAME, DEPTH) : stored;
   }
 
   @Override
   public String contents(Object value) {
-    return format(value, false, DEPTH);
+    return format(value, Style.CONTENTS, DEPTH);
   }
 
   /// Returns the system's name for the action, unless that is a part of the event's `toString`
@@ -86,71 +98,47 @@ public final class StableText<E> implements StepTexts<E> {
     return LINE_BREAK.matcher(name).replaceAll(" ");
   }
 
-  /// Formats a value.
-  ///
-  /// @param own whether to use the `toString` of a user's class, which may omit fields
-  private static String format(@Nullable Object given, boolean own, int depth) {
+  private static String format(@Nullable Object given, Style style, int depth) {
     if (given instanceof String || given instanceof Integer || given instanceof Boolean) {
       return given.toString();
     }
+    boolean own = style != Style.CONTENTS;
     if (given instanceof Enum<?> constant) {
       return own ? constant.toString() : constant.name();
     }
-    Function<@Nullable Object, String> part = it -> format(it, own, depth);
+    Function<@Nullable Object, String> part = it -> format(it, style, depth);
     var value = ForeignCollections.toJdk(given);
     return switch (value) {
       case Unreliable.OfProtocol<?> step when own -> part.apply(step.event());
       case Optional<?> optional -> optional.map(part).toString();
       case Record record when !own ->
           ComparedFields.isHandWritten(record.getClass())
-              ? object(record, false, depth)
-              : ValueFormat.call(record, part);
+              ? object(record, style, depth)
+              : ValueFormat.call(record, RecordType.parts(record).stream().map(part));
+      case Record unused when style == Style.LABELLED -> ValueFormat.formatLabelled(value, part);
       case Record unused -> ValueFormat.format(value, part);
       case Collection<?> unused -> ValueFormat.format(value, part);
       case Map<?, ?> unused -> ValueFormat.format(value, part);
       case null -> ValueFormat.format(null, part);
-      default -> object(value, own, depth);
+      default -> object(value, style, depth);
     };
   }
 
-  private static String object(Object value, boolean own, int depth) {
+  private static String object(Object value, Style style, int depth) {
     var type = value.getClass();
     if (type.isArray()) {
-      var elements = IntStream.range(0, Array.getLength(value)).mapToObj(i -> Array.get(value, i));
-      return format(elements.toList(), own, depth - 1);
+      return format(ValueType.elements(value), style, depth - 1);
     }
     var text = value.toString();
     boolean hasText = !text.startsWith(type.getName() + "@");
-    if (hasText && (own || !isOpen(type))) {
+    if (hasText && (style != Style.CONTENTS || !InstanceFields.areReadable(type))) {
       return text;
     }
     var name = type.isHidden() ? "lambda" : type.getSimpleName();
     return depth <= 0
         ? name
         : FIELDS.get(type).stream()
-            .map(field -> format(get(field, value), own, depth - 1))
+            .map(field -> format(InstanceFields.read(field, value), style, depth - 1))
             .collect(joining(", ", name + "(", ")"));
-  }
-
-  /// Returns the fields that may hold an object's value: neither static nor marked as a cache.
-  private static Stream<Field> fields(Class<?> type) {
-    return Stream.<Class<?>>iterate(type, it -> it != null && isOpen(it), Class::getSuperclass)
-        .flatMap(
-            it -> Stream.of(it.getDeclaredFields()).sorted(Comparator.comparing(Field::getName)))
-        .filter(it -> (it.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
-        .filter(it -> !it.isSynthetic() && !it.getName().matches("hash(Code)?"));
-  }
-
-  private static boolean isOpen(Class<?> type) {
-    return type.getModule().isOpen(type.getPackageName(), StableText.class.getModule());
-  }
-
-  private static @Nullable Object get(Field field, Object owner) {
-    try {
-      field.setAccessible(true);
-      return field.get(owner);
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException(field + " cannot be read", e);
-    }
   }
 }

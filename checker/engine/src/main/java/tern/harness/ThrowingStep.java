@@ -32,7 +32,7 @@ final class ThrowingStep {
               .anyMatch(it -> conclusion.contains(it.getFileName() + ":" + it.getLineNumber()));
       if (conclusion.contains(e.getClass().getSimpleName()) && (found == null || sameLine)) {
         var handler = ActorNodes.THROWING.get();
-        var name = handler == null ? event : handler.toString();
+        var name = handler == null ? event : StableText.labelled(handler);
         found = new Happening(name, node, received, List.of(thrown.name()), List.of());
       }
     }

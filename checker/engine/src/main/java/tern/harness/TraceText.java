@@ -42,15 +42,22 @@ final class TraceText {
   /// Renders a trace with a lifeline for each name; see [#write].
   static String of(
       List<String> names, String beginning, List<Happening> happenings, int repeated, Paper paper) {
-    return new TraceText(names, node -> false, happenings, paper).write(beginning, repeated);
+    var text = new TraceText(names, node -> false, happenings, paper);
+    return text.write(beginning.lines().toList(), List.of(), repeated);
+  }
+
+  /// Returns the nodes that have a lifeline.
+  List<Integer> shown() {
+    return shown;
   }
 
   /// Renders the trace.
   ///
-  /// @param beginning a description of the initial state, or an empty string
+  /// @param beginning the lines above the steps
+  /// @param ending the lines below the steps
   /// @param repeated the number of steps at the end of the trace that repeat forever; 0 if the
   ///   trace stays in its last state forever, or negative if it simply ends
-  String write(String beginning, int repeated) {
+  String write(List<String> beginning, List<String> ending, int repeated) {
     int label =
         happenings.stream()
             .mapToInt(it -> it.received() == null ? 0 : Plain.of(it.received().message()).length())
@@ -71,10 +78,7 @@ final class TraceText {
     if (!alone) {
       print(lanes.names(), new Line("", Ink.NORMAL));
     }
-    if (!beginning.isEmpty()) {
-      var idle = alone ? ALONE : lanes.idle();
-      Paper.wrap(beginning, width, 2).forEach(line -> print(idle, new Line(line, Ink.NORMAL)));
-    }
+    print(alone ? ALONE : lanes.idle(), beginning, width);
     if (sentBefore) {
       print(lanes.departures(0), new Line("▶ in flight at the start", Ink.MESSAGE));
     }
@@ -96,6 +100,7 @@ final class TraceText {
           alone ? ALONE : lanes.idle(),
           new Line("∞ no fair step is enabled, so the trace can end here.", Ink.BOLD));
     }
+    print(alone ? ALONE : lanes.idle(), ending, width);
     return out.toString();
   }
 
@@ -117,23 +122,34 @@ final class TraceText {
     add(lines, happening.event(), Ink.BOLD, width);
     var received = happening.received();
     if (received != null) {
-      var form =
-          switch (happening.fate()) {
-            case DELIVERED -> "◀ %s from %s, %s";
-            case LOST -> "× %s from %s, %s, is lost";
-            case DUPLICATED -> "+ %s from %s, %s, is duplicated";
-          };
-      var when = received.sentIn() == 0 ? "sent at the start" : "sent in step " + received.sentIn();
-      var text = form.formatted(received.message(), names.get(received.from()), when);
-      add(lines, text, Ink.MESSAGE, width);
+      add(lines, receipt(happening, received), Ink.MESSAGE, width);
     }
     happening.changes().forEach(change -> add(lines, "• " + change, Ink.NORMAL, width));
     happening.sent().forEach(sent -> add(lines, "▶ " + sent, Ink.MESSAGE, width));
     return lines;
   }
 
+  /// Describes the message that a step consumes, without repeating the step's own text.
+  private String receipt(Happening happening, Happening.Received received) {
+    var message = received.message() + " from " + names.get(received.from());
+    var text =
+        (happening.event().endsWith(" " + message) ? "" : message + ", ")
+            + (received.sentIn() == 0 ? "sent at the start" : "sent in step " + received.sentIn());
+    return switch (happening.fate()) {
+      case DELIVERED -> "◀ " + text;
+      case LOST -> "× " + text + ", is lost";
+      case DUPLICATED -> "+ " + text + ", is duplicated";
+    };
+  }
+
   private static void add(List<Line> lines, String text, Ink ink, int width) {
     Paper.wrap(text, width, 2).forEach(line -> lines.add(new Line(line, ink)));
+  }
+
+  private void print(String lanes, List<String> texts, int width) {
+    var lines = new ArrayList<Line>();
+    texts.forEach(text -> add(lines, text, Ink.NORMAL, width));
+    lines.forEach(line -> print(lanes, line));
   }
 
   private void print(String lanes, Line line) {

@@ -2,20 +2,16 @@ package tern.harness;
 
 import static java.util.stream.Collectors.joining;
 
-import java.lang.reflect.Array;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
-import java.lang.reflect.RecordComponent;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
+import tern.checker.engine.reflect.ForeignCollections;
+import tern.checker.engine.reflect.RecordType;
+import tern.checker.engine.reflect.ValueType;
 
 /// Formats values in the notation of TLA+, such as `Prepared(1)` and `{1, 2}`.
 @Internal
@@ -36,14 +32,23 @@ public final class ValueFormat {
     return (end < 0 ? text : text.substring(0, end)).strip();
   }
 
-  /// Returns a value as text for a diagram. Arrays, and collections of any library, are written as
-  /// in TLA+, with sets and maps sorted. Any other type keeps its own `toString`.
+  /// Returns a value as text for a message or a property's name. Arrays, and collections of any
+  /// library, are written as in TLA+, with sets and maps sorted. Any other type keeps its own
+  /// `toString`.
   static String text(@Nullable Object value) {
-    if (value != null && value.getClass().isArray()) {
-      return text(
-          IntStream.range(0, Array.getLength(value)).mapToObj(i -> Array.get(value, i)).toList());
-    }
-    return format(ForeignCollections.toJdk(value), ValueFormat::text);
+    return format(toJdk(value), ValueFormat::text);
+  }
+
+  /// Returns a value as text for a diagram: like [#text], but with the names of a record's
+  /// components, as in `Append(term=3, index=1)`.
+  static String labelled(@Nullable Object value) {
+    return formatLabelled(toJdk(value), ValueFormat::labelled);
+  }
+
+  private static @Nullable Object toJdk(@Nullable Object value) {
+    return value != null && value.getClass().isArray()
+        ? ValueType.elements(value)
+        : ForeignCollections.toJdk(value);
   }
 
   /// Formats a value for use in a step's name; see also [StableText#name]. The result is that of
@@ -54,12 +59,24 @@ public final class ValueFormat {
     return format(value, ValueFormat::stored);
   }
 
+  /// Like [#format], but names the components of a record.
+  public static String formatLabelled(
+      @Nullable Object value, Function<@Nullable Object, String> part) {
+    return value instanceof Record record
+            && isPlain(record)
+            && !(value instanceof ForeignCollections.Single)
+        ? call(record, pairs(record, "=", part))
+        : format(value, part);
+  }
+
+  /// Formats the outermost level of a value, and leaves its parts to `part`.
   public static String format(@Nullable Object value, Function<@Nullable Object, String> part) {
     return switch (value) {
       case null -> "nothing";
       case ForeignCollections.Single(var type, var element) ->
           type + "(" + part.apply(element) + ")";
-      case Record record when isPlain(record) -> call(record, part);
+      case Record record when isPlain(record) ->
+          call(record, RecordType.parts(record).stream().map(part));
       case Set<?> set -> joined(set.stream().map(part).sorted(), "{", "}");
       case Collection<?> list -> joined(list.stream().map(part), "<<", ">>");
       case Map<?, ?> map ->
@@ -77,53 +94,29 @@ public final class ValueFormat {
     return texts.collect(joining(", ", begin, end));
   }
 
-  /// Whether a record uses the compiler-generated `toString`. The generated method can be
-  /// recognised by its `final` modifier.
-  private static boolean isPlain(Record record) {
-    return isPlain(record.getClass());
-  }
-
-  public static boolean isPlain(Class<?> record) {
-    try {
-      return Modifier.isFinal(record.getMethod("toString").getModifiers());
-    } catch (NoSuchMethodException e) {
-      throw new IllegalStateException(e);
-    }
+  /// Whether a record uses the compiler-generated `toString`.
+  public static boolean isPlain(Record record) {
+    return !RecordType.of(record.getClass()).hasOwnText();
   }
 
   /// Returns a record's components as `name: value` pairs, or the usual text for any other value.
   static String components(@Nullable Object value) {
     return value instanceof Record record && isPlain(record)
-        ? Arrays.stream(record.getClass().getRecordComponents())
-            .map(it -> it.getName() + ": " + text(get(it, record)))
-            .collect(joining(", "))
-        : text(value);
+        ? pairs(record, ": ", ValueFormat::labelled).collect(joining(", "))
+        : labelled(value);
   }
 
-  static String call(Record record, Function<@Nullable Object, String> part) {
-    var components = record.getClass().getRecordComponents();
+  private static Stream<String> pairs(
+      Record record, String separator, Function<@Nullable Object, String> part) {
+    return RecordType.components(record).entrySet().stream()
+        .map(it -> it.getKey() + separator + part.apply(it.getValue()));
+  }
+
+  /// Returns the name of a record's class, followed by any components in parentheses.
+  static String call(Record record, Stream<String> components) {
     var name = record.getClass().getSimpleName();
-    return components.length == 0
+    return RecordType.of(record.getClass()).names().isEmpty()
         ? name
-        : joined(Arrays.stream(components).map(it -> part.apply(get(it, record))), name + "(", ")");
-  }
-
-  /// Reads a record component by reflection.
-  public static @Nullable Object get(RecordComponent component, Object owner) {
-    return get(accessor(component), owner);
-  }
-
-  static Method accessor(RecordComponent component) {
-    var accessor = component.getAccessor();
-    accessor.setAccessible(true); // records in tests are rarely public
-    return accessor;
-  }
-
-  static @Nullable Object get(Method accessor, Object owner) {
-    try {
-      return accessor.invoke(owner);
-    } catch (IllegalAccessException | InvocationTargetException e) {
-      throw new IllegalStateException(accessor + " cannot be read", e);
-    }
+        : joined(components, name + "(", ")");
   }
 }

@@ -18,7 +18,6 @@ import tern.checker.engine.Channels;
 import tern.checker.engine.Effect;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Link;
-import tern.checker.engine.Mail;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
@@ -38,7 +37,10 @@ public final class Walk<S, N, M, E> {
 
   private final NodeSystem<S, N, M, E> system;
   private final S initial;
-  private final boolean severalStarts;
+
+  /// The parts of the initial state, if there are several to choose from.
+  private final @Nullable Parts<N, M> chosenStart;
+
   private final Channels<Sent<M>> channels = new Channels<>(Sent::message);
   private List<N> nodes;
   private List<List<Sent<M>>> links;
@@ -82,17 +84,17 @@ public final class Walk<S, N, M, E> {
 
   private Walk(NodeSystem<S, N, M, E> system, List<Channels.Start<N, M>> starts, int start) {
     this.system = Guard.of(system);
-    this.severalStarts = starts.size() > 1;
     this.nodes = List.copyOf(starts.get(start).nodes());
     this.links = sentAtStart(starts.get(start).links());
     this.budget = List.copyOf(this.system.purse());
     this.initial = state();
+    this.chosenStart = starts.size() > 1 ? parts() : null;
   }
 
   private Walk(Walk<S, N, M, E> other) {
     this.system = other.system;
     this.initial = other.initial;
-    this.severalStarts = other.severalStarts;
+    this.chosenStart = other.chosenStart;
     this.nodes = other.nodes;
     this.links = other.links;
     this.budget = other.budget;
@@ -141,16 +143,21 @@ public final class Walk<S, N, M, E> {
     return List.copyOf(happenings.reversed());
   }
 
-  /// Returns the steps taken so far as a diagram.
+  /// Returns the steps taken so far as a diagram, which ends with the current state.
   ///
   /// @param repeated the number of steps at the end of the trace that repeat forever; 0 if the
   ///   trace stays in its last state forever, or negative if it simply ends
   public String diagram(int repeated, Paper paper) {
-    var beginning = severalStarts ? "Initial state: " + ValueFormat.components(initial) : "";
     var names = IntStream.range(0, nodes.size()).mapToObj(system::name).toList();
     var text = new TraceText(names, system::isHiddenInDiagrams, happenings(), paper);
-    var history = initial instanceof World ? ((World<?>) state()).historyFailure() : "";
-    return text.write(beginning, repeated) + history;
+    List<String> beginning =
+        chosenStart == null || history == null
+            ? List.of()
+            : StateLines.of("Initial state", system, chosenStart, text.shown());
+    var title = history == null ? "Initial state" : "Final state";
+    var ending = StateLines.of(title, system, parts(), text.shown());
+    var failure = initial instanceof World ? ((World<?>) state()).historyFailure() : "";
+    return text.write(beginning, ending, repeated) + failure;
   }
 
   /// Returns a walk whose diagram ends with the step that throws in the current state, if
@@ -184,7 +191,7 @@ public final class Walk<S, N, M, E> {
       }
     }
     for (var it : options(true)) {
-      var event = StableText.name(it.move.event());
+      var event = StableText.labelled(it.move.event());
       step.attempt(event, it.node, received(it.link, it.index), () -> after(it));
     }
     var copy = new Walk<>(this);
@@ -204,6 +211,10 @@ public final class Walk<S, N, M, E> {
   /// Returns the current state.
   public S state() {
     return system.state(nodes, contents(), budget);
+  }
+
+  private Parts<N, M> parts() {
+    return new Parts<>(nodes, contents(), budget);
   }
 
   private List<List<M>> contents() {
@@ -261,8 +272,7 @@ public final class Walk<S, N, M, E> {
     for (var it : walk.options(lenient)) {
       var message = it.link < 0 ? null : from.links.get(it.link).get(it.index);
       for (var next : results(lenient, () -> List.of(walk.after(it)))) {
-        var parts = new Parts<>(next.nodes, next.contents(), next.budget);
-        exits.add(new Exit<>(it.node, it.link, message, it.move, parts));
+        exits.add(new Exit<>(it.node, it.link, message, it.move, next.parts()));
       }
     }
     return exits;
@@ -431,7 +441,7 @@ public final class Walk<S, N, M, E> {
     }
     var fate = move.effects().contains(new Effect.Lose<M>()) ? Fate.LOST : Fate.DELIVERED;
     return new Happening(
-        known == null ? StableText.name(move.event()) : "",
+        known == null ? StableText.labelled(move.event()) : "",
         option.node(),
         received,
         changes,
@@ -456,7 +466,7 @@ public final class Walk<S, N, M, E> {
       case Effect.Tell<M>(int node, Object note) -> {
         nodes = with(nodes, node, system.told(node, nodes.get(node), note));
         var whom = system.isHiddenInDiagrams(node) ? "" : "tells " + system.name(node) + " ";
-        return Optional.of(whom + ValueFormat.text(note));
+        return Optional.of(whom + ValueFormat.labelled(note));
       }
       case Effect.Lose<M>() ->
           change(source, (link, all) -> channels.lose(link, all, requireNonNull(taken)));
@@ -483,9 +493,7 @@ public final class Walk<S, N, M, E> {
   }
 
   private String text(Object message) {
-    return known == null
-        ? ValueFormat.text(message instanceof Mail mail ? mail.content() : message)
-        : "";
+    return known == null ? StateLines.message(message) : "";
   }
 
   private static <T> List<T> with(List<T> list, int place, T value) {

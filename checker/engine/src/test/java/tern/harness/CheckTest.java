@@ -104,6 +104,9 @@ class CheckTest {
           2   │ ╰on──▶●   Light
               │       │   ◀ on from switch, sent in step 1
               │       │   • false → true
+              │       │   Final state:
+              │       │   • switch: true
+              │       │   • lamp: true
         ✗ Dark does not hold after 2 steps
 
         3 states, 2 steps, depth 3: 1 violated\
@@ -158,6 +161,7 @@ class CheckTest {
              • 1 → 2
           3  Go(0)
              • 2 → 0
+             Final state: 0
         ✗ Three does not hold: in a loop of 3 steps it stays false forever
 
         Liveness assumes weak fairness of each action as a whole, not of each of its parameter values.

@@ -84,6 +84,7 @@ class FairnessTest {
           1  Trip
              • true → false
              ∞ no fair step is enabled, so the trace can end here.
+             Final state: false
         ✗ Lit does not hold: at the end it stays false forever
 
         Warning: in the counterexample to Lit, "Reset" is enabled but not fair; if it must happen, declare Fairness.weak("Reset").each().

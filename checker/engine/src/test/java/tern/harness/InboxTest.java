@@ -95,6 +95,11 @@ class InboxTest {
           3   │ ╰────────────a─────────────▶●   Note
               │              │              │   ◀ a from correspondent0, sent at the start
               │              │              │   • node:  → a
+              │              │              │   Final state:
+              │              │              │   • correspondent0:\s
+              │              │              │   • correspondent1:\s
+              │              │              │   • receiver: a
+              │              │              │   • in flight: x to receiver, x to receiver
         """,
         diagram(
             Unreliable.of(system, 2, Fault.LOSS, Fault.DUPLICATION),

@@ -275,18 +275,18 @@ class SimulatorTest {
     assertEquals(List.of("Lose(a, b, Note)", "Calm"), steps(fuzz, "Arrives"));
     assertEquals(
         """
-              a           b
-              ├─╮         │   ▶ in flight at the start
-          1   ● ╎         │   Send at a
-              ├─┤         │   ▶ sends Note(2) to b
-          2   │ ├Note(1)─×│   Lose(a, b, Note)
-              │ ╎         │   × Note(1) from a, sent at the start, is lost
-              │ ╎         │   • uses one of the faults (0 left)
-          3   ● ╎         │   Calm
-              │ ╎         │   • faults end at all nodes, and fair steps follow in the order of time
-          4   │ ╰Note(2)─▶●   Deliver(a, b, Note)
-              │           │   ◀ Note(2) from a, sent in step 1
-              │           │   • <<>> → <<2>>
+              a                  b
+              ├─╮                │   ▶ in flight at the start
+          1   ● ╎                │   Send at a
+              ├─┤                │   ▶ sends Note(number=2) to b
+          2   │ ├Note(number=1)─×│   Lose(a, b, Note)
+              │ ╎                │   × Note(number=1) from a, sent at the start, is lost
+              │ ╎                │   • uses one of the faults (0 left)
+          3   ● ╎                │   Calm
+              │ ╎                │   • faults end at all nodes, and fair steps follow in the order of time
+          4   │ ╰Note(number=2)─▶●   Deliver(a, b, Note)
+              │                  │   ◀ Note(number=2) from a, sent in step 1
+              │                  │   • <<>> → <<2>>
         The calm phase ends after 1 ms of simulated time: no fair step is enabled.
         ✗ Arrives, after 3 steps
         Again: .replay("Send at a", "Lose(a, b, Note)", "Calm")

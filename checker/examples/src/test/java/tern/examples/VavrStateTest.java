@@ -81,8 +81,8 @@ class VavrStateTest {
         TreeMap.of("a", new Peer(2, Vector.of(7)), "c", new Peer(1, HashSet.of(2, 1))),
         "x[a].term: 1 → 2",
         "x[a].log: <<>> → <<7>>",
-        "x[b]: Peer(1, <<>>) → nothing",
-        "x[c]: nothing → Peer(1, {1, 2})");
+        "x[b]: Peer(term=1, log=<<>>) → nothing",
+        "x[c]: nothing → Peer(term=1, log={1, 2})");
     assertChanges(TreeMap.empty(), TreeMap.of(1, TreeMap.of(2, 3)), "x[1]: nothing → [2: 3]");
   }
 
@@ -104,7 +104,7 @@ class VavrStateTest {
   @Test
   void anOptionShowsItsValue() {
     var peer = Option.some(new Peer(1, Vector.of(7)));
-    assertChanges(Option.none(), peer, "x: None → Some(Peer(1, <<7>>))");
+    assertChanges(Option.none(), peer, "x: None → Some(Peer(term=1, log=<<7>>))");
     assertChanges(peer, Option.some(new Peer(2, Vector.of(7))), "x.term: 1 → 2");
   }
 

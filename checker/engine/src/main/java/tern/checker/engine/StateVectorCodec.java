@@ -2,17 +2,18 @@ package tern.checker.engine;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.reflect.ComparedFields;
 import tern.checker.engine.reflect.Details;
 import tern.checker.engine.reflect.FieldReader;
+import tern.checker.engine.reflect.Immutability;
+import tern.checker.engine.reflect.InstanceFields;
+import tern.checker.engine.reflect.RecordType;
 import tern.checker.engine.reflect.StructuralHash;
 import tern.checker.engine.reflect.ValueType;
 import tern.checker.engine.store.Interner;
@@ -96,22 +97,19 @@ final class StateVectorCodec<N> {
     var ordered = new ArrayList<Field>();
     var inner = new ArrayList<Part>();
     try {
-      for (var component : type.getRecordComponents()) {
-        var field = type.getDeclaredField(component.getName());
+      for (var component : RecordType.of(type).names()) {
+        var field = type.getDeclaredField(component);
         field.setAccessible(true);
         ordered.add(field);
         // The class of any other component is likely to differ from state to state.
         boolean fixed =
             field.getType().isRecord() || field.getGenericType() instanceof TypeVariable;
-        var part = fixed ? ValueType.read(field, value) : null;
+        var part = fixed ? InstanceFields.read(field, value) : null;
         inner.add(layOut(part, FieldReader.of(field).name(name), depth + 1, runsCode));
       }
-      var types = Stream.of(type.getRecordComponents()).map(RecordComponent::getType);
-      var constructor = type.getDeclaredConstructor(types.toArray(Class<?>[]::new));
-      constructor.setAccessible(true);
       return new Split(
           parts++,
-          constructor,
+          RecordType.of(type).constructor(),
           ordered.stream().map(FieldReader::of).toArray(FieldReader[]::new),
           inner.toArray(Part[]::new),
           runsCode);
@@ -234,7 +232,7 @@ final class StateVectorCodec<N> {
       return leaf.constantOnly ? value(leaf, cells[leaf.place]) : value;
     }
     var stored = intern(leaf, value, cells);
-    if (stored != Mark.NONE && ValueType.isConstant(value) && Details.of(value).isEmpty()) {
+    if (stored != Mark.NONE && Immutability.isConstant(value) && Details.of(value).isEmpty()) {
       recent.put(leaf.place, value.getClass(), elements, cells[leaf.place]);
     }
     return stored;
@@ -249,14 +247,14 @@ final class StateVectorCodec<N> {
             number,
             () ->
                 StructuralHash.isInterchangeable(stored)
-                    && (!leaf.constantOnly || ValueType.isConstant(stored)));
+                    && (!leaf.constantOnly || Immutability.isConstant(stored)));
     if (splits && values.get(leaf.place).hasTwins() && !StructuralHash.isInterchangeable(value)) {
       lostOrder = true;
     }
     if (splits
         && value != null
         && values.get(leaf.place).isModifiable(number)
-        && ValueType.isConstant(value)) {
+        && Immutability.isConstant(value)) {
       return leaf.constants.get(number, () -> value);
     }
     return splits ? stored : Mark.NONE;

@@ -8,9 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.reflect.ForeignCollections;
+import tern.checker.engine.reflect.RecordType;
 import tern.harness.ActorState;
 import tern.harness.Address;
-import tern.harness.ForeignCollections;
 import tern.harness.HistoryValue;
 import tern.harness.StableText;
 import tern.harness.Unreliable;
@@ -56,9 +57,7 @@ public final class NodeFields {
             fields.put("state", record.getClass().getSimpleName());
           }
         }
-        for (var component : record.getClass().getRecordComponents()) {
-          add(component.getName(), ValueFormat.get(component, record));
-        }
+        RecordType.components(record).forEach(this::add);
       }
       default -> add("state", value);
     }
@@ -109,25 +108,25 @@ public final class NodeFields {
   }
 
   private static boolean hasParts(Record record) {
-    return !(record instanceof Address) && record.getClass().getRecordComponents().length > 0;
+    return !(record instanceof Address) && !RecordType.of(record.getClass()).names().isEmpty();
   }
 
   /// Returns the text of a value, with the names of the components if it is a plain record.
   private static String labelled(@Nullable Object value) {
-    if (value instanceof Record record && ValueFormat.isPlain(record.getClass())) {
+    if (value instanceof Record record && ValueFormat.isPlain(record)) {
       var parts = of(record, false, Optional.empty()).entrySet().stream();
       return String.join(", ", parts.map(it -> it.getKey() + ": " + it.getValue()).toList());
     }
     return text(value);
   }
 
-  /// Returns a value as [ValueFormat#text] does, but without hash codes and with shorter optionals.
+  /// Returns a value as a diagram does, but without hash codes and with shorter optionals.
   static String text(@Nullable Object given) {
     var value = ForeignCollections.toJdk(given);
     return switch (value) {
       case null -> "none";
       case Optional<?> optional -> text(optional.orElse(null));
-      case Record unused -> ValueFormat.format(value, NodeFields::text);
+      case Record unused -> ValueFormat.formatLabelled(value, NodeFields::text);
       case Collection<?> unused -> ValueFormat.format(value, NodeFields::text);
       case Map<?, ?> unused -> ValueFormat.format(value, NodeFields::text);
       default -> StableText.name(value);

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.reflect.RecordType;
 import tern.harness.Plain;
 import tern.harness.Property;
-import tern.harness.ValueFormat;
 import tern.harness.page.PageState.Action;
 import tern.harness.page.PageState.Letter;
 
@@ -159,14 +159,12 @@ final class PageJson {
       out.append(']');
     } else if (value instanceof Record record) {
       int begin = out.append('{').length();
-      for (var component : record.getClass().getRecordComponents()) {
-        var part = ValueFormat.get(component, record);
-        if (part != null && !part.equals(false)) {
-          write(
-              part,
-              out.append((out.length() > begin ? ",\"" : "\"") + component.getName() + "\":"));
-        }
-      }
+      RecordType.components(record)
+          .forEach((name, part) -> {
+            if (part != null && !part.equals(false)) {
+              write(part, out.append((out.length() > begin ? ",\"" : "\"") + name + "\":"));
+            }
+          });
       out.append('}');
     } else {
       out.append(value);

@@ -258,6 +258,7 @@ final class PageStates<S, N, M, E> {
           case ActorEvent.Receive unused -> message;
           case ActorEvent it -> (it.action() + " " + message).strip();
           case Unreliable.OfNetwork<?> it -> it.fault().action() + " " + message;
+          case Record unused -> StableText.labelled(event);
           default -> title;
         });
   }

@@ -25,8 +25,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.diff.GraphDiff;
+import tern.checker.engine.reflect.Immutability;
 import tern.checker.engine.reflect.StructuralHash;
-import tern.checker.engine.reflect.ValueType;
 import tern.harness.StateMachine;
 
 /// A state machine that is stored by component has the same graph as in a plain search.
@@ -421,9 +421,10 @@ class StateVectorCodecTest {
   @Test
   void aDeclaredTypeHidesNoModifiablePart() {
     var flat = Map.of(1, new Even(1, 1));
-    assertTrue(ValueType.isConstant(new Declared(flat, List.of(new Holding(Set.of())))));
-    assertFalse(ValueType.isConstant(new Declared(flat, List.of(new Holding(new HashSet<>())))));
+    assertTrue(Immutability.isConstant(new Declared(flat, List.of(new Holding(Set.of())))));
+    assertFalse(Immutability.isConstant(new Declared(flat, List.of(new Holding(new HashSet<>())))));
     assertFalse(
-        ValueType.isConstant(new Declared(new ConcurrentHashMap<>(flat), List.of(new Plain(1)))));
+        Immutability.isConstant(
+            new Declared(new ConcurrentHashMap<>(flat), List.of(new Plain(1)))));
   }
 }

@@ -5,18 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.vavr.Tuple;
 import io.vavr.collection.Traversable;
 import io.vavr.control.Option;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,6 +21,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
+import tern.checker.engine.reflect.RecordType;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
 import tern.harness.Address;
@@ -51,22 +47,35 @@ import tern.tla.trace.Fields;
 /// [SameGraph] also infers from the spec's values that a record is a tuple there, or that its tag
 /// has another field or text.
 public final class ByName<S, E> implements Translation<S, E> {
-  private final Map<Class<?>, List<Method>> accessors = new ConcurrentHashMap<>();
   private final Map<Class<?>, RecordLayout> layouts = new ConcurrentHashMap<>();
-  private final boolean total;
-  private final boolean infers;
+  private final Mode mode;
+
+  /// The variants of the translation.
+  private enum Mode {
+    STRICT,
+    STRICT_INFERRING,
+    TOTAL,
+    TOTAL_INFERRING;
+
+    /// Whether the values that TLA+ does not have are accepted.
+    boolean isTotal() {
+      return this == TOTAL || this == TOTAL_INFERRING;
+    }
+  }
 
   /// Creates a translation that rejects the values that TLA+ does not have.
   public ByName() {
-    this(false, false);
+    this(Mode.STRICT);
   }
 
-  /// Creates a translation.
-  ///
-  /// @param infers whether the spec's values decide the [RecordLayout] of each record class
-  ByName(boolean total, boolean infers) {
-    this.infers = infers;
-    this.total = total;
+  private ByName(Mode mode) {
+    this.mode = mode;
+  }
+
+  /// Returns a translation in which the spec's values decide the [RecordLayout] of each record
+  /// class. It rejects the values that TLA+ does not have.
+  static ByName<Object, Object> strictInferring() {
+    return new ByName<>(Mode.STRICT_INFERRING);
   }
 
   /// Returns a translation that accepts every value, for traces and predicates. An optional value
@@ -74,14 +83,14 @@ public final class ByName<S, E> implements Translation<S, E> {
   /// TLA+ does not have, such as a `double` or a large `long`, becomes its text.
   @Internal
   public static ByName<Object, Object> total() {
-    return new ByName<>(true, false);
+    return new ByName<>(Mode.TOTAL);
   }
 
   /// Returns a translation of states that accepts every value, as [#total] does. Its second
   /// argument is a state of the spec, which shows how records are written.
   @Internal
   public static BiFunction<Object, Value, Value> inferring() {
-    var names = new ByName<>(true, true);
+    var names = new ByName<>(Mode.TOTAL_INFERRING);
     return (state, sample) -> names.state(state, () -> Stream.of(sample));
   }
 
@@ -169,7 +178,7 @@ public final class ByName<S, E> implements Translation<S, E> {
       case Number number
           when isWhole(number) && new BigInteger(number.toString()).bitLength() < 32 ->
           Value.of(number.intValue());
-      case String text -> total ? encodable(text) : Value.of(text);
+      case String text -> mode.isTotal() ? encodable(text) : Value.of(text);
       case Enum<?> constant -> Value.of(constant.toString());
       case Address address -> Value.of(address.toString());
       case World<?> world -> function(world.variables(), samples);
@@ -193,7 +202,7 @@ public final class ByName<S, E> implements Translation<S, E> {
 
   /// Translates a value that TLA+ does not have.
   private Value foreign(@Nullable Object object) {
-    if (!total) {
+    if (!mode.isTotal()) {
       throw new IllegalArgumentException(
           isWhole(object)
               ? "cannot translate %s to a TLA+ value: TLC's integers have 32 bits".formatted(object)
@@ -228,7 +237,7 @@ public final class ByName<S, E> implements Translation<S, E> {
   }
 
   private void requireNew(boolean isNew, String parts, Value value) {
-    if (!isNew && !total) {
+    if (!isNew && !mode.isTotal()) {
       throw new IllegalArgumentException(
           "two %s are both translated to %s: each needs a value of its own"
               .formatted(parts, value));
@@ -247,12 +256,12 @@ public final class ByName<S, E> implements Translation<S, E> {
 
   private Value record(Record record, SpecSamples samples) {
     var type = record.getClass();
-    var known =
-        infers
-            ? layouts.get(type)
-            : layouts.computeIfAbsent(
-                type, total ? RecordLayout::ofTraces : RecordLayout::standard);
-    var layout = known == null ? RecordLayout.infer(type, samples, layouts) : known;
+    var layout =
+        switch (mode) {
+          case STRICT -> layouts.computeIfAbsent(type, RecordLayout::standard);
+          case TOTAL -> layouts.computeIfAbsent(type, RecordLayout::ofTraces);
+          case STRICT_INFERRING, TOTAL_INFERRING -> RecordLayout.infer(type, samples, layouts);
+        };
     return layout.value(
         fields(
             record,
@@ -267,43 +276,19 @@ public final class ByName<S, E> implements Translation<S, E> {
   private Map<String, Value> fields(
       Record record, BiFunction<String, Integer, SpecSamples> samples) {
     var fields = new LinkedHashMap<String, Value>();
-    for (var accessor : accessors.computeIfAbsent(record.getClass(), ByName::accessors)) {
-      var name = accessor.getName();
-      fields.put(name, value(get(accessor, record), samples.apply(name, fields.size())));
-    }
+    RecordType.components(record)
+        .forEach((name, it) -> fields.put(name, value(it, samples.apply(name, fields.size()))));
     return fields;
   }
 
   static boolean hasComponent(Object object, String name) {
-    return accessor(object, name).isPresent();
+    return object instanceof Record && RecordType.of(object.getClass()).names().contains(name);
   }
 
   /// Returns the value of a record's component; empty if `object` has no such component.
   static Optional<Value> component(Object object, String name) {
-    return accessor(object, name).map(accessor -> new ByName<>().value(get(accessor, object)));
-  }
-
-  private static Optional<Method> accessor(Object object, String name) {
-    return object instanceof Record
-        ? accessors(object.getClass()).stream().filter(it -> it.getName().equals(name)).findFirst()
+    return hasComponent(object, name)
+        ? Optional.of(new ByName<>().value(RecordType.components((Record) object).get(name)))
         : Optional.empty();
-  }
-
-  private static @Nullable Object get(Method accessor, Object record) {
-    try {
-      return accessor.invoke(record);
-    } catch (IllegalAccessException | InvocationTargetException e) {
-      throw new IllegalStateException(accessor + " cannot be called", e);
-    }
-  }
-
-  private static List<Method> accessors(Class<?> type) {
-    var accessors = new ArrayList<Method>();
-    for (RecordComponent component : Objects.requireNonNull(type.getRecordComponents())) {
-      var accessor = component.getAccessor();
-      accessor.setAccessible(true); // records in tests are often not public
-      accessors.add(accessor);
-    }
-    return accessors;
   }
 }

@@ -14,7 +14,7 @@ import tern.harness.SpecMapping;
 /// Translates a user's protocol during one comparison: first with the user's [Mapping], then by
 /// name, with each record written as the spec writes it. Not thread-safe.
 final class ClassTranslation<S, E> implements Translation<S, E> {
-  private final ByName<Object, Object> names = new ByName<>(false, true);
+  private final ByName<Object, Object> names = ByName.strictInferring();
   private final ByName<Object, Object> labels = ByName.total();
   private final Mapping<S, E> mapping;
   private Supplier<List<TraceStep>> samples = List::of;

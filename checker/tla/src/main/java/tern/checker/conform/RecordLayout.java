@@ -1,6 +1,5 @@
 package tern.checker.conform;
 
-import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -14,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.reflect.RecordType;
 import tern.checker.value.Str;
 import tern.checker.value.Tuple;
 import tern.checker.value.Value;
@@ -47,11 +47,15 @@ record RecordLayout(boolean tuple, String field, @Nullable String tag) {
         : this;
   }
 
-  /// Returns the only layout of a class that fits any of the `samples`, and adds it to `known`. If
-  /// there is none, returns a provisional layout with the class's own tag where the spec has tags.
+  /// Returns the layout of a class that is `known`, or else the only one that fits any of the
+  /// `samples`, which becomes known. If there is none, returns a provisional layout with the
+  /// class's own tag where the spec has tags.
   ///
   /// @param samples the spec's values at the place where a record of the class has been found
   static RecordLayout infer(Class<?> type, SpecSamples samples, Map<Class<?>, RecordLayout> known) {
+    if (known.containsKey(type)) {
+      return known.get(type);
+    }
     var fitting = samples.get().flatMap(it -> of(type, it).stream()).distinct().toList();
     var layout = choose(type, fitting, known);
     if (fitting.contains(layout)) {
@@ -127,7 +131,7 @@ record RecordLayout(boolean tuple, String field, @Nullable String tag) {
   }
 
   private static List<String> components(Class<?> type) {
-    return Arrays.stream(type.getRecordComponents()).map(RecordComponent::getName).toList();
+    return RecordType.of(type).names();
   }
 
   /// Returns the records of the sealed interfaces that a class implements, directly or not.

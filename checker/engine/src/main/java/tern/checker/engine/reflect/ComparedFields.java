@@ -2,6 +2,7 @@ package tern.checker.engine.reflect;
 
 import java.io.IOException;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,16 +17,7 @@ import tern.checker.engine.Internal;
 @Internal
 public final class ComparedFields {
   private static final ClassValue<Boolean> HAND_WRITTEN =
-      new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-          var equals = ValueType.method(type, "equals", Object.class);
-          // The method that the compiler generates for a record is final, and names no member.
-          return type.isRecord()
-              ? !Modifier.isFinal(equals.getModifiers()) || uses(type, "equals").orElse(0L) > 0
-              : equals.getDeclaringClass() != Object.class;
-        }
-      };
+      PerClass.of(ComparedFields::declaresEquals);
 
   private final Set<String> classes = new HashSet<>();
   private final List<MemberUses.Use> uses = new ArrayList<>();
@@ -37,6 +29,28 @@ public final class ComparedFields {
   /// Whether a class has an `equals` that is neither `Object`'s nor generated for a record.
   public static boolean isHandWritten(Class<?> type) {
     return HAND_WRITTEN.get(type);
+  }
+
+  private static boolean declaresEquals(Class<?> type) {
+    var equals = method(type, "equals", Object.class);
+    // The method that the compiler generates for a record is final, and names no member.
+    return type.isRecord()
+        ? !Modifier.isFinal(equals.getModifiers()) || uses(type, "equals").orElse(0L) > 0
+        : equals.getDeclaringClass() != Object.class;
+  }
+
+  /// Whether a class inherits `equals` or `hashCode` from `Object`.
+  static boolean usesIdentity(Class<?> type) {
+    return method(type, "equals", Object.class).getDeclaringClass() == Object.class
+        || method(type, "hashCode").getDeclaringClass() == Object.class;
+  }
+
+  private static Method method(Class<?> type, String name, Class<?>... parameters) {
+    try {
+      return type.getMethod(name, parameters);
+    } catch (NoSuchMethodException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   /// Returns the number of [uses][MemberUses.Use] in a class's methods of one name. Empty if the
@@ -69,7 +83,7 @@ public final class ComparedFields {
 
   /// Whether the hand-written `equals` of `type` itself reads a field, and not only a helper.
   static boolean readsDirectly(Class<?> type, Field field) {
-    var owner = ValueType.method(type, "equals", Object.class).getDeclaringClass();
+    var owner = method(type, "equals", Object.class).getDeclaringClass();
     var search = new ComparedFields();
     return isHandWritten(type)
         && field.getDeclaringClass() == owner

@@ -1,6 +1,6 @@
 package tern.checker.engine.reflect;
 
-import java.lang.reflect.Array;
+import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,10 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.Spliterator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
+import tern.checker.engine.reflect.ValueType.Kind;
+import tern.checker.engine.reflect.ValueType.Origin;
 
 /// Collects the details of a user's value that its `equals` may overlook: the order and comparator
 /// of each set and map, and the fields of each class with a hand-written `equals`. Equal values
@@ -23,6 +24,8 @@ import tern.checker.engine.Internal;
 /// differs between JVMs anyway.
 @Internal
 public final class Details {
+  private static final ClassValue<Layout> LAYOUTS = PerClass.of(Layout::of);
+
   private final List<Detail> found = new ArrayList<>(0);
   private int objects;
 
@@ -31,6 +34,29 @@ public final class Details {
   /// @param field the name of the nearest field around it, or empty if there is none
   /// @param isOrder whether it is the order of a collection that `equals` surely compares
   public record Detail(String field, boolean isOrder, @Nullable Object content) {}
+
+  /// The places in the instances of a class that may hold details.
+  ///
+  /// @param fields all fields but a cached hash, and constants that `equals` reads
+  @SuppressWarnings("ArrayRecordComponent") // layouts are never compared
+  private record Layout(ValueType type, Immutability immutability, FieldReader[] fields) {
+    static Layout of(Class<?> owner) {
+      var type = ValueType.ofClass(owner);
+      boolean ofLibrary = type.origin().isJdk() || type.origin() == Origin.VAVR_COLLECTION;
+      var fields =
+          (ofLibrary ? Stream.<Field>empty() : InstanceFields.all(owner))
+              .filter(it -> owner.isRecord() || !InstanceFields.isCachedHash(it))
+              .filter(it ->
+                  !Immutability.isConstantType(it.getType())
+                      || !ComparedFields.readsDirectly(owner, it));
+      return new Layout(type, Immutability.ofClass(owner), FieldReader.of(fields));
+    }
+
+    /// Whether the class has fields that can be read, but no `equals` to compare them.
+    boolean hasOnlyFields() {
+      return type.byIdentity() && type.kind() == Kind.OBJECT && fields.length > 0;
+    }
+  }
 
   private Details() {}
 
@@ -60,7 +86,7 @@ public final class Details {
 
   /// Whether a collection is one whose order is no detail.
   public static boolean isShuffled(Object collection) {
-    return ValueType.of(collection).isShuffled();
+    return ValueType.of(collection).origin() == Origin.JDK_FACTORY;
   }
 
   /// Like [Stream#distinct], but keeps twins.
@@ -80,9 +106,10 @@ public final class Details {
     if (value == null || ValueType.isAtom(value)) {
       return;
     }
-    var type = ValueType.of(value);
+    var layout = LAYOUTS.get(value.getClass());
+    var type = layout.type;
     switch (type.kind()) {
-      case ELEMENTS, MAP -> readCollection(value, type, field, compared);
+      case SET, LIST, COLLECTION, MAP -> readCollection(value, type, field, compared);
       case OPTIONAL -> read(((Optional<?>) value).orElse(null), field, compared);
       case ARRAY -> readEach(elements(value), false, field, compared);
       case OPAQUE -> {
@@ -93,29 +120,30 @@ public final class Details {
       case RECORD, OBJECT -> {}
     }
     if (type.isPlainRecord()) {
-      for (var it : type.containers) {
+      for (var it : layout.immutability.shallowFields) {
         var container = it.read(value);
-        if (container != null && !ValueType.isCommonContainer(container)) {
+        if (container != null && !Immutability.isCommonContainer(container)) {
           readAt(it, container, it.name(field), compared);
         }
       }
-      for (var it : type.open) {
+      for (var it : layout.immutability.deepFields) {
         readAt(it, it.read(value), it.name(field), compared);
       }
-    } else if (type.all.length > 0 && objects++ < MutationFingerprint.MOST_OBJECTS) {
-      readFields(value, type, field, compared);
+    } else if (layout.fields.length > 0 && objects++ < MutationFingerprint.MOST_OBJECTS) {
+      readFields(value, layout, field, compared);
     }
   }
 
-  private void readFields(Object value, ValueType type, String outer, boolean compared) {
-    for (var it : type.all) {
+  private void readFields(Object value, Layout layout, String outer, boolean compared) {
+    for (var it : layout.fields) {
       var part = it.read(value);
       boolean isAtom = part != null && ValueType.isAtom(part);
       // An object without equals is described by its own fields.
-      if (!it.name().isEmpty() && (part == null || isAtom || !ValueType.of(part).hasOnlyFields())) {
+      if (!it.name().isEmpty()
+          && (part == null || isAtom || !LAYOUTS.get(part.getClass()).hasOnlyFields())) {
         found.add(new Detail(it.name(), false, flat(part)));
       }
-      boolean seen = !isAtom && type.fields().contains(it.field());
+      boolean seen = !isAtom && layout.type.fields().contains(it.field());
       if (seen || compared) { // a chain of ignored fields may hold the whole history
         readAt(it, part, it.name(outer), seen && compared);
       }
@@ -124,7 +152,7 @@ public final class Details {
 
   private void readCollection(Object value, ValueType type, String field, boolean compared) {
     var elements = value instanceof Map<?, ?> map ? map.keySet() : (Iterable<?>) value;
-    if (type.ignoresOrder() && !type.isShuffled()) {
+    if (type.ignoresOrder() && type.origin() != Origin.JDK_FACTORY) {
       var order = new ArrayList<@Nullable Object>();
       elements.forEach(order::add);
       if (order.size() > 1) {
@@ -173,10 +201,7 @@ public final class Details {
   }
 
   private static List<?> elements(Object array) {
-    return IntStream.range(0, Array.getLength(array))
-        .mapToObj(i -> Array.get(array, i))
-        .map(Details::flat)
-        .toList();
+    return ValueType.elements(array).stream().map(Details::flat).toList();
   }
 
   /// Returns the comparator of a set, or null. A spliterator tells it even through a wrapper.

@@ -4,6 +4,7 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads one field of a user's class. It is faster than `Field.get`, which tests its caller and its
@@ -25,6 +26,10 @@ public record FieldReader(MethodHandle getter, Field field, String name) {
     } catch (IllegalAccessException e) {
       throw new IllegalStateException(field + " cannot be read", e);
     }
+  }
+
+  static FieldReader[] of(Stream<Field> fields) {
+    return fields.map(FieldReader::of).toArray(FieldReader[]::new);
   }
 
   /// Returns the field's name, or `outer` if it has none.

@@ -1,11 +1,7 @@
 package tern.checker.engine.reflect;
 
-import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Map;
-import java.util.Optional;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 
@@ -40,7 +36,7 @@ public final class JavaValueOrder {
   private static String typeName(Object value) {
     var type = value instanceof Enum<?> it ? it.getDeclaringClass() : value.getClass();
     return switch (ValueType.of(value).kind()) {
-      case ELEMENTS -> ValueType.of(value).ignoresOrder() ? "{" : "<";
+      case SET, LIST, COLLECTION -> ValueType.of(value).ignoresOrder() ? "{" : "<";
       case MAP -> "[";
       default -> type.isHidden() ? "" : type.getName();
     };
@@ -57,18 +53,8 @@ public final class JavaValueOrder {
   private static @Nullable Object[] parts(Object value) {
     var type = ValueType.of(value);
     var parts = new ArrayList<@Nullable Object>();
-    switch (type.kind()) {
-      case RECORD, OBJECT -> {
-        if (!type.byIdentity()) { // the fields of other objects may form a cycle
-          type.fields().forEach(field -> parts.add(ValueType.read(field, value)));
-        }
-      }
-      case ELEMENTS -> ((Iterable<?>) value).forEach(parts::add);
-      case MAP -> ((Map<?, ?>) value).forEach((key, it) -> parts.add(Arrays.asList(key, it)));
-      case OPTIONAL -> ((Optional<?>) value).ifPresent(parts::add);
-      case ARRAY ->
-          IntStream.range(0, Array.getLength(value)).forEach(i -> parts.add(Array.get(value, i)));
-      case OPAQUE -> {}
+    if (!type.byIdentity() || type.fields().isEmpty()) { // other fields may form a cycle
+      type.parts(value).forEach(parts::add);
     }
     if (type.ignoresOrder()) {
       parts.sort(JavaValueOrder::compare);

@@ -1,6 +1,5 @@
 package tern.checker.engine.reflect;
 
-import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.util.Collections;
 import java.util.ConcurrentModificationException;
@@ -52,7 +51,7 @@ public final class MutationFingerprint {
 
   /// Returns the fingerprint of a value.
   public static long of(@Nullable Object value) {
-    if (ValueType.isConstant(value)) {
+    if (Immutability.isConstant(value)) {
       return CONSTANT;
     }
     var fingerprint = new MutationFingerprint(false);
@@ -92,10 +91,9 @@ public final class MutationFingerprint {
     flags |= type.byIdentity() ? BY_IDENTITY : 0;
     return switch (type.kind()) {
       case RECORD -> fields(type, value);
-      case ELEMENTS -> elements((Iterable<?>) value);
+      case SET, LIST, COLLECTION, ARRAY -> elements(type.parts(value));
       case MAP -> entries((Map<?, ?>) value);
       case OPTIONAL -> Subject.mix(1, hash(((Optional<?>) value).orElse(null)));
-      case ARRAY -> array(value);
       case OBJECT -> Subject.mix(value.hashCode(), visit(value) ? fields(type, value) : 0);
       case OPAQUE -> type.byIdentity() ? value.toString().hashCode() : value.hashCode();
     };
@@ -104,12 +102,12 @@ public final class MutationFingerprint {
   private long fields(ValueType type, Object value) {
     long hash = type.hashCode();
     for (Field field : type.fields()) {
-      hash = Subject.mix(hash, hash(ValueType.read(field, value)));
+      hash = Subject.mix(hash, hash(InstanceFields.read(field, value)));
     }
     if (withCaptured) {
       for (var field : value.getClass().getDeclaredFields()) {
         if (field.getName().startsWith("val$") && field.trySetAccessible()) {
-          hash = Subject.mix(hash, hash(ValueType.read(field, value)));
+          hash = Subject.mix(hash, hash(InstanceFields.read(field, value)));
         }
       }
     }
@@ -129,14 +127,6 @@ public final class MutationFingerprint {
     long hash = 0;
     for (var entry : map.entrySet()) {
       hash += Subject.mix(Subject.mix(0, hash(entry.getKey())), hash(entry.getValue()));
-    }
-    return hash;
-  }
-
-  private long array(Object array) {
-    long hash = 0;
-    for (int i = 0; i < Array.getLength(array); i++) {
-      hash = Subject.mix(hash, hash(Array.get(array, i)));
     }
     return hash;
   }

@@ -9,44 +9,11 @@ import java.util.Set;
 import java.util.Spliterator;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
+import tern.checker.engine.reflect.ValueType.Origin;
 
 /// Functions of a user's value that follow the structure which its `equals` compares.
 public final class StructuralHash {
-  /// The rule by which the instances of a class are equal.
-  private enum Equality {
-    FIELDS,
-    SET,
-    LIST,
-    MAP,
-    OPTIONAL,
-    UNKNOWN
-  }
-
-  private record Rule(Equality equality, ValueType type, boolean ofJdk) {}
-
-  private static final ClassValue<Rule> RULES =
-      new ClassValue<>() {
-        @Override
-        protected Rule computeValue(Class<?> type) {
-          return new Rule(
-              equality(type), ValueType.ofClass(type), type.getName().startsWith("java."));
-        }
-      };
-
   private StructuralHash() {}
-
-  private static Equality equality(Class<?> type) {
-    if (Set.class.isAssignableFrom(type)) {
-      return Equality.SET;
-    } else if (List.class.isAssignableFrom(type)) {
-      return Equality.LIST;
-    } else if (Map.class.isAssignableFrom(type)) {
-      return Equality.MAP;
-    } else if (type == Optional.class) {
-      return Equality.OPTIONAL;
-    }
-    return ValueType.ofClass(type).isPlainRecord() ? Equality.FIELDS : Equality.UNKNOWN;
-  }
 
   /// Returns a hash that equal values share. `Set.hashCode` and `Map.hashCode` add the hash codes
   /// of their elements, so the subsets of 1 to 20 have only 211 of them. This hash mixes first.
@@ -54,13 +21,16 @@ public final class StructuralHash {
     if (value == null || ValueType.isAtom(value)) {
       return value == null ? 0 : value.hashCode();
     }
-    var rule = RULES.get(value.getClass());
+    var type = ValueType.of(value);
+    if (!followsStructure(type, value)) {
+      return value.hashCode();
+    }
     long hash = 0;
-    switch (rule.ofJdk || keepsContract(rule, value) ? rule.equality : Equality.UNKNOWN) {
-      case FIELDS -> {
-        hash = rule.type.hashCode();
-        for (var field : rule.type.fields()) {
-          hash = Subject.mix(hash, hash(ValueType.read(field, value)));
+    switch (type.kind()) {
+      case RECORD -> {
+        hash = type.hashCode();
+        for (var field : type.fields()) {
+          hash = Subject.mix(hash, hash(InstanceFields.read(field, value)));
         }
       }
       case SET -> {
@@ -79,7 +49,7 @@ public final class StructuralHash {
         }
       }
       case OPTIONAL -> hash = hash(((Optional<?>) value).orElse(null));
-      case UNKNOWN -> hash = value.hashCode();
+      default -> hash = value.hashCode();
     }
     return hash;
   }
@@ -88,15 +58,16 @@ public final class StructuralHash {
     return Subject.mix(Subject.mix(0, hash), 0);
   }
 
-  /// Whether a value has the hash code that its interface prescribes. A subclass of `ArrayList`
-  /// that ignores the order does not, and is not compared like other lists.
-  private static boolean keepsContract(Rule rule, Object value) {
-    return switch (rule.equality) {
-      case SET -> value.hashCode() == sum((Set<?>) value);
-      case LIST -> value.hashCode() == new ArrayList<>((List<?>) value).hashCode();
-      case MAP -> value.hashCode() == sum(((Map<?, ?>) value).entrySet());
-      default -> true;
-    };
+  /// Whether the kind of a value tells how it is compared. A collection of the user's must have the
+  /// hash code that its interface prescribes: a subclass of `ArrayList` may ignore the order.
+  private static boolean followsStructure(ValueType type, Object value) {
+    return type.origin().isJdk()
+        || switch (type.kind()) {
+          case SET -> value.hashCode() == sum((Set<?>) value);
+          case LIST -> value.hashCode() == new ArrayList<>((List<?>) value).hashCode();
+          case MAP -> value.hashCode() == sum(((Map<?, ?>) value).entrySet());
+          default -> type.isPlainRecord();
+        };
   }
 
   private static int sum(Set<?> set) {
@@ -109,24 +80,19 @@ public final class StructuralHash {
     if (value == null || ValueType.isAtom(value)) {
       return true;
     }
-    var rule = RULES.get(value.getClass());
-    var name = value.getClass().getName();
-    boolean known = rule.ofJdk || (name.startsWith("io.vavr.") && !name.contains("LinkedHash"));
-    return rule.type.byIdentity()
-        || switch (rule.type.kind()) {
-          case RECORD ->
-              (known || rule.type.isPlainRecord())
-                  && rule.type.fields().stream()
-                      .allMatch(field -> isInterchangeable(ValueType.read(field, value)));
-          case ELEMENTS ->
-              known
-                  && !(value instanceof Set<?> set && keepsOrder(set))
-                  && areInterchangeable((Iterable<?>) value);
+    var type = ValueType.of(value);
+    boolean known =
+        type.origin().isJdk()
+            || (type.origin() != Origin.USER && !value.getClass().getName().contains("LinkedHash"));
+    return type.byIdentity()
+        || switch (type.kind()) {
+          case RECORD -> (known || type.isPlainRecord()) && areInterchangeable(type.parts(value));
+          case LIST, COLLECTION, OPTIONAL -> known && areInterchangeable(type.parts(value));
+          case SET -> known && !keepsOrder((Set<?>) value) && areInterchangeable(type.parts(value));
           case MAP ->
               known
                   && isInterchangeable(((Map<?, ?>) value).keySet())
                   && areInterchangeable(((Map<?, ?>) value).values());
-          case OPTIONAL -> isInterchangeable(((Optional<?>) value).orElse(null));
           default -> known;
         };
   }

@@ -1,47 +1,32 @@
 package tern.checker.engine.reflect;
 
+import java.lang.reflect.Array;
 import java.lang.reflect.Field;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The structure of a class that occurs in a user's states, messages or events: which parts its
-/// instances have, and whether they can be modified.
+/// The structure of a class that occurs in a user's states, messages or events: its kind, the parts
+/// of its instances, and the way in which they are compared.
 public final class ValueType {
-  private static final ClassValue<ValueType> TYPES =
-      new ClassValue<>() {
-        @Override
-        protected ValueType computeValue(Class<?> type) {
-          return new ValueType(type);
-        }
-      };
-
-  private static final Set<Class<?>> ATOMS =
-      Set.of(Integer.class, String.class, Boolean.class, Long.class, Character.class);
-  private static final Set<Class<?>> CONTAINERS =
-      Set.of(Set.class, List.class, Map.class, Optional.class);
-
-  private static final Class<?>[] COMMON =
-      Stream.of(Set.of(), Map.of(), List.of(), Set.of(0), List.of(0))
-          .map(Object::getClass)
-          .toArray(Class<?>[]::new);
+  private static final ClassValue<ValueType> TYPES = PerClass.of(ValueType::new);
 
   /// The way in which the parts of an instance are read.
   enum Kind {
     /// A record, or one of vavr's tuples and options: fields that never change.
     RECORD,
-    /// A collection of the JDK or of vavr.
-    ELEMENTS,
+    /// An implementation of the JDK's `Set`.
+    SET,
+    /// An implementation of the JDK's `List`.
+    LIST,
+    /// Any other implementation of the JDK's `Collection`, or any of vavr's collections.
+    COLLECTION,
+    /// An implementation of the JDK's `Map`.
     MAP,
     OPTIONAL,
     ARRAY,
@@ -51,62 +36,68 @@ public final class ValueType {
     OPAQUE
   }
 
+  /// The origin of a class. The engine may depend only on the JDK, and the classes behind `Set.of`
+  /// are private, so the name of the class has to tell.
+  enum Origin {
+    /// A class behind `Set.of`, `List.of` and `Map.of`. The order of these sets and maps differs
+    /// between JVMs.
+    JDK_FACTORY,
+    JDK,
+    VAVR_COLLECTION,
+    VAVR,
+    USER;
+
+    private static Origin of(String name) {
+      if (name.startsWith("java.")) {
+        return name.startsWith("java.util.ImmutableCollections$") ? JDK_FACTORY : JDK;
+      } else if (name.startsWith("io.vavr.")) {
+        return name.startsWith("io.vavr.collection.") ? VAVR_COLLECTION : VAVR;
+      }
+      return USER;
+    }
+
+    boolean isJdk() {
+      return this == JDK || this == JDK_FACTORY;
+    }
+  }
+
+  private final Origin origin;
   private final Kind kind;
   private final boolean byIdentity;
-  private final boolean unmodifiable;
   private final boolean plainRecord;
   private final boolean ignoresOrder;
-  private final boolean shuffled;
   private final List<Field> fields;
 
-  /// The fields that may hold [Details]: all but a cached hash, and constants that `equals` reads.
-  final FieldReader[] all;
-
-  /// The fields whose declared type allows a modifiable value at any depth.
-  final FieldReader[] open;
-
-  /// The fields that are declared as containers of constants, such as `Set<Integer>`. Only the
-  /// container itself can be modifiable, so its elements need not be read.
-  final FieldReader[] containers;
-
   private ValueType(Class<?> type) {
-    var name = type.getName();
-    this.kind = kind(type);
-    this.byIdentity = inherits(type, "equals", Object.class) || inherits(type, "hashCode");
-    this.unmodifiable =
-        kind == Kind.RECORD
-            || kind == Kind.OPTIONAL
-            || name.startsWith("java.util.ImmutableCollections$")
-            || name.startsWith("io.vavr.collection.");
-    this.plainRecord =
-        kind == Kind.RECORD && type.isRecord() && !ComparedFields.isHandWritten(type);
-    this.ignoresOrder =
-        kind == Kind.MAP
-            || Set.class.isAssignableFrom(type)
-            || name.matches("io\\.vavr\\..*(Set|[mM]ap)");
-    this.shuffled = name.startsWith("java.util.ImmutableCollections$");
-    boolean isLibrary = name.startsWith("java.") || name.startsWith("io.vavr.collection.");
-    this.all =
-        isLibrary
-            ? new FieldReader[0]
-            : readable(type)
-                .filter(it -> type.isRecord() || !it.getName().matches("hash(Code)?"))
-                .filter(it ->
-                    !(isConstantType(it.getType(), new HashSet<>())
-                        && ComparedFields.readsDirectly(type, it)))
-                .map(FieldReader::of)
-                .toArray(FieldReader[]::new);
-    this.fields = kind == Kind.RECORD || kind == Kind.OBJECT ? content(type) : List.of();
-    this.containers =
-        fields.stream()
-            .filter(ValueType::holdsConstants)
-            .map(FieldReader::of)
-            .toArray(FieldReader[]::new);
-    this.open =
-        fields.stream()
-            .filter(it -> !holdsConstants(it) && !isConstantType(it.getType(), new HashSet<>()))
-            .map(FieldReader::of)
-            .toArray(FieldReader[]::new);
+    origin = Origin.of(type.getName());
+    kind = kindOf(type, origin);
+    byIdentity = ComparedFields.usesIdentity(type);
+    plainRecord = kind == Kind.RECORD && type.isRecord() && !ComparedFields.isHandWritten(type);
+    ignoresOrder =
+        kind == Kind.SET
+            || kind == Kind.MAP
+            || type.getName().matches("io\\.vavr\\..*(Set|[mM]ap)");
+    fields = kind == Kind.RECORD || kind == Kind.OBJECT ? InstanceFields.content(type) : List.of();
+  }
+
+  private static Kind kindOf(Class<?> type, Origin origin) {
+    if (type.isArray()) {
+      return Kind.ARRAY;
+    } else if (Map.class.isAssignableFrom(type)) {
+      return Kind.MAP;
+    } else if (Set.class.isAssignableFrom(type)) {
+      return Kind.SET;
+    } else if (List.class.isAssignableFrom(type)) {
+      return Kind.LIST;
+    } else if (Collection.class.isAssignableFrom(type)
+        || (origin == Origin.VAVR_COLLECTION && Iterable.class.isAssignableFrom(type))) {
+      return Kind.COLLECTION;
+    } else if (!InstanceFields.areReadable(type)) {
+      return type == Optional.class ? Kind.OPTIONAL : Kind.OPAQUE;
+    }
+    return type.isRecord() || type.getName().matches("io\\.vavr\\.(Tuple|control\\.).*")
+        ? Kind.RECORD
+        : Kind.OBJECT;
   }
 
   public static ValueType of(Object value) {
@@ -117,8 +108,22 @@ public final class ValueType {
     return TYPES.get(type);
   }
 
+  /// Whether `value` is of one of the commonest types that have no parts.
+  static boolean isAtom(Object value) {
+    return value instanceof Integer
+        || value instanceof String
+        || value instanceof Enum
+        || value instanceof Boolean
+        || value instanceof Long
+        || value instanceof Character;
+  }
+
   Kind kind() {
     return kind;
+  }
+
+  Origin origin() {
+    return origin;
   }
 
   /// Whether the class inherits `equals` or `hashCode` from `Object`.
@@ -136,177 +141,41 @@ public final class ValueType {
     return ignoresOrder;
   }
 
-  /// Whether the class is one of those behind `Set.of` and `Map.of`.
-  boolean isShuffled() {
-    return shuffled;
-  }
-
-  /// Whether the class has fields that can be read, but no `equals` to compare them.
-  boolean hasOnlyFields() {
-    return byIdentity && kind == Kind.OBJECT && all.length > 0;
-  }
-
+  /// Returns the fields that hold an instance's content; see [InstanceFields#content].
   public List<Field> fields() {
     return fields;
   }
 
-  /// Whether `value` is of one of the commonest types that have no parts.
-  static boolean isAtom(Object value) {
-    return value instanceof Integer
-        || value instanceof String
-        || value instanceof Enum
-        || value instanceof Boolean
-        || value instanceof Long
-        || value instanceof Character;
+  /// Returns the parts of an instance: its elements, or the values of its [#fields]. The parts of a
+  /// map are pairs of a key and its value.
+  Iterable<?> parts(Object value) {
+    return switch (kind) {
+      case SET, LIST, COLLECTION -> (Iterable<?>) value;
+      case MAP -> pairs((Map<?, ?>) value);
+      case OPTIONAL -> ((Optional<?>) value).map(List::of).orElse(List.of());
+      case ARRAY -> elements(value);
+      case RECORD, OBJECT, OPAQUE -> fieldValues(value);
+    };
   }
 
-  /// Whether no value of a declared type has a modifiable part.
-  ///
-  /// @param entered the types that are being tested already, as a type may refer to itself
-  private static boolean isConstantType(Type declared, Set<Class<?>> entered) {
-    if (!(declared instanceof Class<?> type)) {
-      return false;
-    }
-    if (type.isPrimitive() || type.isEnum() || ATOMS.contains(type) || !entered.add(type)) {
-      return true;
-    }
-    if (type.isInterface() && type.isSealed()) {
-      return Stream.of(type.getPermittedSubclasses()).allMatch(it -> isConstantType(it, entered));
-    }
-    return type.isRecord()
-        && kind(type) == Kind.RECORD
-        && !ComparedFields.isHandWritten(type)
-        && Stream.of(type.getRecordComponents())
-            .allMatch(it -> isConstantType(it.getType(), entered));
+  private List<?> fieldValues(Object value) {
+    var values = new ArrayList<@Nullable Object>(fields.size());
+    fields.forEach(field -> values.add(InstanceFields.read(field, value)));
+    return values;
   }
 
-  private static boolean holdsConstants(Field field) {
-    return CONTAINERS.contains(field.getType())
-        && field.getGenericType() instanceof ParameterizedType declared
-        && Stream.of(declared.getActualTypeArguments())
-            .allMatch(it -> isConstantType(it, new HashSet<>()));
+  private static List<?> pairs(Map<?, ?> map) {
+    var parts = new ArrayList<@Nullable Object>();
+    map.forEach((key, value) -> parts.add(Arrays.asList(key, value)));
+    return parts;
   }
 
-  /// Whether `value` is known to have no modifiable part.
-  public static boolean isConstant(@Nullable Object value) {
-    if (value == null || isAtom(value)) {
-      return true;
+  /// Returns the elements of an array of any type.
+  public static List<?> elements(Object array) {
+    var elements = new ArrayList<@Nullable Object>();
+    for (int i = 0; i < Array.getLength(array); i++) {
+      elements.add(Array.get(array, i));
     }
-    var type = of(value);
-    return type.unmodifiable
-        && switch (type.kind) {
-          case ELEMENTS -> areConstant((Iterable<?>) value);
-          case MAP -> areConstant((Map<?, ?>) value);
-          case OPTIONAL -> isConstant(((Optional<?>) value).orElse(null));
-          default -> type.hasConstantFields(value);
-        };
-  }
-
-  private boolean hasConstantFields(Object value) {
-    for (var field : containers) {
-      var container = field.read(value);
-      if (container != null && !isCommonContainer(container) && !of(container).unmodifiable) {
-        return false;
-      }
-    }
-    for (var field : open) {
-      if (!isConstant(field.read(value))) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /// Whether `value` is of one of the commonest classes of unmodifiable sets, lists and maps.
-  public static boolean isCommonContainer(Object value) {
-    for (var type : COMMON) {
-      if (value.getClass() == type) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static boolean areConstant(Iterable<?> elements) {
-    for (var element : elements) {
-      if (!isConstant(element)) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private static boolean areConstant(Map<?, ?> map) {
-    for (var entry : map.entrySet()) {
-      if (!isConstant(entry.getKey()) || !isConstant(entry.getValue())) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  public static @Nullable Object read(Field field, Object owner) {
-    try {
-      return field.get(owner);
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException(field + " cannot be read", e);
-    }
-  }
-
-  private static Kind kind(Class<?> type) {
-    var name = type.getName();
-    if (type.isArray()) {
-      return Kind.ARRAY;
-    }
-    if (Map.class.isAssignableFrom(type)) {
-      return Kind.MAP;
-    }
-    if (Collection.class.isAssignableFrom(type)
-        || (name.startsWith("io.vavr.collection.") && Iterable.class.isAssignableFrom(type))) {
-      return Kind.ELEMENTS;
-    }
-    if (!type.getModule().isOpen(type.getPackageName(), ValueType.class.getModule())) {
-      return type == Optional.class ? Kind.OPTIONAL : Kind.OPAQUE;
-    }
-    return type.isRecord() || name.matches("io\\.vavr\\.(Tuple|control\\.).*")
-        ? Kind.RECORD
-        : Kind.OBJECT;
-  }
-
-  /// Returns the fields that hold an instance's content. With a hand-written `equals`, these are
-  /// the fields that it compares, but one that is neither final nor a container may be a cached
-  /// hash, so it is left to `hashCode`.
-  private List<Field> content(Class<?> type) {
-    var candidates =
-        readable(type)
-            .filter(it ->
-                byIdentity || Modifier.isFinal(it.getModifiers()) || isContainer(it.getType()))
-            .toList();
-    return ComparedFields.of(type, candidates);
-  }
-
-  private static Stream<Field> readable(Class<?> type) {
-    return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-        .flatMap(it -> Stream.of(it.getDeclaredFields()))
-        .filter(it -> (it.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
-        .filter(it -> !it.isSynthetic() && it.trySetAccessible());
-  }
-
-  private static boolean isContainer(Class<?> type) {
-    return type.isArray()
-        || Collection.class.isAssignableFrom(type)
-        || Map.class.isAssignableFrom(type);
-  }
-
-  private static boolean inherits(Class<?> type, String method, Class<?>... parameters) {
-    return method(type, method, parameters).getDeclaringClass() == Object.class;
-  }
-
-  static Method method(Class<?> type, String name, Class<?>... parameters) {
-    try {
-      return type.getMethod(name, parameters);
-    } catch (NoSuchMethodException e) {
-      throw new IllegalStateException(e);
-    }
+    return elements;
   }
 }

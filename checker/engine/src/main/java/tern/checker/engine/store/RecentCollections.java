@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.reflect.Details;
-import tern.checker.engine.reflect.ValueType;
+import tern.checker.engine.reflect.Immutability;
 
 /// A direct-mapped cache of the ids of small unmodifiable collections. A lookup reads a collection
 /// once, where hashing it and then comparing it would read it three times. Thread-safe, as entries
@@ -22,7 +22,7 @@ public final class RecentCollections {
   /// Returns the elements of a collection, or the keys and values of a map, in the order of
   /// iteration. Returns null for a value that this cache does not hold.
   public static Object @Nullable [] elements(@Nullable Object value) {
-    if (value == null || !ValueType.isCommonContainer(value)) {
+    if (value == null || !Immutability.isCommonContainer(value)) {
       return null;
     }
     if (!(value instanceof Map<?, ?> map)) {

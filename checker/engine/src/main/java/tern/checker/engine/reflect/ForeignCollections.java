@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.checker.engine.reflect;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,16 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Internal;
 
 /// Converts collections from other libraries, such as vavr, to JDK collections, so that diagrams
 /// can show their elements. The engine may depend only on the JDK. So this class recognises a
 /// collection by the simple names of its supertypes, and reads it as an `Iterable` or by
 /// reflection.
-@Internal
 public final class ForeignCollections {
   /// A container of exactly one value, such as vavr's `Some`.
-  record Single(String type, @Nullable Object value) {}
+  public record Single(String type, @Nullable Object value) {}
 
   private ForeignCollections() {}
 

@@ -1,0 +1,147 @@
+package tern.checker.engine.reflect;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.reflect.ValueType.Kind;
+import tern.checker.engine.reflect.ValueType.Origin;
+
+/// Decides whether a user's value is constant: whether neither it nor any part can be modified. The
+/// declared types of a class's fields settle this for most parts, which then need not be read.
+public final class Immutability {
+  private static final ClassValue<Immutability> CLASSES = PerClass.of(Immutability::new);
+
+  private static final Set<Class<?>> ATOMS =
+      Set.of(Integer.class, String.class, Boolean.class, Long.class, Character.class);
+  private static final Set<Class<?>> CONTAINERS =
+      Set.of(Set.class, List.class, Map.class, Optional.class);
+
+  private static final Class<?>[] COMMON_CONTAINERS =
+      Stream.of(Set.of(), Map.of(), List.of(), Set.of(0), List.of(0))
+          .map(Object::getClass)
+          .toArray(Class<?>[]::new);
+
+  private final Kind kind;
+
+  /// Whether an instance always keeps the same parts, although these may themselves change.
+  private final boolean keepsParts;
+
+  /// The fields that are declared as containers of constants, such as `Set<Integer>`. Only the
+  /// container itself can be modifiable, so its elements need not be read.
+  final FieldReader[] shallowFields;
+
+  /// The fields whose declared type allows a modifiable value at any depth.
+  final FieldReader[] deepFields;
+
+  private Immutability(Class<?> declared) {
+    var type = ValueType.ofClass(declared);
+    kind = type.kind();
+    keepsParts =
+        kind == Kind.RECORD
+            || kind == Kind.OPTIONAL
+            || type.origin() == Origin.JDK_FACTORY
+            || type.origin() == Origin.VAVR_COLLECTION;
+    shallowFields = FieldReader.of(type.fields().stream().filter(Immutability::holdsConstants));
+    deepFields =
+        FieldReader.of(
+            type.fields().stream()
+                .filter(it -> !holdsConstants(it) && !isConstantType(it.getType())));
+  }
+
+  static Immutability ofClass(Class<?> type) {
+    return CLASSES.get(type);
+  }
+
+  /// Whether `value` is known to have no modifiable part.
+  public static boolean isConstant(@Nullable Object value) {
+    if (value == null || ValueType.isAtom(value)) {
+      return true;
+    }
+    var type = ofClass(value.getClass());
+    return type.keepsParts
+        && switch (type.kind) {
+          case SET, LIST, COLLECTION -> areConstant((Iterable<?>) value);
+          case MAP -> areConstant((Map<?, ?>) value);
+          case OPTIONAL -> isConstant(((Optional<?>) value).orElse(null));
+          default -> type.hasConstantFields(value);
+        };
+  }
+
+  private static boolean areConstant(Iterable<?> elements) {
+    for (var element : elements) {
+      if (!isConstant(element)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean areConstant(Map<?, ?> map) {
+    for (var entry : map.entrySet()) {
+      if (!isConstant(entry.getKey()) || !isConstant(entry.getValue())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean hasConstantFields(Object value) {
+    for (var field : shallowFields) {
+      var it = field.read(value);
+      if (it != null && !isCommonContainer(it) && !ofClass(it.getClass()).keepsParts) {
+        return false;
+      }
+    }
+    for (var field : deepFields) {
+      if (!isConstant(field.read(value))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /// Whether `value` is of one of the commonest classes of unmodifiable sets, lists and maps.
+  public static boolean isCommonContainer(Object value) {
+    for (var type : COMMON_CONTAINERS) {
+      if (value.getClass() == type) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean holdsConstants(Field field) {
+    return CONTAINERS.contains(field.getType())
+        && field.getGenericType() instanceof ParameterizedType declared
+        && Stream.of(declared.getActualTypeArguments()).allMatch(Immutability::isConstantType);
+  }
+
+  /// Whether every value of a declared type is constant.
+  static boolean isConstantType(Type declared) {
+    return isConstantType(declared, new HashSet<>());
+  }
+
+  /// Tests a type, unless it has been `entered` already, as a type may refer to itself.
+  private static boolean isConstantType(Type declared, Set<Class<?>> entered) {
+    if (!(declared instanceof Class<?> type)) {
+      return false;
+    }
+    if (type.isPrimitive() || type.isEnum() || ATOMS.contains(type) || !entered.add(type)) {
+      return true;
+    }
+    if (type.isInterface() && type.isSealed()) {
+      return Stream.of(type.getPermittedSubclasses()).allMatch(it -> isConstantType(it, entered));
+    }
+    return type.isRecord()
+        && ValueType.ofClass(type).isPlainRecord()
+        && Stream.of(type.getRecordComponents())
+            .allMatch(it -> isConstantType(it.getType(), entered));
+  }
+}

@@ -1,0 +1,78 @@
+package tern.checker.engine.reflect;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Selects and reads the fields of a user's class. A `transient` field is a cache, and is ignored.
+public final class InstanceFields {
+  private InstanceFields() {}
+
+  /// Whether the module of a class allows its fields to be read.
+  public static boolean areReadable(Class<?> type) {
+    return type.getModule().isOpen(type.getPackageName(), InstanceFields.class.getModule());
+  }
+
+  /// Returns all fields that can be read, including inherited ones.
+  static Stream<Field> all(Class<?> type) {
+    return lineage(type).flatMap(InstanceFields::declared);
+  }
+
+  /// Returns the fields that hold an instance's content. With a hand-written `equals`, these are
+  /// the fields that it compares, but one that is neither final nor a container may be a cached
+  /// hash, so it is left to `hashCode`.
+  static List<Field> content(Class<?> type) {
+    boolean byIdentity = ComparedFields.usesIdentity(type);
+    var candidates =
+        all(type)
+            .filter(it ->
+                byIdentity || Modifier.isFinal(it.getModifiers()) || isContainer(it.getType()));
+    return ComparedFields.of(type, candidates.toList());
+  }
+
+  /// Returns the fields that stand for an object in the name of a step. Names are stored, so
+  /// neither the choice nor the order may change.
+  public static List<Field> printed(Class<?> type) {
+    var candidates =
+        lineage(type)
+            .takeWhile(InstanceFields::areReadable)
+            .flatMap(it -> declared(it).sorted(Comparator.comparing(Field::getName)))
+            .filter(it -> !isCachedHash(it));
+    return ComparedFields.of(type, candidates.toList());
+  }
+
+  static boolean isCachedHash(Field field) {
+    return field.getName().matches("hash(Code)?");
+  }
+
+  /// Returns the value of a field that has been made accessible.
+  public static @Nullable Object read(Field field, Object owner) {
+    try {
+      return field.get(owner);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException(field + " cannot be read", e);
+    }
+  }
+
+  private static Stream<Class<?>> lineage(Class<?> type) {
+    return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass);
+  }
+
+  private static Stream<Field> declared(Class<?> type) {
+    return Stream.of(type.getDeclaredFields())
+        .filter(it -> (it.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
+        .filter(it -> !it.isSynthetic() && it.trySetAccessible());
+  }
+
+  private static boolean isContainer(Class<?> type) {
+    return type.isArray()
+        || Collection.class.isAssignableFrom(type)
+        || Map.class.isAssignableFrom(type);
+  }
+}

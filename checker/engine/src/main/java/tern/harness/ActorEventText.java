@@ -1,0 +1,26 @@
+package tern.harness;
+
+import java.util.function.Function;
+
+/// The texts of the steps of an [ActorSystem].
+final class ActorEventText {
+  private ActorEventText() {}
+
+  /// Returns the text of an event, in which `format` writes the message or label.
+  static String of(ActorEvent event, Function<Object, String> format) {
+    return switch (event) {
+      case ActorEvent.Own it -> it.actor() + ": " + format.apply(it.label());
+      case ActorEvent.Receive it ->
+          it.actor() + " receives " + format.apply(it.message()) + " from " + it.from();
+      case ActorEvent.Lose it ->
+          it.actor() + " misses " + format.apply(it.message()) + " from " + it.from();
+      case ActorEvent.Duplicate it ->
+          it.actor()
+              + " is sent a duplicate of "
+              + format.apply(it.message())
+              + " from "
+              + it.from();
+      default -> event.toString();
+    };
+  }
+}

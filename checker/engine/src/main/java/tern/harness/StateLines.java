@@ -1,0 +1,62 @@
+package tern.harness;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import tern.checker.engine.Mail;
+import tern.checker.engine.NodeSystem;
+import tern.harness.ActorState.Status;
+import tern.harness.page.PageState;
+
+/// Describes a whole state in a diagram: a line for each node, and one for the messages in flight.
+/// Long lines are cut short.
+final class StateLines {
+  private StateLines() {}
+
+  /// Describes a state under a title. A state machine gets a single line.
+  ///
+  /// @param shown the nodes that have a lifeline
+  static <N, M> List<String> of(
+      String title, NodeSystem<?, N, M, ?> system, Walk.Parts<N, M> state, List<Integer> shown) {
+    var first = state.nodes().getFirst();
+    if (state.nodes().size() == 1 && state.links().isEmpty() && !(first instanceof ActorState)) {
+      return List.of(title + ": " + PageState.brief(ValueFormat.components(first)));
+    }
+    var lines = new ArrayList<String>();
+    shown.forEach(it -> lines.add(system.name(it) + ": " + node(state.nodes().get(it))));
+    var inFlight =
+        IntStream.range(0, state.links().size())
+            .boxed()
+            .flatMap(link ->
+                state.links().get(link).stream()
+                    .map(it -> message(it) + " to " + system.name(system.links().get(link).to())))
+            .collect(joining(", "));
+    if (!inFlight.isEmpty()) {
+      lines.add("in flight: " + inFlight);
+    }
+    lines.replaceAll(it -> "• " + PageState.brief(it));
+    lines.addFirst(title + ":");
+    return lines;
+  }
+
+  /// Returns a message's text in a diagram.
+  static String message(Object message) {
+    return StableText.labelled(message instanceof Mail mail ? mail.content() : message);
+  }
+
+  private static String node(Object value) {
+    return switch (value) {
+      case Unreliable.Host<?, ?> host when host.held().isEmpty() -> node(host.node());
+      case ActorState it ->
+          node(it.state())
+              + (it.timers().isEmpty() ? "" : ", timers " + ValueFormat.text(it.timers()))
+              + (it.status() == Status.UP
+                  ? ""
+                  : ", " + it.status().name().toLowerCase(Locale.ROOT));
+      default -> ValueFormat.labelled(value);
+    };
+  }
+}
