@@ -79,7 +79,7 @@ final class FairSteps<E> implements LivenessProblem.Conditions<E> {
       } catch (RuntimeException | AssertionError e) {
         throw new InvalidProtocolException(
             "the %s throws for the event %s: %s"
-                .formatted(fairness, ValueFormat.text(own), Thrown.of("", e).description()),
+                .formatted(fairness, ValueFormat.text(own), Thrown.ofProtocol(e).description()),
             "");
       }
     }

@@ -124,7 +124,7 @@ public final class HandlerContext<M> implements Actor.Context<M> {
       if (cost == Move.FREE || e instanceof OutOfMemoryError) {
         throw e;
       }
-      var failure = new Failure(Thrown.of("", e).description(), e);
+      var failure = new Failure(Thrown.ofProtocol(e).description(), e);
       outcomes.add(
           new Outcome<>(before, List.of(new Effect.Tell<>(self.node(), failure)), cost, false));
       return;

@@ -4,9 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.AbstractList;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +15,7 @@ import tern.checker.engine.StateGraph;
 import tern.checker.engine.StateGraph.Caught;
 import tern.checker.engine.Step;
 import tern.checker.engine.Text;
+import tern.checker.engine.Thrown;
 import tern.checker.engine.guard.Watchdog;
 import tern.checker.engine.liveness.Lasso;
 import tern.harness.page.PageTrace;
@@ -37,8 +36,7 @@ final class ResultBuilder<S, E> {
   /// For each counterexample, a function that saves it with the truth of the given properties.
   private final List<Function<List<Property<S>>, String>> traces = new ArrayList<>();
 
-  /// The names of the properties that have thrown, and an empty string if the protocol has.
-  private final Set<String> threw = new HashSet<>();
+  private final List<Thrown> exceptions = new ArrayList<>();
 
   private ResultBuilder(
       NodeSystem<S, ?, ?, E> system,
@@ -138,9 +136,9 @@ final class ResultBuilder<S, E> {
   private void addException(Caught caught) {
     var thrown = caught.thrown();
     var path = graph.path(caught.state());
-    var who = thrown.property().isEmpty() ? "the protocol" : thrown.property();
+    var who = thrown.isOfProtocol() ? "the protocol" : thrown.property();
     boolean taken = violations.stream().anyMatch(it -> it.property().equals(thrown.name()));
-    threw.add(thrown.property());
+    exceptions.add(thrown);
     violated(
         taken ? thrown.key() : thrown.name(),
         "%s throws after %s: %s"
@@ -183,7 +181,8 @@ final class ResultBuilder<S, E> {
   /// Whether a property was evaluated in every reachable state. A step that throws leaves its
   /// successors unknown.
   private boolean isExhaustive(String property) {
-    return graph.complete() && !threw.contains("") && !threw.contains(property);
+    return graph.complete()
+        && exceptions.stream().noneMatch(it -> it.isOfProtocol() || it.property().equals(property));
   }
 
   private void violated(Property<S> property, Lasso<S, E> lasso) {

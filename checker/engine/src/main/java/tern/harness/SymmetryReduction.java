@@ -156,7 +156,7 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
       }
       throw new InvalidProtocolException(
           "the symmetry's function fails for %s: %s"
-              .formatted(text(state), Thrown.of("", e).description()),
+              .formatted(text(state), Thrown.ofProtocol(e).description()),
           "");
     }
   }

@@ -26,7 +26,7 @@ final class ThrowingStep {
       call.run();
     } catch (Throwable e) {
       CurrentViolations.requireViolation(e);
-      var thrown = Thrown.of("", e);
+      var thrown = Thrown.ofProtocol(e);
       boolean sameLine =
           ThrowSite.frames(e).stream()
               .anyMatch(it -> conclusion.contains(it.getFileName() + ":" + it.getLineNumber()));

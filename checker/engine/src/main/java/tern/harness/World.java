@@ -19,6 +19,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.reflect.PerClass;
 import tern.harness.ActorState.Status;
 
 /// A state of an [ActorSystem]: the state of each actor, the messages in flight, the budgets and
@@ -29,16 +30,12 @@ import tern.harness.ActorState.Status;
 public final class World<M> {
   /// Whether a class of actors overrides [Actor#timeout], and so may have timers.
   private static final ClassValue<Boolean> HANDLES_TIMERS =
-      new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-          return Stream.of(type.getMethods())
+      PerClass.of(type ->
+          Stream.of(type.getMethods())
               .anyMatch(it ->
                   it.getName().equals("timeout")
                       && it.getParameterCount() == 3
-                      && it.getDeclaringClass() != Actor.class);
-        }
-      };
+                      && it.getDeclaringClass() != Actor.class));
 
   private final transient Actors<M> actors;
   final List<ActorState> nodes;

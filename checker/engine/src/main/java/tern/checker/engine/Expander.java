@@ -212,7 +212,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
     return !hasStep
         && !outside
         && failure == null
-        && thrown.stream().noneMatch(it -> it.property().isEmpty());
+        && thrown.stream().noneMatch(Thrown::isOfProtocol);
   }
 
   /// Returns the node that takes the step that is being visited.

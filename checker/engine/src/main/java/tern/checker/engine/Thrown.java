@@ -20,6 +20,16 @@ public record Thrown(String property, Throwable exception, String origin) {
     return new Thrown(property, first, ThrowSite.of(first));
   }
 
+  /// Describes an exception that no single property has thrown.
+  public static Thrown ofProtocol(Throwable e) {
+    return of("", e);
+  }
+
+  /// Whether the exception comes from the protocol, and not from a single property.
+  public boolean isOfProtocol() {
+    return property.isEmpty();
+  }
+
   /// Whether an exception from a user's code is a violation. It is not if the protocol is invalid
   /// or too large, if a class cannot be loaded, or if the JVM has run out of memory.
   public static boolean isViolation(Throwable e) {
@@ -35,7 +45,7 @@ public record Thrown(String property, Throwable exception, String origin) {
 
   /// Returns the violation's name, such as `throws AssertionError`.
   public String name() {
-    return (property.isEmpty() ? "" : property + " ") + Subject.thrown(exception);
+    return (isOfProtocol() ? "" : property + " ") + Subject.thrown(exception);
   }
 
   /// Returns the exception's class, message and place, such as `AssertionError: lost, at A.java:7`.

@@ -366,7 +366,7 @@ final class TransitionCache<S, N, M, E> {
       if (!catches(e)) {
         throw e;
       }
-      return new PackedMoves(failure, Thrown.of("", e), new int[0], new int[0]);
+      return new PackedMoves(failure, Thrown.ofProtocol(e), new int[0], new int[0]);
     }
   }
 

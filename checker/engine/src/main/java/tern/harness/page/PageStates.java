@@ -186,7 +186,7 @@ final class PageStates<S, N, M, E> {
     if (!Thrown.isViolation(e)) {
       throw new HandlerContext.Failure("", e).rethrow();
     }
-    return subject + " throws " + Thrown.of("", e).description();
+    return subject + " throws " + Thrown.ofProtocol(e).description();
   }
 
   private Map<String, Exit<N, M, E>> titled(List<Exit<N, M, E>> exits) {

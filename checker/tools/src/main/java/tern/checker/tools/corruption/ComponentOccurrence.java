@@ -2,9 +2,13 @@ package tern.checker.tools.corruption;
 
 import io.vavr.collection.TreeMap;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.reflect.RecordType;
 import tern.kernel.Mds;
 import tern.kernel.Rank;
 import tern.kernel.client.ClientState;
@@ -38,21 +42,35 @@ record ComponentOccurrence(
     if (part instanceof TreeMap<?, ?> map) {
       inMap(map, whole, found);
     } else if (Structure.hasComponents(part.getClass())) {
-      var shape = RecordShape.of(part.getClass());
-      var values = shape.values(part);
-      for (int i = 0; i < values.length; i++) {
+      var components = part.getClass().getRecordComponents();
+      var values = RecordType.parts((Record) part);
+      for (int i = 0; i < components.length; i++) {
         int at = i;
-        var value = values[i];
+        var value = values.get(i);
+        Function<Optional<Object>, Cluster> change =
+            other -> whole.apply(replace(part.getClass(), values, at, other));
         found.accept(
             new ComponentOccurrence(
-                shape.names().get(i),
-                shape.types().get(i),
+                Structure.name(components[i]),
+                components[i].getGenericType(),
                 Optional.ofNullable(value),
-                other -> whole.apply(shape.create(values, at, other.orElse(null)))));
+                change));
         if (value != null) {
-          in(value, other -> whole.apply(shape.create(values, at, other)), found);
+          in(value, other -> change.apply(Optional.of(other)), found);
         }
       }
+    }
+  }
+
+  /// Creates a record from `values`, with the value at index `at` replaced by `other`. Throws
+  /// [IllegalArgumentException] if the record's constructor rejects the values.
+  private static Object replace(Class<?> type, List<?> values, int at, Optional<Object> other) {
+    var changed = new ArrayList<@Nullable Object>(values);
+    changed.set(at, other.orElse(null));
+    try {
+      return RecordType.of(type).rebuild(changed);
+    } catch (IllegalStateException e) {
+      throw new IllegalArgumentException(e);
     }
   }
 
