@@ -124,7 +124,7 @@ final class PageGraphTest {
   void theHistoryTellsTheOrderOfOperations() {
     var wanted =
         Map.of(
-            "history.writer #1", "Write(1) pending (since time 3)",
+            "history.writer #1", "Write(value=1) pending (since time 3)",
             "history.reader1 #1", "Read → 0 (time 1–2)");
     var states = whole(new AbdRegister(1, 1, 1, 1, false)).states;
     assertTrue(states.stream().anyMatch(it -> it.entrySet().containsAll(wanted.entrySet())));
