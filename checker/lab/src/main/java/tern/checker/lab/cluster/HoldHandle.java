@@ -7,17 +7,17 @@ import tern.checker.lab.relay.Relay;
 public final class HoldHandle {
   private final Hold hold;
   private final Relay relay;
-  private final Poller waiter;
+  private final Poller poller;
 
-  HoldHandle(Hold hold, Relay relay, Poller waiter) {
+  HoldHandle(Hold hold, Relay relay, Poller poller) {
     this.hold = hold;
     this.relay = relay;
-    this.waiter = waiter;
+    this.poller = poller;
   }
 
   /// Waits until the first message is held.
   public void await() {
-    waiter.until(hold.toString(), () -> relay.hasCaught(hold));
+    poller.until(hold.toString(), () -> relay.hasCaught(hold));
   }
 
   /// Delivers the held messages, and holds no more. Does nothing the second time.

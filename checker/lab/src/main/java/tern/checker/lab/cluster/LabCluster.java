@@ -92,7 +92,7 @@ public final class LabCluster {
   /// client has a session with rank 0 only.
   ///
   /// @throws UserError if a daemon does not start
-  public void start(int ranks, int clientCount, String... files) {
+  public void start(int ranks, int clients, String... files) {
     starting = true;
     try {
       options.putAll(setup.settings());
@@ -103,7 +103,7 @@ public final class LabCluster {
       setup.settings().keySet().forEach(this::requireOption);
       // A client's first request goes to a random rank, so they mount while there is only one.
       admin.mount();
-      for (int i = 1; i <= clientCount; i++) {
+      for (int i = 1; i <= clients; i++) {
         client("c" + i).mount();
       }
       monitor().set("max_mds", ranks);

@@ -28,13 +28,13 @@ final class CachePlans {
 
   static List<Plan> all() {
     return List.of(
-        Plan.of("late-expire", c -> lateExpire(c, 0, 1))
+        Plan.of("late-expire", ceph -> lateExpire(ceph, 0, 1))
             .order(
                 "The exporter dies when its export is durable. A bystander trims the subtree before"
                     + " it learns of the new owner.")
             .control(NEWS_FIRST)
             .delays(delivery(EXPORT_NOTIFY, 1, 2).leftPending()),
-        Plan.of("late-expire-missing", c -> lateExpire(c, 1, 0))
+        Plan.of("late-expire-missing", ceph -> lateExpire(ceph, 1, 0))
             .order(
                 "The exporter dies when its export to rank 0 is durable, and keeps nothing of the"
                     + " subtree. A bystander trims it before it learns of the new owner.")
@@ -77,133 +77,133 @@ final class CachePlans {
 
   /// Starts a cluster in which the exporter of `/a` dies when its export is durable, and recovers.
   /// The bystander, rank 2, does not learn of the new owner, except in the control.
-  private static void recoverBeforeNews(LabCluster c, int ranks, int from, int to) {
+  private static void recoverBeforeNews(LabCluster ceph, int ranks, int from, int to) {
     var successor = Character.toString('a' + ranks);
     var exporter = List.of("a", "b").get(from);
     var importer = List.of("a", "b").get(to);
-    c.start(ranks, 0, "/a/f", "/a/b/f");
+    ceph.start(ranks, /* clients= */ 0, "/a/f", "/a/b/f");
     if (from != 0) {
-      c.mds("a").move("/a", from);
+      ceph.mds("a").move("/a", from);
     }
     // Rank 2 keeps a replica of /a.
-    c.mds(exporter).move("/a/b", 2);
-    c.mds("c").move("/a/b", from);
-    c.mds("c").flushJournal();
+    ceph.mds(exporter).move("/a/b", 2);
+    ceph.mds("c").move("/a/b", from);
+    ceph.mds("c").flushJournal();
     // The first notify is the warning, and the second says that the export is durable.
-    var durable = c.hold(exporter, "c", EXPORT_NOTIFY, 1);
-    c.hold(exporter, importer, EXPORT_FINISH);
-    c.mds(exporter).export("/a", to);
+    var durable = ceph.hold(exporter, "c", EXPORT_NOTIFY, 1);
+    ceph.hold(exporter, importer, EXPORT_FINISH);
+    ceph.mds(exporter).export("/a", to);
     durable.await();
-    var resolve = c.hold(successor, importer, RESOLVE);
-    var news = c.hold(importer, "c", EXPORT_NOTIFY);
-    c.replace(from);
-    c.awaitSent("c", successor, RESOLVE);
+    var resolve = ceph.hold(successor, importer, RESOLVE);
+    var news = ceph.hold(importer, "c", EXPORT_NOTIFY);
+    ceph.replace(from);
+    ceph.awaitSent("c", successor, RESOLVE);
     resolve.release();
     news.await();
-    releaseInControl(c, news);
-    c.awaitState(from, "active");
+    releaseInControl(ceph, news);
+    ceph.awaitState(from, "active");
   }
 
-  private static Optional<String> lateExpire(LabCluster c, int from, int to) {
-    recoverBeforeNews(c, 3, from, to);
-    c.mds("c").trimCache();
-    return c.abortsIn("d", "handle_cache_expire");
+  private static Optional<String> lateExpire(LabCluster ceph, int from, int to) {
+    recoverBeforeNews(ceph, 3, from, to);
+    ceph.mds("c").trimCache();
+    return ceph.abortsIn("d", "handle_cache_expire");
   }
 
-  private static Optional<String> lateExpireReturned(LabCluster c) {
-    recoverBeforeNews(c, 3, 0, 1);
+  private static Optional<String> lateExpireReturned(LabCluster ceph) {
+    recoverBeforeNews(ceph, 3, 0, 1);
     // The scatter locks come to rest, or the export would wait for them.
-    c.pass(12);
-    var expire = c.hold("c", "d", CACHE_EXPIRE);
-    c.mds("c").trimCache();
+    ceph.pass(12);
+    var expire = ceph.hold("c", "d", CACHE_EXPIRE);
+    ceph.mds("c").trimCache();
     expire.await();
-    c.pass(2);
-    c.mds("b").move("/a", 0);
+    ceph.pass(2);
+    ceph.mds("b").move("/a", 0);
     expire.release();
-    return c.abortsIn("d", "get_replica_nonce");
+    return ceph.abortsIn("d", "get_replica_nonce");
   }
 
-  private static Optional<String> rejoinsTwice(LabCluster c) {
-    recoverBeforeNews(c, 4, 0, 1);
-    c.replace(3);
-    return c.abortsIn("c", "rejoin_send_rejoins");
+  private static Optional<String> rejoinsTwice(LabCluster ceph) {
+    recoverBeforeNews(ceph, 4, 0, 1);
+    ceph.replace(3);
+    return ceph.abortsIn("c", "rejoin_send_rejoins");
   }
 
-  private static Optional<String> laggyExpire(LabCluster c) {
-    c.start(2, 0, "/a/f");
+  private static Optional<String> laggyExpire(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 0, "/a/f");
     // Rank 1 keeps replicas.
-    c.mds("a").move("/a", 1);
-    c.mds("b").move("/a", 0);
-    var beacons = c.hold("a", "mon");
-    c.mds("a").set("mds_beacon_grace", 4);
-    c.mds("a").awaitLog("appears laggy");
-    c.mds("b").flushJournal();
-    c.mds("b").trimCache();
-    c.mds("a").awaitLog("deferring cache_expire");
-    if (c.isControl()) {
+    ceph.mds("a").move("/a", 1);
+    ceph.mds("b").move("/a", 0);
+    var beacons = ceph.hold("a", "mon");
+    ceph.mds("a").set("mds_beacon_grace", 4);
+    ceph.mds("a").awaitLog("appears laggy");
+    ceph.mds("b").flushJournal();
+    ceph.mds("b").trimCache();
+    ceph.mds("a").awaitLog("deferring cache_expire");
+    if (ceph.isControl()) {
       beacons.release();
-      c.mds("a").awaitLog("processing laggy deferred cache_expire");
+      ceph.mds("a").awaitLog("processing laggy deferred cache_expire");
     }
-    c.kill("b");
-    c.fail(1);
-    c.mds("a").awaitMap();
+    ceph.kill("b");
+    ceph.fail(1);
+    ceph.mds("a").awaitMap();
     beacons.release();
-    return c.diesWith("a", "is_stale_message").map(death -> death + " in is_stale_message");
+    return ceph.diesWith("a", "is_stale_message").map(death -> death + " in is_stale_message");
   }
 
-  private static Optional<String> snapshotInResolve(LabCluster c) {
-    c.start(3, 1, "/a/f");
-    var client = c.client("c1");
+  private static Optional<String> snapshotInResolve(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 1, "/a/f");
+    var client = ceph.client("c1");
     client.call("mkdir", "/a/b");
     client.create("/a/b/f");
     client.call("chdir", "/a/b");
     client.stat(".");
-    exportUntilAck(c);
-    var lastResolve = c.hold("c", "d", RESOLVE);
-    c.replace(1);
+    exportUntilAck(ceph);
+    var lastResolve = ceph.hold("c", "d", RESOLVE);
+    ceph.replace(1);
     lastResolve.await();
-    c.awaitSent("a", "d", RESOLVE);
-    if (c.isControl()) {
+    ceph.awaitSent("a", "d", RESOLVE);
+    if (ceph.isControl()) {
       lastResolve.release();
-      finishReconnect(c, c.mds("d"), 1);
-      c.awaitState(1, "active");
+      finishReconnect(ceph, ceph.mds("d"), 1);
+      ceph.awaitState(1, "active");
     }
     client.begin("mkdir", ".snap/s");
-    return c.abortsIn("d", "handle_snap_update");
+    return ceph.abortsIn("d", "handle_snap_update");
   }
 
-  private static Optional<String> overtakenSnapshot(LabCluster c) {
-    c.start(3, 1, "/a/b/f");
-    c.mds("a").move("/a", 1);
-    var news = c.hold("b", "c", SNAP_UPDATE);
-    c.client("c1").call("mkdir", "/a/b/.snap/s");
+  private static Optional<String> overtakenSnapshot(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 1, "/a/b/f");
+    ceph.mds("a").move("/a", 1);
+    var news = ceph.hold("b", "c", SNAP_UPDATE);
+    ceph.client("c1").call("mkdir", "/a/b/.snap/s");
     news.await();
-    c.mds("b").move("/a", 0);
-    releaseInControl(c, news);
-    c.mds("a").move("/a", 2);
+    ceph.mds("b").move("/a", 0);
+    releaseInControl(ceph, news);
+    ceph.mds("a").move("/a", 2);
     news.release();
-    return c.abortsIn("c", "handle_snap_update");
+    return ceph.abortsIn("c", "handle_snap_update");
   }
 
-  private static Optional<String> asksItself(LabCluster c) {
-    c.start(3, 1, "/a/f", "/a/b/f");
-    c.mds("a").move("/a", 1);
-    c.mds("b").move("/a/b", 2);
-    c.client("c1").stat("/a/b/f");
-    var lookUp = c.hold("c", "b", DISCOVER);
-    c.client("c1").begin("rename", "/a/f", "/a/b/g");
+  private static Optional<String> asksItself(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 1, "/a/f", "/a/b/f");
+    ceph.mds("a").move("/a", 1);
+    ceph.mds("b").move("/a/b", 2);
+    ceph.client("c1").stat("/a/b/f");
+    var lookUp = ceph.hold("c", "b", DISCOVER);
+    ceph.client("c1").begin("rename", "/a/f", "/a/b/g");
     lookUp.await();
     // The look-up arrives when /a is frozen, so it is answered after the export.
-    var warning = exportUntil(c, "b", 0, "b", "c", EXPORT_NOTIFY);
-    var reply = c.hold("b", "c", DISCOVER_REPLY);
+    var warning = exportUntil(ceph, "b", 0, "b", "c", EXPORT_NOTIFY);
+    var reply = ceph.hold("b", "c", DISCOVER_REPLY);
     lookUp.release();
     warning.release();
     reply.await();
-    releaseInControl(c, reply);
-    var subtree = exportUntil(c, "a", 2, "a", "c", EXPORT_DIR);
+    releaseInControl(ceph, reply);
+    var subtree = exportUntil(ceph, "a", 2, "a", "c", EXPORT_DIR);
     reply.release();
-    c.pass(1);
+    ceph.pass(1);
     subtree.release();
-    return c.abortsIn("c", "handle_discover");
+    return ceph.abortsIn("c", "handle_discover");
   }
 }

@@ -58,12 +58,12 @@ final class CancelPlans {
                 "The late cancel of a declined export arrives while the importer looks up the directory for another rank's export.")
             .control(NO_CANCEL)
             .delays(delivery(EXPORT_CANCEL, 2, 1), delivery(DISCOVER_REPLY, 0, 1)),
-        Plan.of("cancelled-prep", c -> cancelOvertakes(c, EXPORT_PREP, "handle_export_prep"))
+        Plan.of("cancelled-prep", ceph -> cancelOvertakes(ceph, EXPORT_PREP, "handle_export_prep"))
             .order(
                 "The late cancel of a declined export ends another rank's export before its prep.")
             .control(NO_CANCEL)
             .delays(delivery(EXPORT_CANCEL, 2, 1), delivery(EXPORT_PREP, 0, 1)),
-        Plan.of("cancelled-data", c -> cancelOvertakes(c, EXPORT_DIR, "handle_export_dir"))
+        Plan.of("cancelled-data", ceph -> cancelOvertakes(ceph, EXPORT_DIR, "handle_export_dir"))
             .order(
                 "The late cancel of a declined export ends another rank's export just before the"
                     + " subtree arrives.")
@@ -77,140 +77,141 @@ final class CancelPlans {
             .delays(delivery(EXPORT_CANCEL, 2, 1)));
   }
 
-  private static Optional<String> unknownCancel(LabCluster c) {
-    c.start(3, 0, "/a/f");
-    var discover = exportUntil(c, "a", 2, "a", "c", EXPORT_DISCOVER);
-    c.hold("c", "mon", BEACON_STOPPED);
-    c.set("max_mds", 2);
-    c.awaitState(2, "stopping");
-    c.mds("c").awaitMap();
-    releaseInControl(c, discover);
-    c.kill("b");
-    c.fail(1);
-    c.mds("a").awaitMap();
+  private static Optional<String> unknownCancel(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 0, "/a/f");
+    var discover = exportUntil(ceph, "a", 2, "a", "c", EXPORT_DISCOVER);
+    ceph.hold("c", "mon", BEACON_STOPPED);
+    ceph.set("max_mds", 2);
+    ceph.awaitState(2, "stopping");
+    ceph.mds("c").awaitMap();
+    releaseInControl(ceph, discover);
+    ceph.kill("b");
+    ceph.fail(1);
+    ceph.mds("a").awaitMap();
     discover.release();
-    return c.abortsIn("c", "handle_export_cancel");
+    return ceph.abortsIn("c", "handle_export_cancel");
   }
 
   /// Starts three ranks, of which `owner` has `/a` and rank 0 has `/b`.
-  private static void startForStaleFreeze(LabCluster c, int owner) {
-    c.configure("mds_freeze_tree_timeout", 2);
-    c.start(3, 1, "/a/f", "/a/g", "/b/f");
-    c.mds("a").move("/a", owner);
-    c.client("c1").stat("/a/f");
-    c.client("c1").stat("/b/f");
+  private static void startForStaleFreeze(LabCluster ceph, int owner) {
+    ceph.configure("mds_freeze_tree_timeout", 2);
+    ceph.start(/* ranks= */ 3, /* clients= */ 1, "/a/f", "/a/g", "/b/f");
+    ceph.mds("a").move("/a", owner);
+    ceph.client("c1").stat("/a/f");
+    ceph.client("c1").stat("/b/f");
   }
 
   /// Has rank 0 wait for a pin in the freezing `/a`, which makes the exporter cancel.
-  private static void cancelByStaleFreeze(LabCluster c, String exporter, String importer) {
-    c.client("c1").rename("/a/f", "/b/moved");
-    c.awaitSent(exporter, importer, EXPORT_CANCEL);
+  private static void cancelByStaleFreeze(LabCluster ceph, String exporter, String importer) {
+    ceph.client("c1").rename("/a/f", "/b/moved");
+    ceph.awaitSent(exporter, importer, EXPORT_CANCEL);
   }
 
-  private static Optional<String> secondDiscover(LabCluster c) {
-    startForStaleFreeze(c, 2);
-    var cancel = c.hold("c", "b", EXPORT_CANCEL);
-    var answer = exportUntil(c, "c", 1, "b", "c", EXPORT_DISCOVER_ACK);
-    cancelByStaleFreeze(c, "c", "b");
+  private static Optional<String> secondDiscover(LabCluster ceph) {
+    startForStaleFreeze(ceph, 2);
+    var cancel = ceph.hold("c", "b", EXPORT_CANCEL);
+    var answer = exportUntil(ceph, "c", 1, "b", "c", EXPORT_DISCOVER_ACK);
+    cancelByStaleFreeze(ceph, "c", "b");
     answer.release();
-    c.mds("c").move("/a", 0);
-    releaseInControl(c, cancel);
-    c.mds("a").export("/a", 1);
-    return c.abortsIn("b", "handle_export_discover");
+    ceph.mds("c").move("/a", 0);
+    releaseInControl(ceph, cancel);
+    ceph.mds("a").export("/a", 1);
+    return ceph.abortsIn("b", "handle_export_discover");
   }
 
-  private static Optional<String> movedPath(LabCluster c) {
-    startForStaleFreeze(c, 1);
-    var cancel = c.hold("b", "c", EXPORT_CANCEL);
-    var discover = exportUntil(c, "b", 2, "b", "c", EXPORT_DISCOVER);
-    cancelByStaleFreeze(c, "b", "c");
-    c.client("c1").rename("/a", "/z");
-    releaseInControl(c, cancel);
+  private static Optional<String> movedPath(LabCluster ceph) {
+    startForStaleFreeze(ceph, 1);
+    var cancel = ceph.hold("b", "c", EXPORT_CANCEL);
+    var discover = exportUntil(ceph, "b", 2, "b", "c", EXPORT_DISCOVER);
+    cancelByStaleFreeze(ceph, "b", "c");
+    ceph.client("c1").rename("/a", "/z");
+    releaseInControl(ceph, cancel);
     discover.release();
-    return c.abortsIn("c", "handle_export_discover");
+    return ceph.abortsIn("c", "handle_export_discover");
   }
 
-  private static Optional<String> lateAnswer(LabCluster c) {
-    startForStaleFreeze(c, 1);
-    var answer = exportUntil(c, "b", 2, "c", "b", EXPORT_DISCOVER_ACK);
-    cancelByStaleFreeze(c, "b", "c");
-    releaseInControl(c, answer);
-    c.mds("b").split("/a");
+  private static Optional<String> lateAnswer(LabCluster ceph) {
+    startForStaleFreeze(ceph, 1);
+    var answer = exportUntil(ceph, "b", 2, "c", "b", EXPORT_DISCOVER_ACK);
+    cancelByStaleFreeze(ceph, "b", "c");
+    releaseInControl(ceph, answer);
+    ceph.mds("b").split("/a");
     answer.release();
-    return c.abortsIn("b", "handle_export_discover_ack");
+    return ceph.abortsIn("b", "handle_export_discover_ack");
   }
 
-  private static Optional<String> splitAnswer(LabCluster c) {
-    c.start(4, 0, "/a/f", "/a/g");
-    c.mds("a").move("/a", 1);
-    var answer = exportUntil(c, "b", 2, "c", "b", EXPORT_PREP_ACK);
+  private static Optional<String> splitAnswer(LabCluster ceph) {
+    ceph.start(/* ranks= */ 4, /* clients= */ 0, "/a/f", "/a/g");
+    ceph.mds("a").move("/a", 1);
+    var answer = exportUntil(ceph, "b", 2, "c", "b", EXPORT_PREP_ACK);
     // The stop of any rank cancels an export in this phase.
-    c.set("max_mds", 3);
-    c.awaitSent("b", "c", EXPORT_CANCEL);
-    releaseInControl(c, answer);
-    c.mds("b").split("/a");
+    ceph.set("max_mds", 3);
+    ceph.awaitSent("b", "c", EXPORT_CANCEL);
+    releaseInControl(ceph, answer);
+    ceph.mds("b").split("/a");
     answer.release();
-    return c.abortsIn("b", "handle_export_prep_ack");
+    return ceph.abortsIn("b", "handle_export_prep_ack");
   }
 
   /// Has rank 1 decline `/a` from rank 2, which cancels that export and gives `/a` to rank 0.
   /// Returns the hold on the cancel.
-  private static HoldHandle declineAndCancel(LabCluster c) {
-    c.start(4, 1, "/a/f");
-    c.mds("a").move("/a", 2);
-    var refusal = c.hold("b", "c", EXPORT_PREP_ACK);
-    var cancel = c.hold("c", "b", EXPORT_CANCEL);
-    var prep = exportUntil(c, "c", 1, "c", "b", EXPORT_PREP);
+  private static HoldHandle declineAndCancel(LabCluster ceph) {
+    ceph.start(/* ranks= */ 4, /* clients= */ 1, "/a/f");
+    ceph.mds("a").move("/a", 2);
+    var refusal = ceph.hold("b", "c", EXPORT_PREP_ACK);
+    var cancel = ceph.hold("c", "b", EXPORT_CANCEL);
+    var prep = exportUntil(ceph, "c", 1, "c", "b", EXPORT_PREP);
     // The stat takes a lock that the importer needs.
-    int locks = c.sent("a", "b", LOCK);
-    c.client("c1").begin("stat", "/a");
-    c.until("a lock message from a to b", () -> c.sent("a", "b", LOCK) > locks);
-    c.settle();
+    int locks = ceph.sent("a", "b", LOCK);
+    ceph.client("c1").begin("stat", "/a");
+    ceph.until("a lock message from a to b", () -> ceph.sent("a", "b", LOCK) > locks);
+    ceph.settle();
     prep.release();
-    c.mds("b").awaitLog("acquire all needed locks");
-    releaseInControl(c, refusal);
-    c.set("max_mds", 3);
-    c.awaitState(3, NONE);
-    c.mds("c").awaitMap();
+    ceph.mds("b").awaitLog("acquire all needed locks");
+    releaseInControl(ceph, refusal);
+    ceph.set("max_mds", 3);
+    ceph.awaitState(3, NONE);
+    ceph.mds("c").awaitMap();
     refusal.release();
-    c.awaitSent("b", "c", CACHE_EXPIRE);
-    c.mds("c").move("/a", 0);
+    ceph.awaitSent("b", "c", CACHE_EXPIRE);
+    ceph.mds("c").move("/a", 0);
     return cancel;
   }
 
-  private static Optional<String> cancelledOther(LabCluster c) {
-    var cancel = declineAndCancel(c);
-    c.mds("b").trimCache();
-    c.pass(3);
-    var reply = exportUntil(c, "a", 1, "a", "b", DISCOVER_REPLY);
+  private static Optional<String> cancelledOther(LabCluster ceph) {
+    var cancel = declineAndCancel(ceph);
+    ceph.mds("b").trimCache();
+    ceph.pass(3);
+    var reply = exportUntil(ceph, "a", 1, "a", "b", DISCOVER_REPLY);
     cancel.release();
-    c.settle();
+    ceph.settle();
     reply.release();
     return hangs(
-        c,
-        () -> c.mds("b").owns("/a"),
-        () -> c.mds("b").hasLogged("dropping obsolete message") && c.mds("a").isFreezing("/a"),
+        ceph,
+        () -> ceph.mds("b").owns("/a"),
+        () ->
+            ceph.mds("b").hasLogged("dropping obsolete message") && ceph.mds("a").isFreezing("/a"),
         "/a keeps freezing: the importer has dropped the discover, and never answers it");
   }
 
   private static Optional<String> cancelOvertakes(
-      LabCluster c, MessageType message, String handler) {
-    var cancel = declineAndCancel(c);
-    var overtaken = exportUntil(c, "a", 1, "a", "b", message);
+      LabCluster ceph, MessageType message, String handler) {
+    var cancel = declineAndCancel(ceph);
+    var overtaken = exportUntil(ceph, "a", 1, "a", "b", message);
     // A cache expire from rank 2 could make the importer abort first.
-    c.hold("c", "b", CACHE_EXPIRE);
+    ceph.hold("c", "b", CACHE_EXPIRE);
     cancel.release();
-    c.settle();
+    ceph.settle();
     overtaken.release();
-    return c.abortsIn("b", handler);
+    return ceph.abortsIn("b", handler);
   }
 
-  private static Optional<String> cancelledJournal(LabCluster c) {
-    var cancel = declineAndCancel(c);
-    c.hold("b", "osd");
-    c.mds("a").export("/a", 1);
-    c.mds("b").awaitLog(IMPORT_SUBMITTED);
+  private static Optional<String> cancelledJournal(LabCluster ceph) {
+    var cancel = declineAndCancel(ceph);
+    ceph.hold("b", "osd");
+    ceph.mds("a").export("/a", 1);
+    ceph.mds("b").awaitLog(IMPORT_SUBMITTED);
     cancel.release();
-    return c.abortsIn("b", "handle_export_cancel");
+    return ceph.abortsIn("b", "handle_export_cancel");
   }
 }

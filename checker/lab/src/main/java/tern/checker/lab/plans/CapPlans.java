@@ -110,317 +110,320 @@ final class CapPlans {
             .delays(capDelivery(CAPS_IMPORT, 1), capDelivery(CAPS_EXPORT, 0)));
   }
 
-  private static Optional<String> keptCap(LabCluster c) {
-    reverseDurableImport(c);
-    long file = c.client("c1").stat("/a/f");
-    c.pass(3);
+  private static Optional<String> keptCap(LabCluster ceph) {
+    reverseDurableImport(ceph);
+    long file = ceph.client("c1").stat("/a/f");
+    ceph.pass(3);
     return symptomIf(
-        countsCap(c, "b", file) && countsCap(c, "c", file) && isPinnedByImport(c.mds("b"), file),
+        countsCap(ceph, "b", file)
+            && countsCap(ceph, "c", file)
+            && isPinnedByImport(ceph.mds("b"), file),
         "both ranks count the client's cap on /a/f");
   }
 
-  private static Optional<String> keptFile(LabCluster c) {
-    c.start(2, 1, "/a/f");
-    reverseImportBeforeItIsDurable(c);
-    long file = c.client("c1").stat("/a/f");
+  private static Optional<String> keptFile(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 1, "/a/f");
+    reverseImportBeforeItIsDurable(ceph);
+    long file = ceph.client("c1").stat("/a/f");
     return symptomIf(
-        !c.within(WATCH, () -> !isPinnedByImport(c.mds("b"), file)),
+        !ceph.within(WATCH, () -> !isPinnedByImport(ceph.mds("b"), file)),
         "rank 1 keeps the pin importingcaps on /a/f after the import is reversed");
   }
 
-  private static Optional<String> capAtDeadRank(LabCluster c) {
-    c.start(2, 1, "/a/f");
-    c.client("c1").open("/a/f");
-    var ack = exportUntilAck(c);
-    var journal = c.hold("a", "osd");
+  private static Optional<String> capAtDeadRank(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 1, "/a/f");
+    ceph.client("c1").open("/a/f");
+    var ack = exportUntilAck(ceph);
+    var journal = ceph.hold("a", "osd");
     ack.release();
-    c.mds("a").awaitLog("handle_export_ack");
-    c.kill("b");
-    c.fail(1);
-    if (c.isControl()) {
-      c.standby();
-      c.awaitState(1, "resolve");
+    ceph.mds("a").awaitLog("handle_export_ack");
+    ceph.kill("b");
+    ceph.fail(1);
+    if (ceph.isControl()) {
+      ceph.standby();
+      ceph.awaitState(1, "resolve");
     }
-    c.mds("a").awaitMap();
-    long epoch = c.epoch();
-    c.until("the map at c1", () -> c.askClient("c1", "status").path("mds_epoch").asLong() >= epoch);
+    ceph.mds("a").awaitMap();
+    long epoch = ceph.epoch();
+    ceph.until(
+        "the map at c1", () -> ceph.askClient("c1", "status").path("mds_epoch").asLong() >= epoch);
     journal.release();
-    c.awaitSent("a", "c1", CAPS_EXPORT);
-    return c.diesWith("c1", "map::at").map(death -> death + " when it learns where its cap is");
+    ceph.awaitSent("a", "c1", CAPS_EXPORT);
+    return ceph.diesWith("c1", "map::at").map(death -> death + " when it learns where its cap is");
   }
 
-  private static Optional<String> refusedCap(LabCluster c) {
-    var client = startWithClientOfRank1(c);
-    if (c.isControl()) {
+  private static Optional<String> refusedCap(LabCluster ceph) {
+    var client = startWithClientOfRank1(ceph);
+    if (ceph.isControl()) {
       client.create("/f");
       client.stat("/a/b/f");
     }
-    c.replace(1);
-    c.awaitState(1, "active");
-    return losesCaps(c, "a", "c");
+    ceph.replace(1);
+    ceph.awaitState(1, "active");
+    return losesCaps(ceph, "a", "c");
   }
 
-  private static Optional<String> thirdExport(LabCluster c) {
-    c.start(2, 1, "/a/f");
-    long file = openFile(c);
-    c.refuse("c1", "b", !c.isControl());
-    c.mds("a").move("/a", 1);
-    c.mds("b").move("/a", 0);
-    var firstImport = c.hold("b", "c1");
-    var thirdExport = c.hold("a", "c1", CAPS_EXPORT);
-    c.hold("b", "c1", CAPS_EXPORT);
-    c.mds("a").move("/a", 1);
-    c.refuse("c1", "b", false);
+  private static Optional<String> thirdExport(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 1, "/a/f");
+    long file = openFile(ceph);
+    ceph.refuse("c1", "b", !ceph.isControl());
+    ceph.mds("a").move("/a", 1);
+    ceph.mds("b").move("/a", 0);
+    var firstImport = ceph.hold("b", "c1");
+    var thirdExport = ceph.hold("a", "c1", CAPS_EXPORT);
+    ceph.hold("b", "c1", CAPS_EXPORT);
+    ceph.mds("a").move("/a", 1);
+    ceph.refuse("c1", "b", false);
     firstImport.await();
-    c.settle();
+    ceph.settle();
     firstImport.release();
-    c.settle();
+    ceph.settle();
     thirdExport.release();
-    c.settle();
-    return lacksAuthCap(c, file);
+    ceph.settle();
+    return lacksAuthCap(ceph, file);
   }
 
-  private static Optional<String> noAuthCap(LabCluster c) {
-    c.start(2, 2, "/a/f");
-    long file = openFile(c);
-    c.refuse("c1", "b", true);
-    c.mds("a").move("/a", 1);
-    c.mds("b").move("/a", 0);
-    var late = c.hold("b", "c1");
-    c.refuse("c1", "b", false);
+  private static Optional<String> noAuthCap(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 2, "/a/f");
+    long file = openFile(ceph);
+    ceph.refuse("c1", "b", true);
+    ceph.mds("a").move("/a", 1);
+    ceph.mds("b").move("/a", 0);
+    var late = ceph.hold("b", "c1");
+    ceph.refuse("c1", "b", false);
     late.await();
-    releaseInControl(c, late);
-    c.replace(0);
-    c.awaitState(0, "active");
+    releaseInControl(ceph, late);
+    ceph.replace(0);
+    ceph.awaitState(0, "active");
     // A writer makes rank 0 revoke part of the cap, which raises the cap's sequence number.
-    c.client("c2").call("open", "/a/f", "w");
-    c.settle();
+    ceph.client("c2").call("open", "/a/f", "w");
+    ceph.settle();
     late.release();
-    c.settle();
-    return lacksAuthCap(c, file);
+    ceph.settle();
+    return lacksAuthCap(ceph, file);
   }
 
-  private static Optional<String> overtakenCap(LabCluster c) {
-    c.start(3, 1, "/a/f");
-    long file = openFile(c);
-    c.refuse("c1", "b", !c.isControl());
-    c.refuse("c1", "c", !c.isControl());
-    c.mds("a").move("/a", 1);
-    c.mds("b").move("/a", 2);
-    c.mds("c").move("/a", 1);
-    c.mds("b").move("/a", 0);
-    var last = c.hold("c", "c1");
-    c.refuse("c1", "b", false);
-    c.refuse("c1", "c", false);
-    c.awaitSent("c", "c1", CAPS_EXPORT);
-    c.settle();
+  private static Optional<String> overtakenCap(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 1, "/a/f");
+    long file = openFile(ceph);
+    ceph.refuse("c1", "b", !ceph.isControl());
+    ceph.refuse("c1", "c", !ceph.isControl());
+    ceph.mds("a").move("/a", 1);
+    ceph.mds("b").move("/a", 2);
+    ceph.mds("c").move("/a", 1);
+    ceph.mds("b").move("/a", 0);
+    var last = ceph.hold("c", "c1");
+    ceph.refuse("c1", "b", false);
+    ceph.refuse("c1", "c", false);
+    ceph.awaitSent("c", "c1", CAPS_EXPORT);
+    ceph.settle();
     last.release();
-    return hasUnknownCap(c, "b", file);
+    return hasUnknownCap(ceph, "b", file);
   }
 
-  private static Optional<String> lateCap(LabCluster c) {
-    startWithSessionsAtBothRanks(c);
-    long file = c.client("c1").stat("/a/f");
-    c.hold("b", "c1", CAPS_IMPORT);
-    var news = c.hold("a", "c1", CAPS_EXPORT);
-    c.mds("a").move("/a", 1);
+  private static Optional<String> lateCap(LabCluster ceph) {
+    startWithSessionsAtBothRanks(ceph);
+    long file = ceph.client("c1").stat("/a/f");
+    ceph.hold("b", "c1", CAPS_IMPORT);
+    var news = ceph.hold("a", "c1", CAPS_EXPORT);
+    ceph.mds("a").move("/a", 1);
     news.await();
-    releaseInControl(c, news);
-    c.replace(1);
-    c.awaitState(1, "active");
-    c.settle();
+    releaseInControl(ceph, news);
+    ceph.replace(1);
+    ceph.awaitState(1, "active");
+    ceph.settle();
     news.release();
-    return hasUnknownCap(c, "c", file);
+    return hasUnknownCap(ceph, "c", file);
   }
 
   /// Has rank 1 recover and import `/a`, in which `c1` has a file open. The client gets the map of
   /// that recovery only during the import. Returns the file's inode number.
-  private static long reconnectDuringImport(LabCluster c) {
-    c.start(2, 1, "/a/f");
-    long file = openFile(c);
-    var maps = c.hold("mon", "c1");
-    c.replace(1);
-    c.awaitState(1, "active");
-    c.settle();
-    releaseInControl(c, maps);
-    var finish = exportUntil(c, "a", 1, "a", "c", EXPORT_FINISH);
-    c.settle();
+  private static long reconnectDuringImport(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 1, "/a/f");
+    long file = openFile(ceph);
+    var maps = ceph.hold("mon", "c1");
+    ceph.replace(1);
+    ceph.awaitState(1, "active");
+    ceph.settle();
+    releaseInControl(ceph, maps);
+    var finish = exportUntil(ceph, "a", 1, "a", "c", EXPORT_FINISH);
+    ceph.settle();
     maps.release();
-    c.pass(3);
+    ceph.pass(3);
     finish.release();
-    c.settle();
+    ceph.settle();
     return file;
   }
 
-  private static Optional<String> deniedCap(LabCluster c) {
-    long file = reconnectDuringImport(c);
+  private static Optional<String> deniedCap(LabCluster ceph) {
+    long file = reconnectDuringImport(ceph);
     return symptomIf(
-        !c.within(WATCH, () -> hasCapAtRank1(c, file) || !countsCap(c, "c", file))
-            && c.mds("c").hasLogged(DENIES_RECONNECT),
+        !ceph.within(WATCH, () -> hasCapAtRank1(ceph, file) || !countsCap(ceph, "c", file))
+            && ceph.mds("c").hasLogged(DENIES_RECONNECT),
         "rank 1 denies the reconnect, and counts a cap on /a/f that the client has lost");
   }
 
-  private static Optional<String> deniedFlush(LabCluster c) {
-    reconnectDuringImport(c);
-    c.mds("c").export("/a", 0);
+  private static Optional<String> deniedFlush(LabCluster ceph) {
+    reconnectDuringImport(ceph);
+    ceph.mds("c").export("/a", 0);
     return hangs(
-        c,
-        () -> c.sent("c", "a", EXPORT_FINISH) > 0,
+        ceph,
+        () -> ceph.sent("c", "a", EXPORT_FINISH) > 0,
         () ->
-            c.mds("c").hasLogged(DENIES_RECONNECT)
-                && c.mds("c").hasLogged("flushmsg")
-                && c.sent("c", "a", EXPORT_DIR) == 0,
+            ceph.mds("c").hasLogged(DENIES_RECONNECT)
+                && ceph.mds("c").hasLogged("flushmsg")
+                && ceph.sent("c", "a", EXPORT_DIR) == 0,
         "/a stays frozen: the client does not answer the exporter's flush");
   }
 
   /// Starts three ranks. The client `c1` has caps on the directory `/a/d` from rank 0, which owns
   /// the inode, and from rank 2, which has a replica. Returns the inode's number.
-  private static long startWithCapOnReplica(LabCluster c) {
-    c.start(3, 2, "/a/d/f");
-    c.mds("a").move("/a/d", 2);
-    c.client("c1").call("chdir", "/a/d");
-    c.client("c1").create("g");
-    return c.client("c1").stat(".");
+  private static long startWithCapOnReplica(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 2, "/a/d/f");
+    ceph.mds("a").move("/a/d", 2);
+    ceph.client("c1").call("chdir", "/a/d");
+    ceph.client("c1").create("g");
+    return ceph.client("c1").stat(".");
   }
 
   /// Sets a quota on `/a/d`, which makes the inode's owner gather the caps from rank 2.
-  private static void gatherCaps(LabCluster c) {
-    c.client("c2").begin("quota", "/a/d");
-    c.awaitSent("c", "b", EXPORT_CAPS);
-    c.settle();
+  private static void gatherCaps(LabCluster ceph) {
+    ceph.client("c2").begin("quota", "/a/d");
+    ceph.awaitSent("c", "b", EXPORT_CAPS);
+    ceph.settle();
   }
 
-  private static Optional<String> gatheredFirst(LabCluster c) {
-    long directory = startWithCapOnReplica(c);
-    c.hold("b", "c1", CAPS_IMPORT);
-    var news = c.hold("a", "c1", CAPS_EXPORT);
-    c.mds("a").move("/a", 1);
-    releaseInControl(c, news);
-    gatherCaps(c);
+  private static Optional<String> gatheredFirst(LabCluster ceph) {
+    long directory = startWithCapOnReplica(ceph);
+    ceph.hold("b", "c1", CAPS_IMPORT);
+    var news = ceph.hold("a", "c1", CAPS_EXPORT);
+    ceph.mds("a").move("/a", 1);
+    releaseInControl(ceph, news);
+    gatherCaps(ceph);
     news.release();
-    c.settle();
-    return lacksAuthCap(c, directory);
+    ceph.settle();
+    return lacksAuthCap(ceph, directory);
   }
 
-  private static Optional<String> lateImport(LabCluster c) {
-    startWithCapOnReplica(c);
-    c.refuse("c1", "b", true);
-    c.mds("a").move("/a", 1);
-    c.mds("b").move("/a", 0);
-    c.hold("a", "c1", CAPS_EXPORT);
-    c.mds("a").move("/a", 1);
-    if (c.isControl()) {
-      connectToRank1(c);
+  private static Optional<String> lateImport(LabCluster ceph) {
+    startWithCapOnReplica(ceph);
+    ceph.refuse("c1", "b", true);
+    ceph.mds("a").move("/a", 1);
+    ceph.mds("b").move("/a", 0);
+    ceph.hold("a", "c1", CAPS_EXPORT);
+    ceph.mds("a").move("/a", 1);
+    if (ceph.isControl()) {
+      connectToRank1(ceph);
     }
-    gatherCaps(c);
-    connectToRank1(c);
-    return c.abortsIn("c1", "add_update_cap");
+    gatherCaps(ceph);
+    connectToRank1(ceph);
+    return ceph.abortsIn("c1", "add_update_cap");
   }
 
-  private static Optional<String> lateCapsAck(LabCluster c) {
-    startWithCapOnReplica(c);
+  private static Optional<String> lateCapsAck(LabCluster ceph) {
+    startWithCapOnReplica(ceph);
     // Rank 2 keeps its replica only for the client's cap.
-    c.mds("c").move("/a/d", 0);
-    c.mds("c").flushJournal();
+    ceph.mds("c").move("/a/d", 0);
+    ceph.mds("c").flushJournal();
     // A rank acknowledges only the caps of clients that have not connected to it.
-    c.refuse("c1", "b", true);
-    c.mds("a").move("/a", 1);
-    var ack = c.hold("b", "c", EXPORT_CAPS_ACK);
-    gatherCaps(c);
+    ceph.refuse("c1", "b", true);
+    ceph.mds("a").move("/a", 1);
+    var ack = ceph.hold("b", "c", EXPORT_CAPS_ACK);
+    gatherCaps(ceph);
     ack.await();
-    releaseInControl(c, ack);
-    c.kill("c1");
-    c.mds("c").evict(c.client("c1"));
-    c.until("the eviction at rank 2", () -> c.mds("c").session(c.client("c1")).isEmpty());
-    c.mds("c").trimCache();
-    c.pass(3);
-    c.mds("b").move("/a", 0);
-    c.mds("a").move("/a", 2);
+    releaseInControl(ceph, ack);
+    ceph.kill("c1");
+    ceph.mds("c").evict(ceph.client("c1"));
+    ceph.until("the eviction at rank 2", () -> ceph.mds("c").session(ceph.client("c1")).isEmpty());
+    ceph.mds("c").trimCache();
+    ceph.pass(3);
+    ceph.mds("b").move("/a", 0);
+    ceph.mds("a").move("/a", 2);
     ack.release();
-    return c.abortsIn("c", "handle_export_caps_ack");
+    return ceph.abortsIn("c", "handle_export_caps_ack");
   }
 
-  private static Optional<String> reusedCap(LabCluster c) {
-    c.start(2, 2, "/a/b/f");
-    c.client("c1").call("unmount");
-    c.mds("a").move("/a/b", 1);
+  private static Optional<String> reusedCap(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 2, "/a/b/f");
+    ceph.client("c1").call("unmount");
+    ceph.mds("a").move("/a/b", 1);
     // Rank 1 numbers the caps on /, /a and /a/b in a row. After its recovery it counts on from the
     // newest cap that the client still has.
-    var client = mountAtRank1(c, "/a/b");
-    c.refuse("c1", "a", true);
+    var client = mountAtRank1(ceph, "/a/b");
+    ceph.refuse("c1", "a", true);
     client.call("chdir", "/a");
     client.open("b");
     long directory = client.stat("b");
-    if (c.isControl()) {
+    if (ceph.isControl()) {
       client.open("b/f");
     }
     // After this change, the export needs no cap on /a back from c1.
-    c.client("c2").call("mkdir", "/a/new");
-    c.client("c2").call("quota", "/a/b");
-    c.awaitSent("b", "c1", CAPS_EXPORT);
-    c.client("c2").call("unmount");
-    c.replace(1);
-    c.awaitState(1, "active");
-    c.settle();
-    c.mds("a").move("/a", 1);
-    var late = c.hold("a", "c1");
-    c.refuse("c1", "a", false);
+    ceph.client("c2").call("mkdir", "/a/new");
+    ceph.client("c2").call("quota", "/a/b");
+    ceph.awaitSent("b", "c1", CAPS_EXPORT);
+    ceph.client("c2").call("unmount");
+    ceph.replace(1);
+    ceph.awaitState(1, "active");
+    ceph.settle();
+    ceph.mds("a").move("/a", 1);
+    var late = ceph.hold("a", "c1");
+    ceph.refuse("c1", "a", false);
     late.await();
-    c.settle();
+    ceph.settle();
     late.release();
     // The client sends its releases every few seconds.
-    c.within(WATCH, () -> !countsCap(c, "c", directory));
-    return hasUnknownCap(c, "c", directory);
+    ceph.within(WATCH, () -> !countsCap(ceph, "c", directory));
+    return hasUnknownCap(ceph, "c", directory);
   }
 
-  private static void connectToRank1(LabCluster c) {
-    c.refuse("c1", "b", false);
-    c.awaitSent("b", "c1", CAPS_IMPORT);
-    c.pass(1);
+  private static void connectToRank1(LabCluster ceph) {
+    ceph.refuse("c1", "b", false);
+    ceph.awaitSent("b", "c1", CAPS_IMPORT);
+    ceph.pass(1);
   }
 
   /// Opens `/a/f` at `c1`, and returns its inode number.
-  private static long openFile(LabCluster c) {
-    c.client("c1").open("/a/f");
-    return c.client("c1").stat("/a/f");
+  private static long openFile(LabCluster ceph) {
+    ceph.client("c1").open("/a/f");
+    return ceph.client("c1").stat("/a/f");
   }
 
   /// Returns the entry for an inode in the cache of `c1`.
-  private static JsonNode cached(LabCluster c, long inode) {
-    return c.askClient("c1", "dump_cache").findParents("caps").stream()
+  private static JsonNode cached(LabCluster ceph, long inode) {
+    return ceph.askClient("c1", "dump_cache").findParents("caps").stream()
         .filter(it -> it.has("ino") && Long.decode(it.path("ino").asString()) == inode)
         .findFirst()
         .orElseThrow(
             () -> new PlanBlockedException("the client has dropped an open file from its cache"));
   }
 
-  private static boolean hasCapAtRank1(LabCluster c, long inode) {
-    return cached(c, inode)
+  private static boolean hasCapAtRank1(LabCluster ceph, long inode) {
+    return cached(ceph, inode)
         .path("caps")
         .valueStream()
         .anyMatch(cap -> cap.path("mds").asInt() == 1);
   }
 
   /// Whether a daemon counts a cap of `c1` on an inode.
-  private static boolean countsCap(LabCluster c, String daemon, long inode) {
-    return c.mds(daemon)
+  private static boolean countsCap(LabCluster ceph, String daemon, long inode) {
+    return ceph.mds(daemon)
         .inode(inode)
         .path("client_caps")
         .valueStream()
-        .anyMatch(cap -> cap.required("client_id").asLong() == c.client("c1").id());
+        .anyMatch(cap -> cap.required("client_id").asLong() == ceph.client("c1").id());
   }
 
-  private static Optional<String> lacksAuthCap(LabCluster c, long file) {
-    var inode = cached(c, file);
+  private static Optional<String> lacksAuthCap(LabCluster ceph, long file) {
+    var inode = cached(ceph, file);
     return symptomIf(
         !inode.path("caps").isEmpty() && !inode.has("auth_cap"),
         "the client has a cap on an inode in use, but no auth cap");
   }
 
-  private static Optional<String> hasUnknownCap(LabCluster c, String rank1, long inode) {
-    c.settle();
+  private static Optional<String> hasUnknownCap(LabCluster ceph, String rank1, long inode) {
+    ceph.settle();
     return symptomIf(
-        !c.within(WATCH, () -> !hasCapAtRank1(c, inode) || countsCap(c, rank1, inode)),
+        !ceph.within(WATCH, () -> !hasCapAtRank1(ceph, inode) || countsCap(ceph, rank1, inode)),
         "the client keeps a cap from rank 1, which does not know that cap");
   }
 }

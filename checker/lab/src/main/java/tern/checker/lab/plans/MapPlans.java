@@ -20,11 +20,11 @@ final class MapPlans {
 
   static List<Plan> all() {
     return List.of(
-        Plan.of("stops-again", c -> stopsTwice(c, false))
+        Plan.of("stops-again", ceph -> stopsTwice(ceph, false))
             .order("Rank 1 stops, starts and is stopped again. Rank 0 gets only the last map.")
             .control("Rank 0 gets every map, late.")
             .delays(map(0)),
-        Plan.of("stops-unheard", c -> stopsTwice(c, true))
+        Plan.of("stops-unheard", ceph -> stopsTwice(ceph, true))
             .order("Rank 0 sees rank 1 stop, misses its next start, and sees it stopping again.")
             .control("Rank 0 gets every map, late.")
             .delays(map(0)),
@@ -43,98 +43,98 @@ final class MapPlans {
             .delays(grant(BEACON_ACTIVE, 1)));
   }
 
-  private static Optional<String> stopsTwice(LabCluster c, boolean seesFirstStop) {
-    c.start(2, 0);
+  private static Optional<String> stopsTwice(LabCluster ceph, boolean seesFirstStop) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 0);
     // A rank sends its map ahead of its own messages.
-    c.hold("b", "a");
+    ceph.hold("b", "a");
     if (seesFirstStop) {
-      stopRank1(c);
-      c.mds("a").awaitMap();
+      stopRank1(ceph);
+      ceph.mds("a").awaitMap();
     }
-    var maps = c.hold("mon", "a");
+    var maps = ceph.hold("mon", "a");
     if (!seesFirstStop) {
-      stopRank1(c);
+      stopRank1(ceph);
     }
-    c.set("max_mds", 2);
-    c.awaitState(1, "active");
-    c.hold("b", "mon", BEACON_STOPPED);
-    c.set("max_mds", 1);
-    c.awaitState(1, "stopping");
-    skipMaps(c, "a", maps);
-    return c.abortsIn("a", "handle_mds_map");
+    ceph.set("max_mds", 2);
+    ceph.awaitState(1, "active");
+    ceph.hold("b", "mon", BEACON_STOPPED);
+    ceph.set("max_mds", 1);
+    ceph.awaitState(1, "stopping");
+    skipMaps(ceph, "a", maps);
+    return ceph.abortsIn("a", "handle_mds_map");
   }
 
-  private static Optional<String> skipsActive(LabCluster c) {
-    var active = restartRank1(c);
-    var maps = c.hold("mon", "b");
-    c.hold("a", "b");
+  private static Optional<String> skipsActive(LabCluster ceph) {
+    var active = restartRank1(ceph);
+    var maps = ceph.hold("mon", "b");
+    ceph.hold("a", "b");
     active.release();
-    c.awaitState(1, "active");
-    c.set("max_mds", 1);
-    c.awaitState(1, "stopping");
-    skipMaps(c, "b", maps);
-    return c.abortsIn("b", "handle_mds_map")
+    ceph.awaitState(1, "active");
+    ceph.set("max_mds", 1);
+    ceph.awaitState(1, "stopping");
+    skipMaps(ceph, "b", maps);
+    return ceph.abortsIn("b", "handle_mds_map")
         .or(() ->
             symptomIf(
-                c.mds("b").hasLogged("Invalid state transition up:starting->up:stopping"),
+                ceph.mds("b").hasLogged("Invalid state transition up:starting->up:stopping"),
                 "b reports an invalid state transition, and respawns"));
   }
 
   /// Has rank 1 start, and returns the hold on its request to be active. The control lets the rank
   /// become active.
-  private static HoldHandle startRank1Late(LabCluster c) {
-    var active = restartRank1(c);
-    if (c.isControl()) {
+  private static HoldHandle startRank1Late(LabCluster ceph) {
+    var active = restartRank1(ceph);
+    if (ceph.isControl()) {
       active.release();
-      c.awaitState(1, "active");
+      ceph.awaitState(1, "active");
     }
-    c.settle();
+    ceph.settle();
     return active;
   }
 
-  private static Optional<String> startsInResolve(LabCluster c) {
-    var active = startRank1Late(c);
-    var successor = c.replace(0);
-    c.until("the replay of rank 0", () -> !c.state(0).matches("none|replay"));
-    c.settle();
+  private static Optional<String> startsInResolve(LabCluster ceph) {
+    var active = startRank1Late(ceph);
+    var successor = ceph.replace(0);
+    ceph.until("the replay of rank 0", () -> !ceph.state(0).matches("none|replay"));
+    ceph.settle();
     active.release();
-    c.awaitState(1, "active");
-    return waitsForResolve(c, successor, 0);
+    ceph.awaitState(1, "active");
+    return waitsForResolve(ceph, successor, 0);
   }
 
-  private static Optional<String> startsWhileFailing(LabCluster c) {
-    var active = startRank1Late(c);
-    var replayed = c.hold("c", "mon", BEACON_RESOLVE);
-    c.replace(0);
+  private static Optional<String> startsWhileFailing(LabCluster ceph) {
+    var active = startRank1Late(ceph);
+    var replayed = ceph.hold("c", "mon", BEACON_RESOLVE);
+    ceph.replace(0);
     replayed.await();
     active.release();
-    c.awaitState(1, "active");
+    ceph.awaitState(1, "active");
     replayed.release();
-    return c.abortsIn("b", "handle_cache_rejoin_weak");
+    return ceph.abortsIn("b", "handle_cache_rejoin_weak");
   }
 
   /// Stops rank 1. Its daemon becomes a standby.
-  private static void stopRank1(LabCluster c) {
-    c.set("max_mds", 1);
-    c.awaitState(1, NONE);
+  private static void stopRank1(LabCluster ceph) {
+    ceph.set("max_mds", 1);
+    ceph.awaitState(1, NONE);
   }
 
   /// Starts two ranks, and stops and starts rank 1. Returns the hold on its request to be active.
-  private static HoldHandle restartRank1(LabCluster c) {
-    c.start(2, 0);
-    stopRank1(c);
-    var active = c.hold("b", "mon", BEACON_ACTIVE);
-    c.set("max_mds", 2);
+  private static HoldHandle restartRank1(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 0);
+    stopRank1(ceph);
+    var active = ceph.hold("b", "mon", BEACON_ACTIVE);
+    ceph.set("max_mds", 2);
     active.await();
     return active;
   }
 
   /// Drops the held maps, so that the daemon connects again and gets only the newest one. The
   /// control delivers them all.
-  private static void skipMaps(LabCluster c, String daemon, HoldHandle maps) {
-    c.pass(1);
-    if (!c.isControl()) {
-      c.cut("mon", daemon);
+  private static void skipMaps(LabCluster ceph, String daemon, HoldHandle maps) {
+    ceph.pass(1);
+    if (!ceph.isControl()) {
+      ceph.cut("mon", daemon);
     }
     maps.release();
   }

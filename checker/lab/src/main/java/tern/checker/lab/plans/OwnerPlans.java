@@ -39,65 +39,65 @@ final class OwnerPlans {
   }
 
   /// Has rank 1 reverse an import of `/a`, a client save a file there, and rank 2 import `/a`.
-  private static void importTwice(LabCluster c) {
-    c.start(3, 1, "/a/f");
-    exportUntilAck(c);
-    var journal = c.hold("b", "osd");
-    c.replace(0);
-    c.awaitState(0, "active");
+  private static void importTwice(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 1, "/a/f");
+    exportUntilAck(ceph);
+    var journal = ceph.hold("b", "osd");
+    ceph.replace(0);
+    ceph.awaitState(0, "active");
     journal.await();
-    c.settle();
-    releaseInControl(c, journal);
-    c.client("c1").call("save", "/a", "saved");
-    c.client("c1").call("unmount");
-    exportUntil(c, "d", 2, "d", "c", EXPORT_FINISH);
+    ceph.settle();
+    releaseInControl(ceph, journal);
+    ceph.client("c1").call("save", "/a", "saved");
+    ceph.client("c1").call("unmount");
+    exportUntil(ceph, "d", 2, "d", "c", EXPORT_FINISH);
   }
 
-  private static Optional<String> noOwner(LabCluster c) {
-    importTwice(c);
-    replaceTogether(c, 1, 2);
-    if (c.diesWith("f", FIRST_DEATH).isEmpty()) {
-      return losesFile(c);
+  private static Optional<String> noOwner(LabCluster ceph) {
+    importTwice(ceph);
+    replaceTogether(ceph, 1, 2);
+    if (ceph.diesWith("f", FIRST_DEATH).isEmpty()) {
+      return losesFile(ceph);
     }
-    c.mds("e").awaitLog(CONCEDES);
-    c.mds("f").awaitLog(CONCEDES);
-    replaceTogether(c, 0, 1, 2);
-    return c.abortsIn("g", SECOND_DEATH)
-        .flatMap(_ -> Recipes.killsEachStandby(c, 0, name -> c.abortsIn(name, SECOND_DEATH)))
+    ceph.mds("e").awaitLog(CONCEDES);
+    ceph.mds("f").awaitLog(CONCEDES);
+    replaceTogether(ceph, 0, 1, 2);
+    return ceph.abortsIn("g", SECOND_DEATH)
+        .flatMap(_ -> Recipes.killsEachStandby(ceph, 0, name -> ceph.abortsIn(name, SECOND_DEATH)))
         .map("both importers concede /a; after a restart of all ranks, "::concat);
   }
 
-  private static Optional<String> staleOwner(LabCluster c) {
-    importTwice(c);
-    c.hold("f", "e", RESOLVE);
-    replaceTogether(c, 1, 2);
-    c.mds("f").awaitLog("ambiguous import auth");
-    c.pass(2);
-    c.replace(1);
-    c.diesWith("f", FIRST_DEATH);
-    replaceTogether(c, 0, 1, 2);
-    return losesFile(c);
+  private static Optional<String> staleOwner(LabCluster ceph) {
+    importTwice(ceph);
+    ceph.hold("f", "e", RESOLVE);
+    replaceTogether(ceph, 1, 2);
+    ceph.mds("f").awaitLog("ambiguous import auth");
+    ceph.pass(2);
+    ceph.replace(1);
+    ceph.diesWith("f", FIRST_DEATH);
+    replaceTogether(ceph, 0, 1, 2);
+    return losesFile(ceph);
   }
 
-  private static void replaceTogether(LabCluster c, int... ranks) {
-    IntStream.of(ranks).mapToObj(rank -> c.holder(rank).name()).toList().forEach(c::kill);
-    IntStream.of(ranks).forEach(c::fail);
+  private static void replaceTogether(LabCluster ceph, int... ranks) {
+    IntStream.of(ranks).mapToObj(rank -> ceph.holder(rank).name()).toList().forEach(ceph::kill);
+    IntStream.of(ranks).forEach(ceph::fail);
     for (int rank : ranks) {
-      c.standby();
-      c.until("a daemon for rank " + rank, () -> !c.state(rank).equals(LabCluster.NONE));
+      ceph.standby();
+      ceph.until("a daemon for rank " + rank, () -> !ceph.state(rank).equals(LabCluster.NONE));
     }
   }
 
   /// Waits for all ranks, and returns the symptom if a new client misses the saved file.
-  private static Optional<String> losesFile(LabCluster c) {
-    IntStream.range(0, 3).forEach(rank -> c.awaitState(rank, "active"));
-    boolean kept = hasSavedFile(c);
-    c.step(kept ? "/a/saved exists" : "/a/saved is missing");
+  private static Optional<String> losesFile(LabCluster ceph) {
+    IntStream.range(0, 3).forEach(rank -> ceph.awaitState(rank, "active"));
+    boolean kept = hasSavedFile(ceph);
+    ceph.step(kept ? "/a/saved exists" : "/a/saved is missing");
     return symptomIf(!kept, "all ranks are active, but /a/saved, which was fsynced, is gone");
   }
 
-  static boolean hasSavedFile(LabCluster c) {
-    var client = c.client("c2");
+  static boolean hasSavedFile(LabCluster ceph) {
+    var client = ceph.client("c2");
     if (client.id() == 0) {
       client.mount();
     }

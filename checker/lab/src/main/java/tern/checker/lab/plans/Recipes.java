@@ -32,67 +32,67 @@ final class Recipes {
   }
 
   /// Releases a hold in the control run only.
-  static void releaseInControl(LabCluster c, HoldHandle hold) {
-    if (c.isControl()) {
+  static void releaseInControl(LabCluster ceph, HoldHandle hold) {
+    if (ceph.isControl()) {
       hold.release();
-      c.pass(1);
+      ceph.pass(1);
     }
   }
 
   /// Keeps a daemon from returning as a standby after its rank has stopped.
-  static void retire(LabCluster c, String name) {
-    c.hold(name, "mon", BEACON_BOOT);
+  static void retire(LabCluster ceph, String name) {
+    ceph.hold(name, "mon", BEACON_BOOT);
   }
 
   /// Begins an export of `/a`, and waits until a message of that export is held.
   static HoldHandle exportUntil(
-      LabCluster c, String exporter, int rank, String from, String to, MessageType at) {
-    var hold = c.hold(from, to, at);
-    c.mds(exporter).export("/a", rank);
+      LabCluster ceph, String exporter, int rank, String from, String to, MessageType at) {
+    var hold = ceph.hold(from, to, at);
+    ceph.mds(exporter).export("/a", rank);
     hold.await();
     return hold;
   }
 
   /// Exports `/a` from `a` to rank 1 until the import is durable, and holds the importer's ack.
-  static HoldHandle exportUntilAck(LabCluster c) {
-    return exportUntil(c, "a", 1, "b", "a", EXPORT_ACK);
+  static HoldHandle exportUntilAck(LabCluster ceph) {
+    return exportUntil(ceph, "a", 1, "b", "a", EXPORT_ACK);
   }
 
   /// Has rank 0 die while rank 1 journals an import of `/a`, in which `c1` has a file open. In the
   /// control, rank 0 dies before rank 1 gets the subtree.
-  static void reverseImportBeforeItIsDurable(LabCluster c) {
-    c.client("c1").open("/a/f");
-    var subtree = exportUntil(c, "a", 1, "a", "b", EXPORT_DIR);
-    var journal = c.hold("b", "osd");
-    if (!c.isControl()) {
+  static void reverseImportBeforeItIsDurable(LabCluster ceph) {
+    ceph.client("c1").open("/a/f");
+    var subtree = exportUntil(ceph, "a", 1, "a", "b", EXPORT_DIR);
+    var journal = ceph.hold("b", "osd");
+    if (!ceph.isControl()) {
       subtree.release();
-      c.mds("b").awaitLog(IMPORT_SUBMITTED);
+      ceph.mds("b").awaitLog(IMPORT_SUBMITTED);
     }
-    c.kill("a");
-    c.fail(0);
-    c.mds("b").awaitMap();
+    ceph.kill("a");
+    ceph.fail(0);
+    ceph.mds("b").awaitMap();
     journal.release();
-    c.standby();
-    c.awaitState(0, "active");
-    c.settle();
+    ceph.standby();
+    ceph.awaitState(0, "active");
+    ceph.settle();
   }
 
   /// Starts two ranks, and a client that has a session with each and has `/a/f` open.
-  static void startWithSessionsAtBothRanks(LabCluster c) {
-    c.start(2, 1, "/a/f", "/b/f");
-    c.mds("a").move("/b", 1);
-    c.client("c1").stat("/b/f");
-    c.client("c1").open("/a/f");
+  static void startWithSessionsAtBothRanks(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 1, "/a/f", "/b/f");
+    ceph.mds("a").move("/b", 1);
+    ceph.client("c1").stat("/b/f");
+    ceph.client("c1").open("/a/f");
   }
 
   /// Starts a cluster in which rank 0 dies when rank 1's import of `/a` is durable, but not yet
   /// acknowledged. In the control, rank 0 dies after the export.
-  static void reverseDurableImport(LabCluster c) {
-    startWithSessionsAtBothRanks(c);
-    releaseInControl(c, exportUntilAck(c));
-    c.replace(0);
-    c.awaitState(0, "active");
-    c.settle();
+  static void reverseDurableImport(LabCluster ceph) {
+    startWithSessionsAtBothRanks(ceph);
+    releaseInControl(ceph, exportUntilAck(ceph));
+    ceph.replace(0);
+    ceph.awaitState(0, "active");
+    ceph.settle();
   }
 
   /// Whether a daemon has an inode pinned for an import of its caps.
@@ -101,20 +101,20 @@ final class Recipes {
   }
 
   /// Starts two ranks and a client that has caps on replicas at rank 1, but no session with rank 0.
-  static ClientProcess startWithClientOfRank1(LabCluster c) {
-    c.start(2, 0, "/a/b/f");
-    c.mds("a").move("/a/b", 1);
-    return mountAtRank1(c, "/a/b/f");
+  static ClientProcess startWithClientOfRank1(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 0, "/a/b/f");
+    ceph.mds("a").move("/a/b", 1);
+    return mountAtRank1(ceph, "/a/b/f");
   }
 
   /// Mounts `c1` and has it look a path up, without a session with rank 0.
-  static ClientProcess mountAtRank1(LabCluster c, String path) {
-    var client = c.client("c1");
+  static ClientProcess mountAtRank1(LabCluster ceph, String path) {
+    var client = ceph.client("c1");
     // A client sends its first request to a random rank.
     for (int attempt = 0; attempt < MOUNT_ATTEMPTS; attempt++) {
       client.mount();
       client.stat(path);
-      if (c.mds("a").session(client).isEmpty()) {
+      if (ceph.mds("a").session(client).isEmpty()) {
         return client;
       }
       client.call("unmount");
@@ -124,21 +124,21 @@ final class Recipes {
 
   /// Returns the symptom if rank 1 takes caps from `c1`, and rank 0 has no session to grant them
   /// in.
-  static Optional<String> losesCaps(LabCluster c, String rank0, String rank1) {
-    c.awaitSent(rank1, "c1", CAPS_EXPORT);
+  static Optional<String> losesCaps(LabCluster ceph, String rank0, String rank1) {
+    ceph.awaitSent(rank1, "c1", CAPS_EXPORT);
     return symptomIf(
-        !c.within(LabCluster.WATCH, () -> c.sent(rank0, "c1", CAPS_IMPORT) > 0)
-            && c.mds(rank0).session(c.client("c1")).isEmpty(),
+        !ceph.within(LabCluster.WATCH, () -> ceph.sent(rank0, "c1", CAPS_IMPORT) > 0)
+            && ceph.mds(rank0).session(ceph.client("c1")).isEmpty(),
         "rank 1 takes caps from the client, and rank 0 grants none in their place");
   }
 
   /// Waits until a recovering rank is past the state reconnect. Lets the rank's timeout expire only
   /// when the cluster is idle, so that it never evicts a client that is merely slow.
-  static void finishReconnect(LabCluster c, MdsDaemon daemon, int rank) {
-    c.until(
+  static void finishReconnect(LabCluster ceph, MdsDaemon daemon, int rank) {
+    ceph.until(
         "the reconnect of rank " + rank,
-        () -> c.state(rank).matches("reconnect|rejoin|clientreplay|active"));
-    if (!c.within(3, () -> !c.state(rank).equals("reconnect"))) {
+        () -> ceph.state(rank).matches("reconnect|rejoin|clientreplay|active"));
+    if (!ceph.within(3, () -> !ceph.state(rank).equals("reconnect"))) {
       daemon.set("mds_reconnect_timeout", 1);
     }
   }
@@ -146,38 +146,39 @@ final class Recipes {
   /// Returns the symptom if a wait does not end, and Ceph's own state shows the finding's cause. A
   /// wait without that cause blocks the run.
   static Optional<String> hangs(
-      LabCluster c, BooleanSupplier ends, BooleanSupplier cause, String symptom) {
-    if (c.within(LabCluster.WATCH, ends)) {
+      LabCluster ceph, BooleanSupplier ends, BooleanSupplier cause, String symptom) {
+    if (ceph.within(LabCluster.WATCH, ends)) {
       return Optional.empty();
     } else if (cause.getAsBoolean()) {
       return Optional.of(symptom);
     }
-    c.until("the end of a wait that does not have the finding's cause", ends);
+    ceph.until("the end of a wait that does not have the finding's cause", ends);
     return Optional.empty();
   }
 
   /// Returns the symptom if a rank waits in resolve, and its log says that it lacks a resolve.
-  static Optional<String> waitsForResolve(LabCluster c, MdsDaemon daemon, int rank) {
-    c.until("the replay of rank " + rank, () -> !c.state(rank).matches("none|replay"));
+  static Optional<String> waitsForResolve(LabCluster ceph, MdsDaemon daemon, int rank) {
+    ceph.until("the replay of rank " + rank, () -> !ceph.state(rank).matches("none|replay"));
     return hangs(
-        c,
-        () -> c.state(rank).equals("active"),
-        () -> c.state(rank).equals("resolve") && !daemon.hasLogged("maybe_resolve_finish got all"),
+        ceph,
+        () -> ceph.state(rank).equals("active"),
+        () ->
+            ceph.state(rank).equals("resolve") && !daemon.hasLogged("maybe_resolve_finish got all"),
         "rank %s stays in the state resolve: it lacks another rank's resolve".formatted(rank));
   }
 
   /// Fails a dead rank, and gives it to one standby after another. Returns the symptom if they all
   /// die.
   static Optional<String> killsEachStandby(
-      LabCluster c, int rank, Function<String, Optional<String>> death) {
+      LabCluster ceph, int rank, Function<String, Optional<String>> death) {
     var deaths = new ArrayList<String>();
     while (deaths.size() < STANDBYS) {
-      c.fail(rank);
-      var name = c.standby().name();
-      c.until(
+      ceph.fail(rank);
+      var name = ceph.standby().name();
+      ceph.until(
           "the recovery of rank " + rank,
-          () -> !c.isRunning(name) || c.state(rank).equals("active"));
-      var symptom = c.isRunning(name) ? Optional.<String>empty() : death.apply(name);
+          () -> !ceph.isRunning(name) || ceph.state(rank).equals("active"));
+      var symptom = ceph.isRunning(name) ? Optional.<String>empty() : death.apply(name);
       if (symptom.isEmpty()) {
         return deaths.stream().findFirst();
       }

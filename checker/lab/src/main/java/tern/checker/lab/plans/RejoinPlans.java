@@ -61,152 +61,153 @@ final class RejoinPlans {
             .delays(grant(BEACON_ACTIVE, 0), delivery(CACHE_REJOIN, 2, 0)));
   }
 
-  private static Optional<String> earlyRejoin(LabCluster c) {
-    c.start(3, 0, "/a/f");
-    var rejoin = c.hold("d", "mon", BEACON_REJOIN);
-    c.replace(1);
+  private static Optional<String> earlyRejoin(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 0, "/a/f");
+    var rejoin = ceph.hold("d", "mon", BEACON_REJOIN);
+    ceph.replace(1);
     rejoin.await();
-    var resolve = c.hold("e", "d", RESOLVE);
-    c.hold("d", "mon", BEACON_ACTIVE);
-    c.replace(2);
+    var resolve = ceph.hold("e", "d", RESOLVE);
+    ceph.hold("d", "mon", BEACON_ACTIVE);
+    ceph.replace(2);
     resolve.await();
-    releaseInControl(c, resolve);
+    releaseInControl(ceph, resolve);
     rejoin.release();
-    c.awaitState(1, "rejoin");
-    c.until("the rejoin of rank 2", () -> c.state(2).matches("rejoin|active"));
-    c.settle();
-    c.hold("f", "mon", BEACON_RECONNECT);
-    c.replace(2);
-    c.awaitState(2, "resolve");
-    return c.abortsIn("f", "handle_cache_rejoin_weak");
+    ceph.awaitState(1, "rejoin");
+    ceph.until("the rejoin of rank 2", () -> ceph.state(2).matches("rejoin|active"));
+    ceph.settle();
+    ceph.hold("f", "mon", BEACON_RECONNECT);
+    ceph.replace(2);
+    ceph.awaitState(2, "resolve");
+    return ceph.abortsIn("f", "handle_cache_rejoin_weak");
   }
 
   /// Replaces rank 0, and returns the hold on the successor's request to be active. The control
   /// lets the rank become active.
-  private static HoldHandle recoverRank0(LabCluster c, String successor) {
-    var active = c.hold(successor, "mon", BEACON_ACTIVE);
-    c.replace(0);
+  private static HoldHandle recoverRank0(LabCluster ceph, String successor) {
+    var active = ceph.hold(successor, "mon", BEACON_ACTIVE);
+    ceph.replace(0);
     active.await();
-    if (c.isControl()) {
+    if (ceph.isControl()) {
       active.release();
-      c.awaitState(0, "active");
+      ceph.awaitState(0, "active");
     }
     return active;
   }
 
-  private static Optional<String> rejoinEndsTwice(LabCluster c) {
-    c.start(2, 0, "/a/f");
-    recoverRank0(c, "c");
-    c.replace(1);
-    c.awaitSent("d", "c", CACHE_REJOIN);
-    return c.abortsIn("c", "open_snaprealms");
+  private static Optional<String> rejoinEndsTwice(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 0, "/a/f");
+    recoverRank0(ceph, "c");
+    ceph.replace(1);
+    ceph.awaitSent("d", "c", CACHE_REJOIN);
+    return ceph.abortsIn("c", "open_snaprealms");
   }
 
-  private static Optional<String> servedEarly(LabCluster c) {
-    startWithClientOfRank1(c);
-    var active = recoverRank0(c, "c");
-    var journal = c.hold("c", "osd");
-    c.replace(1);
-    c.awaitSent("d", "c", CACHE_REJOIN);
-    c.settle();
+  private static Optional<String> servedEarly(LabCluster ceph) {
+    startWithClientOfRank1(ceph);
+    var active = recoverRank0(ceph, "c");
+    var journal = ceph.hold("c", "osd");
+    ceph.replace(1);
+    ceph.awaitSent("d", "c", CACHE_REJOIN);
+    ceph.settle();
     active.release();
-    c.awaitState(0, "active");
-    c.mds("c").awaitMap();
+    ceph.awaitState(0, "active");
+    ceph.mds("c").awaitMap();
     journal.release();
-    return c.abortsIn("c", "rejoin_gather_finish");
+    return ceph.abortsIn("c", "rejoin_gather_finish");
   }
 
-  private static Optional<String> answeredEarly(LabCluster c) {
-    startWithClientOfRank1(c);
-    var rejoin = c.hold("a", "c", CACHE_REJOIN);
-    var active = c.hold("c", "mon", BEACON_ACTIVE);
-    c.replace(1);
+  private static Optional<String> answeredEarly(LabCluster ceph) {
+    startWithClientOfRank1(ceph);
+    var rejoin = ceph.hold("a", "c", CACHE_REJOIN);
+    var active = ceph.hold("c", "mon", BEACON_ACTIVE);
+    ceph.replace(1);
     rejoin.await();
-    c.awaitSent("c", "a", CACHE_REJOIN);
-    var journal = c.hold("c", "osd");
+    ceph.awaitSent("c", "a", CACHE_REJOIN);
+    var journal = ceph.hold("c", "osd");
     rejoin.release();
-    c.mds("c").awaitLog(JOURNALS_SESSION);
-    if (c.isControl()) {
+    ceph.mds("c").awaitLog(JOURNALS_SESSION);
+    if (ceph.isControl()) {
       journal.release();
       active.release();
-      c.awaitState(1, "active");
+      ceph.awaitState(1, "active");
     }
-    c.replace(0);
-    c.awaitSent("d", "c", CACHE_REJOIN);
-    c.settle();
+    ceph.replace(0);
+    ceph.awaitSent("d", "c", CACHE_REJOIN);
+    ceph.settle();
     journal.release();
-    return c.abortsIn("c", "rejoin_gather_finish");
+    return ceph.abortsIn("c", "rejoin_gather_finish");
   }
 
-  private static Optional<String> staleCaps(LabCluster c) {
-    startWithClientOfRank1(c);
-    var rejoin = c.hold("d", "c", CACHE_REJOIN);
-    c.kill("b");
-    c.replace(0);
-    c.awaitState(0, "resolve");
-    c.fail(1);
-    c.standby();
+  private static Optional<String> staleCaps(LabCluster ceph) {
+    startWithClientOfRank1(ceph);
+    var rejoin = ceph.hold("d", "c", CACHE_REJOIN);
+    ceph.kill("b");
+    ceph.replace(0);
+    ceph.awaitState(0, "resolve");
+    ceph.fail(1);
+    ceph.standby();
     rejoin.await();
-    c.hold("c", "osd");
+    ceph.hold("c", "osd");
     rejoin.release();
-    c.mds("c").awaitLog(JOURNALS_SESSION);
-    if (!c.isControl()) {
-      c.kill("c1");
+    ceph.mds("c").awaitLog(JOURNALS_SESSION);
+    if (!ceph.isControl()) {
+      ceph.kill("c1");
     }
-    var last = c.replace(1);
-    finishReconnect(c, last, 1);
+    var last = ceph.replace(1);
+    finishReconnect(ceph, last, 1);
     // In Reef the stack does not name the function, so the log must.
-    return c.diesWith("e", "map::at")
+    return ceph.diesWith("e", "map::at")
         .filter(_ -> last.hasLogged("handle_cache_rejoin_ack"))
         .map(death -> death + " in handle_cache_rejoin_ack");
   }
 
-  private static Optional<String> unmetCap(LabCluster c) {
-    startWithClientOfRank1(c).call("chdir", "/a/b");
+  private static Optional<String> unmetCap(LabCluster ceph) {
+    startWithClientOfRank1(ceph).call("chdir", "/a/b");
     // Rank 0 opens a session in its rejoin for each client that has reconnected.
-    c.client("c2").mount();
-    c.client("c2").create("/f");
-    var rejoin = c.hold("b", "c", CACHE_REJOIN);
-    var rank0 = c.replace(0);
+    ceph.client("c2").mount();
+    ceph.client("c2").create("/f");
+    var rejoin = ceph.hold("b", "c", CACHE_REJOIN);
+    var rank0 = ceph.replace(0);
     rejoin.await();
-    c.awaitSent("c", "b", CACHE_REJOIN);
-    c.pass(1);
-    var journal = c.hold("c", "osd");
-    if (!c.isControl()) {
+    ceph.awaitSent("c", "b", CACHE_REJOIN);
+    ceph.pass(1);
+    var journal = ceph.hold("c", "osd");
+    if (!ceph.isControl()) {
       rejoin.release();
       rank0.awaitLog(JOURNALS_SESSION);
     }
-    c.kill("b");
-    c.fail(1);
+    ceph.kill("b");
+    ceph.fail(1);
     rank0.awaitMap();
     journal.release();
-    c.pass(1);
-    c.standby();
-    c.awaitState(0, "active");
-    c.awaitState(1, "active");
-    return losesCaps(c, "c", "d");
+    ceph.pass(1);
+    ceph.standby();
+    ceph.awaitState(0, "active");
+    ceph.awaitState(1, "active");
+    return losesCaps(ceph, "c", "d");
   }
 
-  private static Optional<String> unansweredRejoin(LabCluster c) {
-    c.start(3, 0, "/a/f");
-    var active = recoverRank0(c, "d");
-    var second = c.hold("f", "d", CACHE_REJOIN);
-    c.kill("c");
-    var waiting = c.replace(1);
-    c.awaitState(1, "resolve");
-    c.fail(2);
-    c.standby();
+  private static Optional<String> unansweredRejoin(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 0, "/a/f");
+    var active = recoverRank0(ceph, "d");
+    var second = ceph.hold("f", "d", CACHE_REJOIN);
+    ceph.kill("c");
+    var waiting = ceph.replace(1);
+    ceph.awaitState(1, "resolve");
+    ceph.fail(2);
+    ceph.standby();
     second.await();
-    c.mds("d").awaitLog("cache_rejoin weak.* from mds.1");
+    ceph.mds("d").awaitLog("cache_rejoin weak.* from mds.1");
     active.release();
-    c.awaitState(0, "active");
-    c.mds("d").awaitMap();
+    ceph.awaitState(0, "active");
+    ceph.mds("d").awaitMap();
     second.release();
     return hangs(
-        c,
-        () -> c.state(1).equals("active"),
+        ceph,
+        () -> ceph.state(1).equals("active"),
         () ->
-            c.state(1).equals("rejoin") && !waiting.hasLogged("handle_cache_rejoin_ack from mds.0"),
+            ceph.state(1).equals("rejoin")
+                && !waiting.hasLogged("handle_cache_rejoin_ack from mds.0"),
         "rank 1 stays in the state rejoin: rank 0 has not answered it");
   }
 }

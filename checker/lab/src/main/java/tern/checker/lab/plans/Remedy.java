@@ -27,7 +27,7 @@ public record Remedy(String advice, Consumer<LabCluster> steps, Predicate<LabClu
   private static final Remedy STANDBY =
       new Remedy(
           "Let a standby take over each rank whose daemon has died, or start that daemon again.",
-          c -> new Health(c).replaceDead(),
+          ceph -> new Health(ceph).replaceDead(),
           _ -> true);
 
   /// Returns the remedy to try for a finding.
@@ -40,11 +40,11 @@ public record Remedy(String advice, Consumer<LabCluster> steps, Predicate<LabClu
       case "cancelled-other" ->
           new Remedy(
               restart(0, "the exporter").advice,
-              c -> {
+              ceph -> {
                 // The plan has shrunk this cache, which raises MDS_CACHE_OVERSIZED.
-                c.mds("b").set("mds_cache_memory_limit", 1 << 30);
-                c.pass(WATCH);
-                fail(c, 0);
+                ceph.mds("b").set("mds_cache_memory_limit", 1 << 30);
+                ceph.pass(WATCH);
+                fail(ceph, 0);
               },
               _ -> true);
       case "warned-stopped" -> restart(1, "the exporter");
@@ -54,21 +54,21 @@ public record Remedy(String advice, Consumer<LabCluster> steps, Predicate<LabClu
       case "denied-flush" ->
           new Remedy(
               "Wait for the file system's session_timeout, which is 60 seconds by default.",
-              c -> {
-                c.set("session_timeout", SessionPlans.SHORTEST_TIMEOUT);
-                c.pass(SessionPlans.SHORTEST_TIMEOUT);
+              ceph -> {
+                ceph.set("session_timeout", SessionPlans.SHORTEST_TIMEOUT);
+                ceph.pass(SessionPlans.SHORTEST_TIMEOUT);
               },
               _ -> true);
       case "stopped-exporter" ->
           new Remedy(
               "Do not restart the importer while it is the only rank: it would abort at every start, as in alone-in-doubt. Raise max_mds until the stopped rank is active again: %s, with %s if the monitor asks for it. %s"
                   .formatted(GROW, FORCE, restart(0, "the importer").advice),
-              c -> {
+              ceph -> {
                 var grow = GROW.replace("N", "2");
-                var _ = c.operate(grow) || c.operate(grow + " " + FORCE);
-                c.standby();
-                c.awaitState(1, "active");
-                fail(c, 0);
+                var _ = ceph.operate(grow) || ceph.operate(grow + " " + FORCE);
+                ceph.standby();
+                ceph.awaitState(1, "active");
+                fail(ceph, 0);
               },
               _ -> true);
       case "marked-sessions", "ignored-close", "spared-session" ->
@@ -77,16 +77,20 @@ public record Remedy(String advice, Consumer<LabCluster> steps, Predicate<LabClu
                   + " If the session is still there, evict the client: "
                   + EVICTION,
               Remedy::closeSession,
-              c -> c.holder(1).session(c.client("c1")).isEmpty());
+              ceph -> ceph.holder(1).session(ceph.client("c1")).isEmpty());
       case "unanswered-revoke" ->
           new Remedy(
-              "Evict the client that does not answer: " + EVICTION, c -> evict(c, 0), _ -> true);
+              "Evict the client that does not answer: " + EVICTION,
+              ceph -> evict(ceph, 0),
+              _ -> true);
       case "untold-session", "idle-session", "cap-at-dead-rank", "late-import" ->
           new Remedy(
               "When all ranks are active, evict the client's old session if one is left: %s. Then mount the file system again."
                   .formatted(EVICT),
               Remedy::remount,
-              c -> c.isRunning("c1") && c.client("c1").begin("create", "/again").error().isEmpty());
+              ceph ->
+                  ceph.isRunning("c1")
+                      && ceph.client("c1").begin("create", "/again").error().isEmpty());
       case "no-owner", "stale-owner" ->
           new Remedy(STANDBY.advice, STANDBY.steps, OwnerPlans::hasSavedFile);
       default -> STANDBY;
@@ -99,43 +103,44 @@ public record Remedy(String advice, Consumer<LabCluster> steps, Predicate<LabClu
                 + " nothing until it has recovered, which can take very long if ceph health shows"
                 + " MDS_TRIM or MDS_CACHE_OVERSIZED; do not restart it then.")
             .formatted(role, FAIL),
-        c -> fail(c, rank),
+        ceph -> fail(ceph, rank),
         _ -> true);
   }
 
-  private static void fail(LabCluster c, int rank) {
-    if (!c.operate(FAIL.replace("RANK", "" + rank))) {
+  private static void fail(LabCluster ceph, int rank) {
+    if (!ceph.operate(FAIL.replace("RANK", "" + rank))) {
       throw new PlanBlockedException("the monitor refuses to fail rank " + rank);
     }
-    c.standby();
+    ceph.standby();
   }
 
   /// Evicts `c1`. The command fails if the session has gone, which is no fault.
-  private static void evict(LabCluster c, int rank) {
-    var _ = c.operate(EVICT.replace("RANK", "" + rank).replace("ID", "" + c.client("c1").id()));
+  private static void evict(LabCluster ceph, int rank) {
+    var _ =
+        ceph.operate(EVICT.replace("RANK", "" + rank).replace("ID", "" + ceph.client("c1").id()));
   }
 
-  private static void closeSession(LabCluster c) {
-    fail(c, 1);
-    new Health(c).finishReconnects();
-    evict(c, 1);
+  private static void closeSession(LabCluster ceph) {
+    fail(ceph, 1);
+    new Health(ceph).finishReconnects();
+    evict(ceph, 1);
   }
 
-  private static void remount(LabCluster c) {
-    STANDBY.steps.accept(c);
-    new Health(c).finishReconnects();
-    evict(c, 0);
-    c.restartClient("c1").mount();
+  private static void remount(LabCluster ceph) {
+    STANDBY.steps.accept(ceph);
+    new Health(ceph).finishReconnects();
+    evict(ceph, 0);
+    ceph.restartClient("c1").mount();
   }
 
   /// Whether the symptom goes within a few ticks. Tests once a tick, since a test that makes
   /// requests would keep a tick from ending.
-  private boolean goes(LabCluster c) {
+  private boolean goes(LabCluster ceph) {
     for (int tick = 0; tick < WATCH; tick++) {
-      if (isGone.test(c)) {
+      if (isGone.test(ceph)) {
         return true;
       }
-      c.pass(1);
+      ceph.pass(1);
     }
     return false;
   }
@@ -144,43 +149,43 @@ public record Remedy(String advice, Consumer<LabCluster> steps, Predicate<LabClu
   /// that the plan has killed. Returns whether the cluster then serves, and nothing has crashed.
   ///
   /// @param complete whether the plan has run to its end, which [#isGone] assumes
-  public boolean isUnnecessary(LabCluster c, boolean complete) {
-    var health = new Health(c);
+  public boolean isUnnecessary(LabCluster ceph, boolean complete) {
+    var health = new Health(ceph);
     try {
-      c.step("end all holds, and test the cluster's health");
-      c.releaseAll();
-      c.pass(1);
+      ceph.step("end all holds, and test the cluster's health");
+      ceph.releaseAll();
+      ceph.pass(1);
       health.replaceDead();
       health.finishReconnects();
-      return health.serves(2 * WATCH) && (!complete || goes(c)) && c.crashes().isEmpty();
+      return health.serves(2 * WATCH) && (!complete || goes(ceph)) && ceph.crashes().isEmpty();
     } catch (PlanBlockedException e) {
-      c.step(String.valueOf(e.getMessage()));
+      ceph.step(String.valueOf(e.getMessage()));
       return false;
     }
   }
 
   /// Lets all messages flow in a cluster that shows the symptom, and takes the steps if the cluster
   /// does not recover by itself. Steps that disturb the cluster's other file system have failed.
-  public RemedyResult attempt(LabCluster c) {
-    var health = new Health(c);
+  public RemedyResult attempt(LabCluster ceph) {
+    var health = new Health(ceph);
     try {
-      c.step("end all holds, and try the remedy unless the cluster recovers");
-      c.releaseAll();
-      if (health.serves(WATCH / 2) && isGone.test(c)) {
+      ceph.step("end all holds, and try the remedy unless the cluster recovers");
+      ceph.releaseAll();
+      if (health.serves(WATCH / 2) && isGone.test(ceph)) {
         return RemedyResult.NOT_NEEDED;
       }
       var before = health.evictions();
       var other = health.otherFileSystem();
-      steps.accept(c);
+      steps.accept(ceph);
       health.finishReconnects();
-      if (!health.serves(2 * WATCH) || !goes(c)) {
+      if (!health.serves(2 * WATCH) || !goes(ceph)) {
         return RemedyResult.FAILED;
       } else if (!health.otherFileSystem().equals(other)) {
         throw new PlanBlockedException("the remedy has disturbed the other file system");
       }
       return health.evictions() > before ? RemedyResult.WORKED_WITH_EVICTION : RemedyResult.WORKED;
     } catch (PlanBlockedException e) {
-      c.step(String.valueOf(e.getMessage()));
+      ceph.step(String.valueOf(e.getMessage()));
       return RemedyResult.FAILED;
     }
   }

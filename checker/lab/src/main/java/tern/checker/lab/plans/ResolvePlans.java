@@ -68,116 +68,116 @@ final class ResolvePlans {
             .delays(journal("ImportLoggedStart", 1)));
   }
 
-  private static Optional<String> lateDiscover(LabCluster c) {
-    c.start(3, 0, "/a/f");
-    c.mds("a").move("/a", 1);
-    var cancel = c.hold("b", "c", EXPORT_CANCEL);
-    var discover = exportUntil(c, "b", 2, "b", "c", EXPORT_DISCOVER);
-    var rejoin = c.hold("d", "mon", BEACON_REJOIN);
-    c.replace(0);
+  private static Optional<String> lateDiscover(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 0, "/a/f");
+    ceph.mds("a").move("/a", 1);
+    var cancel = ceph.hold("b", "c", EXPORT_CANCEL);
+    var discover = exportUntil(ceph, "b", 2, "b", "c", EXPORT_DISCOVER);
+    var rejoin = ceph.hold("d", "mon", BEACON_REJOIN);
+    ceph.replace(0);
     rejoin.await();
     discover.release();
     cancel.await();
-    releaseInControl(c, cancel);
-    c.settle();
+    releaseInControl(ceph, cancel);
+    ceph.settle();
     rejoin.release();
-    return c.abortsIn("c", "rejoin_send_rejoins");
+    return ceph.abortsIn("c", "rejoin_send_rejoins");
   }
 
-  private static Optional<String> unsentResolve(LabCluster c) {
-    c.start(3, 0, "/a/f");
-    c.mds("a").move("/a", 2);
-    var cancel = c.hold("c", "b", EXPORT_CANCEL);
-    exportUntil(c, "c", 1, "b", "a", DISCOVER);
-    releaseInControl(c, cancel);
-    var successor = c.replace(0);
-    if (!c.isControl()) {
-      c.mds("b").awaitLog("send_subtree_resolves waiting");
+  private static Optional<String> unsentResolve(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 0, "/a/f");
+    ceph.mds("a").move("/a", 2);
+    var cancel = ceph.hold("c", "b", EXPORT_CANCEL);
+    exportUntil(ceph, "c", 1, "b", "a", DISCOVER);
+    releaseInControl(ceph, cancel);
+    var successor = ceph.replace(0);
+    if (!ceph.isControl()) {
+      ceph.mds("b").awaitLog("send_subtree_resolves waiting");
       cancel.await();
     }
     cancel.release();
-    return waitsForResolve(c, successor, 0);
+    return waitsForResolve(ceph, successor, 0);
   }
 
   /// Has rank 2 begin an export of `/p/a` to rank 3, fail and recover as `e`. Returns the hold on
   /// the reply to rank 3's look-up, which the control has released.
-  private static HoldHandle recoverDuringLookUp(LabCluster c) {
-    c.mds("a").move("/p", 1);
-    c.mds("b").move("/p/a", 2);
-    var reply = c.hold("b", "d", DISCOVER_REPLY);
-    c.mds("c").export("/p/a", 3);
+  private static HoldHandle recoverDuringLookUp(LabCluster ceph) {
+    ceph.mds("a").move("/p", 1);
+    ceph.mds("b").move("/p/a", 2);
+    var reply = ceph.hold("b", "d", DISCOVER_REPLY);
+    ceph.mds("c").export("/p/a", 3);
     reply.await();
-    c.replace(2);
-    c.awaitState(2, "active");
-    c.settle();
-    releaseInControl(c, reply);
+    ceph.replace(2);
+    ceph.awaitState(2, "active");
+    ceph.settle();
+    releaseInControl(ceph, reply);
     return reply;
   }
 
-  private static Optional<String> resumedDiscover(LabCluster c) {
-    c.start(4, 0, "/p/a/f", "/p/f");
-    var reply = recoverDuringLookUp(c);
-    c.mds("e").export("/p/a", 3);
-    c.awaitSent("e", "d", EXPORT_DISCOVER);
-    c.settle();
+  private static Optional<String> resumedDiscover(LabCluster ceph) {
+    ceph.start(/* ranks= */ 4, /* clients= */ 0, "/p/a/f", "/p/f");
+    var reply = recoverDuringLookUp(ceph);
+    ceph.mds("e").export("/p/a", 3);
+    ceph.awaitSent("e", "d", EXPORT_DISCOVER);
+    ceph.settle();
     reply.release();
-    return c.abortsIn("d", "handle_export_discover");
+    return ceph.abortsIn("d", "handle_export_discover");
   }
 
-  private static Optional<String> staleRefusal(LabCluster c) {
-    c.start(4, 0, "/p/a/f", "/p/f", "/b/f");
-    c.mds("a").move("/b", 3);
-    var reply = recoverDuringLookUp(c);
+  private static Optional<String> staleRefusal(LabCluster ceph) {
+    ceph.start(/* ranks= */ 4, /* clients= */ 0, "/p/a/f", "/p/f", "/b/f");
+    ceph.mds("a").move("/b", 3);
+    var reply = recoverDuringLookUp(ceph);
     // The export sends no discover until the monitor's map lists rank 3 as its target.
-    c.hold("e", "mon");
-    c.mds("e").export("/p/a", 3);
-    c.mds("e").awaitLog("not yet an export target");
+    ceph.hold("e", "mon");
+    ceph.mds("e").export("/p/a", 3);
+    ceph.mds("e").awaitLog("not yet an export target");
     // Without its journal, rank 3 cannot give /b back, so it keeps stopping.
-    c.hold("d", "osd");
-    c.set("max_mds", 3);
-    c.awaitState(3, "stopping");
-    c.mds("d").awaitMap();
+    ceph.hold("d", "osd");
+    ceph.set("max_mds", 3);
+    ceph.awaitState(3, "stopping");
+    ceph.mds("d").awaitMap();
     reply.release();
-    return c.abortsIn("e", "handle_export_discover_ack");
+    return ceph.abortsIn("e", "handle_export_discover_ack");
   }
 
-  private static Optional<String> resumedPrep(LabCluster c) {
-    c.start(3, 0, "/a/f", "/a/b/f", "/x/f");
-    c.mds("a").move("/a/b", 2);
-    var reply = exportUntil(c, "a", 1, "c", "b", DISCOVER_REPLY);
-    var successor = c.replace(0);
-    c.awaitState(0, "active");
-    c.settle();
-    releaseInControl(c, reply);
+  private static Optional<String> resumedPrep(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 0, "/a/f", "/a/b/f", "/x/f");
+    ceph.mds("a").move("/a/b", 2);
+    var reply = exportUntil(ceph, "a", 1, "c", "b", DISCOVER_REPLY);
+    var successor = ceph.replace(0);
+    ceph.awaitState(0, "active");
+    ceph.settle();
+    releaseInControl(ceph, reply);
     // The export of /a was the second one of a, and is to be the second one of its successor.
     successor.move("/x", 2);
-    exportUntil(c, "d", 1, "d", "b", EXPORT_PREP);
+    exportUntil(ceph, "d", 1, "d", "b", EXPORT_PREP);
     reply.release();
-    return c.abortsIn("b", "handle_export_prep");
+    return ceph.abortsIn("b", "handle_export_prep");
   }
 
-  private static Optional<String> earlyAck(LabCluster c) {
-    c.start(2, 1, "/a/f");
-    var first = exportUntil(c, "a", 1, "a", "b", EXPORT_DIR);
-    var confirmation = c.hold("osd", "b", OSD_REPLY);
+  private static Optional<String> earlyAck(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 1, "/a/f");
+    var first = exportUntil(ceph, "a", 1, "a", "b", EXPORT_DIR);
+    var confirmation = ceph.hold("osd", "b", OSD_REPLY);
     first.release();
     confirmation.await();
     // After the reversal, the confirmation would abort Tentacle, as in reversed-import.
-    c.hold("b", "a", EXPORT_ACK);
-    releaseInControl(c, confirmation);
-    c.replace(0);
-    c.awaitState(0, "active");
-    c.settle();
-    c.client("c1").create("/a/second");
-    c.client("c1").call("unmount");
-    var second = exportUntil(c, "c", 1, "c", "b", EXPORT_DIR);
-    c.hold("b", "osd");
+    ceph.hold("b", "a", EXPORT_ACK);
+    releaseInControl(ceph, confirmation);
+    ceph.replace(0);
+    ceph.awaitState(0, "active");
+    ceph.settle();
+    ceph.client("c1").create("/a/second");
+    ceph.client("c1").call("unmount");
+    var second = exportUntil(ceph, "c", 1, "c", "b", EXPORT_DIR);
+    ceph.hold("b", "osd");
     second.release();
-    c.until("the second import at b", () -> c.mds("b").log(IMPORT_SUBMITTED).size() == 2);
+    ceph.until("the second import at b", () -> ceph.mds("b").log(IMPORT_SUBMITTED).size() == 2);
     confirmation.release();
-    boolean acknowledged = c.within(3, () -> c.sent("c", "b", EXPORT_FINISH) > 0);
-    c.kill("b");
-    var deaths = killsEachStandby(c, 1, name -> c.diesWith(name, "rejoin"));
+    boolean acknowledged = ceph.within(3, () -> ceph.sent("c", "b", EXPORT_FINISH) > 0);
+    ceph.kill("b");
+    var deaths = killsEachStandby(ceph, 1, name -> ceph.diesWith(name, "rejoin"));
     return symptomIf(
         acknowledged,
         "b acknowledges an import that is in no journal" + deaths.map("; "::concat).orElse(""));

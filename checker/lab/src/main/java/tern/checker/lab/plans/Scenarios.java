@@ -35,11 +35,11 @@ public final class Scenarios {
     }
   }
 
-  private final LabCluster c;
+  private final LabCluster ceph;
   private final SplittableRandom random;
 
-  private Scenarios(LabCluster c, long seed) {
-    this.c = c;
+  private Scenarios(LabCluster ceph, long seed) {
+    this.ceph = ceph;
     this.random = new SplittableRandom(seed);
   }
 
@@ -49,11 +49,11 @@ public final class Scenarios {
         .map(script ->
             Plan.of(
                 name + ":" + seed,
-                c -> {
-                  c.configure("debug_ms", 1);
-                  c.configure("debug_client", 0);
-                  script.accept(new Scenarios(c, seed));
-                  c.settle();
+                ceph -> {
+                  ceph.configure("debug_ms", 1);
+                  ceph.configure("debug_client", 0);
+                  script.accept(new Scenarios(ceph, seed));
+                  ceph.settle();
                   return Optional.empty();
                 }));
   }
@@ -65,18 +65,18 @@ public final class Scenarios {
   }
 
   private void handover() {
-    c.start(2, 0, "/a/f");
-    c.mds("a").move("/a", 1);
-    c.mds("b").move("/a", 0);
+    ceph.start(/* ranks= */ 2, /* clients= */ 0, "/a/f");
+    ceph.mds("a").move("/a", 1);
+    ceph.mds("b").move("/a", 0);
   }
 
   private void nested() {
     start(0);
-    c.mds("a").move("/src/lib", 2);
-    c.mds("c").move("/src/lib/io", 1);
-    c.mds("a").move("/src", 1);
-    c.mds("c").move("/src/lib", 1);
-    c.mds("b").move("/src", 0);
+    ceph.mds("a").move("/src/lib", 2);
+    ceph.mds("c").move("/src/lib/io", 1);
+    ceph.mds("a").move("/src", 1);
+    ceph.mds("c").move("/src/lib", 1);
+    ceph.mds("b").move("/src", 0);
   }
 
   /// Stops one or two ranks, in two runs of three while exports go on, and starts one again.
@@ -85,15 +85,15 @@ public final class Scenarios {
     exports(12);
     int left = 1 + random.nextInt(2);
     boolean quiet = random.nextInt(3) == 0;
-    c.pass(quiet ? 1 : 0);
-    c.set("max_mds", left);
+    ceph.pass(quiet ? 1 : 0);
+    ceph.set("max_mds", left);
     exports(quiet ? 0 : 20);
     for (int rank = RANKS - 1; rank >= left; rank--) {
-      c.awaitState(rank, LabCluster.NONE);
+      ceph.awaitState(rank, LabCluster.NONE);
     }
-    c.set("max_mds", left + 1);
-    c.awaitState(left, "active");
-    c.settle();
+    ceph.set("max_mds", left + 1);
+    ceph.awaitState(left, "active");
+    ceph.settle();
     exports(6);
   }
 
@@ -101,24 +101,25 @@ public final class Scenarios {
   private void pins() {
     start(0);
     // This client asks a random rank first, which then learns of the new directory by a link.
-    c.client("c1").mount();
-    c.client("c1").call("mkdir", "/new");
+    ceph.client("c1").mount();
+    ceph.client("c1").call("mkdir", "/new");
     var dirs = Stream.generate(() -> any(DIRS)).limit(4).toList();
     for (var dir : dirs) {
       int rank = random.nextInt(RANKS);
-      c.client("c1").call("pin", dir, rank);
+      ceph.client("c1").call("pin", dir, rank);
       exports(3);
-      c.within(3, () -> c.holder(rank).owns(dir));
+      ceph.within(3, () -> ceph.holder(rank).owns(dir));
     }
-    c.pass(1);
+    ceph.pass(1);
     for (var dir : dirs) {
-      c.client("c1").call("pin", dir, -1);
+      ceph.client("c1").call("pin", dir, -1);
       exports(3);
     }
-    c.until(
+    ceph.until(
         "the end of a subtree that a pin has made",
-        () -> IntStream.range(0, RANKS).anyMatch(r -> c.holder(r).hasLogged("clear auxsubtree")));
-    c.client("c1").call("unmount");
+        () ->
+            IntStream.range(0, RANKS).anyMatch(r -> ceph.holder(r).hasLogged("clear auxsubtree")));
+    ceph.client("c1").call("unmount");
   }
 
   /// Exports while two clients work. They make directories only in the root and in the leaves,
@@ -126,7 +127,7 @@ public final class Scenarios {
   private void load() {
     var parents = List.of("", "/src/lib/io", "/doc/api", "/out");
     start(2);
-    var clients = List.of(c.client("c1"), c.client("c2"));
+    var clients = List.of(ceph.client("c1"), ceph.client("c2"));
     clients.forEach(client -> client.call("start_work", random.nextInt(), DIRS, parents));
     exports(30);
     clients.forEach(client -> client.call("stop_work"));
@@ -141,17 +142,18 @@ public final class Scenarios {
         Stream.of(KillPoint.values()).filter(it -> it != KillPoint.ImportAborting).toList();
     for (int round = 0; round < 2; round++) {
       int rank = random.nextInt(RANKS);
-      var victim = c.holder(rank).name();
+      var victim = ceph.holder(rank).name();
       exports(6);
       arm(rank, any(points));
-      for (int i = 0; i < MAX_EXPORTS && c.isRunning(victim); i++) {
+      for (int i = 0; i < MAX_EXPORTS && ceph.isRunning(victim); i++) {
         exports(1);
       }
       exports(3);
       replace(rank);
       if (random.nextBoolean()) {
-        c.within(random.nextInt(2), () -> !c.state(rank).matches(LabCluster.NONE + "|replay"));
-        c.fail((rank + 1 + random.nextInt(RANKS - 1)) % RANKS);
+        ceph.within(
+            random.nextInt(2), () -> !ceph.state(rank).matches(LabCluster.NONE + "|replay"));
+        ceph.fail((rank + 1 + random.nextInt(RANKS - 1)) % RANKS);
       }
       recover();
     }
@@ -160,8 +162,8 @@ public final class Scenarios {
 
   /// Has rank 0 export `/a` to rank 1 while rank 2 is a bystander, and replaces the ranks that die.
   private void kill(KillPoint point) {
-    c.start(RANKS, 0, "/a/b/f");
-    c.mds("a").move("/a/b", 2);
+    ceph.start(RANKS, 0, "/a/b/f");
+    ceph.mds("a").move("/a/b", 2);
     // An importer aborts an import only after its exporter has died.
     var points =
         point == KillPoint.ImportAborting ? List.of(KillPoint.ExportWarned, point) : List.of(point);
@@ -173,11 +175,11 @@ public final class Scenarios {
 
   /// Waits until a rank has died at its kill point, fails it, and starts a standby.
   private void replace(int rank) {
-    if (c.diesWith(c.holder(rank).name(), "mds_kill_").isEmpty()) {
+    if (ceph.diesWith(ceph.holder(rank).name(), "mds_kill_").isEmpty()) {
       throw new PlanBlockedException("rank %s does not die at its kill point".formatted(rank));
     }
-    c.fail(rank);
-    c.standby();
+    ceph.fail(rank);
+    ceph.standby();
   }
 
   private static int rankOf(KillPoint point) {
@@ -185,11 +187,11 @@ public final class Scenarios {
   }
 
   private void start(int clients) {
-    c.start(RANKS, clients, DIRS.stream().map(dir -> dir + "/f0").toArray(String[]::new));
+    ceph.start(RANKS, clients, DIRS.stream().map(dir -> dir + "/f0").toArray(String[]::new));
   }
 
   private void arm(int rank, KillPoint point) {
-    c.holder(rank).set("mds_kill_%s_at".formatted(side(point)), point.number());
+    ceph.holder(rank).set("mds_kill_%s_at".formatted(side(point)), point.number());
   }
 
   private static String side(KillPoint point) {
@@ -197,8 +199,8 @@ public final class Scenarios {
   }
 
   private void recover() {
-    IntStream.range(0, RANKS).forEach(rank -> c.awaitState(rank, "active"));
-    c.settle();
+    IntStream.range(0, RANKS).forEach(rank -> ceph.awaitState(rank, "active"));
+    ceph.settle();
   }
 
   /// Begins exports of random directories to random ranks, without waiting for their ends.
@@ -213,9 +215,9 @@ public final class Scenarios {
   private void export(String dir, int distance) {
     try {
       IntStream.range(0, RANKS)
-          .filter(rank -> c.holder(rank).serves(dir))
+          .filter(rank -> ceph.holder(rank).serves(dir))
           .findFirst()
-          .ifPresent(rank -> c.holder(rank).export(dir, (rank + distance) % RANKS));
+          .ifPresent(rank -> ceph.holder(rank).export(dir, (rank + distance) % RANKS));
     } catch (PlanBlockedException _) {
       // A rank that has stopped or died does not answer. A crash is in the run's result.
     }

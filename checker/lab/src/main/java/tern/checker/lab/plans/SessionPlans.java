@@ -92,124 +92,124 @@ final class SessionPlans {
             .otherMeans(NO_TRACE));
   }
 
-  private static Optional<String> markedSessions(LabCluster c) {
-    reverseDurableImport(c);
-    c.mds("b").evict(c.client("c1"));
-    c.until("the eviction at rank 0", () -> c.mds("c").session(c.client("c1")).isEmpty());
-    return keepsSession(c, "evicted");
+  private static Optional<String> markedSessions(LabCluster ceph) {
+    reverseDurableImport(ceph);
+    ceph.mds("b").evict(ceph.client("c1"));
+    ceph.until("the eviction at rank 0", () -> ceph.mds("c").session(ceph.client("c1")).isEmpty());
+    return keepsSession(ceph, "evicted");
   }
 
-  private static Optional<String> ignoredClose(LabCluster c) {
-    c.start(2, 1, "/a/f", "/b/f");
-    c.mds("a").move("/b", 1);
-    c.client("c1").create("/b/g");
-    c.client("c1").stat("/a/f");
-    releaseInControl(c, exportUntilAck(c));
-    c.client("c1").begin("unmount");
-    c.awaitSent("c1", "b", SESSION_CLOSE_REQUEST);
-    c.settle();
-    finishReconnect(c, c.replace(0), 0);
-    c.awaitState(0, "active");
-    return keepsSession(c, "unmounting");
+  private static Optional<String> ignoredClose(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 1, "/a/f", "/b/f");
+    ceph.mds("a").move("/b", 1);
+    ceph.client("c1").create("/b/g");
+    ceph.client("c1").stat("/a/f");
+    releaseInControl(ceph, exportUntilAck(ceph));
+    ceph.client("c1").begin("unmount");
+    ceph.awaitSent("c1", "b", SESSION_CLOSE_REQUEST);
+    ceph.settle();
+    finishReconnect(ceph, ceph.replace(0), 0);
+    ceph.awaitState(0, "active");
+    return keepsSession(ceph, "unmounting");
   }
 
-  private static Optional<String> sparedSession(LabCluster c) {
-    startWithSessionsAtBothRanks(c);
-    var finish = exportUntil(c, "a", 1, "a", "b", EXPORT_FINISH);
-    releaseInControl(c, finish);
-    c.mds("a").evict(c.client("c1"));
-    c.mds("b").awaitLog("apply_bl..klist: killed [1-9]");
+  private static Optional<String> sparedSession(LabCluster ceph) {
+    startWithSessionsAtBothRanks(ceph);
+    var finish = exportUntil(ceph, "a", 1, "a", "b", EXPORT_FINISH);
+    releaseInControl(ceph, finish);
+    ceph.mds("a").evict(ceph.client("c1"));
+    ceph.mds("b").awaitLog("apply_bl..klist: killed [1-9]");
     finish.release();
-    return keepsSession(c, "blocklisted");
+    return keepsSession(ceph, "blocklisted");
   }
 
   /// Returns the symptom if rank 1 keeps the session of `c1`.
-  private static Optional<String> keepsSession(LabCluster c, String adjective) {
-    c.within(WATCH, () -> c.mds("b").session(c.client("c1")).isEmpty());
-    return c.mds("b")
-        .session(c.client("c1"))
+  private static Optional<String> keepsSession(LabCluster ceph, String adjective) {
+    ceph.within(WATCH, () -> ceph.mds("b").session(ceph.client("c1")).isEmpty());
+    return ceph.mds("b")
+        .session(ceph.client("c1"))
         .map(session ->
             "rank 1 keeps the session of the %s client, in the state %s"
                 .formatted(adjective, session.path("state").asString()));
   }
 
-  private static Optional<String> closedSession(LabCluster c) {
-    c.start(3, 1, "/a/f", "/b/f");
-    c.mds("a").move("/a", 1);
-    c.mds("a").move("/b", 2);
-    c.client("c1").stat("/b/f");
-    c.client("c1").call("open", "/a/f", "w");
+  private static Optional<String> closedSession(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 1, "/a/f", "/b/f");
+    ceph.mds("a").move("/a", 1);
+    ceph.mds("a").move("/b", 2);
+    ceph.client("c1").stat("/b/f");
+    ceph.client("c1").call("open", "/a/f", "w");
     // The client keeps its session with rank 2.
-    c.mds("c").move("/b", 0);
-    var subtree = exportUntil(c, "b", 2, "b", "c", EXPORT_DIR);
-    var journal = c.hold("c", "osd");
-    c.hold("c", "b", EXPORT_ACK);
+    ceph.mds("c").move("/b", 0);
+    var subtree = exportUntil(ceph, "b", 2, "b", "c", EXPORT_DIR);
+    var journal = ceph.hold("c", "osd");
+    ceph.hold("c", "b", EXPORT_ACK);
     subtree.release();
-    c.mds("c").awaitLog(IMPORT_SUBMITTED + ".* /a/");
-    releaseInControl(c, journal);
-    c.set("max_mds", 2);
-    c.awaitState(2, "stopping");
-    c.kill("b");
-    c.fail(1);
-    c.within(5, () -> c.mds("c").hasLogged("terminating all sessions"));
+    ceph.mds("c").awaitLog(IMPORT_SUBMITTED + ".* /a/");
+    releaseInControl(ceph, journal);
+    ceph.set("max_mds", 2);
+    ceph.awaitState(2, "stopping");
+    ceph.kill("b");
+    ceph.fail(1);
+    ceph.within(5, () -> ceph.mds("c").hasLogged("terminating all sessions"));
     journal.release();
-    return c.abortsIn("c", "finish_force_open_sessions");
+    return ceph.abortsIn("c", "finish_force_open_sessions");
   }
 
-  private static Optional<String> crossedClose(LabCluster c) {
-    startWithSessionsAtBothRanks(c);
-    c.mds("b").move("/b", 0);
-    var subtree = exportUntil(c, "a", 1, "a", "b", EXPORT_DIR);
-    var close = c.hold("b", "c1", SESSION_CLOSE);
+  private static Optional<String> crossedClose(LabCluster ceph) {
+    startWithSessionsAtBothRanks(ceph);
+    ceph.mds("b").move("/b", 0);
+    var subtree = exportUntil(ceph, "a", 1, "a", "b", EXPORT_DIR);
+    var close = ceph.hold("b", "c1", SESSION_CLOSE);
     // The stopping rank must not give the subtree back at once.
-    c.hold("b", "a", EXPORT_DISCOVER);
-    c.set("max_mds", 1);
+    ceph.hold("b", "a", EXPORT_DISCOVER);
+    ceph.set("max_mds", 1);
     close.await();
-    releaseInControl(c, close);
-    int exports = c.sent("a", "c1", CAPS_EXPORT);
+    releaseInControl(ceph, close);
+    int exports = ceph.sent("a", "c1", CAPS_EXPORT);
     subtree.release();
-    c.until("caps_export from a to c1", () -> c.sent("a", "c1", CAPS_EXPORT) > exports);
-    c.settle();
+    ceph.until("caps_export from a to c1", () -> ceph.sent("a", "c1", CAPS_EXPORT) > exports);
+    ceph.settle();
     close.release();
-    c.settle();
+    ceph.settle();
     return symptomIf(
-        !c.within(WATCH, () -> knowsRank1(c))
-            && c.mds("b")
-                .session(c.client("c1"))
+        !ceph.within(WATCH, () -> knowsRank1(ceph))
+            && ceph.mds("b")
+                .session(ceph.client("c1"))
                 .filter(it -> it.path("num_caps").asInt() > 0)
                 .isPresent(),
         "rank 1 has the client's caps in a session that the client never connects to");
   }
 
-  private static Optional<String> untoldSession(LabCluster c) {
-    c.start(2, 1, "/a/f", "/b/f");
-    c.client("c1").open("/a/f");
-    if (c.isControl()) {
-      c.mds("a").move("/b", 1);
-      c.client("c1").create("/b/g");
+  private static Optional<String> untoldSession(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 1, "/a/f", "/b/f");
+    ceph.client("c1").open("/a/f");
+    if (ceph.isControl()) {
+      ceph.mds("a").move("/b", 1);
+      ceph.client("c1").create("/b/g");
     }
-    exportUntilAck(c);
-    boolean known = knowsRank1(c);
-    var successor = c.replace(1);
-    finishReconnect(c, successor, 1);
-    c.awaitState(1, "active");
-    return evictsClient(c, "a", known, () -> successor.hasLogged("reconnect gives up on"));
+    exportUntilAck(ceph);
+    boolean known = knowsRank1(ceph);
+    var successor = ceph.replace(1);
+    finishReconnect(ceph, successor, 1);
+    ceph.awaitState(1, "active");
+    return evictsClient(ceph, "a", known, () -> successor.hasLogged("reconnect gives up on"));
   }
 
-  private static Optional<String> idleSession(LabCluster c) {
-    c.start(2, 1, "/a/f");
-    reverseImportBeforeItIsDurable(c);
-    boolean known = knowsRank1(c);
-    c.set("session_timeout", SHORTEST_TIMEOUT);
-    c.set("session_autoclose", SHORTEST_TIMEOUT + WATCH);
-    BooleanSupplier evicts = () -> c.mds("b").hasLogged("evicting unresponsive client");
-    c.within(SHORTEST_TIMEOUT + 2 * WATCH, evicts);
-    return evictsClient(c, "c", known, evicts);
+  private static Optional<String> idleSession(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 1, "/a/f");
+    reverseImportBeforeItIsDurable(ceph);
+    boolean known = knowsRank1(ceph);
+    ceph.set("session_timeout", SHORTEST_TIMEOUT);
+    ceph.set("session_autoclose", SHORTEST_TIMEOUT + WATCH);
+    BooleanSupplier evicts = () -> ceph.mds("b").hasLogged("evicting unresponsive client");
+    ceph.within(SHORTEST_TIMEOUT + 2 * WATCH, evicts);
+    return evictsClient(ceph, "c", known, evicts);
   }
 
   /// Whether `c1` itself lists a session with rank 1.
-  private static boolean knowsRank1(LabCluster c) {
-    return c.askClient("c1", "mds_sessions")
+  private static boolean knowsRank1(LabCluster ceph) {
+    return ceph.askClient("c1", "mds_sessions")
         .path("sessions")
         .valueStream()
         .anyMatch(session -> session.path("mds").asInt() == 1);
@@ -219,71 +219,71 @@ final class SessionPlans {
   ///
   /// @param known whether the client knew of its session, in which case it was merely slow
   private static Optional<String> evictsClient(
-      LabCluster c, String rank0, boolean known, BooleanSupplier evicted) {
-    var client = c.client("c1");
-    if (!c.within(3, evicted)) {
+      LabCluster ceph, String rank0, boolean known, BooleanSupplier evicted) {
+    var client = ceph.client("c1");
+    if (!ceph.within(3, evicted)) {
       return Optional.empty();
     } else if (known) {
       throw new PlanBlockedException("rank 1 has evicted a client that knew of its session");
     }
-    c.until("the eviction at rank 0", () -> c.mds(rank0).session(client).isEmpty());
+    ceph.until("the eviction at rank 0", () -> ceph.mds(rank0).session(client).isEmpty());
     return client
         .begin("create", "/a/new")
         .error()
         .map("rank 1 evicts a healthy client, whose next create fails: "::concat);
   }
 
-  private static Optional<String> endlessStop(LabCluster c) {
-    c.start(2, 1, "/a/f");
-    reverseImportBeforeItIsDurable(c);
-    long file = c.client("c1").stat("/a/f");
-    c.set("max_mds", 1);
-    c.until("the stop of rank 1", () -> !c.state(1).equals("active"));
+  private static Optional<String> endlessStop(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 1, "/a/f");
+    reverseImportBeforeItIsDurable(ceph);
+    long file = ceph.client("c1").stat("/a/f");
+    ceph.set("max_mds", 1);
+    ceph.until("the stop of rank 1", () -> !ceph.state(1).equals("active"));
     return hangs(
-        c,
-        () -> c.state(1).equals(NONE),
-        () -> c.state(1).equals("stopping") && isPinnedByImport(c.mds("b"), file),
+        ceph,
+        () -> ceph.state(1).equals(NONE),
+        () -> ceph.state(1).equals("stopping") && isPinnedByImport(ceph.mds("b"), file),
         "rank 1 stays in the state stopping: the pin importingcaps keeps /a/f in its cache");
   }
 
-  private static Optional<String> reversedImport(LabCluster c) {
-    c.start(2, 1, "/a/f");
-    failExporter(c, submitImport(c));
-    return c.abortsIn("b", "import_logged_start");
+  private static Optional<String> reversedImport(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 1, "/a/f");
+    failExporter(ceph, submitImport(ceph));
+    return ceph.abortsIn("b", "import_logged_start");
   }
 
-  private static Optional<String> halfOpenSession(LabCluster c) {
-    c.start(3, 1, "/a/f", "/a/b/f");
-    c.mds("a").move("/a/b", 2);
-    var journal = submitImport(c);
-    var bystander = c.hold("c", "b");
-    failExporter(c, journal);
-    c.pass(1);
+  private static Optional<String> halfOpenSession(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 1, "/a/f", "/a/b/f");
+    ceph.mds("a").move("/a/b", 2);
+    var journal = submitImport(ceph);
+    var bystander = ceph.hold("c", "b");
+    failExporter(ceph, journal);
+    ceph.pass(1);
     bystander.release();
-    c.standby();
-    c.awaitState(0, "active");
-    c.settle();
-    c.holder(0).export("/a", 1);
-    return c.abortsIn("b", "finish_force_open_sessions");
+    ceph.standby();
+    ceph.awaitState(0, "active");
+    ceph.settle();
+    ceph.holder(0).export("/a", 1);
+    return ceph.abortsIn("b", "finish_force_open_sessions");
   }
 
   /// Has rank 1 submit an import of `/a` with a session of `c1`, and returns the hold on its
   /// journal write. Rank 0 never gets the ack.
-  private static HoldHandle submitImport(LabCluster c) {
-    c.client("c1").open("/a/f");
-    var subtree = exportUntil(c, "a", 1, "a", "b", EXPORT_DIR);
-    var journal = c.hold("b", "osd");
-    c.hold("b", "a");
+  private static HoldHandle submitImport(LabCluster ceph) {
+    ceph.client("c1").open("/a/f");
+    var subtree = exportUntil(ceph, "a", 1, "a", "b", EXPORT_DIR);
+    var journal = ceph.hold("b", "osd");
+    ceph.hold("b", "a");
     subtree.release();
-    c.mds("b").awaitLog(IMPORT_SUBMITTED);
-    releaseInControl(c, journal);
+    ceph.mds("b").awaitLog(IMPORT_SUBMITTED);
+    releaseInControl(ceph, journal);
     return journal;
   }
 
-  private static void failExporter(LabCluster c, HoldHandle journal) {
-    c.kill("a");
-    c.fail(0);
-    c.mds("b").awaitMap();
+  private static void failExporter(LabCluster ceph, HoldHandle journal) {
+    ceph.kill("a");
+    ceph.fail(0);
+    ceph.mds("b").awaitMap();
     journal.release();
   }
 }

@@ -76,169 +76,173 @@ final class StopPlans {
             .delays(grant(BEACON_STOPPED, 1), grant(BEACON_RESOLVE, 0)));
   }
 
-  private static Optional<String> aloneInDoubt(LabCluster c) {
-    c.start(2, 0, "/a/f");
-    c.mds("a").move("/a", 1);
-    retire(c, "b");
-    var ack = c.hold("a", "b", EXPORT_ACK);
-    c.set("max_mds", 1);
+  private static Optional<String> aloneInDoubt(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 0, "/a/f");
+    ceph.mds("a").move("/a", 1);
+    retire(ceph, "b");
+    var ack = ceph.hold("a", "b", EXPORT_ACK);
+    ceph.set("max_mds", 1);
     ack.await();
-    if (c.isControl()) {
+    if (ceph.isControl()) {
       ack.release();
-      c.awaitState(1, NONE);
-      c.settle();
+      ceph.awaitState(1, NONE);
+      ceph.settle();
     }
-    c.kill("a");
+    ceph.kill("a");
     ack.release();
-    c.awaitState(1, NONE);
-    return killsEachStandby(c, 0, name -> c.abortsIn(name, "rejoin_send_rejoins"));
+    ceph.awaitState(1, NONE);
+    return killsEachStandby(ceph, 0, name -> ceph.abortsIn(name, "rejoin_send_rejoins"));
   }
 
-  private static Optional<String> stoppedWithImport(LabCluster c) {
-    c.start(2, 0, "/a/f");
-    var lookUp = exportUntil(c, "a", 1, "b", "a", DISCOVER);
-    releaseInControl(c, lookUp);
-    c.set("max_mds", 1);
-    return c.abortsIn("b", "shutdown_pass");
+  private static Optional<String> stoppedWithImport(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 0, "/a/f");
+    var lookUp = exportUntil(ceph, "a", 1, "b", "a", DISCOVER);
+    releaseInControl(ceph, lookUp);
+    ceph.set("max_mds", 1);
+    return ceph.abortsIn("b", "shutdown_pass");
   }
 
-  private static Optional<String> declinedEntry(LabCluster c) {
-    c.start(3, 0, "/a/f", "/b/f");
-    c.mds("a").move("/b", 2);
-    var late = exportUntil(c, "a", 2, "a", "c", c.isControl() ? EXPORT_DISCOVER : DISCOVER_REPLY);
+  private static Optional<String> declinedEntry(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 0, "/a/f", "/b/f");
+    ceph.mds("a").move("/b", 2);
+    var late =
+        exportUntil(ceph, "a", 2, "a", "c", ceph.isControl() ? EXPORT_DISCOVER : DISCOVER_REPLY);
     // Without its journal, rank 2 cannot give /b back, so it keeps stopping.
-    var journal = c.hold("c", "osd");
-    c.set("max_mds", 2);
-    c.awaitState(2, "stopping");
-    c.mds("c").awaitMap();
+    var journal = ceph.hold("c", "osd");
+    ceph.set("max_mds", 2);
+    ceph.awaitState(2, "stopping");
+    ceph.mds("c").awaitMap();
     late.release();
-    c.mds("c").awaitLog("not active, send NACK");
-    c.settle();
+    ceph.mds("c").awaitLog("not active, send NACK");
+    ceph.settle();
     journal.release();
-    return c.abortsIn("c", "shutdown_pass");
+    return ceph.abortsIn("c", "shutdown_pass");
   }
 
   /// Stops the highest rank, which has `/a`. Rank 0 sees the stop before the end of the export.
-  private static void stopBeforeFinish(LabCluster c, String exporter, int rank) {
-    c.mds("a").move("/a", rank);
-    retire(c, exporter);
-    var finish = c.hold(exporter, "a", EXPORT_FINISH);
-    c.set("max_mds", rank);
+  private static void stopBeforeFinish(LabCluster ceph, String exporter, int rank) {
+    ceph.mds("a").move("/a", rank);
+    retire(ceph, exporter);
+    var finish = ceph.hold(exporter, "a", EXPORT_FINISH);
+    ceph.set("max_mds", rank);
     finish.await();
-    releaseInControl(c, finish);
-    c.awaitState(rank, NONE);
-    c.mds("a").awaitMap();
+    releaseInControl(ceph, finish);
+    ceph.awaitState(rank, NONE);
+    ceph.mds("a").awaitMap();
     finish.release();
   }
 
-  private static Optional<String> stoppedExporter(LabCluster c) {
-    c.configure("mds_freeze_tree_timeout", 2);
-    c.start(2, 1, "/a/f");
-    c.client("c1").call("chdir", "/a");
-    stopBeforeFinish(c, "b", 1);
-    var create = c.client("c1").begin("create", "new");
+  private static Optional<String> stoppedExporter(LabCluster ceph) {
+    ceph.configure("mds_freeze_tree_timeout", 2);
+    ceph.start(/* ranks= */ 2, /* clients= */ 1, "/a/f");
+    ceph.client("c1").call("chdir", "/a");
+    stopBeforeFinish(ceph, "b", 1);
+    var create = ceph.client("c1").begin("create", "new");
     return hangs(
-        c,
+        ceph,
         create::isDone,
         () ->
-            c.mds("a").subtree("/a").filter(it -> it.path("auth_second").asInt() >= 0).isPresent(),
+            ceph.mds("a")
+                .subtree("/a")
+                .filter(it -> it.path("auth_second").asInt() >= 0)
+                .isPresent(),
         "/a keeps two authorities, one of which has stopped; a create in it waits");
   }
 
-  private static Optional<String> stoppedExporterRecovery(LabCluster c) {
-    c.start(3, 0, "/a/f");
-    stopBeforeFinish(c, "c", 2);
-    c.replace(1);
-    return c.abortsIn("a", "disambiguate_my_imports");
+  private static Optional<String> stoppedExporterRecovery(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 0, "/a/f");
+    stopBeforeFinish(ceph, "c", 2);
+    ceph.replace(1);
+    return ceph.abortsIn("a", "disambiguate_my_imports");
   }
 
   /// Stops rank 2, which has replicas in rank 1's subtree `/a`. Rank 1 sees the stop before the
   /// cache expires for them.
-  private static void stopBeforeExpires(LabCluster c) {
-    c.start(3, 1, "/a/f", "/a/b/f");
-    c.client("c1").call("chdir", "/a");
-    c.mds("a").move("/a", 1);
+  private static void stopBeforeExpires(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 1, "/a/f", "/a/b/f");
+    ceph.client("c1").call("chdir", "/a");
+    ceph.mds("a").move("/a", 1);
     // Rank 2 keeps a replica of /a.
-    c.mds("b").move("/a/b", 2);
-    c.mds("c").move("/a/b", 1);
+    ceph.mds("b").move("/a/b", 2);
+    ceph.mds("c").move("/a/b", 1);
     // The scatter locks come to rest, or the export would wait for them.
-    c.pass(12);
-    var expires = c.hold("c", "b", CACHE_EXPIRE);
-    c.set("max_mds", 2);
+    ceph.pass(12);
+    var expires = ceph.hold("c", "b", CACHE_EXPIRE);
+    ceph.set("max_mds", 2);
     expires.await();
-    releaseInControl(c, expires);
-    c.awaitState(2, NONE);
-    c.settle();
+    releaseInControl(ceph, expires);
+    ceph.awaitState(2, NONE);
+    ceph.settle();
     expires.release();
   }
 
-  private static Optional<String> stoppedReplica(LabCluster c) {
-    stopBeforeExpires(c);
-    var chmod = c.client("c1").begin("chmod", "b");
+  private static Optional<String> stoppedReplica(LabCluster ceph) {
+    stopBeforeExpires(ceph);
+    var chmod = ceph.client("c1").begin("chmod", "b");
     return hangs(
-        c,
+        ceph,
         chmod::isDone,
-        () -> c.mds("b").hasLogged("mds.2 not up, dropping lock"),
+        () -> ceph.mds("b").hasLogged("mds.2 not up, dropping lock"),
         "a lock on /a/b waits for the stopped rank 2, so a chmod does not end");
   }
 
-  private static Optional<String> warnedStopped(LabCluster c) {
-    c.configure("mds_freeze_tree_timeout", 2);
-    stopBeforeExpires(c);
-    c.mds("b").export("/a", 0);
-    c.pass(2);
-    var create = c.client("c1").begin("create", "new");
+  private static Optional<String> warnedStopped(LabCluster ceph) {
+    ceph.configure("mds_freeze_tree_timeout", 2);
+    stopBeforeExpires(ceph);
+    ceph.mds("b").export("/a", 0);
+    ceph.pass(2);
+    var create = ceph.client("c1").begin("create", "new");
     return hangs(
-        c,
+        ceph,
         create::isDone,
-        () -> c.mds("b").hasLogged("mds.2 not up, dropping export_notify"),
+        () -> ceph.mds("b").hasLogged("mds.2 not up, dropping export_notify"),
         "the exporter warns the stopped rank 2, and /a stays frozen; a create in it waits");
   }
 
-  private static Optional<String> keptPin(LabCluster c) {
-    c.start(3, 1, "/a/b/f");
-    c.mds("a").move("/a", 1);
-    c.mds("b").move("/a/b", 2);
-    retire(c, "c");
+  private static Optional<String> keptPin(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 1, "/a/b/f");
+    ceph.mds("a").move("/a", 1);
+    ceph.mds("b").move("/a/b", 2);
+    retire(ceph, "c");
     // An export pins the dentry of an ancestor only if it is locked, as it is during this rmdir.
-    c.client("c1").stat("/a");
-    c.pass(1);
-    var locking = c.hold("b", "a", LOCK);
-    c.client("c1").begin("rmdir", "/a");
+    ceph.client("c1").stat("/a");
+    ceph.pass(1);
+    var locking = ceph.hold("b", "a", LOCK);
+    ceph.client("c1").begin("rmdir", "/a");
     locking.await();
-    var unpin = c.hold("c", "a", PEER_REQUEST, 1);
-    c.set("max_mds", 2);
-    boolean pinned = c.within(WATCH, () -> c.mds("a").hasRequestOf(2));
+    var unpin = ceph.hold("c", "a", PEER_REQUEST, 1);
+    ceph.set("max_mds", 2);
+    boolean pinned = ceph.within(WATCH, () -> ceph.mds("a").hasRequestOf(2));
     locking.release();
     if (pinned) {
       unpin.await();
-      releaseInControl(c, unpin);
+      releaseInControl(ceph, unpin);
     }
-    c.awaitState(2, NONE);
-    c.mds("a").awaitMap();
+    ceph.awaitState(2, NONE);
+    ceph.mds("a").awaitMap();
     unpin.release();
     return symptomIf(
-        !c.within(WATCH, () -> !c.mds("a").hasRequestOf(2)),
+        !ceph.within(WATCH, () -> !ceph.mds("a").hasRequestOf(2)),
         "rank 0 keeps the request of the stopped rank 2, and its auth pin");
   }
 
-  private static Optional<String> stoppedInRecovery(LabCluster c) {
-    c.start(2, 0, "/a/f");
-    retire(c, "b");
-    var stopped = c.hold("b", "mon", BEACON_STOPPED);
-    c.set("max_mds", 1);
+  private static Optional<String> stoppedInRecovery(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 0, "/a/f");
+    retire(ceph, "b");
+    var stopped = ceph.hold("b", "mon", BEACON_STOPPED);
+    ceph.set("max_mds", 1);
     stopped.await();
-    if (c.isControl()) {
+    if (ceph.isControl()) {
       stopped.release();
-      c.awaitState(1, NONE);
-      return waitsForResolve(c, c.replace(0), 0);
+      ceph.awaitState(1, NONE);
+      return waitsForResolve(ceph, ceph.replace(0), 0);
     }
-    var replayed = c.hold("c", "mon", BEACON_RESOLVE);
-    var successor = c.replace(0);
+    var replayed = ceph.hold("c", "mon", BEACON_RESOLVE);
+    var successor = ceph.replace(0);
     replayed.await();
     stopped.release();
-    c.awaitState(1, NONE);
+    ceph.awaitState(1, NONE);
     replayed.release();
-    return waitsForResolve(c, successor, 0);
+    return waitsForResolve(ceph, successor, 0);
   }
 }

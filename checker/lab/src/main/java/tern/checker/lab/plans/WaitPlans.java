@@ -57,104 +57,104 @@ final class WaitPlans {
     return files.toArray(String[]::new);
   }
 
-  private static Optional<String> pausedQueue(LabCluster c) {
-    c.configure("mds_max_export_size", EXPORT_SIZE);
-    c.start(2, 0, files(List.of("/b/f"), "/a/x", "/a/y"));
-    var firstPart = exportUntilAck(c);
-    if (!c.isControl()) {
-      c.mds("a").set("mds_max_export_size", 0);
+  private static Optional<String> pausedQueue(LabCluster ceph) {
+    ceph.configure("mds_max_export_size", EXPORT_SIZE);
+    ceph.start(/* ranks= */ 2, /* clients= */ 0, files(List.of("/b/f"), "/a/x", "/a/y"));
+    var firstPart = exportUntilAck(ceph);
+    if (!ceph.isControl()) {
+      ceph.mds("a").set("mds_max_export_size", 0);
     }
     firstPart.release();
-    c.awaitSent("a", "b", EXPORT_FINISH);
-    c.pass(1);
-    c.mds("a").set("mds_max_export_size", EXPORT_SIZE);
-    return waitsInQueue(c, "/a", "/b", "b", 1);
+    ceph.awaitSent("a", "b", EXPORT_FINISH);
+    ceph.pass(1);
+    ceph.mds("a").set("mds_max_export_size", EXPORT_SIZE);
+    return waitsInQueue(ceph, "/a", "/b", "b", 1);
   }
 
-  private static Optional<String> unheardQueue(LabCluster c) {
-    c.configure("mds_max_export_size", EXPORT_SIZE);
+  private static Optional<String> unheardQueue(LabCluster ceph) {
+    ceph.configure("mds_max_export_size", EXPORT_SIZE);
     var large = IntStream.range(0, 25).mapToObj(i -> "/a/" + i);
-    c.start(
+    ceph.start(
         3, 0, files(Stream.concat(Stream.of("/c/f", "/a/b/f"), large).toList(), "/b/x", "/b/y"));
     // Rank 2 becomes a bystander of /a, whose export takes all the room.
-    c.mds("a").move("/a/b", 2);
-    var ack = exportUntilAck(c);
+    ceph.mds("a").move("/a/b", 2);
+    var ack = exportUntilAck(ceph);
     // One part of /b moves, and the rest is queued.
-    c.mds("a").move("/b", 2);
-    if (c.isControl()) {
+    ceph.mds("a").move("/b", 2);
+    if (ceph.isControl()) {
       ack.release();
     } else {
-      c.replace(1);
-      c.awaitState(1, "active");
+      ceph.replace(1);
+      ceph.awaitState(1, "active");
     }
-    return waitsInQueue(c, "/b", "/c", "c", 2);
+    return waitsInQueue(ceph, "/b", "/c", "c", 2);
   }
 
   /// Returns the symptom if rank 0 exports `queued` only when it is asked to export `other`. That
   /// the export then happens shows that it was still in the queue.
   private static Optional<String> waitsInQueue(
-      LabCluster c, String queued, String other, String importer, int rank) {
-    if (c.within(WATCH, () -> c.mds(importer).owns(queued))) {
+      LabCluster ceph, String queued, String other, String importer, int rank) {
+    if (ceph.within(WATCH, () -> ceph.mds(importer).owns(queued))) {
       return Optional.empty();
     }
-    c.mds("a").export(other, rank);
-    c.until("the export of " + queued, () -> c.mds(importer).owns(queued));
+    ceph.mds("a").export(other, rank);
+    ceph.until("the export of " + queued, () -> ceph.mds(importer).owns(queued));
     return Optional.of(
         "%s stays in the export queue until %s is exported".formatted(queued, other));
   }
 
-  private static Optional<String> crossedRequests(LabCluster c) {
-    if (c.isControl()) {
-      c.configure("mds_freeze_tree_timeout", 2);
+  private static Optional<String> crossedRequests(LabCluster ceph) {
+    if (ceph.isControl()) {
+      ceph.configure("mds_freeze_tree_timeout", 2);
     }
-    c.start(3, 2, "/a/x/f", "/a/y/f", "/b/x/f", "/b/y/f");
-    c.mds("a").move("/a", 1);
-    c.mds("a").move("/b", 2);
+    ceph.start(/* ranks= */ 3, /* clients= */ 2, "/a/x/f", "/a/y/f", "/b/x/f", "/b/y/f");
+    ceph.mds("a").move("/a", 1);
+    ceph.mds("a").move("/b", 2);
     // A rename onto a directory fails, but leaves each rank with the replicas that it needs.
-    c.client("c1").begin("rename", "/a/x/f", "/b/y").error();
-    c.client("c2").begin("rename", "/b/x/f", "/a/y").error();
-    c.pass(1);
-    var pins = List.of(c.hold("b", "c", PEER_REQUEST), c.hold("c", "b", PEER_REQUEST));
-    var one = c.client("c1").begin("rename", "/a/x/f", "/b/y/h");
-    var other = c.client("c2").begin("rename", "/b/x/f", "/a/y/h");
+    ceph.client("c1").begin("rename", "/a/x/f", "/b/y").error();
+    ceph.client("c2").begin("rename", "/b/x/f", "/a/y").error();
+    ceph.pass(1);
+    var pins = List.of(ceph.hold("b", "c", PEER_REQUEST), ceph.hold("c", "b", PEER_REQUEST));
+    var one = ceph.client("c1").begin("rename", "/a/x/f", "/b/y/h");
+    var other = ceph.client("c2").begin("rename", "/b/x/f", "/a/y/h");
     pins.forEach(HoldHandle::await);
-    c.mds("b").export("/a", 2);
-    c.mds("c").export("/b", 1);
-    c.awaitSent("b", "c", EXPORT_DISCOVER);
-    c.awaitSent("c", "b", EXPORT_DISCOVER);
+    ceph.mds("b").export("/a", 2);
+    ceph.mds("c").export("/b", 1);
+    ceph.awaitSent("b", "c", EXPORT_DISCOVER);
+    ceph.awaitSent("c", "b", EXPORT_DISCOVER);
     pins.forEach(HoldHandle::release);
     return hangs(
-        c,
+        ceph,
         () -> one.isDone() || other.isDone(),
-        () -> c.mds("b").isFreezing("/a") && c.mds("c").isFreezing("/b"),
+        () -> ceph.mds("b").isFreezing("/a") && ceph.mds("c").isFreezing("/b"),
         "both subtrees keep freezing, and both renames wait");
   }
 
-  private static Optional<String> unansweredRevoke(LabCluster c) {
-    c.configure("mds_freeze_tree_timeout", 2);
-    c.start(2, 3, "/a/b/f", "/a/d/f");
-    var silent = c.client("c1");
+  private static Optional<String> unansweredRevoke(LabCluster ceph) {
+    ceph.configure("mds_freeze_tree_timeout", 2);
+    ceph.start(/* ranks= */ 2, /* clients= */ 3, "/a/b/f", "/a/d/f");
+    var silent = ceph.client("c1");
     silent.call("write", silent.call("open", "/a/b/f", "w").asInt());
-    c.client("c2").call("chdir", "/a/b");
+    ceph.client("c2").call("chdir", "/a/b");
     // After these creates, the export itself needs no cap back from c1.
-    c.client("c3").create("/a/d/before");
-    c.client("c3").create("/a/before");
-    var revoke = c.hold("a", "c1", CAPS_REVOKE);
-    c.client("c2").begin("stat", "f");
+    ceph.client("c3").create("/a/d/before");
+    ceph.client("c3").create("/a/before");
+    var revoke = ceph.hold("a", "c1", CAPS_REVOKE);
+    ceph.client("c2").begin("stat", "f");
     revoke.await();
-    if (!c.isControl()) {
-      c.mds("a").export("/a", 1);
+    if (!ceph.isControl()) {
+      ceph.mds("a").export("/a", 1);
     }
-    c.pass(2);
-    var create = c.client("c3").begin("create", "/a/d/new");
+    ceph.pass(2);
+    var create = ceph.client("c3").begin("create", "/a/d/new");
     var symptom =
         hangs(
-            c,
+            ceph,
             create::isDone,
-            () -> c.mds("a").isFreezing("/a"),
+            () -> ceph.mds("a").isFreezing("/a"),
             "/a keeps freezing, and a create in /a/d waits until the client answers");
-    if (c.triesRemedy()) {
-      c.kill("c1");
+    if (ceph.triesRemedy()) {
+      ceph.kill("c1");
     } else {
       revoke.release();
       create.value();
