@@ -23,8 +23,10 @@ import tern.tla.support.OutputFile;
 public final class PageBuild {
   private static final String LIT = "META-INF/resources/webjars/lit-html/3.3.2/lit-html.js";
 
+  // Patterns for the elements of `index.html` that refer to other files.
   private static final String KERNEL = "<script id=\"kernel\"[^>]*></script>";
-
+  private static final String IMPORT_MAP = "(?s)<script type=\"importmap\">.*?</script>";
+  private static final String MAIN = "<script type=\"module\"[^>]*></script>";
   private static final Pattern STYLESHEET =
       Pattern.compile("<link rel=\"stylesheet\" href=\"([^\"]+)\">");
 
@@ -59,8 +61,10 @@ public final class PageBuild {
   static void write(Path home, String kernel, String data, Path out) throws IOException {
     var build = new PageBuild(home.resolve("checker/page/src/main/web"), kernel);
     build.site(Files.createDirectories(out.resolve(BuiltPage.SITE)), data);
-    OutputFile.write(out.resolve(BuiltPage.VIEWER), build.single(false));
-    OutputFile.write(out.resolve(BuiltPage.FILE), PageFile.with(build.single(true), "data", data));
+    var page = build.inlined();
+    OutputFile.write(out.resolve(BuiltPage.VIEWER), page.replaceFirst(KERNEL, ""));
+    OutputFile.write(
+        out.resolve(BuiltPage.FILE), PageFile.with(build.withKernel(page), "data", data));
   }
 
   private static String lit() throws IOException {
@@ -87,47 +91,36 @@ public final class PageBuild {
     return modules;
   }
 
-  private String single(boolean withKernel) throws IOException {
+  /// Returns `index.html` with its stylesheets and modules inside it.
+  private String inlined() throws IOException {
     var imports =
         modules().entrySet().stream()
             .map(module -> "\"%s\":\"%s\"".formatted(module.getKey(), url(module.getValue())))
-            .collect(Collectors.joining(","));
+            .collect(Collectors.joining(",", "{\"imports\":{", "}}"));
     var page = index;
     for (var link : STYLESHEET.matcher(index).results().toList()) {
-      page = element(page, Pattern.quote(link.group()), "<style>", read(link.group(1)), "</style>");
+      page = page.replace(link.group(), "<style>" + escaped(read(link.group(1))) + "</style>");
     }
-    page =
-        element(
-            page,
-            "<script type=\"importmap\">.*?</script>",
-            "<script type=\"importmap\">",
-            "{\"imports\":{" + imports + "}}",
-            "</script>");
-    page =
-        page.replaceFirst(
-            "<script type=\"module\"[^>]*></script>",
-            "<script type=\"module\">import 'tern/main.js';</script>");
-    if (!withKernel) {
-      return page.replaceFirst(KERNEL, "");
-    }
-    var worker = "<script type=\"text/plain\" id=\"worker\">";
-    page =
-        element(
-            page,
-            KERNEL,
-            "<script type=\"text/plain\" id=\"kernel\">",
-            kernel,
-            "</script>" + worker + "</script>");
-    return element(page, worker + "</script>", worker, read("worker.js"), "</script>");
+    page = replace(page, IMPORT_MAP, script("type=\"importmap\"", imports));
+    return replace(page, MAIN, script("type=\"module\"", "import 'tern/main.js';"));
   }
 
-  /// Returns the HTML `page` with the first match of `pattern` replaced by an element: `text`
-  /// between the tags `open` and `close`. Any `</script` or `<!--` in `text` is escaped, because it
-  /// could make a browser misread where a script ends.
-  private static String element(
-      String page, String pattern, String open, String text, String close) {
-    var safe = text.replace("</script", "<\\/script").replace("<!--", "<\\!--");
-    return page.replaceFirst("(?s)" + pattern, Matcher.quoteReplacement(open + safe + close));
+  private String withKernel(String page) throws IOException {
+    var worker = script("type=\"text/plain\" id=\"worker\"", read("worker.js"));
+    return replace(page, KERNEL, script("type=\"text/plain\" id=\"kernel\"", kernel) + worker);
+  }
+
+  private static String replace(String page, String pattern, String html) {
+    return page.replaceFirst(pattern, Matcher.quoteReplacement(html));
+  }
+
+  private static String script(String attributes, String text) {
+    return "<script " + attributes + ">" + escaped(text) + "</script>";
+  }
+
+  /// Escapes `</script` and `<!--`, which could make a browser misread where a script ends.
+  private static String escaped(String text) {
+    return text.replace("</script", "<\\/script").replace("<!--", "<\\!--");
   }
 
   /// Returns a script as a `data:` URL. It percent-encodes only the characters that could end the
