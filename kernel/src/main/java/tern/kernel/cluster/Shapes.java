@@ -30,6 +30,10 @@ public final class Shapes {
   private static final TreeMap<Dir, Dir> DEEP_FORK = tree("/", "/a", "/a/b", "/a/b/c", "/a/c");
   private static final TreeMap<Dir, Rank> ROOT_AT_0 = TreeMap.of(Dir.ROOT, Rank.ROOT);
 
+  private static final Rank R0 = new Rank(0);
+  private static final Rank R1 = new Rank(1);
+  private static final Rank R2 = new Rank(2);
+  private static final Rank R3 = new Rank(3);
   private static final Client C1 = new Client("c1");
 
   private Shapes() {}
@@ -37,53 +41,64 @@ public final class Shapes {
   /// Returns all built-in shapes by name. TLA+: `Shapes`.
   public static TreeMap<String, Shape> all() {
     return TreeMap.<String, Shape>empty()
-        .put("one", one())
-        .put("oneCaps", one().withCaps(TreeSet.of(dir("/a"))))
+        .put("one", oneExport(2))
+        .put("oneCaps", oneExport(2).withCaps(TreeSet.of(dir("/a"))))
         .put(
             "oneWaits",
-            one()
-                .withUntargeted(TreeSet.of(new Link(rank(0), rank(1))))
+            oneExport(2)
+                .withUntargeted(TreeSet.of(new Link(R0, R1)))
                 .withUncommitted(TreeSet.of(dir("/a"))))
-        .put("back", plain(2, ONE_DIR, ROOT_AT_0, wish(0, "/a", 1), wish(1, "/a", 0)))
-        .put("bystander", bystander())
+        .put("back", thereAndBack(2))
+        .put("bystander", oneExport(3).withHolds(replicas(3, R2)))
         .put(
             "laggy",
             plain(3, ONE_DIR, ROOT_AT_0)
-                .withHolds(replicas(3, 2))
+                .withHolds(replicas(3, R2))
                 .withSettings(Settings.NONE.withLaggy(true)))
+        .put("bystanders", oneExport(4).withHolds(replicas(4, R2, R3)))
+        .put("away", plain(3, ONE_DIR, owned("/a", R1), export(R1, "/a", R2)))
         .put(
-            "bystanders",
-            plain(4, ONE_DIR, ROOT_AT_0, wish(0, "/a", 1)).withHolds(replicas(4, 2, 3)))
-        .put("away", plain(3, ONE_DIR, owned("/a", 1), wish(1, "/a", 2)))
-        .put("awayTwice", plain(3, ONE_DIR, owned("/a", 1), wish(1, "/a", 2), wish(1, "/a", 0)))
-        .put("awayHome", plain(2, ONE_DIR, owned("/a", 1), wish(1, "/a", 0)))
-        .put("overtaking", plain(3, CHAIN, owned("/a", 1), wish(1, "/a", 0), wish(0, "/a", 2)))
-        .put("bound", plain(3, CHAIN, owned("/a/b", 2), wish(0, "/a", 1)))
-        .put("boundMoves", plain(3, CHAIN, owned("/a/b", 2), wish(0, "/a", 1), wish(2, "/a/b", 0)))
-        .merge(aparts())
-        .put("nested", plain(2, CHAIN, ROOT_AT_0, wish(0, "/a", 1), wish(0, "/a/b", 1)))
-        .put("nestedApart", plain(3, CHAIN, ROOT_AT_0, wish(0, "/a", 1), wish(0, "/a/b", 2)))
-        .put("enclosing", plain(2, CHAIN_3, ROOT_AT_0, wish(0, "/a", 1), wish(0, "/a/b", 1)))
+            "awayTwice",
+            plain(3, ONE_DIR, owned("/a", R1), export(R1, "/a", R2), export(R1, "/a", R0)))
+        .put("awayHome", plain(2, ONE_DIR, owned("/a", R1), export(R1, "/a", R0)))
+        .put(
+            "overtaking",
+            plain(3, CHAIN, owned("/a", R1), export(R1, "/a", R0), export(R0, "/a", R2)))
+        .put("bound", plain(3, CHAIN, owned("/a/b", R2), export(R0, "/a", R1)))
+        .put(
+            "boundMoves",
+            plain(3, CHAIN, owned("/a/b", R2), export(R0, "/a", R1), export(R2, "/a/b", R0)))
+        .merge(separateSubtrees())
+        .put("nested", nestedExports(CHAIN))
+        .put(
+            "nestedApart", plain(3, CHAIN, ROOT_AT_0, export(R0, "/a", R1), export(R0, "/a/b", R2)))
+        .put("enclosing", nestedExports(CHAIN_3))
         .put(
             "sandwiched",
             plain(
                 2,
                 CHAIN_3,
-                owned("/a/b", 1).put(dir("/a/b/c"), rank(0)),
-                wish(0, "/a", 1),
-                wish(0, "/a/b/c", 1)))
+                owned("/a/b", R1).put(dir("/a/b/c"), R0),
+                export(R0, "/a", R1),
+                export(R0, "/a/b/c", R1)))
         .put(
             "enclosingBound",
-            plain(2, CHAIN_3, owned("/a/b/c", 1), wish(0, "/a", 1), wish(0, "/a/b", 1))
-                .withUntargeted(TreeSet.of(new Link(rank(0), rank(1))))
+            plain(2, CHAIN_3, owned("/a/b/c", R1), export(R0, "/a", R1), export(R0, "/a/b", R1))
+                .withUntargeted(TreeSet.of(new Link(R0, R1)))
                 .withUncommitted(TreeSet.of(dir("/a/b"))))
         .put("lookup", lookup())
-        .put("pair", plain(2, PAIR, owned("/b", 1), wish(0, "/a", 1), wish(1, "/b", 0)))
+        .put("pair", plain(2, PAIR, owned("/b", R1), export(R0, "/a", R1), export(R1, "/b", R0)))
         .put(
             "attempts",
-            plain(3, ONE_DIR, ROOT_AT_0, wish(0, "/a", 1), wish(0, "/a", 2), wish(2, "/a", 1)))
-        .put("boundNear", plain(3, CHAIN, owned("/a/b", 1), wish(0, "/a", 2)))
-        .merge(watches())
+            plain(
+                3,
+                ONE_DIR,
+                ROOT_AT_0,
+                export(R0, "/a", R1),
+                export(R0, "/a", R2),
+                export(R2, "/a", R1)))
+        .put("boundNear", plain(3, CHAIN, owned("/a/b", R1), export(R0, "/a", R2)))
+        .merge(withBystander())
         .merge(renames())
         .merge(detours())
         .merge(returns())
@@ -95,103 +110,104 @@ public final class Shapes {
         .put("aroundFor", around().withSettings(Settings.NONE.withStaleFreezes(false)))
         .put("crossing", crossing())
         .put("crossingFor", crossing().withSettings(Settings.NONE.withStaleFreezes(false)))
-        .put(
-            "nestedFor",
-            plain(2, CHAIN, ROOT_AT_0, wish(0, "/a", 1), wish(0, "/a/b", 1))
-                .withSettings(Settings.NONE.withStaleFreezes(false)))
-        .put(
-            "thrash",
-            plain(2, CHAIN_3, ROOT_AT_0, wish(0, "/a", 1), wish(0, "/a/b", 1))
-                .withSettings(Settings.NONE.withThrashExports(true)))
+        .put("nestedFor", nestedExports(CHAIN).withSettings(Settings.NONE.withStaleFreezes(false)))
+        .put("thrash", nestedExports(CHAIN_3).withSettings(Settings.NONE.withThrashExports(true)))
         .put(
             "thrashThird",
-            plain(3, CHAIN, ROOT_AT_0, wish(0, "/a", 1))
-                .withHolds(replicas(3, 2))
+            plain(3, CHAIN, ROOT_AT_0, export(R0, "/a", R1))
+                .withHolds(replicas(3, R2))
                 .withSettings(Settings.NONE.withThrashExports(true)))
-        .put("splitDrained", sized(plain(2, FORK, owned("/a", 1)), 3000))
+        .put("splitDrained", sized(plain(2, FORK, owned("/a", R1)), 3000))
         .merge(clients());
   }
 
   /// Returns the shapes in which each dirfrag is a subtree of its own.
-  private static TreeMap<String, Shape> aparts() {
-    var apart = owned("/a", 1).put(dir("/a/b"), rank(2));
-    var owner = owned("/a", 1).put(dir("/a/b"), rank(0));
-    var joins = owner.put(dir("/a"), rank(2));
+  private static TreeMap<String, Shape> separateSubtrees() {
+    var apart = owned("/a", R1).put(dir("/a/b"), R2);
+    var owner = owned("/a", R1).put(dir("/a/b"), R0);
+    var joins = owner.put(dir("/a"), R2);
     return TreeMap.of(
         "apart",
-        plain(3, CHAIN, apart, wish(2, "/a/b", 0), wish(1, "/a", 0)),
+        plain(3, CHAIN, apart, export(R2, "/a/b", R0), export(R1, "/a", R0)),
         "apartJoins",
-        plain(3, CHAIN, joins, wish(0, "/a/b", 1), wish(2, "/a", 0)).withHolds(replicas(3, 1)),
+        plain(3, CHAIN, joins, export(R0, "/a/b", R1), export(R2, "/a", R0))
+            .withHolds(replicas(3, R1)),
         "apartOwner",
-        plain(2, CHAIN, owner, wish(0, "/a/b", 1)));
+        plain(2, CHAIN, owner, export(R0, "/a/b", R1)));
   }
 
   /// Returns the shapes in which a subtree migrates between ranks 0 and 1 while rank 2 holds a
   /// replica of it. The subtree moves to rank 1, to rank 0, or to rank 1 and back.
-  private static TreeMap<String, Shape> watches() {
-    var away = owned("/a", 1);
+  private static TreeMap<String, Shape> withBystander() {
+    var away = owned("/a", R1);
     return TreeMap.of(
         "watched",
-        plain(3, ONE_DIR, ROOT_AT_0, wish(0, "/a", 1)).withHolds(replicas(3, 1, 2)),
+        oneExport(3).withHolds(replicas(3, R1, R2)),
         "watchedHome",
-        plain(3, ONE_DIR, away, wish(1, "/a", 0)).withHolds(replicas(3, 2)),
+        plain(3, ONE_DIR, away, export(R1, "/a", R0)).withHolds(replicas(3, R2)),
         "watchedBack",
-        plain(3, ONE_DIR, ROOT_AT_0, wish(0, "/a", 1), wish(1, "/a", 0)).withHolds(replicas(3, 2)));
+        thereAndBack(3).withHolds(replicas(3, R2)));
   }
 
   /// Returns the shapes in which a subtree can take a detour. After an attempt to export it
   /// directly to some rank, the subtree reaches that rank by way of a third one.
   private static TreeMap<String, Shape> detours() {
-    var away = owned("/a", 2);
+    var away = owned("/a", R2);
     return TreeMap.of(
         "detour",
         plain(
             4,
             CHAIN,
-            away.put(dir("/a/b"), rank(3)),
-            wish(2, "/a", 1),
-            wish(2, "/a", 0),
-            wish(0, "/a", 1)),
+            away.put(dir("/a/b"), R3),
+            export(R2, "/a", R1),
+            export(R2, "/a", R0),
+            export(R0, "/a", R1)),
         "detourOn",
         plain(
             4,
             ONE_DIR,
             away,
-            wish(2, "/a", 1),
-            wish(2, "/a", 0),
-            wish(0, "/a", 1),
-            wish(1, "/a", 3)),
+            export(R2, "/a", R1),
+            export(R2, "/a", R0),
+            export(R0, "/a", R1),
+            export(R1, "/a", R3)),
         "detourBack",
         plain(
             3,
             ONE_DIR,
             away,
-            wish(2, "/a", 1),
-            wish(2, "/a", 0),
-            wish(0, "/a", 1),
-            wish(1, "/a", 0)));
+            export(R2, "/a", R1),
+            export(R2, "/a", R0),
+            export(R0, "/a", R1),
+            export(R1, "/a", R0)));
   }
 
   /// Returns the shapes in which a subtree returns to the rank that exported it.
   private static TreeMap<String, Shape> returns() {
-    var wishes = new Wish[] {wish(0, "/a", 1), wish(0, "/a", 2), wish(2, "/a", 0)};
+    var exports = new Wish[] {export(R0, "/a", R1), export(R0, "/a", R2), export(R2, "/a", R0)};
     return TreeMap.of(
         "return",
-        plain(4, ONE_DIR, ROOT_AT_0, wishes).withHolds(replicas(4, 3)),
+        plain(4, ONE_DIR, ROOT_AT_0, exports).withHolds(replicas(4, R3)),
         "returnBound",
-        plain(4, CHAIN, owned("/a/b", 3), wishes),
+        plain(4, CHAIN, owned("/a/b", R3), exports),
         "declined",
-        plain(3, PAIR, owned("/b", 2), wish(0, "/a", 2), wish(0, "/a", 1), wish(1, "/a", 0))
-            .withHolds(replicas(3, 1)));
+        plain(
+                3,
+                PAIR,
+                owned("/b", R2),
+                export(R0, "/a", R2),
+                export(R0, "/a", R1),
+                export(R1, "/a", R0))
+            .withHolds(replicas(3, R1)));
   }
 
   /// Returns the shapes with a spare rank, which can stop without being involved in the migration.
   private static TreeMap<String, Shape> stops() {
     return TreeMap.of(
         "third",
-        plain(3, ONE_DIR, ROOT_AT_0, wish(0, "/a", 1)).withHolds(replicas(3, 1)),
+        oneExport(3).withHolds(replicas(3, R1)),
         "thirdBound",
-        plain(4, CHAIN, owned("/a/b", 2), wish(0, "/a", 1)).withHolds(replicas(4, 1)));
+        plain(4, CHAIN, owned("/a/b", R2), export(R0, "/a", R1)).withHolds(replicas(4, R1)));
   }
 
   /// Returns the shapes in which directories that no export has locked can be renamed or split.
@@ -199,37 +215,40 @@ public final class Shapes {
     var settings = Settings.NONE.withRenames(true);
     return TreeMap.of(
         "awayRenames",
-        plain(3, ONE_DIR, owned("/a", 1), wish(1, "/a", 2)).withSettings(settings),
+        plain(3, ONE_DIR, owned("/a", R1), export(R1, "/a", R2)).withSettings(settings),
         "awaySplits",
-        plain(4, ONE_DIR, owned("/a", 1), wish(1, "/a", 2)).withSettings(settings),
+        plain(4, ONE_DIR, owned("/a", R1), export(R1, "/a", R2)).withSettings(settings),
         "thirdRenames",
-        plain(3, ONE_DIR, ROOT_AT_0, wish(0, "/a", 1))
-            .withHolds(replicas(3, 1))
-            .withSettings(settings));
+        oneExport(3).withHolds(replicas(3, R1)).withSettings(settings));
   }
 
   /// Returns a shape with two nested subtrees. A rank exports the inner subtree, then imports the
   /// outer subtree and exports that too. Meanwhile a request in the inner subtree needs an auth pin
   /// in the outer subtree. TLA+: `Around`.
   private static Shape around() {
-    return plain(2, CHAIN, owned("/a/b", 1), wish(1, "/a/b", 0), wish(0, "/a", 1), wish(1, "/a", 0))
-        .withRequests(TreeSet.of(new Request(rank(1), dir("/a/b"), dir("/a"))));
+    return plain(
+            2,
+            CHAIN,
+            owned("/a/b", R1),
+            export(R1, "/a/b", R0),
+            export(R0, "/a", R1),
+            export(R1, "/a", R0))
+        .withRequests(TreeSet.of(new Request(R1, dir("/a/b"), dir("/a"))));
   }
 
   /// Returns a shape in which two ranks export subtrees to each other, while a client request in
   /// each subtree needs an auth pin in the other. TLA+: `Crossing`.
   private static Shape crossing() {
-    return plain(2, PAIR, owned("/b", 1), wish(0, "/a", 1), wish(1, "/b", 0))
-        .withHolds(replicas(2, 1))
+    return plain(2, PAIR, owned("/b", R1), export(R0, "/a", R1), export(R1, "/b", R0))
+        .withHolds(replicas(2, R1))
         .withRequests(
             TreeSet.of(
-                new Request(rank(0), dir("/a"), dir("/b")),
-                new Request(rank(1), dir("/b"), dir("/a"))));
+                new Request(R0, dir("/a"), dir("/b")), new Request(R1, dir("/b"), dir("/a"))));
   }
 
   /// Returns a shape in which a client never returns a cap inside the subtree to be exported.
   private static Shape unanswered() {
-    return plain(2, CHAIN, ROOT_AT_0, wish(0, "/a", 1))
+    return plain(2, CHAIN, ROOT_AT_0, export(R0, "/a", R1))
         .withSettings(Settings.NONE.withUnanswered(TreeSet.of(dir("/a/b"))));
   }
 
@@ -239,97 +258,94 @@ public final class Shapes {
             2,
             CHAIN,
             ROOT_AT_0,
-            wish(0, "/a", 1),
-            wish(0, "/a/b", 1),
-            wish(1, "/a", 0),
-            wish(1, "/a/b", 0))
-        .withSettings(
-            Settings.NONE.withExportPins(TreeMap.of(dir("/a"), rank(1), dir("/a/b"), rank(0))));
+            export(R0, "/a", R1),
+            export(R0, "/a/b", R1),
+            export(R1, "/a", R0),
+            export(R1, "/a/b", R0))
+        .withSettings(Settings.NONE.withExportPins(TreeMap.of(dir("/a"), R1, dir("/a/b"), R0)));
   }
 
   /// Returns the shapes in which clients hold caps.
   private static TreeMap<String, Shape> clients() {
-    var back = plain(2, ONE_DIR, ROOT_AT_0, wish(0, "/a", 1), wish(1, "/a", 0));
-    var pair = plain(2, PAIR, owned("/b", 1), wish(0, "/a", 1));
-    var third = plain(3, ONE_DIR, owned("/a", 1), wish(1, "/a", 2));
-    var watched = plain(3, ONE_DIR, ROOT_AT_0, wish(0, "/a", 1)).withHolds(replicas(3, 1, 2));
-    var gather = plain(2, CHAIN, owned("/a/b", 1), wish(0, "/a", 1));
-    var far = plain(3, ONE_DIR, owned("/a", 2), wish(2, "/a", 0)).withHolds(replicas(3, 1));
+    var back = thereAndBack(2);
+    var pair = plain(2, PAIR, owned("/b", R1), export(R0, "/a", R1));
+    var third = plain(3, ONE_DIR, owned("/a", R1), export(R1, "/a", R2));
+    var watched = oneExport(3).withHolds(replicas(3, R1, R2));
+    var gather = plain(2, CHAIN, owned("/a/b", R1), export(R0, "/a", R1));
+    var far = plain(3, ONE_DIR, owned("/a", R2), export(R2, "/a", R0)).withHolds(replicas(3, R1));
     var late =
-        plain(3, ONE_DIR, owned("/a", 1), wish(1, "/a", 0), wish(0, "/a", 2))
-            .withHolds(replicas(3, 2));
+        plain(3, ONE_DIR, owned("/a", R1), export(R1, "/a", R0), export(R0, "/a", R2))
+            .withHolds(replicas(3, R2));
     var round =
         plain(
             3,
             ONE_DIR,
             ROOT_AT_0,
-            wish(0, "/a", 1),
-            wish(1, "/a", 0),
-            wish(1, "/a", 2),
-            wish(2, "/a", 1));
-    var aside = plain(3, ONE_DIR, ROOT_AT_0, wish(0, "/a", 1), wish(1, "/a", 0));
+            export(R0, "/a", R1),
+            export(R1, "/a", R0),
+            export(R1, "/a", R2),
+            export(R2, "/a", R1));
+    var aside = thereAndBack(3);
     return TreeMap.<String, Shape>of(
-            "client", one().withClients(holding(1, "/a")),
-            "clients", one().withClients(holding(2, "/a")),
+            "client", oneExport(2).withClients(holding(1, "/a")),
+            "clients", oneExport(2).withClients(holding(2, "/a")),
             "clientBack", back.withClients(holding(1, "/a")),
             "clientPair", pair.withClients(holding(1, "/a", "/b")),
-            "clientKnown", one().withClients(known(1)),
+            "clientKnown", oneExport(2).withClients(known(R1)),
             "clientRace",
-                one()
+                oneExport(2)
                     .withClients(holding(1, "/a"))
                     .withSettings(Settings.NONE.withInjectSessionRace(true)),
-            "clientThird", third.withClients(known(2)))
+            "clientThird", third.withClients(known(R2)))
         .put(
             "clientNear",
-            one()
-                .withHolds(replicas(2, 1))
+            oneExport(2)
+                .withHolds(replicas(2, R1))
                 .withClients(
-                    TreeMap.of(C1, new Holding(TreeSet.empty(), TreeSet.of(rank(0)), from(1)))))
+                    TreeMap.of(C1, new Holding(TreeSet.empty(), TreeSet.of(R0), from(R1)))))
         .put(
             "clientTwice",
             watched.withClients(
-                TreeMap.of(C1, new Holding(TreeSet.of(dir("/a")), TreeSet.empty(), from(1, 2)))))
-        .put("clientGather", gather.withClients(TreeMap.of(C1, elsewhere(1))))
+                TreeMap.of(C1, new Holding(TreeSet.of(dir("/a")), TreeSet.empty(), from(R1, R2)))))
+        .put("clientGather", gather.withClients(TreeMap.of(C1, elsewhere(R1))))
         .put(
             "clientsGather",
             gather.withClients(
                 TreeMap.of(
                     C1,
-                    elsewhere(1),
+                    elsewhere(R1),
                     new Client("c2"),
-                    new Holding(TreeSet.empty(), TreeSet.of(rank(0)), from(1)))))
+                    new Holding(TreeSet.empty(), TreeSet.of(R0), from(R1)))))
         .put(
             "clientFar",
             far.withClients(
-                TreeMap.of(
-                    C1, new Holding(TreeSet.empty(), TreeSet.of(rank(0), rank(2)), from(1)))))
-        .put("clientLate", late.withClients(TreeMap.of(C1, elsewhere(2))))
-        .put("clientRound", round.withHolds(replicas(3, 1, 2)).withClients(holding(1, "/a")))
+                TreeMap.of(C1, new Holding(TreeSet.empty(), TreeSet.of(R0, R2), from(R1)))))
+        .put("clientLate", late.withClients(TreeMap.of(C1, elsewhere(R2))))
+        .put("clientRound", round.withHolds(replicas(3, R1, R2)).withClients(holding(1, "/a")))
         .put(
             "clientAside",
             aside
-                .withHolds(replicas(3, 1, 2))
+                .withHolds(replicas(3, R1, R2))
                 .withClients(
-                    TreeMap.of(C1, new Holding(TreeSet.of(dir("/a")), TreeSet.empty(), from(2)))));
+                    TreeMap.of(C1, new Holding(TreeSet.of(dir("/a")), TreeSet.empty(), from(R2)))));
   }
 
   /// Returns the initial caps of a client that holds only one cap, on the file in `/a`. The given
   /// rank issued that cap, and holds only a replica of the file.
-  private static Holding elsewhere(int rank) {
+  private static Holding elsewhere(Rank rank) {
     return new Holding(TreeSet.empty(), TreeSet.empty(), from(rank));
   }
 
   /// Returns a client's initial caps, grouped by the rank that issued them. Each of the given ranks
   /// has issued one cap, on the file in `/a`. TLA+: `From`.
-  private static TreeMap<Rank, TreeSet<Dir>> from(int... ranks) {
-    return Vector.ofAll(ranks)
-        .foldLeft(TreeMap.empty(), (all, r) -> all.put(rank(r), TreeSet.of(dir("/a"))));
+  private static TreeMap<Rank, TreeSet<Dir>> from(Rank... ranks) {
+    return Vector.of(ranks)
+        .foldLeft(TreeMap.empty(), (all, r) -> all.put(r, TreeSet.of(dir("/a"))));
   }
 
   /// Returns one client that holds a cap in `/a` and also has a session with the given rank.
-  private static TreeMap<Client, Holding> known(int rank) {
-    return TreeMap.of(
-        C1, new Holding(TreeSet.of(dir("/a")), TreeSet.of(rank(rank)), TreeMap.empty()));
+  private static TreeMap<Client, Holding> known(Rank rank) {
+    return TreeMap.of(C1, new Holding(TreeSet.of(dir("/a")), TreeSet.of(rank), TreeMap.empty()));
   }
 
   /// Returns the given number of clients, each with a cap in each of the named dirfrags. TLA+:
@@ -350,25 +366,35 @@ public final class Shapes {
     return TreeMap.of(
         "queue",
         sized(
-            plain(2, THREE, ROOT_AT_0, wish(0, "/a", 1), wish(0, "/b", 1), wish(0, "/c", 1)),
+            plain(
+                2,
+                THREE,
+                ROOT_AT_0,
+                export(R0, "/a", R1),
+                export(R0, "/b", R1),
+                export(R0, "/c", R1)),
             1500,
             2000),
         "queueWatched",
         sized(
-            plain(3, PAIR, ROOT_AT_0, wish(0, "/a", 1), wish(0, "/b", 1)).withHolds(replicas(3, 2)),
+            plain(3, PAIR, ROOT_AT_0, export(R0, "/a", R1), export(R0, "/b", R1))
+                .withHolds(replicas(3, R2)),
             1500),
         "queueThird",
-        sized(plain(3, PAIR, ROOT_AT_0, wish(0, "/a", 1), wish(0, "/b", 1)), 1500),
+        sized(plain(3, PAIR, ROOT_AT_0, export(R0, "/a", R1), export(R0, "/b", R1)), 1500),
         "queuePaused",
-        sized(plain(2, PAIR, ROOT_AT_0, wish(0, "/a", 1), wish(0, "/b", 1)), 1500, 0),
+        sized(plain(2, PAIR, ROOT_AT_0, export(R0, "/a", R1), export(R0, "/b", R1)), 1500, 0),
         "split",
-        sized(plain(2, FORK, ROOT_AT_0, wish(0, "/a", 1)), 3000, 1500, 7000),
+        sized(plain(2, FORK, ROOT_AT_0, export(R0, "/a", R1)), 3000, 1500, 7000),
         "splitNested",
-        sized(plain(2, FORK, ROOT_AT_0, wish(0, "/a", 1), wish(0, "/a/b", 1)), 7000),
+        sized(nestedExports(FORK), 7000),
         "splitAgain",
-        sized(plain(2, DEEP_FORK, ROOT_AT_0, wish(0, "/a", 1), wish(0, "/a/b/c", 1)), 4000, 3000),
+        sized(
+            plain(2, DEEP_FORK, ROOT_AT_0, export(R0, "/a", R1), export(R0, "/a/b/c", R1)),
+            4000,
+            3000),
         "queueDrained",
-        sized(plain(2, PAIR, owned("/a", 1).put(dir("/b"), rank(1))), 1500));
+        sized(plain(2, PAIR, owned("/a", R1).put(dir("/b"), R1)), 1500));
   }
 
   /// Returns a copy of a shape with dirfrag sizes and a size limit for exports. Each dirfrag's size
@@ -401,19 +427,30 @@ public final class Shapes {
                 "no shape is named " + name + "; valid names: " + all().keySet().mkString(", ")));
   }
 
-  private static Shape one() {
-    return plain(2, ONE_DIR, ROOT_AT_0, wish(0, "/a", 1));
+  private static Shape oneExport(int ranks) {
+    return plain(ranks, ONE_DIR, ROOT_AT_0, export(R0, "/a", R1));
   }
 
-  private static Shape bystander() {
-    return plain(3, ONE_DIR, ROOT_AT_0, wish(0, "/a", 1)).withHolds(replicas(3, 2));
+  private static Shape thereAndBack(int ranks) {
+    return plain(ranks, ONE_DIR, ROOT_AT_0, export(R0, "/a", R1), export(R1, "/a", R0));
+  }
+
+  private static Shape nestedExports(TreeMap<Dir, Dir> tree) {
+    return plain(2, tree, ROOT_AT_0, export(R0, "/a", R1), export(R0, "/a/b", R1));
   }
 
   private static Shape lookup() {
-    return plain(3, CHAIN, owned("/a/b", 1), wish(0, "/a", 1), wish(1, "/a", 0), wish(1, "/a/b", 2))
-        .withHolds(replicas(3, 2));
+    return plain(
+            3,
+            CHAIN,
+            owned("/a/b", R1),
+            export(R0, "/a", R1),
+            export(R1, "/a", R0),
+            export(R1, "/a/b", R2))
+        .withHolds(replicas(3, R2));
   }
 
+  /// Returns a shape with the given number of ranks, and no clients. TLA+: `Plain`.
   private static Shape plain(
       int ranks, TreeMap<Dir, Dir> parent, TreeMap<Dir, Rank> owner, Wish... exports) {
     return Shape.plain(ranks, parent, owner, nobody(ranks), TreeSet.of(exports));
@@ -421,20 +458,20 @@ public final class Shapes {
 
   /// Returns a map from subtree roots to owners, in which the given rank owns the named subtree and
   /// rank 0 owns the rest.
-  private static TreeMap<Dir, Rank> owned(String name, int rank) {
-    return ROOT_AT_0.put(dir(name), rank(rank));
+  private static TreeMap<Dir, Rank> owned(String name, Rank rank) {
+    return ROOT_AT_0.put(dir(name), rank);
   }
 
   private static TreeMap<Rank, TreeSet<Dir>> nobody(int ranks) {
     return Vector.range(0, ranks)
-        .foldLeft(TreeMap.empty(), (holds, r) -> holds.put(rank(r), TreeSet.empty()));
+        .foldLeft(TreeMap.empty(), (holds, r) -> holds.put(new Rank(r), TreeSet.empty()));
   }
 
   /// Returns the extra replicas that each rank holds initially, in a cluster of size `ranks`. The
   /// ranks in `holders` hold a replica of `/a`, and the others hold none. TLA+: `Replicas`.
-  private static TreeMap<Rank, TreeSet<Dir>> replicas(int ranks, int... holders) {
-    return Vector.ofAll(holders)
-        .foldLeft(nobody(ranks), (holds, r) -> holds.put(rank(r), TreeSet.of(dir("/a"))));
+  private static TreeMap<Rank, TreeSet<Dir>> replicas(int ranks, Rank... holders) {
+    return Vector.of(holders)
+        .foldLeft(nobody(ranks), (holds, r) -> holds.put(r, TreeSet.of(dir("/a"))));
   }
 
   /// Returns the tree of the dirfrags with these paths.
@@ -448,12 +485,9 @@ public final class Shapes {
     return name.equals("/") ? Dir.NONE : slash == 0 ? Dir.ROOT : dir(name.substring(0, slash));
   }
 
-  private static Wish wish(int from, String name, int to) {
-    return new Wish(rank(from), dir(name), rank(to));
-  }
-
-  private static Rank rank(int number) {
-    return new Rank(number);
+  /// Returns an export that the balancer may start.
+  private static Wish export(Rank from, String name, Rank to) {
+    return new Wish(from, dir(name), to);
   }
 
   private static Dir dir(String name) {

@@ -30,6 +30,11 @@ final class ImportLoggedStartTest {
         .until(R1, m -> !m.journal().isEmpty());
   }
 
+  private static Message ackOfAttempt(int tid) {
+    return new Message.MExportDirAck(
+        /* epoch= */ 1, /* sender= */ 1, /* receiver= */ 1, A, tid, TreeMap.empty());
+  }
+
   private static Mds durable(Fixture scene) {
     return scene
         .at(R1)
@@ -40,23 +45,23 @@ final class ImportLoggedStartTest {
   }
 
   @Test
-  void theExporterHearsThatTheImportIsDurable() {
+  void theImporterAcksTheDurableImport() {
     assertEquals(
         taken(
             durable(logging())
                 .withImport(A, new Import.Acking(R0, 1, TreeSet.empty(), TreeSet.empty())),
-            send(R0, new Message.MExportDirAck(1, 1, 1, A, 1, TreeMap.empty()))),
+            send(R0, ackOfAttempt(1))),
         logging().step(LOGGED));
   }
 
   @Test
-  void theAttemptOfTheEntryIsNotCompared() {
+  void theAckNamesTheCurrentAttemptEvenIfTheEntryIsOfAnother() {
     var another = new Import.LoggingStart(R0, 2, TreeSet.of(B), TreeSet.empty());
     var scene = logging().with(R1, m -> m.withImport(A, another));
     assertEquals(
         taken(
             durable(scene).withImport(A, new Import.Acking(R0, 2, TreeSet.of(B), TreeSet.empty())),
-            send(R0, new Message.MExportDirAck(1, 1, 1, A, 2, TreeMap.empty()))),
+            send(R0, ackOfAttempt(2))),
         scene.step(LOGGED));
   }
 
@@ -69,7 +74,7 @@ final class ImportLoggedStartTest {
   }
 
   @Test
-  void anEntryOfAnEarlierImportCountsForALaterOneUnlessTheyMustMatch() {
+  void anEarlierImportsEntryCompletesALaterImportOnlyWithoutTheRepair() {
     var acking = new Import.Acking(R0, 1, TreeSet.empty(), TreeSet.empty());
     assertEquals(acking, twice().then(LOGGED).at(R1).importOf(A));
     var repaired = twice(Repair.MatchImportStart);

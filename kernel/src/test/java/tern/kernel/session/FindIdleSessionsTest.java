@@ -7,9 +7,9 @@ import static tern.kernel.Fixture.R0;
 import static tern.kernel.Fixture.R1;
 import static tern.kernel.Fixture.disabled;
 import static tern.kernel.Fixture.taken;
-import static tern.kernel.session.Meeting.flushing;
-import static tern.kernel.session.Meeting.in;
-import static tern.kernel.session.Meeting.meets;
+import static tern.kernel.session.SessionFixtures.flushing;
+import static tern.kernel.session.SessionFixtures.in;
+import static tern.kernel.session.SessionFixtures.withSession;
 
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
@@ -30,16 +30,16 @@ final class FindIdleSessionsTest {
 
   @Test
   void theSessionOfAClientThatIsGoneIsStaleAndItsCapsStay() {
-    var expected = Meeting.change(gone().at(R0), s -> s.enter(State.STALE));
+    var expected = SessionFixtures.change(gone().at(R0), s -> s.enter(State.STALE));
     assertEquals(taken(expected), gone().step(IDLE));
     assertEquals(gone().at(R0).sessionMap().caps(), expected.sessionMap().caps());
   }
 
   @Test
   void aStaleSessionWakesTheWaitersForItsFlush() {
-    var scene = meets(gone(), R0, flushing(State.OPEN));
+    var scene = withSession(gone(), R0, flushing(State.OPEN));
     var expected =
-        meets(scene.at(R0), in(State.OPEN).counted().enter(State.STALE))
+        withSession(scene.at(R0), in(State.OPEN).counted().enter(State.STALE))
             .withFlushes(TreeSet.of(new Flush(A, 1)));
     assertEquals(taken(expected), scene.step(IDLE));
   }
@@ -51,7 +51,7 @@ final class FindIdleSessionsTest {
 
   /// Returns a scene in which rank 1 has a session of which the live client does not know.
   private static Fixture unknown(Session session) {
-    return meets(Fixture.of("client"), R1, session);
+    return withSession(Fixture.of("client"), R1, session);
   }
 
   @Test
@@ -94,7 +94,7 @@ final class FindIdleSessionsTest {
     for (var state : Vector.of(State.OPENING, State.STALE, State.CLOSING, State.KILLING)) {
       assertEquals(
           disabled("MayFindIdle(mds[r], c)"),
-          meets(gone(), R0, in(state)).step(IDLE),
+          withSession(gone(), R0, in(state)).step(IDLE),
           state.toString());
     }
     assertEquals(disabled("MayFindIdle(mds[r], c)"), gone().step(IDLE_AT_R1));

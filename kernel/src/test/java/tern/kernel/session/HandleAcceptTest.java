@@ -6,10 +6,10 @@ import static tern.kernel.Fixture.R1;
 import static tern.kernel.Fixture.disabled;
 import static tern.kernel.Fixture.say;
 import static tern.kernel.Fixture.taken;
-import static tern.kernel.session.Meeting.CAP_IMPORT;
-import static tern.kernel.session.Meeting.flushing;
-import static tern.kernel.session.Meeting.meets;
-import static tern.kernel.session.Meeting.silent;
+import static tern.kernel.session.SessionFixtures.CAP_IMPORT;
+import static tern.kernel.session.SessionFixtures.flushing;
+import static tern.kernel.session.SessionFixtures.unconnected;
+import static tern.kernel.session.SessionFixtures.withSession;
 
 import org.junit.jupiter.api.Test;
 import tern.kernel.Event;
@@ -21,22 +21,22 @@ final class HandleAcceptTest {
   private static final Event.AtRank ACCEPTED = new Event.HandleAccept(R1, C1);
 
   private static Fixture connected(Session session, Repair... repairs) {
-    return meets(Fixture.of("client", repairs).says(C1, R1, new Call.Accept()), R1, session);
+    return withSession(Fixture.of("client", repairs).says(C1, R1, new Call.Accept()), R1, session);
   }
 
   @Test
   void queuedMessagesAreSentInOrder() {
-    var scene = connected(silent(new Call.SessionOpen(), CAP_IMPORT));
+    var scene = connected(unconnected(new Call.SessionOpen(), CAP_IMPORT));
     assertEquals(
         taken(
-            meets(scene.at(R1), silent().accepted()),
+            withSession(scene.at(R1), unconnected().accepted()),
             say(C1, new Call.SessionOpen()),
             say(C1, CAP_IMPORT)),
         scene.step(ACCEPTED));
   }
 
   @Test
-  void aFlushThatIsOwedIsNotAskedForAgainUnlessItIsRepaired() {
+  void aPendingFlushIsResentOnlyWithTheRepair() {
     var lost = connected(flushing(State.OPEN));
     assertEquals(taken(lost.at(R1)), lost.step(ACCEPTED));
     var resent = connected(flushing(State.OPEN), Repair.ResendFlush);
@@ -44,8 +44,8 @@ final class HandleAcceptTest {
   }
 
   @Test
-  void withoutAFlushNothingIsAskedForAgain() {
-    var scene = connected(silent().accepted(), Repair.ResendFlush);
+  void theRepairResendsNothingIfNoFlushIsPending() {
+    var scene = connected(unconnected().accepted(), Repair.ResendFlush);
     assertEquals(taken(scene.at(R1)), scene.step(ACCEPTED));
   }
 

@@ -9,11 +9,11 @@ import static tern.kernel.Fixture.R1;
 import static tern.kernel.Fixture.disabled;
 import static tern.kernel.Fixture.say;
 import static tern.kernel.Fixture.taken;
-import static tern.kernel.session.Meeting.CAP_IMPORT;
-import static tern.kernel.session.Meeting.flushing;
-import static tern.kernel.session.Meeting.in;
-import static tern.kernel.session.Meeting.meets;
-import static tern.kernel.session.Meeting.silent;
+import static tern.kernel.session.SessionFixtures.CAP_IMPORT;
+import static tern.kernel.session.SessionFixtures.flushing;
+import static tern.kernel.session.SessionFixtures.in;
+import static tern.kernel.session.SessionFixtures.unconnected;
+import static tern.kernel.session.SessionFixtures.withSession;
 
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
@@ -40,16 +40,17 @@ final class HandleClientSessionTest {
   void aSessionThatAClientAsksForIsLogged() {
     var opening = Session.NEW.enter(State.OPENING).accepted();
     var expected =
-        meets(asked().at(R1), opening).withJournal(Vector.of(new Entry.ESession(C1, true, 1)));
+        withSession(asked().at(R1), opening)
+            .withJournal(Vector.of(new Entry.ESession(C1, true, 1)));
     assertEquals(taken(expected), asked().step(HEARD));
   }
 
   @Test
   void queuedMessagesAreSentWhenTheClientRequestsASession() {
-    var scene = meets(asked(), R1, silent(new Call.SessionOpen(), CAP_IMPORT));
+    var scene = withSession(asked(), R1, unconnected(new Call.SessionOpen(), CAP_IMPORT));
     assertEquals(
         taken(
-            meets(scene.at(R1), silent().accepted()),
+            withSession(scene.at(R1), unconnected().accepted()),
             say(C1, new Call.SessionOpen()),
             say(C1, CAP_IMPORT)),
         scene.step(HEARD));
@@ -58,16 +59,16 @@ final class HandleClientSessionTest {
   @Test
   void aSessionThatIsThereOrIsBeingKilledIsNotOpened() {
     for (var state : Vector.of(State.OPENING, State.OPEN, State.KILLING)) {
-      var scene = meets(asked(), R1, in(state));
+      var scene = withSession(asked(), R1, in(state));
       assertEquals(taken(scene.at(R1)), scene.step(HEARD), state.toString());
     }
   }
 
   @Test
   void aSessionThatClosesIsOpenedAgain() {
-    var scene = meets(asked(), R1, in(State.CLOSING));
+    var scene = withSession(asked(), R1, in(State.CLOSING));
     var expected =
-        meets(scene.at(R1), in(State.CLOSING).enter(State.OPENING))
+        withSession(scene.at(R1), in(State.CLOSING).enter(State.OPENING))
             .withJournal(Vector.of(new Entry.ESession(C1, true, 4)));
     assertEquals(taken(expected), scene.step(HEARD));
   }
@@ -80,17 +81,19 @@ final class HandleClientSessionTest {
 
   @Test
   void aFlushIsOverWhenTheLastClientHasGotAllThatWasSaid() {
-    var scene = meets(acknowledged(1), R1, flushing(State.OPEN));
-    var heard = meets(scene.at(R1), in(State.OPEN).counted());
+    var scene = withSession(acknowledged(1), R1, flushing(State.OPEN));
+    var heard = withSession(scene.at(R1), in(State.OPEN).counted());
     assertEquals(taken(heard.withFlushes(TreeSet.of(new Flush(A, 1)))), scene.step(HEARD));
     var two = scene.with(R1, m -> m.withSessionMap(m.sessionMap().put(C2, flushing(State.OPEN))));
     assertEquals(
-        taken(meets(two.at(R1), in(State.OPEN).counted())), two.step(HEARD), "another is owed");
+        taken(withSession(two.at(R1), in(State.OPEN).counted())),
+        two.step(HEARD),
+        "another is owed");
   }
 
   @Test
   void anAckOfLessEndsNothing() {
-    var scene = meets(acknowledged(0), R1, flushing(State.OPEN));
+    var scene = withSession(acknowledged(0), R1, flushing(State.OPEN));
     assertEquals(taken(scene.at(R1)), scene.step(HEARD));
   }
 

@@ -5,8 +5,8 @@ import static tern.kernel.Fixture.C1;
 import static tern.kernel.Fixture.R0;
 import static tern.kernel.Fixture.disabled;
 import static tern.kernel.Fixture.taken;
-import static tern.kernel.session.Meeting.in;
-import static tern.kernel.session.Meeting.meets;
+import static tern.kernel.session.SessionFixtures.in;
+import static tern.kernel.session.SessionFixtures.withSession;
 
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
@@ -21,21 +21,21 @@ final class KillSessionTest {
   private static final Event.AtRank KILL = new Event.KillSession(R0, C1);
 
   private static Fixture of(Session session) {
-    return meets(Fixture.of("client").then(new Event.ClientGone(C1)), R0, session);
+    return withSession(Fixture.of("client").then(new Event.ClientGone(C1)), R0, session);
   }
 
   @Test
   void theEndOfAStaleSessionIsLogged() {
     var scene = of(in(State.STALE));
     var expected =
-        meets(scene.at(R0), in(State.STALE).enter(State.KILLING))
+        withSession(scene.at(R0), in(State.STALE).enter(State.KILLING))
             .withJournal(Vector.of(new Entry.ESession(C1, false, 4)));
     assertEquals(taken(expected), scene.step(KILL));
   }
 
   @Test
   void killingASessionWakesTheWaitersForItsFlush() {
-    var scene = of(Meeting.flushing(State.STALE));
+    var scene = of(SessionFixtures.flushing(State.STALE));
     var after = scene.then(KILL).at(R0);
     assertEquals(TreeSet.of(new Flush(Fixture.A, 1)), after.flushes());
     assertEquals(TreeSet.empty(), after.sessionMap().session(C1).flushes());

@@ -6,8 +6,8 @@ import static tern.kernel.Fixture.R0;
 import static tern.kernel.Fixture.disabled;
 import static tern.kernel.Fixture.say;
 import static tern.kernel.Fixture.taken;
-import static tern.kernel.session.Meeting.in;
-import static tern.kernel.session.Meeting.meets;
+import static tern.kernel.session.SessionFixtures.in;
+import static tern.kernel.session.SessionFixtures.withSession;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
@@ -23,7 +23,7 @@ final class SessionLoggedTest {
   private static final Event.AtRank LOGGED = new Event.SessionLogged(R0);
 
   private static Fixture logging(Session session, boolean open, int stateSeq) {
-    return meets(Fixture.of("client"), R0, session)
+    return withSession(Fixture.of("client"), R0, session)
         .with(R0, m -> m.withJournal(Vector.of(new Entry.ESession(C1, open, stateSeq))));
   }
 
@@ -43,7 +43,7 @@ final class SessionLoggedTest {
     var scene = logging(in(State.OPENING), true, 3);
     assertEquals(
         taken(
-            meets(written(scene), in(State.OPENING).enter(State.OPEN)),
+            withSession(written(scene), in(State.OPENING).enter(State.OPEN)),
             say(C1, new Call.SessionOpen())),
         scene.step(LOGGED));
   }

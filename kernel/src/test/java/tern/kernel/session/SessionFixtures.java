@@ -13,14 +13,14 @@ import tern.kernel.Rank;
 import tern.kernel.session.Session.State;
 
 /// Test fixtures for a client's session at a rank.
-final class Meeting {
+final class SessionFixtures {
   /// A flush that waits until its client has acknowledged one cap message.
   static final Session.Waiting WAITING = new Session.Waiting(1, A, 1);
 
   static final Call.CapImport CAP_IMPORT =
       new Call.CapImport(A, 1, 1, 1, new Cap.Peer(1, 1, 0, R0, 0));
 
-  private Meeting() {}
+  private SessionFixtures() {}
 
   /// Returns a connected session in the given state, with `stateSeq` 3.
   static Session in(State state) {
@@ -28,7 +28,7 @@ final class Meeting {
   }
 
   /// Returns an open session without a connection, with the given messages queued.
-  static Session silent(Call... outbox) {
+  static Session unconnected(Call... outbox) {
     return new Session(State.OPEN, 2, 0, false, Vector.of(outbox), 1, TreeSet.empty());
   }
 
@@ -37,12 +37,12 @@ final class Meeting {
     return in(state).counted().withFlushes(TreeSet.of(WAITING));
   }
 
-  static Mds meets(Mds m, Session session) {
+  static Mds withSession(Mds m, Session session) {
     return m.withSessionMap(m.sessionMap().put(C1, session));
   }
 
-  static Fixture meets(Fixture scene, Rank r, Session session) {
-    return scene.with(r, m -> meets(m, session));
+  static Fixture withSession(Fixture scene, Rank r, Session session) {
+    return scene.with(r, m -> withSession(m, session));
   }
 
   /// Returns a rank's state with the session of client `C1` changed.
