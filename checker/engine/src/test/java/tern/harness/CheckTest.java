@@ -174,6 +174,7 @@ class CheckTest {
           1  Go(1)
              • 0 → 1
              ∞ no fair step is enabled, so the trace can end here.
+             Final state: 1
         ✗ Two does not hold: at the end it stays false forever
 
         Liveness assumes weak fairness of each action as a whole, not of each of its parameter values.
