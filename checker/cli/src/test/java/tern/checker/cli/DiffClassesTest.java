@@ -86,4 +86,21 @@ final class DiffClassesTest {
     assertDiff(2, error, Holder.class, "state=1,event=0", "state=2,event=0");
     assertDiff(2, error, Holder.class, "state=0,event=1", "state=0,event=2");
   }
+
+  public record Ring(int first) implements StateMachine<Cell, String> {
+    @Override
+    public Cell initial() {
+      return new Cell(first);
+    }
+
+    @Override
+    public List<Step<Cell, String>> steps(Cell now) {
+      return List.of(new Step<>("Pass", new Cell(1 - (int) now.value())));
+    }
+  }
+
+  @Test
+  void theInitialStatesAreCompared() {
+    assertDiff(1, "Init only under first=1", Ring.class, "first=0", "first=1");
+  }
 }

@@ -1,5 +1,7 @@
 package tern.checker.engine.diff;
 
+import java.util.stream.IntStream;
+import java.util.function.IntPredicate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -132,9 +134,22 @@ final class GraphComparison<S, E> {
 
   private List<Change<S, E>> changes() {
     var changes = new ArrayList<Change<S, E>>();
+    addStarts(changes, left, Kind.GONE, start -> inRight[start] >= right.starts());
+    var later = new BitSet();
+    Arrays.stream(inRight, left.starts(), inRight.length).filter(it -> it >= 0).forEach(later::set);
+    addStarts(changes, right, Kind.NEW, later::get);
     found.forEach((difference, where) -> changes.add(change(difference, where)));
     changes.sort(Comparator.comparingInt(change -> change.way().length()));
     return changes;
+  }
+
+  /// Adds a change for the initial states of `graph` that the other graph only reaches by steps.
+  private void addStarts(
+      List<Change<S, E>> changes, StateGraph<S, E> graph, Kind kind, IntPredicate reachedLater) {
+    int[] starts = IntStream.range(0, graph.starts()).filter(reachedLater).toArray();
+    if (starts.length > 0) {
+      changes.add(new Change<>("Init", kind, starts.length, graph.path(starts[0]), Optional.empty()));
+    }
   }
 
   private Change<S, E> change(Difference difference, Found where) {

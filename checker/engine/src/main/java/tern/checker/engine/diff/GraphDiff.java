@@ -5,9 +5,9 @@ import tern.checker.engine.StateGraph;
 
 /// The differences between the state graphs of two variants of a system.
 ///
-/// States are compared with `equals`. Both graphs have the same initial state, so they can only
-/// diverge at a shared state whose steps differ. `changes` lists these divergences; the states and
-/// steps beyond them are only counted.
+/// States are compared with `equals`. `changes` lists the shared states whose steps differ, and,
+/// as the action `Init`, those that are initial in only one graph. The states and steps beyond them
+/// are only counted.
 ///
 /// @param changes the differing steps from shared states, ordered by their distance from the
 ///   initial state
@@ -21,9 +21,9 @@ public record GraphDiff<S, E>(Side left, Side right, List<Change<S, E>> changes)
     return new GraphComparison<>(left, right).run();
   }
 
-  /// Whether both graphs have the same states and steps.
+  /// Whether both graphs have the same states, initial states and steps.
   public boolean equal() {
-    return left.statesAlone() == 0
+    return changes.isEmpty() && left.statesAlone() == 0
         && right.statesAlone() == 0
         && left.stepsAlone().isEmpty()
         && right.stepsAlone().isEmpty();
