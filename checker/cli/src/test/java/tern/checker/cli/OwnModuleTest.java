@@ -188,4 +188,24 @@ final class OwnModuleTest {
     assertTrue(outcome.err().startsWith("tern: " + message), outcome.err());
     assertEquals(1, outcome.err().lines().count(), outcome.err());
   }
+
+  @Test
+  void anOperatorCannotDependOnAConstantThatTheModelChanges() {
+    home.replace("Home.tla", "Number == 7", "Half == MaxWaiters \\div 2\nNumber == Half + 1");
+    home.replace("Home.cfg", "Shape <- HomeTree", "Shape = \"one\" MaxStops <- Number");
+    assertEquals(0, tern("find", "r0 owns /a").status());
+    assertRefused(
+        "Home.cfg:4: the operator for MaxStops depends on MaxWaiters",
+        tern("find", "r0 owns /a", "--set", "MaxWaiters=2"));
+  }
+
+  @Test
+  void anEditedCopyOfAModuleOfTheSpecIsRefused() throws IOException {
+    home.replace("Home.cfg", "Shape <- HomeTree", "Shape = \"one\"");
+    var text = Files.readString(ModelOptions.spec().resolve("Migration.tla"));
+    home.write("Migration.tla", text.replace("\nSpec ==", "\n(* a comment *)\nSpec =="));
+    assertEquals(0, tern("find", "r0 owns /a").status());
+    home.write("Migration.tla", text.replace("\nSpec ==", "\nSpec == FALSE /\\"));
+    assertRefused("Migration.tla differs from the spec's module", tern("find", "r0 owns /a"));
+  }
 }

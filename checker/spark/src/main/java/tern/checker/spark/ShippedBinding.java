@@ -85,7 +85,7 @@ record ShippedBinding(UUID id, Recipe recipe) implements Serializable {
       texts.forEach((key, text) -> constants.put(key, ValueReader.parse(text)));
       var none = SpecProperties.NONE;
       var config = new Config(none.behaviours(), constants, List.of(), List.of(), false);
-      var file = new ModelFile(name, Path.of(name), config, none, Map.of(), "");
+      var file = new ModelFile(name, Path.of(name), config, none, Map.of(), "", List.of());
       var head = new TraceHeader(model, protocol, repairs, set, null);
       return new CephBinding(file, config, file.model(config), head);
     };

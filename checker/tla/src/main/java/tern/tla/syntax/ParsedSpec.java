@@ -3,6 +3,9 @@ package tern.tla.syntax;
 import static tern.tla.syntax.Trees.children;
 import static tern.tla.syntax.Trees.last;
 
+import java.util.function.Function;
+import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +30,9 @@ public final class ParsedSpec {
   private final List<Declaration> declarations = new ArrayList<>();
   private final Map<String, Map<String, Declaration>> exports = new HashMap<>();
   private final Map<String, Declaration> visible;
+
+  /// For each imported module, the files that have its name. The first one is read.
+  private final List<List<Path>> copies = new ArrayList<>();
 
   /// Reads the module in `root`. Other modules come from its directory, or else from the first
   /// directory of `library` that has them. Any other module, such as a standard one, is empty.
@@ -58,6 +64,18 @@ public final class ParsedSpec {
   /// Returns the declarations of a name in every module, even those that the root cannot see.
   public List<Declaration> declarations(String name) {
     return declarations.stream().filter(it -> it.name().equals(name)).toList();
+  }
+
+  /// Returns the tokens in the definitions of a name, and of all names that they use in turn.
+  public Set<String> usedBy(String name) {
+    var used = new HashSet<String>();
+    for (var open = new ArrayDeque<>(List.of(name)); !open.isEmpty(); ) {
+      declarations(open.remove()).stream()
+          .flatMap(it -> ParsedModule.tokens("---- MODULE " + it.body()).stream())
+          .filter(used::add)
+          .forEach(open::add);
+    }
+    return used;
   }
 
   /// Returns the text of each module.
@@ -96,12 +114,24 @@ public final class ParsedSpec {
     if (known != null) {
       return known;
     }
-    directories.stream()
+    var files = directories.stream()
         .map(directory -> directory.resolve(name.getImage() + ".tla"))
         .filter(Files::isRegularFile)
-        .findFirst()
-        .ifPresent(file -> read(file, exported));
+        .distinct()
+        .toList();
+    files.stream().findFirst().ifPresent(file -> read(file, exported));
+    copies.add(files);
     return exported;
+  }
+
+  /// Returns an imported file that hides a module of the library, from which it differs in more than
+  /// comments and layout.
+  public Optional<Path> editedCopy() {
+    Function<Path, List<String>> tokens = it -> ParsedModule.tokens(ParsedModule.read(it).text());
+    return copies.stream()
+        .filter(files -> files.size() > 1 && files.stream().map(tokens).distinct().count() > 1)
+        .map(List::getFirst)
+        .findFirst();
   }
 
   private Map<String, Declaration> read(Path file, Map<String, Declaration> exported) {
@@ -158,6 +188,9 @@ public final class ParsedSpec {
       case "N_Instance" -> instance(last(statement));
       case "N_ModuleDefinition" -> {
         var unused = instance(last(statement)); // reads the module, whose names need a prefix
+        var text = Trees.text(last(statement));
+        declarations.add(
+            new Declaration(name(parts.getFirst()), Kind.OPERATOR, false, text, List.of(), file, line));
         yield List.of();
       }
       case "N_Module" -> {

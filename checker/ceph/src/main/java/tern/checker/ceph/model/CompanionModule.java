@@ -1,5 +1,7 @@
 package tern.checker.ceph.model;
 
+import tern.checker.ceph.codec.ModelCodec;
+import java.util.LinkedHashMap;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,6 +55,11 @@ final class CompanionModule {
     SpecModules known = modules;
     if (known == null) {
       known = SpecModules.of(file, List.of(spec));
+      var copy = known.parsed().editedCopy();
+      if (copy.isPresent()) {
+        throw new UserError(
+            copy.get() + " differs from the spec's module of that name, which Tern would check instead; remove or rename it");
+      }
       modules = known;
     }
     return known;
@@ -63,6 +70,14 @@ final class CompanionModule {
     return ANSWERS.computeIfAbsent(
         new Question(SpecModules.name(file), modules().parsed().texts(), operator),
         _ -> evaluate(operator));
+  }
+
+  /// Returns the constants that an operator uses, with the values that they have in [#value].
+  Map<String, Value> assumedBy(String operator) {
+    var assumed = new LinkedHashMap<>(ModelCodec.DEFAULTS);
+    assumed.put("Shape", Value.of("one"));
+    assumed.keySet().retainAll(modules().parsed().usedBy(operator));
+    return assumed;
   }
 
   private Value evaluate(String operator) {

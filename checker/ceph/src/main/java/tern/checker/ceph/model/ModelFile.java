@@ -45,12 +45,17 @@ public record ModelFile(
     Config config,
     SpecProperties properties,
     Map<String, Integer> lines,
-    String purpose) {
+    String purpose,
+    List<Dependency> dependencies) {
   private static final String SUFFIX = ".cfg";
   private static final String MANIFEST = "manifest.json";
   private static final String REPAIRS = "Repairs";
 
+  /// The operator that gives `constant` its value was evaluated with the value `assumed` for `used`.
+  public record Dependency(String constant, String used, Value assumed) {}
+
   public ModelFile {
+    dependencies = List.copyOf(dependencies);
     lines = Map.copyOf(lines);
   }
 
@@ -76,7 +81,7 @@ public record ModelFile(
         properties,
         entries.assignments().stream()
             .collect(toMap(it -> it.name().text(), it -> it.name().line())),
-        ModelComment.of(text));
+        ModelComment.of(text), names.dependencies(entries));
   }
 
   /// Returns the configuration with constants overridden, each as `NAME=VALUE`, and with `repairs`
@@ -121,6 +126,13 @@ public record ModelFile(
   /// Converts `changed`, a modified copy of this file's configuration, to the kernel's model. If a
   /// constant is invalid, throws a [UserError] that says where the constant was set.
   public Model model(Config changed) {
+    for (var it : dependencies) {
+      if (!it.assumed().equals(changed.constants().getOrDefault(it.used(), it.assumed()))) {
+        throw new UserError(
+            "%s: the operator for %s depends on %s, which must then be %s; write its value in the operator instead"
+                .formatted(place(it.constant()), it.constant(), it.used(), it.assumed()));
+      }
+    }
     try {
       return ModelCodec.decode(changed.constants());
     } catch (CodecException e) {

@@ -76,6 +76,18 @@ final class ModelNames {
     }
   }
 
+  /// Returns what the values of a file's substitutions assume about other constants.
+  List<ModelFile.Dependency> dependencies(ConfigFile file) {
+    var all = new ArrayList<ModelFile.Dependency>();
+    for (var it : file.assignments()) {
+      if (it.isSubstitution()) {
+        own.assumedBy(it.value().getLast().text())
+            .forEach((used, value) -> all.add(new ModelFile.Dependency(it.name().text(), used, value)));
+      }
+    }
+    return all;
+  }
+
   private Value evaluate(ConfigToken name) {
     try {
       return own.value(name.text());

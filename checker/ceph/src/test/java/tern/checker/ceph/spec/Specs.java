@@ -63,7 +63,7 @@ final class Specs {
         config,
         file.properties(),
         file.lines(),
-        file.purpose());
+        file.purpose(), file.dependencies());
   }
 
   static TlcSpec spec(String module, Config config) {
