@@ -3,19 +3,19 @@ package tern.tla.syntax;
 import static tern.tla.syntax.Trees.children;
 import static tern.tla.syntax.Trees.last;
 
-import java.util.function.Function;
-import java.util.ArrayDeque;
-import java.util.HashSet;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tern.tla.UserError;
@@ -114,18 +114,19 @@ public final class ParsedSpec {
     if (known != null) {
       return known;
     }
-    var files = directories.stream()
-        .map(directory -> directory.resolve(name.getImage() + ".tla"))
-        .filter(Files::isRegularFile)
-        .distinct()
-        .toList();
+    var files =
+        directories.stream()
+            .map(directory -> directory.resolve(name.getImage() + ".tla"))
+            .filter(Files::isRegularFile)
+            .distinct()
+            .toList();
     files.stream().findFirst().ifPresent(file -> read(file, exported));
     copies.add(files);
     return exported;
   }
 
-  /// Returns an imported file that hides a module of the library, from which it differs in more than
-  /// comments and layout.
+  /// Returns an imported file that hides a module of the library, from which it differs in more
+  /// than comments and layout.
   public Optional<Path> editedCopy() {
     Function<Path, List<String>> tokens = it -> ParsedModule.tokens(ParsedModule.read(it).text());
     return copies.stream()
@@ -190,7 +191,8 @@ public final class ParsedSpec {
         var unused = instance(last(statement)); // reads the module, whose names need a prefix
         var text = Trees.text(last(statement));
         declarations.add(
-            new Declaration(name(parts.getFirst()), Kind.OPERATOR, false, text, List.of(), file, line));
+            new Declaration(
+                name(parts.getFirst()), Kind.OPERATOR, false, text, List.of(), file, line));
         yield List.of();
       }
       case "N_Module" -> {

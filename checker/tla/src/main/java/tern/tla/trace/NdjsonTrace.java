@@ -76,15 +76,12 @@ public final class NdjsonTrace {
     if (!steps.isEmpty() && isBareInit(steps.getFirst())) {
       steps.removeFirst();
     }
-    Trace trace = new Trace(file, header.line(), header.head(), steps);
-    return repeated == null
-        ? trace
-        : new Trace(
-            file,
-            header.line(),
-            header.head(),
-            steps,
-            OptionalInt.of(repeated.number(trace.hasStates() ? steps.size() - 1 : steps.size())));
+    boolean hasStates = new Trace(file, header.line(), header.head(), steps).hasStates();
+    OptionalInt loop =
+        repeated == null
+            ? OptionalInt.empty()
+            : OptionalInt.of(repeated.number(steps.size() - (hasStates ? 1 : 0)));
+    return new Trace(file, header.line(), header.head(), steps, loop, Trace.Format.NDJSON);
   }
 
   /// Reads the header, and returns it as a trace without steps.

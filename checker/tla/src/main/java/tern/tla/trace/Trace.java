@@ -10,9 +10,27 @@ import java.util.OptionalInt;
 /// @param steps the steps; if they have states, the first one holds the initial state
 /// @param repeated the number of final steps that repeat forever, as in a [ValuePath]
 public record Trace(
-    String file, int line, TraceHeader head, List<RecordedStep> steps, OptionalInt repeated) {
+    String file,
+    int line,
+    TraceHeader head,
+    List<RecordedStep> steps,
+    OptionalInt repeated,
+    Format format) {
+
+  /// Whether a file is in Tern's own format, or in one that a model checker writes.
+  public enum Format {
+    NDJSON,
+    OTHER
+  }
+
   public Trace {
     steps = List.copyOf(steps);
+  }
+
+  /// Creates a trace that is not in Tern's own format.
+  public Trace(
+      String file, int line, TraceHeader head, List<RecordedStep> steps, OptionalInt repeated) {
+    this(file, line, head, steps, repeated, Format.OTHER);
   }
 
   /// Creates a finite trace.

@@ -28,6 +28,7 @@ final class ClassMachine implements ReplayTarget {
   private final BiFunction<Object, Integer, Value> translation;
   private final Value initial;
   private boolean ofSpec;
+  private boolean ofModelChecker;
   private Value current;
   private int followed;
   private List<Candidate> candidates;
@@ -55,6 +56,7 @@ final class ClassMachine implements ReplayTarget {
   ClassMachine(ClassBinding protocol, Trace trace) {
     this(protocol, trace.steps().getFirst().state(), ClassSteps.translation(protocol, trace));
     this.ofSpec = ClassSteps.isOfSpec(trace);
+    this.ofModelChecker = ofSpec && trace.format() != Trace.Format.NDJSON;
   }
 
   private ClassMachine(
@@ -94,10 +96,10 @@ final class ClassMachine implements ReplayTarget {
     return named.stream().map(Candidate::move).distinct().toList();
   }
 
-  /// Only a spec may have steps without effect that the class lacks.
+  /// Only a model checker's trace of a spec may have steps without effect that the class lacks.
   @Override
   public boolean mayStutter(Value state, NamedCall call) {
-    return ofSpec || named(call).stream().anyMatch(it -> it.move.next().equals(state));
+    return ofModelChecker || named(call).stream().anyMatch(it -> it.move.next().equals(state));
   }
 
   /// Returns the successors whose action equals `call`, or else those that match its parameters.

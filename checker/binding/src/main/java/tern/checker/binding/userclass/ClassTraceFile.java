@@ -162,7 +162,8 @@ record ClassTraceFile(ClassBinding binding) {
     var steps =
         trace.steps().stream()
             .map(it -> new RecordedStep(it.line(), unescaped(it.call()), it.state()));
-    return new Trace(file, trace.line(), trace.head(), steps.toList(), trace.repeated());
+    return new Trace(
+        file, trace.line(), trace.head(), steps.toList(), trace.repeated(), trace.format());
   }
 
   private void requireVariables(

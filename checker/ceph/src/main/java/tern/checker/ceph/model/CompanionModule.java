@@ -1,13 +1,13 @@
 package tern.checker.ceph.model;
 
-import tern.checker.ceph.codec.ModelCodec;
-import java.util.LinkedHashMap;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.tlc.SpecService;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
@@ -58,7 +58,8 @@ final class CompanionModule {
       var copy = known.parsed().editedCopy();
       if (copy.isPresent()) {
         throw new UserError(
-            copy.get() + " differs from the spec's module of that name, which Tern would check instead; remove or rename it");
+            copy.get()
+                + " differs from the spec's module of that name, which Tern would check instead; remove or rename it");
       }
       modules = known;
     }

@@ -51,7 +51,8 @@ public record ModelFile(
   private static final String MANIFEST = "manifest.json";
   private static final String REPAIRS = "Repairs";
 
-  /// The operator that gives `constant` its value was evaluated with the value `assumed` for `used`.
+  /// The operator that gives `constant` its value was evaluated with the value `assumed` for
+  /// `used`.
   public record Dependency(String constant, String used, Value assumed) {}
 
   public ModelFile {
@@ -81,7 +82,8 @@ public record ModelFile(
         properties,
         entries.assignments().stream()
             .collect(toMap(it -> it.name().text(), it -> it.name().line())),
-        ModelComment.of(text), names.dependencies(entries));
+        ModelComment.of(text),
+        names.dependencies(entries));
   }
 
   /// Returns the configuration with constants overridden, each as `NAME=VALUE`, and with `repairs`

@@ -82,7 +82,8 @@ final class ModelNames {
     for (var it : file.assignments()) {
       if (it.isSubstitution()) {
         own.assumedBy(it.value().getLast().text())
-            .forEach((used, value) -> all.add(new ModelFile.Dependency(it.name().text(), used, value)));
+            .forEach(
+                (used, value) -> all.add(new ModelFile.Dependency(it.name().text(), used, value)));
       }
     }
     return all;

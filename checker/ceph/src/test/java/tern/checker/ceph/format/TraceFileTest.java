@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,7 +62,9 @@ final class TraceFileTest {
                     2,
                     Actions.call("ExportDir", List.of(Value.of(0), Value.of("/a"), Value.of(1))),
                     null),
-                new RecordedStep(4, new NamedCall("PublishEpoch"), null))),
+                new RecordedStep(4, new NamedCall("PublishEpoch"), null)),
+            OptionalInt.empty(),
+            Trace.Format.NDJSON),
         parse(
             "{\"tern\": 1, \"model\": \"one\", \"protocol\": \"seed\", \"repairs\": [\"MatchCancel\"],"
                 + " \"set\": {\"MaxPins\": 2, \"Shape\": \"one\"}, \"violates\": \"RestInv\"}",

@@ -63,7 +63,8 @@ final class Specs {
         config,
         file.properties(),
         file.lines(),
-        file.purpose(), file.dependencies());
+        file.purpose(),
+        file.dependencies());
   }
 
   static TlcSpec spec(String module, Config config) {

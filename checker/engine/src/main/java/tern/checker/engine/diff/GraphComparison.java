@@ -1,7 +1,5 @@
 package tern.checker.engine.diff;
 
-import java.util.stream.IntStream;
-import java.util.function.IntPredicate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -10,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import tern.checker.engine.Counterparts;
 import tern.checker.engine.Cursor;
 import tern.checker.engine.Path;
@@ -148,7 +148,8 @@ final class GraphComparison<S, E> {
       List<Change<S, E>> changes, StateGraph<S, E> graph, Kind kind, IntPredicate reachedLater) {
     int[] starts = IntStream.range(0, graph.starts()).filter(reachedLater).toArray();
     if (starts.length > 0) {
-      changes.add(new Change<>("Init", kind, starts.length, graph.path(starts[0]), Optional.empty()));
+      changes.add(
+          new Change<>("Init", kind, starts.length, graph.path(starts[0]), Optional.empty()));
     }
   }
 
