@@ -3,12 +3,9 @@ package tern.harness;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import tern.checker.engine.Internal;
 import tern.harness.Happening.Fate;
 
 /// Draws the left part of a text sequence diagram: a vertical lifeline for each node, and arrows
@@ -83,20 +80,6 @@ public final class Lanes {
 
   private static boolean fit(int lanes, int spacing, int width) {
     return MARGIN + (lanes - 1) * spacing + 3 <= width;
-  }
-
-  /// Returns the nodes that get a lifeline: those that are not `hidden`, and those that take a step
-  /// or whose message arrives. The result is never empty.
-  @Internal
-  public static List<Integer> shown(int nodes, IntPredicate hidden, List<Happening> happenings) {
-    var active = new HashSet<Integer>();
-    for (var it : happenings) {
-      active.add(it.node());
-      active.add(it.received() == null ? it.node() : it.received().from());
-    }
-    var shown = IntStream.range(0, nodes).filter(hidden.negate().or(active::contains));
-    var list = shown.boxed().toList();
-    return list.isEmpty() ? List.of(0) : list;
   }
 
   /// Returns the width of the left part of the diagram, which holds the lifelines. The text of each
@@ -174,14 +157,12 @@ public final class Lanes {
     return new String(row);
   }
 
-  /// Returns the row for a step that takes a message from its channel. The arrow of a message that
-  /// is lost or duplicated ends in a sign, and does not reach the receiver.
+  /// Returns the row for a step that loses or duplicates a message. The arrow ends in a sign, and
+  /// does not reach the receiver.
   String row(int number, int node, int from, String message, Fate fate) {
     char[] row = row(number, node, from, message, Line.SOLID).toCharArray();
-    if (fate != Fate.DELIVERED) {
-      row[at(node)] = strokes[node];
-      row[at(node) + Integer.signum(from - node)] = fate == Fate.LOST ? '×' : '+';
-    }
+    row[at(node)] = strokes[node];
+    row[at(node) + Integer.signum(from - node)] = fate == Fate.LOST ? '×' : '+';
     return new String(row);
   }
 

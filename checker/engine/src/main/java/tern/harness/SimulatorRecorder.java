@@ -152,7 +152,8 @@ final class SimulatorRecorder {
             .toList();
     var names = nodes.stream().map(SimulatedNode::name).toList();
     int more = entries.size() - happenings.size();
-    return (names.isEmpty() ? "" : TraceText.of(names, "", happenings, -1, Paper.PLAIN))
+    var diagram = SequenceDiagram.of(names, node -> false, happenings, new TraceEnd.Finite());
+    return (names.isEmpty() ? "" : TraceText.of(diagram, Paper.PLAIN))
         + (more == 0
             ? ""
             : "... %s not shown, ending with %s\n"

@@ -2,48 +2,56 @@ package tern.harness;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntPredicate;
+import tern.checker.engine.Internal;
+import tern.harness.Happening.Fate;
 import tern.harness.Paper.Ink;
+import tern.harness.SequenceDiagram.Line;
+import tern.harness.SequenceDiagram.Step;
 
-/// Renders a trace as text: a sequence diagram if the protocol has several nodes, otherwise a list
-/// of steps.
-final class TraceText {
+/// Draws a [SequenceDiagram] for a terminal: lifelines on the left, and the text of each step on
+/// the right. A compact diagram of a single node is a plain list of steps.
+@Internal
+public final class TraceText {
   /// The left margin when there is only one node, and hence no lifelines.
   private static final String ALONE = " ".repeat(5);
 
-  /// The least width of the text beside the lifelines, even if that makes the diagram too wide.
+  /// The least width of the text in a compact diagram, even if that makes the diagram too wide.
   private static final int LEAST_TEXT = 30;
 
-  private final List<String> names;
-  private final List<Happening> happenings;
+  private final SequenceDiagram diagram;
   private final Paper paper;
+  private final boolean compact;
+  private final boolean alone;
 
   /// The nodes that have a lifeline, from left to right.
   private final List<Integer> shown;
 
+  private final Lanes lanes;
+
+  /// The width of the text beside the lifelines.
+  private final int width;
+
   private final StringBuilder out = new StringBuilder();
 
-  /// A line of text with its style.
-  private record Line(String text, Ink ink) {}
-
-  /// Lays out a trace. A node that takes no part in it is omitted if it is `hidden`, or if the
-  /// paper is too narrow for all nodes.
-  TraceText(List<String> names, IntPredicate hidden, List<Happening> happenings, Paper paper) {
-    this.names = names;
-    this.happenings = happenings;
+  /// Lays out a diagram. If it is compact and the paper is too narrow for all nodes, those that
+  /// take no part are omitted.
+  TraceText(SequenceDiagram diagram, Paper paper) {
+    this.diagram = diagram;
     this.paper = paper;
-    var visible = Lanes.shown(names.size(), hidden, happenings);
-    this.shown =
-        Lanes.fit(visible.size(), paper.width() - LEAST_TEXT)
-            ? visible
-            : Lanes.shown(names.size(), node -> true, happenings);
+    this.compact = diagram.isCompact();
+    this.alone = compact && diagram.names().size() == 1;
+    boolean crowded = compact && !Lanes.fit(diagram.shown().size(), paper.width() - LEAST_TEXT);
+    this.shown = crowded ? diagram.activeOr(node -> false) : diagram.shown();
+    var names = shown.stream().map(diagram.names()::get).map(Plain::of).toList();
+    int label = diagram.steps().stream().mapToInt(it -> it.label().length()).max().orElse(0);
+    this.lanes = new Lanes(names, label, paper.width());
+    int rest = paper.width() - idle().length();
+    this.width = compact ? Math.max(LEAST_TEXT, rest) : rest;
   }
 
-  /// Renders a trace with a lifeline for each name; see [#write].
-  static String of(
-      List<String> names, String beginning, List<Happening> happenings, int repeated, Paper paper) {
-    var text = new TraceText(names, node -> false, happenings, paper);
-    return text.write(beginning.lines().toList(), List.of(), repeated);
+  /// Draws the steps of a diagram, with no text around them.
+  public static String of(SequenceDiagram diagram, Paper paper) {
+    return new TraceText(diagram, paper).write(List.of(), List.of());
   }
 
   /// Returns the nodes that have a lifeline.
@@ -51,90 +59,111 @@ final class TraceText {
     return shown;
   }
 
-  /// Renders the trace.
+  /// Draws the diagram.
   ///
   /// @param beginning the lines above the steps
   /// @param ending the lines below the steps
-  /// @param repeated the number of steps at the end of the trace that repeat forever; 0 if the
-  ///   trace stays in its last state forever, or negative if it simply ends
-  String write(List<String> beginning, List<String> ending, int repeated) {
-    int label =
-        happenings.stream()
-            .mapToInt(it -> it.received() == null ? 0 : Plain.of(it.received().message()).length())
-            .max()
-            .orElse(0);
-    var lanes =
-        new Lanes(shown.stream().map(names::get).map(Plain::of).toList(), label, paper.width());
-    boolean sentBefore = false;
-    for (var happening : happenings) {
-      var received = happening.received();
-      if (received != null) {
-        lanes.sent(received.sentIn(), lane(received.from()), lane(happening.node()));
-        sentBefore |= received.sentIn() == 0 && received.from() != happening.node();
+  String write(List<String> beginning, List<String> ending) {
+    begin(beginning);
+    for (int number = 1; number <= diagram.steps().size(); number++) {
+      if (diagram.beginsCycle(number)) {
+        forever((compact ? "" : "from here on, ") + "these steps repeat forever:");
       }
+      step(number, diagram.steps().get(number - 1));
     }
-    boolean alone = names.size() == 1;
-    int width = Math.max(LEAST_TEXT, paper.width() - (alone ? ALONE.length() : lanes.width()));
-    if (!alone) {
-      print(lanes.names(), new Line("", Ink.NORMAL));
+    if (diagram.end() instanceof TraceEnd.Stays) {
+      forever(
+          compact
+              ? "no fair step is enabled, so the trace can end here."
+              : "from here on, nothing more happens.");
     }
-    print(alone ? ALONE : lanes.idle(), beginning, width);
-    if (sentBefore) {
-      print(lanes.departures(0), new Line("▶ in flight at the start", Ink.MESSAGE));
-    }
-    for (int i = 0; i < happenings.size(); i++) {
-      var happening = happenings.get(i);
-      if (happenings.size() - i == repeated) {
-        print(alone ? ALONE : lanes.idle(), new Line("∞ these steps repeat forever:", Ink.BOLD));
-      }
-      var row = alone ? "%3s  ".formatted(i + 1) : row(lanes, i + 1, happening);
-      var idle = alone ? ALONE : lanes.idle();
-      var lines = lines(happening, width);
-      print(row, lines.getFirst());
-      for (int k = 1; k < lines.size(); k++) {
-        print(alone || k < lines.size() - 1 ? idle : lanes.departures(i + 1), lines.get(k));
-      }
-    }
-    if (repeated == 0) {
-      print(
-          alone ? ALONE : lanes.idle(),
-          new Line("∞ no fair step is enabled, so the trace can end here.", Ink.BOLD));
-    }
-    print(alone ? ALONE : lanes.idle(), ending, width);
+    ending.forEach(this::remark);
     return out.toString();
   }
 
-  private int lane(int node) {
-    return shown.indexOf(node);
-  }
-
-  private String row(Lanes lanes, int number, Happening happening) {
-    var received = happening.received();
-    int lane = lane(happening.node());
-    return received == null
-        ? lanes.row(number, lane, lane, "", Lanes.Line.SOLID)
-        : lanes.row(
-            number, lane, lane(received.from()), Plain.of(received.message()), happening.fate());
-  }
-
-  private List<Line> lines(Happening happening, int width) {
-    var lines = new ArrayList<Line>();
-    add(lines, happening.event(), Ink.BOLD, width);
-    var received = happening.received();
-    if (received != null) {
-      add(lines, receipt(happening, received), Ink.MESSAGE, width);
+  /// Announces all messages to the lanes, and prints the rows above the first step.
+  private void begin(List<String> beginning) {
+    boolean sentBefore = false;
+    for (var step : diagram.steps()) {
+      var it = step.happening();
+      var received = it.received();
+      if (received != null) {
+        lanes.sent(received.sentIn(), lane(received.from()), lane(it.node()));
+        sentBefore |= received.sentIn() == 0 && received.from() != it.node();
+      }
     }
-    happening.changes().forEach(change -> add(lines, "• " + change, Ink.NORMAL, width));
-    happening.sent().forEach(sent -> add(lines, "▶ " + sent, Ink.MESSAGE, width));
+    diagram.inFlight().forEach(it -> lanes.sent(it.sentIn(), lane(it.from()), lane(it.to())));
+    if (!alone) {
+      out.append(lanes.names()).append('\n');
+    }
+    beginning.forEach(this::remark);
+    if (compact && sentBefore) {
+      print(lanes.departures(0), new Line("▶ in flight at the start", Ink.MESSAGE));
+    }
+    space();
+  }
+
+  private void remark(String text) {
+    wrap(text, Ink.NORMAL, 2).forEach(line -> print(idle(), line));
+  }
+
+  private void forever(String sentence) {
+    print(idle(), new Line("∞ " + sentence, Ink.BOLD));
+    space();
+  }
+
+  private void step(int number, Step step) {
+    var lines = lines(step);
+    print(alone ? "%3s  ".formatted(number) : row(number, step), lines.getFirst());
+    for (int i = 1; i < lines.size(); i++) {
+      print(alone || i < lines.size() - 1 ? idle() : lanes.departures(number), lines.get(i));
+    }
+    space();
+  }
+
+  private String row(int number, Step step) {
+    var it = step.happening();
+    var received = it.received();
+    int lane = lane(it.node());
+    int from = received == null ? lane : lane(received.from());
+    if (received != null && it.fate() != Fate.DELIVERED) {
+      return lanes.row(number, lane, from, step.label(), it.fate());
+    }
+    var lifeline =
+        switch (step.status()) {
+          case LIVES -> Lanes.Line.SOLID;
+          case STOPPED -> Lanes.Line.DOTTED;
+          case HALTED, DIED -> Lanes.Line.NONE;
+        };
+    return lanes.row(number, lane, from, step.label(), lifeline);
+  }
+
+  private List<Line> lines(Step step) {
+    var it = step.happening();
+    var lines = new ArrayList<>(wrap(it.event(), Ink.BOLD, 2));
+    step.remarks().forEach(remark -> lines.addAll(wrap(remark.text(), remark.ink(), 0)));
+    if (it.received() != null) {
+      lines.addAll(wrap(receipt(it, it.received()), Ink.MESSAGE, 2));
+    }
+    for (var change : it.changes()) {
+      boolean bad = !compact && change.startsWith("✗");
+      lines.addAll(bad ? wrap(change, Ink.BAD, 2) : wrap("• " + change, Ink.NORMAL, 2));
+    }
+    it.sent().forEach(sent -> lines.addAll(wrap("▶ " + sent, Ink.MESSAGE, 2)));
     return lines;
   }
 
   /// Describes the message that a step consumes, without repeating the step's own text.
   private String receipt(Happening happening, Happening.Received received) {
-    var message = received.message() + " from " + names.get(received.from());
-    var text =
-        (happening.event().endsWith(" " + message) ? "" : message + ", ")
-            + (received.sentIn() == 0 ? "sent at the start" : "sent in step " + received.sentIn());
+    var parts = new ArrayList<String>();
+    var message = received.message() + " from " + diagram.names().get(received.from());
+    if (!happening.event().endsWith(" " + message)) {
+      parts.add(message);
+    }
+    if (received.sentIn() > 0 || compact) {
+      parts.add(received.sentIn() > 0 ? "sent in step " + received.sentIn() : "sent at the start");
+    }
+    var text = String.join(", ", parts);
     return switch (happening.fate()) {
       case DELIVERED -> "◀ " + text;
       case LOST -> "× " + text + ", is lost";
@@ -142,18 +171,27 @@ final class TraceText {
     };
   }
 
-  private static void add(List<Line> lines, String text, Ink ink, int width) {
-    Paper.wrap(text, width, 2).forEach(line -> lines.add(new Line(line, ink)));
+  private List<Line> wrap(String text, Ink ink, int hang) {
+    return Paper.wrap(text, width, hang).stream().map(line -> new Line(line, ink)).toList();
   }
 
-  private void print(String lanes, List<String> texts, int width) {
-    var lines = new ArrayList<Line>();
-    texts.forEach(text -> add(lines, text, Ink.NORMAL, width));
-    lines.forEach(line -> print(lanes, line));
+  private int lane(int node) {
+    return shown.indexOf(node);
   }
 
-  private void print(String lanes, Line line) {
-    var row = line.text().isEmpty() ? lanes.stripTrailing() : lanes;
+  private String idle() {
+    return alone ? ALONE : lanes.idle();
+  }
+
+  /// Prints a row without text, unless the diagram is compact.
+  private void space() {
+    if (!compact) {
+      print(idle(), new Line("", Ink.NORMAL));
+    }
+  }
+
+  private void print(String left, Line line) {
+    var row = line.text().isEmpty() ? left.stripTrailing() : left;
     out.append(row).append(paper.dress(line.text(), line.ink())).append('\n');
   }
 }

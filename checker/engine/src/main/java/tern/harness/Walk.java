@@ -148,8 +148,13 @@ public final class Walk<S, N, M, E> {
   /// @param repeated the number of steps at the end of the trace that repeat forever; 0 if the
   ///   trace stays in its last state forever, or negative if it simply ends
   public String diagram(int repeated, Paper paper) {
-    var names = IntStream.range(0, nodes.size()).mapToObj(system::name).toList();
-    var text = new TraceText(names, system::isHiddenInDiagrams, happenings(), paper);
+    return diagram(repeated < 0 ? new TraceEnd.Finite() : TraceEnd.forever(repeated), paper);
+  }
+
+  /// Like [#diagram(int, Paper)].
+  @Internal
+  public String diagram(TraceEnd end, Paper paper) {
+    var text = new TraceText(sequence(end), paper);
     List<String> beginning =
         chosenStart == null || history == null
             ? List.of()
@@ -157,7 +162,14 @@ public final class Walk<S, N, M, E> {
     var title = history == null ? "Initial state" : "Final state";
     var ending = StateLines.of(title, system, parts(), text.shown());
     var failure = initial instanceof World ? ((World<?>) state()).historyFailure() : "";
-    return text.write(beginning, ending, repeated) + failure;
+    return text.write(beginning, ending) + failure;
+  }
+
+  /// Returns the steps taken so far, to be drawn in any format.
+  @Internal
+  public SequenceDiagram sequence(TraceEnd end) {
+    var names = IntStream.range(0, nodes.size()).mapToObj(system::name).toList();
+    return SequenceDiagram.of(names, system::isHiddenInDiagrams, happenings(), end);
   }
 
   /// Returns a walk whose diagram ends with the step that throws in the current state, if

@@ -16,6 +16,7 @@ import tern.checker.ceph.play.BrokenAssumption;
 import tern.checker.ceph.play.PlaySession;
 import tern.checker.ceph.play.PlayStep;
 import tern.checker.value.Value;
+import tern.harness.SequenceDiagram.Status;
 import tern.kernel.Event;
 
 /// The description of a run for the page. For each step, it holds a readable account
@@ -104,7 +105,7 @@ final class RunDescription {
         "at", at.toString(),
         "changes", List.of(message.name() + " is lost"),
         "sent", List.of(),
-        "fate", StepDescription.Fate.LIVES.name());
+        "fate", Status.LIVES.name());
   }
 
   private static @Nullable Map<String, Object> arrival(@Nullable InFlight arrival) {

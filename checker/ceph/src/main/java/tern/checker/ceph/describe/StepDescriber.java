@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.codec.ClusterCodec;
 import tern.checker.value.Value;
+import tern.harness.SequenceDiagram.Status;
 import tern.kernel.MdsMap;
 import tern.kernel.cluster.Cluster;
 import tern.tla.trace.NamedCall;
@@ -107,15 +108,15 @@ public final class StepDescriber {
         : RankChanges.between(before, after, actor);
   }
 
-  private static StepDescription.Fate fate(Cluster state, Participant actor) {
+  private static Status fate(Cluster state, Participant actor) {
     if (!actor.isMonitor() && actor.assertion(state) != null) {
-      return StepDescription.Fate.DIED;
+      return Status.DIED;
     }
     if (actor.isHalted(state)) {
-      return StepDescription.Fate.HALTED;
+      return Status.HALTED;
     }
     boolean stopped = actor.rank() >= 0 && actor.mds(state).state() == MdsMap.State.STOPPED;
-    return stopped ? StepDescription.Fate.STOPPED : StepDescription.Fate.LIVES;
+    return stopped ? Status.STOPPED : Status.LIVES;
   }
 
   /// Moves a message to the head of its channel.

@@ -2,6 +2,7 @@ package tern.checker.ceph.describe;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tern.harness.SequenceDiagram.Status;
 
 /// One step of a trace, described for a reader.
 ///
@@ -26,19 +27,7 @@ public record StepDescription(
     @Nullable InFlight arrival,
     List<String> changes,
     List<String> sent,
-    Fate fate) {
-  /// Whether a node is still running after a step, and if not, why.
-  public enum Fate {
-    /// The node keeps running.
-    LIVES,
-    /// The rank has shut down cleanly.
-    STOPPED,
-    /// The rank has crashed, or the client is gone.
-    HALTED,
-    /// An assertion has failed at the node.
-    DIED
-  }
-
+    Status fate) {
   public StepDescription {
     changes = List.copyOf(changes);
     sent = List.copyOf(sent);

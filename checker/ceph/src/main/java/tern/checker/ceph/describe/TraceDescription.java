@@ -4,11 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Diff;
 import tern.checker.value.Value;
+import tern.harness.SequenceDiagram.Status;
+import tern.harness.TraceEnd;
 import tern.tla.trace.ValuePath;
 
 /// A trace described step by step, with one [StepDescription] for each step: which node acted, and
@@ -16,13 +17,8 @@ import tern.tla.trace.ValuePath;
 ///
 /// @param nodes every rank, and the monitor and the clients if they take part
 /// @param inFlight the messages in flight in the last state
-/// @param forEver the number of steps before the endless loop of an infinite trace, or empty for a
-///   finite trace. If the trace stays in its last state forever, this is the total number of steps
 public record TraceDescription(
-    List<Participant> nodes,
-    List<StepDescription> scenes,
-    List<InFlight> inFlight,
-    OptionalInt forEver) {
+    List<Participant> nodes, List<StepDescription> scenes, List<InFlight> inFlight, TraceEnd end) {
   /// The line that describes a step which changes nothing and sends nothing.
   public static final String NOTHING = "nothing changes";
 
@@ -38,13 +34,13 @@ public record TraceDescription(
   /// Describes a trace. If the kernel cannot decode the states, as after an edit to the spec, the
   /// description of each step just lists the fields that have changed.
   public static TraceDescription of(ValuePath behaviour) {
-    var forEver =
-        behaviour.repeated().isEmpty() ? OptionalInt.empty() : OptionalInt.of(behaviour.stem());
+    var cycle = behaviour.repeated();
+    var end = cycle.isEmpty() ? new TraceEnd.Finite() : TraceEnd.forever(cycle.getAsInt());
     var states = KernelMachine.states(behaviour);
     var scenes = new ArrayList<StepDescription>();
     if (states.isEmpty()) {
       behaviour.moves().forEach(move -> scenes.add(fields(behaviour, scenes.size() + 1)));
-      return new TraceDescription(List.of(SYSTEM), scenes, List.of(), forEver);
+      return new TraceDescription(List.of(SYSTEM), scenes, List.of(), end);
     }
     var commentary = new StepDescriber(states.getFirst());
     var nodes = new TreeSet<Participant>();
@@ -56,7 +52,7 @@ public record TraceDescription(
       nodes.add(scene.actor());
       Optional.ofNullable(scene.arrival()).map(InFlight::from).ifPresent(nodes::add);
     }
-    return new TraceDescription(List.copyOf(nodes), scenes, commentary.inFlight(), forEver);
+    return new TraceDescription(List.copyOf(nodes), scenes, commentary.inFlight(), end);
   }
 
   private static StepDescription fields(ValuePath behaviour, int step) {
@@ -67,7 +63,7 @@ public record TraceDescription(
     var title = Objects.toString(behaviour.moves().get(step - 1).call(), StepDescriber.UNNAMED);
     var lines = changes.isEmpty() ? List.of(NOTHING) : changes;
     return new StepDescription(
-        step, title, "", "", "", SYSTEM, null, lines, List.of(), StepDescription.Fate.LIVES);
+        step, title, "", "", "", SYSTEM, null, lines, List.of(), Status.LIVES);
   }
 
   private static String text(@Nullable Value value) {

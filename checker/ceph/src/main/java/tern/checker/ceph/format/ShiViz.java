@@ -11,6 +11,7 @@ import tern.checker.ceph.describe.StepDescription;
 import tern.checker.ceph.describe.TraceDescription;
 import tern.checker.ceph.reduce.Causality;
 import tern.harness.Plain;
+import tern.harness.TraceEnd;
 import tern.tla.trace.ValuePath;
 
 /// Writes a trace as a log for ShiViz, a tool that draws the causal order of events.
@@ -44,14 +45,15 @@ final class ShiViz {
   /// forever, or that nothing more happens. The result is empty for any other step, and for a
   /// finite trace.
   private static Optional<String> forEver(TraceDescription story, int step) {
-    if (story.forEver().isEmpty() || step < story.scenes().size()) {
+    if (step < story.scenes().size()) {
       return Optional.empty();
     }
-    int next = story.forEver().getAsInt() + 1;
-    return Optional.of(
-        next > step
-            ? "∞ from here on, nothing more happens"
-            : "∞ steps " + next + " to " + step + " repeat forever");
+    return switch (story.end()) {
+      case TraceEnd.Finite _ -> Optional.empty();
+      case TraceEnd.Stays _ -> Optional.of("∞ from here on, nothing more happens");
+      case TraceEnd.Repeats(int cycle) ->
+          Optional.of("∞ steps " + (step - cycle + 1) + " to " + step + " repeat forever");
+    };
   }
 
   private static String clock(Causality causality, int step) {

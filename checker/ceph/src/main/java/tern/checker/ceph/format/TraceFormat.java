@@ -42,7 +42,7 @@ public enum TraceFormat {
       case TERMINAL ->
           Diagram.of(
               TraceDescription.of(account.behaviour()), account.legend(), account.ending(), paper);
-      case MERMAID -> Mermaid.of(TraceDescription.of(account.behaviour()), account.ending());
+      case MERMAID -> Diagram.mermaid(TraceDescription.of(account.behaviour()), account.ending());
       case NDJSON ->
           NdjsonTrace.write(
               account.head(), account.behaviour(), account.behaviour().moves().isEmpty());

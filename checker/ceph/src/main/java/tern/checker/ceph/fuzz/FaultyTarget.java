@@ -3,7 +3,6 @@ package tern.checker.ceph.fuzz;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,6 +22,8 @@ import tern.checker.explore.ClusterSystem;
 import tern.checker.explore.Member;
 import tern.checker.value.Value;
 import tern.harness.Fault;
+import tern.harness.SequenceDiagram.Status;
+import tern.harness.TraceEnd;
 import tern.harness.Unreliable;
 import tern.harness.Unreliable.Act;
 import tern.harness.Unreliable.Host;
@@ -155,7 +156,7 @@ public final class FaultyTarget implements Target {
     IntStream.range(0, model.shape().ranks()).mapToObj(Participant::new).forEach(nodes::add);
     scenes.forEach(scene -> nodes.add(scene.actor()));
     return new TraceDescription(
-        List.copyOf(nodes), scenes, commentary.inFlight(), OptionalInt.empty());
+        List.copyOf(nodes), scenes, commentary.inFlight(), new TraceEnd.Finite());
   }
 
   private static StepDescription scene(
@@ -190,6 +191,6 @@ public final class FaultyTarget implements Target {
         null,
         List.of(change),
         List.of(),
-        StepDescription.Fate.LIVES);
+        Status.LIVES);
   }
 }

@@ -79,7 +79,7 @@ final class ForEverTest {
 
   @Test
   void mermaidHasALoopAroundTheCycle() {
-    String text = Mermaid.of(story(OptionalInt.of(2)), BAD);
+    String text = Diagram.mermaid(story(OptionalInt.of(2)), BAD);
     assertTrue(line(": 1 ", text) < line("    loop forever", text), text);
     assertTrue(line("    loop forever", text) < line(": 2 ", text), text);
     assertTrue(line(": 3 ", text) < line("    end", text), text);
@@ -88,20 +88,20 @@ final class ForEverTest {
 
   @Test
   void mermaidSaysWhereTheLoopGoesBackTo() {
-    String text = Mermaid.of(story(OptionalInt.of(2)), BAD);
+    String text = Diagram.mermaid(story(OptionalInt.of(2)), BAD);
     int back = line("∞ the state is the same as after step 1", text);
     assertTrue(line(": 3 ", text) < back && back < line("    end", text), text);
     assertTrue(
-        Mermaid.of(story(OptionalInt.of(3)), BAD)
+        Diagram.mermaid(story(OptionalInt.of(3)), BAD)
             .contains("∞ the state is the same as at the start"));
   }
 
   @Test
   void mermaidHasNoLoopWhereNothingIsRepeated() {
-    String text = Mermaid.of(story(OptionalInt.of(0)), BAD);
+    String text = Diagram.mermaid(story(OptionalInt.of(0)), BAD);
     assertFalse(text.contains("loop"));
     assertTrue(line(": 3 ", text) < line("∞ from here on, nothing more happens", text), text);
-    assertFalse(Mermaid.of(story(OptionalInt.empty()), BAD).contains("∞"));
+    assertFalse(Diagram.mermaid(story(OptionalInt.empty()), BAD).contains("∞"));
   }
 
   @Test

@@ -18,6 +18,7 @@ import tern.checker.ceph.findings.ReplayedFinding;
 import tern.checker.ceph.format.Legend;
 import tern.checker.ceph.model.SpecActions;
 import tern.checker.ceph.reduce.KernelViolation;
+import tern.harness.SequenceDiagram.Status;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 
@@ -107,7 +108,7 @@ final class ReportSteps {
   }
 
   private List<String> effects(StepDescription scene) {
-    if (scene.fate() == StepDescription.Fate.DIED) {
+    if (scene.fate() == Status.DIED) {
       return List.of("dies");
     }
     var changes =
