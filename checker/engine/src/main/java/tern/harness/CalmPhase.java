@@ -64,14 +64,14 @@ final class CalmPhase<S> {
     var intact = new ArrayList<>(invariants);
     intact.removeIf(it -> it.kind() != Property.Kind.ALWAYS);
     var start = simulator.now();
-    var journal = simulator.journal;
+    var recorder = simulator.recorder;
     String end = null;
     for (int taken = 0; end == null; taken++) {
       for (var it : List.copyOf(intact)) {
         if (!passes(it.name(), it.test(), state, violated)) {
           intact.remove(it);
-          if (journal != null) {
-            journal.highlight("violates " + it.name());
+          if (recorder != null) {
+            recorder.highlight("violates " + it.name());
           }
         }
       }
@@ -99,8 +99,8 @@ final class CalmPhase<S> {
       }
     }
     waiting.forEach(it -> violated.add(it.name()));
-    if (journal != null) {
-      journal.conclude(
+    if (recorder != null) {
+      recorder.conclude(
           Text.format(
               "The calm phase ends after %,d ms of simulated time: %s.",
               simulator.now().minus(start).toMillis(), end));

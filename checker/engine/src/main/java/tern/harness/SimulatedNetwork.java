@@ -77,11 +77,13 @@ public final class SimulatedNetwork<M> {
     Objects.requireNonNull(message, "message");
     var channel = channel(own(from), own(to));
     if (from.isUp()) {
-      var journal = simulator.journal;
+      var recorder = simulator.recorder;
       var kind = kinds.apply(message);
       var due = simulator.now().plus(Simulator.LATENCY);
       List<Happening.Received> shown =
-          journal == null ? List.of() : List.of(journal.sent(from, to, () -> texts.apply(message)));
+          recorder == null
+              ? List.of()
+              : List.of(recorder.sent(from, to, () -> texts.apply(message)));
       channel.add(new Packet<>(from, to, message, kind, due, shown));
       simulator.timelines.sent(kind);
     }
@@ -188,18 +190,18 @@ public final class SimulatedNetwork<M> {
   }
 
   private void show(Packet<M> packet, Fate fate) {
-    if (simulator.journal != null) {
-      simulator.journal.received(packet.shown.getFirst(), fate);
+    if (simulator.recorder != null) {
+      simulator.recorder.received(packet.shown.getFirst(), fate);
     }
   }
 
   private void note(Packet<M> packet, boolean lost) {
-    if (simulator.journal != null) {
+    if (simulator.recorder != null) {
       var shown = packet.shown.getFirst();
-      simulator.journal.note(
+      simulator.recorder.note(
           "%s %s from %s".formatted(lost ? "loses" : "delays", shown.message(), packet.from));
       if (lost) {
-        simulator.journal.lost(shown, packet.to);
+        simulator.recorder.lost(shown, packet.to);
       }
     }
   }

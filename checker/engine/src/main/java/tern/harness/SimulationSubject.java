@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
+import tern.harness.Happening.Fate;
 import tern.harness.page.PageState;
 import tern.harness.page.PageTrace;
 
@@ -118,7 +119,8 @@ final class SimulationSubject<S extends Simulation> extends MutableSubject<S> {
               .get(i)
               .to(
                   scenes.get(i + 1),
-                  PageState.Caption.of(steps.get(i), 0, "protocol", null, null),
+                  PageState.Caption.of(
+                      steps.get(i), 0, PageState.Kind.PROTOCOL, null, Fate.DELIVERED),
                   false));
     }
     return PageTrace.json(List.of("Simulation"), scenes.getFirst(), actions, conclusion);

@@ -48,7 +48,7 @@ public final class Simulator {
   final Timelines timelines = new Timelines();
 
   /// The record from which a diagram is drawn, or null while the fuzzer searches.
-  final @Nullable SimulatorRecorder journal;
+  final @Nullable SimulatorRecorder recorder;
 
   private final SplittableRandom seeds;
   private final Set<String> budgets = new HashSet<>();
@@ -90,9 +90,9 @@ public final class Simulator {
     }
   }
 
-  Simulator(int seed, @Nullable SimulatorRecorder journal) {
+  Simulator(int seed, @Nullable SimulatorRecorder recorder) {
     this.seeds = new SplittableRandom(seed);
-    this.journal = journal;
+    this.recorder = recorder;
   }
 
   /// Adds a node. Diagrams show the nodes in the order in which they were added.
@@ -232,14 +232,14 @@ public final class Simulator {
     if (step.budget() != null) {
       step.budget().left--;
     }
-    if (journal != null) {
-      journal.begin(step);
+    if (recorder != null) {
+      recorder.begin(step);
     }
     step.effect().run();
     runTasks();
     timelines.add(step);
-    if (journal != null) {
-      journal.end(step.node());
+    if (recorder != null) {
+      recorder.end(step.node());
     }
   }
 

@@ -3,39 +3,42 @@ package tern.harness;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
 import tern.harness.Happening.Fate;
-import tern.harness.page.NodeFields;
 import tern.harness.page.PageState;
+import tern.harness.page.PageState.Kind;
 import tern.harness.page.PageState.Letter;
-import tern.harness.page.PageTrace;
 
-/// Records the steps of a [Simulator] during a replay, and draws them as a sequence diagram or for
-/// the browser page.
+/// Records the steps of a [Simulator] during a replay, for a [SequenceDiagram] and for a
+/// [SimulatorPage].
 final class SimulatorRecorder {
   /// The number of steps of the calm phase that are drawn after the last one that matters.
   private static final int CALM_STEPS = 20;
 
-  private final List<Entry> entries = new ArrayList<>();
+  final List<Entry> entries = new ArrayList<>();
+
+  /// The creation of the nodes, which may send messages.
+  final Entry start = new Entry("Start", 0);
+
+  /// The view of each node before the first step, by the node's index.
+  final Map<Integer, @Nullable Object> initialViews = new HashMap<>();
+
+  /// The sentence that follows the steps, if any.
+  Optional<String> conclusion = Optional.empty();
+
   private final Map<SimulatedNode, @Nullable Object> views = new HashMap<>();
-  private final Entry start = new Entry("", 0);
-  private final Map<Integer, @Nullable Object> initial = new HashMap<>();
   private Entry current = start;
 
   /// The number of steps to draw, if there are as many.
   private int drawn = Integer.MAX_VALUE;
 
-  private String conclusion = "";
-
-  private static final class Entry {
+  /// A step, which is filled in while it runs.
+  static final class Entry {
     final String name;
     final int node;
     final List<String> changes = new ArrayList<>();
@@ -44,7 +47,7 @@ final class SimulatorRecorder {
     Fate fate = Fate.DELIVERED;
 
     /// The kind of the step on the page; null unless a node takes the step.
-    @Nullable String kind;
+    @Nullable Kind kind;
 
     final List<Letter> adds = new ArrayList<>();
     final List<Letter> losses = new ArrayList<>();
@@ -63,16 +66,16 @@ final class SimulatorRecorder {
   /// Records the initial views of the nodes.
   void start(List<SimulatedNode> nodes) {
     nodes.forEach(node -> views.put(node, safely(node.view)));
-    nodes.forEach(node -> initial.put(node.index, views.get(node)));
+    nodes.forEach(node -> initialViews.put(node.index, views.get(node)));
   }
 
   void begin(EnabledStep step) {
     begin(step.name(), step.node().index);
     current.kind =
         switch (step.kind()) {
-          case PLAIN -> "protocol";
-          case TIMER -> "world";
-          case FAULT -> "failure";
+          case PLAIN -> Kind.PROTOCOL;
+          case TIMER -> Kind.WORLD;
+          case FAULT -> Kind.FAILURE;
         };
     var budget = step.budget();
     if (budget != null) {
@@ -108,7 +111,7 @@ final class SimulatorRecorder {
     current.losses.add(letter(message, to.index));
   }
 
-  private static Letter letter(Happening.Received message, int to) {
+  static Letter letter(Happening.Received message, int to) {
     return new Letter(message.from(), to, PageState.brief(message.message()));
   }
 
@@ -140,7 +143,7 @@ final class SimulatorRecorder {
 
   /// Sets a sentence that follows the diagram.
   void conclude(String sentence) {
-    conclusion = sentence + "\n";
+    conclusion = Optional.of(sentence);
   }
 
   /// Draws the steps, with only the beginning of a long calm phase.
@@ -158,49 +161,6 @@ final class SimulatorRecorder {
             ? ""
             : "... %s not shown, ending with %s\n"
                 .formatted(Text.count(more, "step"), Plain.of(current.name)))
-        + conclusion;
-  }
-
-  /// Returns all steps as JSON for the browser page.
-  String page(List<SimulatedNode> nodes, List<String> ending) {
-    var cards = new ArrayList<Map<String, String>>();
-    nodes.forEach(node -> cards.add(card(initial.get(node.index))));
-    var letters = new ArrayList<>(start.adds);
-    var first = new PageState(List.copyOf(cards), List.copyOf(letters));
-    var scene = first;
-    var actions = new ArrayList<PageState.Action>();
-    for (var it : entries) {
-      var letter = it.received == null ? null : letter(it.received, it.node);
-      if (letter != null && it.fate == Fate.DUPLICATED) {
-        letters.add(letter);
-      } else {
-        letters.remove(letter);
-      }
-      it.losses.forEach(letters::remove);
-      letters.addAll(it.adds);
-      if (it.down) {
-        cards.set(it.node, Map.of("", "crashed"));
-      } else if (it.view != null) {
-        cards.set(it.node, card(it.view));
-      }
-      var next = new PageState(List.copyOf(cards), List.copyOf(letters));
-      var fate = it.fate == Fate.DELIVERED ? null : it.fate.name().toLowerCase(Locale.ROOT);
-      int at = it.kind == null ? -1 : it.node;
-      actions.add(
-          scene.to(
-              next,
-              PageState.Caption.of(
-                  it.name, at, Objects.requireNonNullElse(it.kind, "world"), letter, fate),
-              it.fate != Fate.DUPLICATED));
-      scene = next;
-    }
-    var lines = Stream.concat(ending.stream(), conclusion.lines()).toList();
-    return PageTrace.json(nodes.stream().map(SimulatedNode::name).toList(), first, actions, lines);
-  }
-
-  private static Map<String, String> card(@Nullable Object view) {
-    return view == null || view.equals("")
-        ? Map.of()
-        : NodeFields.of(view, false, Optional.empty());
+        + conclusion.map(it -> it + "\n").orElse("");
   }
 }

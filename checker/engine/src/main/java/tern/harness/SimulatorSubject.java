@@ -31,7 +31,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   private final Map<List<Integer>, Integer> channels = new HashMap<>();
   private Simulator simulator = new Simulator(0, null);
   private List<EnabledStep> enabled = List.of();
-  private @Nullable SimulatorRecorder journal;
+  private @Nullable SimulatorRecorder recorder;
   private boolean begun;
   private boolean usesRandom;
   private int work;
@@ -61,15 +61,15 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
 
   private void create(int seed) {
     usesRandom |= simulator.usesRandom();
-    var fresh = new Simulator(seed, journal);
+    var fresh = new Simulator(seed, recorder);
     simulator = fresh;
     begin(
         () -> start.apply(fresh),
         () -> {
           fresh.runTasks();
           fresh.timelines.clear();
-          if (journal != null) {
-            journal.start(fresh.nodes);
+          if (recorder != null) {
+            recorder.start(fresh.nodes);
           }
         });
   }
@@ -85,25 +85,25 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
         testInvariants();
       });
     } else if (unlisted instanceof SimulatedStep.Seed(int seed)) {
-      if (journal != null) {
-        journal = new SimulatorRecorder();
-        journal.begin(unlistedName, 0);
+      if (recorder != null) {
+        recorder = new SimulatorRecorder();
+        recorder.begin(unlistedName, 0);
       }
       create(seed);
     } else if (unlisted instanceof SimulatedStep.Wait(Duration time)) {
       advance(() -> {
-        if (journal != null) {
-          journal.begin(unlistedName, 0);
-          journal.note("the time passes at all nodes");
+        if (recorder != null) {
+          recorder.begin(unlistedName, 0);
+          recorder.note("the time passes at all nodes");
         }
         simulator.pass(time);
         testInvariants();
       });
     } else {
       advance(() -> {
-        if (journal != null) {
-          journal.begin(CALM, 0);
-          journal.highlight("faults end at all nodes, and fair steps follow in the order of time");
+        if (recorder != null) {
+          recorder.begin(CALM, 0);
+          recorder.highlight("faults end at all nodes, and fair steps follow in the order of time");
         }
         calm.run(simulator, instance(), invariants, violated, () -> work++);
       });
@@ -245,7 +245,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   /// Replays the named steps on a fresh simulation, and records them for a diagram.
   Replayer.Run<S, SimulatedStep> run(List<String> steps) {
     var events = new ArrayList<SimulatedStep>();
-    journal = new SimulatorRecorder();
+    recorder = new SimulatorRecorder();
     try {
       reset();
       for (int i = 0; i < steps.size(); i++) {
@@ -253,16 +253,17 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
         events.add(step < steps() ? enabled.get(step).event() : unlisted);
         take(step);
       }
-      var recorded = journal;
+      var recorded = recorder;
       var nodes = simulator.nodes;
       return new Replayer.Run<>(
           steps.size(),
           events,
           states(),
           () -> recorded.diagram(nodes),
-          conclusion -> TraceFiles.save("Simulation", () -> recorded.page(nodes, conclusion)));
+          conclusion ->
+              TraceFiles.save("Simulation", () -> SimulatorPage.json(recorded, nodes, conclusion)));
     } finally {
-      journal = null;
+      recorder = null;
     }
   }
 }

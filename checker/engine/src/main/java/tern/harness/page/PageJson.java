@@ -10,10 +10,12 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.reflect.RecordType;
+import tern.harness.Happening.Fate;
 import tern.harness.Plain;
 import tern.harness.Property;
 import tern.harness.page.PageState.Action;
@@ -122,9 +124,9 @@ final class PageJson {
         it.title(),
         it.label(),
         it.at(),
-        it.kind(),
+        it.kind().name().toLowerCase(Locale.ROOT),
         it.letter() == null ? null : number(letters, it.letter()),
-        it.fate(),
+        it.fate() == Fate.DELIVERED ? null : it.fate().name().toLowerCase(Locale.ROOT),
         action.sets(),
         action.removes().stream().map(letter -> number(letters, letter)).toList(),
         action.adds().stream().map(letter -> number(letters, letter)).toList());

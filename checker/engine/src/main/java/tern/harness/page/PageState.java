@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tern.harness.Happening.Fate;
 import tern.harness.Plain;
 
 /// A state as the browser page shows it. The page stores only the differences between scenes.
@@ -20,25 +21,27 @@ public record PageState(List<Map<String, String>> cards, List<Letter> letters) {
   /// A message between two nodes.
   public record Letter(int from, int to, String text) {}
 
+  /// The kind of a step.
+  public enum Kind {
+    PROTOCOL,
+    /// An optional step or a timeout.
+    WORLD,
+    FAILURE
+  }
+
   /// The description of a step.
   ///
-  /// @param at the node that takes the step, or -1
-  /// @param kind `protocol`, `world` for an optional step or a timeout, or `failure`
+  /// @param at the node that takes the step, or [#NO_NODE]
   /// @param letter the message that the step receives, loses or duplicates
-  /// @param fate `lost` or `duplicated`, or null for a delivery
   public record Caption(
-      String title,
-      String label,
-      int at,
-      String kind,
-      @Nullable Letter letter,
-      @Nullable String fate) {
+      String title, String label, int at, Kind kind, @Nullable Letter letter, Fate fate) {
+    public static final int NO_NODE = -1;
+
     static Caption of(String title) {
-      return of(title, -1, "world", null, null);
+      return of(title, NO_NODE, Kind.WORLD, null, Fate.DELIVERED);
     }
 
-    public static Caption of(
-        String name, int at, String kind, @Nullable Letter letter, @Nullable String fate) {
+    public static Caption of(String name, int at, Kind kind, @Nullable Letter letter, Fate fate) {
       return new Caption(Plain.of(name).replace(';', ','), brief(name), at, kind, letter, fate);
     }
   }

@@ -22,6 +22,7 @@ import tern.checker.engine.guard.Guard;
 import tern.harness.ActorEvent;
 import tern.harness.Fault;
 import tern.harness.HandlerContext;
+import tern.harness.Happening.Fate;
 import tern.harness.Plain;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
@@ -240,10 +241,12 @@ final class PageStates<S, N, M, E> {
         new Caption(
             title,
             label,
-            nodes.get(exit.node()).shared() ? -1 : exit.node(),
-            fails ? "failure" : optional ? "world" : "protocol",
+            nodes.get(exit.node()).shared() ? Caption.NO_NODE : exit.node(),
+            fails
+                ? PageState.Kind.FAILURE
+                : optional ? PageState.Kind.WORLD : PageState.Kind.PROTOCOL,
             fault == Fault.REORDER ? null : letter,
-            lost ? "lost" : doubled ? "duplicated" : null);
+            lost ? Fate.LOST : doubled ? Fate.DUPLICATED : Fate.DELIVERED);
     boolean stays =
         doubled || exit.link() < 0 || system.links().get(exit.link()).kind() == Link.Kind.SET;
     return before.to(after, caption, !stays);
