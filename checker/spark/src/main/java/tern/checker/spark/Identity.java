@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.SequencedMap;
 import tern.checker.binding.Binding;
 import tern.checker.binding.userclass.ClassBinding;
-import tern.checker.ceph.CephBinding;
 import tern.checker.explore.Code;
 import tern.harness.Check;
 import tern.tla.UserError;
@@ -44,8 +43,9 @@ final class Identity {
           "the hash of the class files",
           classes(own.system().getClass(), own.classPath().entries()));
     } else {
-      ((CephBinding) binding)
-          .config()
+      binding
+          .checkpointing()
+          .orElseThrow()
           .constants()
           .forEach((name, value) -> identity.put(name, value.toString()));
     }

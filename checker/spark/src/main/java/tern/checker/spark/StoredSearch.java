@@ -8,14 +8,12 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import tern.checker.binding.Binding;
-import tern.checker.ceph.CephBinding;
 import tern.checker.engine.DistributedSystem;
 import tern.checker.engine.DistributedSystem.Value;
 import tern.checker.engine.Encoding;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.SharedCounts;
 import tern.checker.engine.SharedCounts.Witness;
-import tern.checker.explore.ClusterEncoding;
 
 /// One process's view of a search: the finished levels that it has read, and a system that has the
 /// ids of their values.
@@ -27,9 +25,10 @@ final class StoredSearch<S, E> {
   @SuppressWarnings("unchecked") // each encoding is for the values of its binding
   <N> StoredSearch(Binding<S, N, E> binding, WorkDirectory directory) {
     Encoding<?, ?, ?> encoding =
-        binding instanceof CephBinding
-            ? new ClusterEncoding()
-            : new SerialEncoding(binding.system().getClass().getClassLoader());
+        binding
+            .checkpointing()
+            .<Encoding<?, ?, ?>>map(it -> it.encoding())
+            .orElseGet(() -> new SerialEncoding(binding.system().getClass().getClassLoader()));
     this.system =
         new DistributedSystem<>(
             (NodeSystem<S, N, Object, E>) binding.searched(),
