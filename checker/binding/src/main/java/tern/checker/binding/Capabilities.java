@@ -18,6 +18,14 @@ import tern.tla.trace.ValuePath;
 /// The optional parts of a [Binding]. A command refuses an option if the binding lacks the part
 /// that the option needs.
 public interface Capabilities<S, N, E> {
+  /// No optional part, as for a user's class.
+  Capabilities<?, ?, ?> NONE = new Capabilities<>() {};
+
+  /// Whether the protocol has variants and repairs, whose results a manifest lists.
+  default boolean hasVariants() {
+    return false;
+  }
+
   /// Returns a function that multiplies the protocol's budgets by a factor.
   default Optional<IntFunction<Binding<S, N, E>>> scaling() {
     return Optional.empty();

@@ -386,6 +386,11 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
   }
 
   @Override
+  public boolean hasVariants() {
+    return true;
+  }
+
+  @Override
   public boolean exportsTraces() {
     return true;
   }

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tern.checker.binding.Binding;
+import tern.checker.binding.Capabilities;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.TraceView;
 import tern.checker.binding.report.TraceConclusion;
@@ -136,18 +137,18 @@ abstract class BindingCommand extends Subcommand {
 
   /// Loads a protocol that the user has written as a Java class.
   ClassBinding load(String name, SortedMap<String, String> components) {
+    requireCapabilities(Capabilities.NONE, name + " is a class"); // before loading can fail
     loaded = name;
     var path = classPath != null ? classPath : System.getenv().getOrDefault(VARIABLE, ".");
-    var binding = ClassBinding.load(name, ClassPath.parse(path), components);
-    requireCapabilities(binding, "a class");
-    return binding;
+    return ClassBinding.load(name, ClassPath.parse(path), components);
   }
 
   /// Throws a [UserError] if an option needs a part that a binding lacks. The code for an option
   /// can therefore rely on that part.
-  private void requireCapabilities(Binding<?, ?, ?> binding, String kind) {
-    var refusal =
-        " applies only to models of Ceph's protocol, but " + binding.name() + " is " + kind;
+  ///
+  /// @param reason the end of the error message
+  private void requireCapabilities(Capabilities<?, ?, ?> binding, String reason) {
+    var refusal = " applies only to models of Ceph's protocol, but " + reason;
     refuse(option -> !supports(binding, option), "%s" + refusal);
     var format =
         spec.commandLine().getParseResult().matchedOptionValue("--format", TraceFormat.TERMINAL);
@@ -156,9 +157,9 @@ abstract class BindingCommand extends Subcommand {
     }
   }
 
-  private static boolean supports(Binding<?, ?, ?> binding, String option) {
+  private static boolean supports(Capabilities<?, ?, ?> binding, String option) {
     return switch (option) {
-      case "--protocol", "--repair", "--all", "--shard" -> !binding.protocol().isEmpty();
+      case "--protocol", "--repair", "--all", "--shard" -> binding.hasVariants();
       case "--scale" -> binding.scaling().isPresent();
       case "--checkpoint", "--checkpoint-interval", "--resume" ->
           binding.checkpointing().isPresent();
