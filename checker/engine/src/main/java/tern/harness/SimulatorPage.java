@@ -12,14 +12,14 @@ import tern.harness.SimulatorRecorder.Entry;
 import tern.harness.page.NodeFields;
 import tern.harness.page.PageState;
 import tern.harness.page.PageState.Caption;
+import tern.harness.page.PageState.InFlightMessage;
 import tern.harness.page.PageState.Kind;
-import tern.harness.page.PageState.Letter;
 import tern.harness.page.PageTrace;
 
 /// Turns the steps of a [SimulatorRecorder] into a trace for the browser page.
 final class SimulatorPage {
   private final List<Map<String, String>> cards = new ArrayList<>();
-  private final List<Letter> letters = new ArrayList<>();
+  private final List<InFlightMessage> letters = new ArrayList<>();
 
   private SimulatorPage() {}
 

@@ -11,8 +11,8 @@ import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
 import tern.harness.Happening.Fate;
 import tern.harness.page.PageState;
+import tern.harness.page.PageState.InFlightMessage;
 import tern.harness.page.PageState.Kind;
-import tern.harness.page.PageState.Letter;
 
 /// Records the steps of a [Simulator] during a replay, for a [SequenceDiagram] and for a
 /// [SimulatorPage].
@@ -49,8 +49,8 @@ final class SimulatorRecorder {
     /// The kind of the step on the page; null unless a node takes the step.
     @Nullable Kind kind;
 
-    final List<Letter> adds = new ArrayList<>();
-    final List<Letter> losses = new ArrayList<>();
+    final List<InFlightMessage> adds = new ArrayList<>();
+    final List<InFlightMessage> losses = new ArrayList<>();
 
     /// The node's view after the step, if it is up and the step has ended.
     @Nullable Object view;
@@ -97,7 +97,7 @@ final class SimulatorRecorder {
   Happening.Received sent(SimulatedNode from, SimulatedNode to, Supplier<String> message) {
     var text = String.valueOf(safely(message));
     current.sent.add("sends " + text + " to " + to);
-    current.adds.add(new Letter(from.index, to.index, PageState.brief(text)));
+    current.adds.add(new InFlightMessage(from.index, to.index, PageState.brief(text)));
     return new Happening.Received(from.index, text, entries.size());
   }
 
@@ -111,8 +111,8 @@ final class SimulatorRecorder {
     current.losses.add(letter(message, to.index));
   }
 
-  static Letter letter(Happening.Received message, int to) {
-    return new Letter(message.from(), to, PageState.brief(message.message()));
+  static InFlightMessage letter(Happening.Received message, int to) {
+    return new InFlightMessage(message.from(), to, PageState.brief(message.message()));
   }
 
   /// Records how the current step has changed the view of its node.

@@ -19,12 +19,12 @@ import tern.harness.Happening.Fate;
 import tern.harness.Plain;
 import tern.harness.Property;
 import tern.harness.page.PageState.Action;
-import tern.harness.page.PageState.Letter;
+import tern.harness.page.PageState.InFlightMessage;
 
 /// Writes a graph in the form that the browser page reads: the types `Graph` and `Packed` of its
 /// `packed.d.ts`. A record becomes an object, without the components that are null or false.
 final class PageJson {
-  private final Map<Letter, Integer> letters = new LinkedHashMap<>();
+  private final Map<InFlightMessage, Integer> letters = new LinkedHashMap<>();
   private final Map<Action, Integer> actions = new LinkedHashMap<>();
   private final Map<Facts, Integer> facts = new LinkedHashMap<>();
   private final List<List<Integer>> states = new ArrayList<>();
@@ -84,7 +84,7 @@ final class PageJson {
 
   private record Graph(
       List<Node> nodes,
-      Collection<Letter> letters,
+      Collection<InFlightMessage> letters,
       List<Row> actions,
       int start,
       List<Claim> properties,

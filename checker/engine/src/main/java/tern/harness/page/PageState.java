@@ -12,14 +12,14 @@ import tern.harness.Plain;
 ///
 /// @param cards for each node, the text of each field; the field without a name is its status
 /// @param letters the messages in flight
-public record PageState(List<Map<String, String>> cards, List<Letter> letters) {
+public record PageState(List<Map<String, String>> cards, List<InFlightMessage> letters) {
   static final PageState EMPTY = new PageState(List.of(), List.of());
 
   /// The most characters of a value or a label. A longer text ends in an ellipsis.
   static final int LONGEST = 300;
 
   /// A message between two nodes.
-  public record Letter(int from, int to, String text) {}
+  public record InFlightMessage(int from, int to, String text) {}
 
   /// The kind of a step.
   public enum Kind {
@@ -34,14 +34,15 @@ public record PageState(List<Map<String, String>> cards, List<Letter> letters) {
   /// @param at the node that takes the step, or [#NO_NODE]
   /// @param letter the message that the step receives, loses or duplicates
   public record Caption(
-      String title, String label, int at, Kind kind, @Nullable Letter letter, Fate fate) {
+      String title, String label, int at, Kind kind, @Nullable InFlightMessage letter, Fate fate) {
     public static final int NO_NODE = -1;
 
     static Caption of(String title) {
       return of(title, NO_NODE, Kind.WORLD, null, Fate.DELIVERED);
     }
 
-    public static Caption of(String name, int at, Kind kind, @Nullable Letter letter, Fate fate) {
+    public static Caption of(
+        String name, int at, Kind kind, @Nullable InFlightMessage letter, Fate fate) {
       return new Caption(Plain.of(name).replace(';', ','), brief(name), at, kind, letter, fate);
     }
   }
@@ -52,8 +53,8 @@ public record PageState(List<Map<String, String>> cards, List<Letter> letters) {
   public record Action(
       Caption caption,
       List<List<@Nullable Object>> sets,
-      List<Letter> removes,
-      List<Letter> adds) {}
+      List<InFlightMessage> removes,
+      List<InFlightMessage> adds) {}
 
   /// Returns the action that turns this scene into `next`.
   ///
@@ -74,7 +75,7 @@ public record PageState(List<Map<String, String>> cards, List<Letter> letters) {
         }
       }
     }
-    var removes = new ArrayList<Letter>();
+    var removes = new ArrayList<InFlightMessage>();
     var adds = new ArrayList<>(next.letters);
     for (var letter : letters) {
       if ((consumes && letter.equals(caption.letter) && !removes.contains(letter))

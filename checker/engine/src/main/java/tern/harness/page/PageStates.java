@@ -34,7 +34,7 @@ import tern.harness.Walk.Parts;
 import tern.harness.page.PageJson.Facts;
 import tern.harness.page.PageState.Action;
 import tern.harness.page.PageState.Caption;
-import tern.harness.page.PageState.Letter;
+import tern.harness.page.PageState.InFlightMessage;
 
 /// Describes the states and steps of a protocol for the browser page. Not thread-safe.
 final class PageStates<S, N, M, E> {
@@ -48,7 +48,7 @@ final class PageStates<S, N, M, E> {
   private final Map<Integer, String> budgets = new LinkedHashMap<>();
   private final Map<Object, List<Move<N, M, E>>> moves = new HashMap<>();
   private final Map<N, Map<String, String>> cards = new HashMap<>();
-  private final Map<Object, Letter> letters = new HashMap<>();
+  private final Map<Object, InFlightMessage> letters = new HashMap<>();
   private final Map<E, Title> titles = new HashMap<>();
 
   private record Title(String text, String tight) {}
@@ -110,7 +110,7 @@ final class PageStates<S, N, M, E> {
 
   PageState scene(Parts<N, M> parts) {
     var all = new ArrayList<Map<String, String>>();
-    var inFlight = new ArrayList<Letter>();
+    var inFlight = new ArrayList<InFlightMessage>();
     for (var value : parts.nodes()) {
       all.add(cards.computeIfAbsent(value, it -> NodeFields.of(it, alone, system.failure(it))));
       if (value instanceof Unreliable.Host<?, ?> host) {
@@ -132,13 +132,13 @@ final class PageStates<S, N, M, E> {
     return new PageState(all, inFlight);
   }
 
-  private Letter letter(int index, Object message) {
+  private InFlightMessage letter(int index, Object message) {
     var link = system.links().get(index);
     return letters.computeIfAbsent(
         List.of(index, message),
         unused -> {
           var text = NodeFields.text(message instanceof Mail mail ? mail.content() : message);
-          return new Letter(link.sender(message), link.to(), PageState.brief(text));
+          return new InFlightMessage(link.sender(message), link.to(), PageState.brief(text));
         });
   }
 
@@ -225,7 +225,8 @@ final class PageStates<S, N, M, E> {
     var letter = exit.message() == null ? null : letter(exit.link(), exit.message());
     if (letter == null && event instanceof ActorEvent.Receive it) { // the network has held it back
       letter =
-          new Letter(it.from().node(), exit.node(), PageState.brief(NodeFields.text(it.message())));
+          new InFlightMessage(
+              it.from().node(), exit.node(), PageState.brief(NodeFields.text(it.message())));
     }
     boolean lost = move.effects().contains(new Effect.Lose<M>());
     boolean doubled =
@@ -252,7 +253,7 @@ final class PageStates<S, N, M, E> {
     return before.to(after, caption, !stays);
   }
 
-  private static String label(Object event, @Nullable Letter letter, String title) {
+  private static String label(Object event, @Nullable InFlightMessage letter, String title) {
     var message = letter == null ? "" : letter.text();
     return PageState.brief(
         switch (event) {
