@@ -33,6 +33,7 @@ import tern.harness.Check;
 import tern.harness.Fault;
 import tern.harness.Property;
 import tern.harness.StateMachine;
+import tern.harness.TraceEnd;
 import tern.harness.Unreliable;
 import tern.harness.page.PageGraph;
 import tern.harness.page.PageTrace;
@@ -236,7 +237,9 @@ final class PageGraphTest {
     var steps = IntStream.rangeClosed(1, length).mapToObj(n -> new Step<>("Up", n)).toList();
     var low = List.of(Property.<Integer>always("Low", n -> n < length));
     var graph =
-        new PlayedGraph(PageTrace.json(counter, low, "m", "", new Path<>(0, steps), -1, List.of()));
+        new PlayedGraph(
+            PageTrace.json(
+                counter, low, "m", "", new Path<>(0, steps), new TraceEnd.Finite(), List.of()));
     assertEquals(length + 1, graph.states.size());
     assertEquals("[true]", graph.facts(length - 1).get("properties").toString());
     assertEquals("[false]", graph.lastFacts().get("properties").toString());

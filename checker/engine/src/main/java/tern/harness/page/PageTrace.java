@@ -11,6 +11,7 @@ import tern.checker.engine.Internal;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.harness.Property;
+import tern.harness.TraceEnd;
 import tern.harness.TraceFiles;
 import tern.harness.Walk;
 import tern.harness.Walk.Exit;
@@ -86,7 +87,6 @@ public final class PageTrace {
   /// Returns a trace as JSON for the page.
   ///
   /// @param set the protocol's settings, one `name=value` on each line
-  /// @param repeated as for [Walk#diagram]
   /// @param conclusion the lines that say how the trace ends
   public static <S, N, M, E> String json(
       NodeSystem<S, N, M, E> protocol,
@@ -94,7 +94,7 @@ public final class PageTrace {
       String model,
       String set,
       Path<S, E> path,
-      int repeated,
+      TraceEnd end,
       List<String> conclusion) {
     var scenes = new PageStates<>(protocol, properties);
     var stops = follow(scenes, path);
@@ -110,7 +110,7 @@ public final class PageTrace {
       json.state(requireNonNull(stop.facts));
     }
     var claims = properties.stream().map(it -> Claim.of(it, null, null)).toList();
-    return packed(model, set, json.graph(claims, List.of()), repeated, conclusion);
+    return packed(model, set, json.graph(claims, List.of()), end, conclusion);
   }
 
   /// Returns a trace that was recorded as scenes, and whose properties are unknown.
@@ -132,14 +132,16 @@ public final class PageTrace {
       json.step(steps.get(i), i + 1);
     }
     json.state(new Facts(List.of(), List.of(), violated.toList(), true, false));
-    return packed("Simulation", "", json.graph(List.of(), List.of()), -1, conclusion);
+    return packed(
+        "Simulation", "", json.graph(List.of(), List.of()), new TraceEnd.Finite(), conclusion);
   }
 
   private static String packed(
-      String model, String set, String graph, int repeated, List<String> conclusion) {
+      String model, String set, String graph, TraceEnd end, List<String> conclusion) {
     var lines = new ArrayList<>(conclusion);
     lines.sort(Comparator.comparing(it -> !it.startsWith(MARK)));
-    var ending = new PageJson.Ending(lines.isEmpty() ? "" : lines.removeFirst(), lines, repeated);
+    var headline = lines.isEmpty() ? "" : lines.removeFirst();
+    var ending = new PageJson.Ending(headline, lines, end.repeated().orElse(-1));
     return PageJson.packed(model, set, ending, false, graph);
   }
 
@@ -150,8 +152,8 @@ public final class PageTrace {
       Path<S, E> path,
       int repeated,
       List<String> conclusion) {
+    var end = repeated < 0 ? new TraceEnd.Finite() : TraceEnd.forever(repeated);
     var name = PageStates.name(protocol);
-    return TraceFiles.save(
-        name, () -> json(protocol, properties, name, "", path, repeated, conclusion));
+    return TraceFiles.save(name, () -> json(protocol, properties, name, "", path, end, conclusion));
   }
 }

@@ -20,6 +20,8 @@ import tern.checker.binding.GoalSearch;
 import tern.checker.binding.PageStart;
 import tern.checker.binding.PropertyVerdicts;
 import tern.checker.binding.TraceView;
+import tern.checker.binding.report.DotGraph;
+import tern.checker.binding.report.DotGraph.Mark;
 import tern.checker.binding.report.TraceConclusion;
 import tern.checker.conform.ComparisonOptions;
 import tern.checker.engine.Limits;
@@ -39,6 +41,7 @@ import tern.harness.Plain;
 import tern.harness.Promises;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
+import tern.harness.TraceEnd;
 import tern.harness.Violation;
 import tern.harness.Walk;
 import tern.harness.page.PageGraph;
@@ -280,27 +283,17 @@ public record ClassBinding(
     if (!graph.complete()) {
       return Optional.empty();
     }
-    var text = new StringBuilder("digraph %s {\n  node [shape=box];\n".formatted(quoted(name)));
+    var dot = new DotGraph();
     for (int number = 0; number < graph.size(); number++) {
       int from = number;
       var state = graph.state(from);
-      var style =
-          (from < graph.starts() ? ", style=bold" : "")
-              + (violated(state).findAny().isPresent() ? ", color=red" : "");
-      text.append("  %s [label=%s%s];\n".formatted(from, quoted(ClassSteps.state(state)), style));
+      var marks = new ArrayList<Mark>(from < graph.starts() ? List.of(Mark.BOLD) : List.of());
+      violated(state).findAny().ifPresent(_ -> marks.add(Mark.RED));
+      dot.box(from, List.of(ClassSteps.state(state).toString()), marks);
       graph.forEachStep(
-          from,
-          (event, to) ->
-              text.append(
-                  "  %s -> %s [label=%s];\n".formatted(from, to, quoted(ClassSteps.call(event)))));
+          from, (event, to) -> dot.arrow(from, to, ClassSteps.call(event).toString(), List.of()));
     }
-    return Optional.of(text + "}\n");
-  }
-
-  private static String quoted(Object label) {
-    return '"'
-        + Plain.of(label.toString()).replaceAll("[\"\\\\]", "\\\\$0").replace("&", "&amp;")
-        + '"';
+    return Optional.of(dot.text(name));
   }
 
   @Override
@@ -324,21 +317,24 @@ public record ClassBinding(
     var behaviour = TraceReplay.run(trace, machine).behaviour();
     Predicate<Object> violating = state -> violated(state).findAny().isPresent();
     var path = machine.path(violating, 0);
-    int repeated =
-        behaviour.repeated().isEmpty() ? -1 : machine.path(violating, behaviour.stem()).length();
+    var end =
+        behaviour.repeated().isEmpty()
+            ? new TraceEnd.Finite()
+            : TraceEnd.forever(machine.path(violating, behaviour.stem()).length());
     var conclusion =
         Stream.concat(violated(path.last()), halted(path)).map(it -> "✗ " + Plain.of(it)).toList();
     if (outcome instanceof TraceReplay.Divergence divergence) {
       var ending = TraceConclusion.of(trace, divergence);
       conclusion = Stream.concat(Stream.of(ending.headline()), ending.lines().stream()).toList();
     }
-    return new ClassTrace(this, path, repeated, !conclusion.isEmpty(), conclusion);
+    return new ClassTrace(this, path, end, !conclusion.isEmpty(), conclusion);
   }
 
   @Override
   public TraceView view(Path<Object, Object> path, String headline, List<String> notes) {
     var conclusion = Stream.concat(Stream.of(headline), notes.stream()).toList();
-    return new ClassTrace(this, path, -1, violated(path.last()).findAny().isPresent(), conclusion);
+    return new ClassTrace(
+        this, path, new TraceEnd.Finite(), violated(path.last()).findAny().isPresent(), conclusion);
   }
 
   @Override
@@ -357,15 +353,19 @@ public record ClassBinding(
     }
     var under = change.kind() == Change.Kind.NEW ? (ClassBinding) other : this;
     return new ClassTrace(
-        under, ClassMachine.path(under, behaviour(change.way())), -1, false, lines);
+        under,
+        ClassMachine.path(under, behaviour(change.way())),
+        new TraceEnd.Finite(),
+        false,
+        lines);
   }
 
   private TraceView view(Violation<Object, Object> violation) {
     var steps = Stream.concat(violation.path().steps().stream(), violation.cycle().stream());
     var path = new Path<>(violation.path().initial(), steps.toList());
     boolean endless = liveness().anyMatch(it -> it.name().equals(violation.property()));
-    int repeated = endless ? violation.cycle().size() : -1;
-    return new ClassTrace(this, path, repeated, true, List.of(violation.what()));
+    var end = endless ? TraceEnd.forever(violation.cycle().size()) : new TraceEnd.Finite();
+    return new ClassTrace(this, path, end, true, List.of(violation.what()));
   }
 
   /// Returns a sentence for each invariant that a state violates, and for each property that throws

@@ -22,6 +22,7 @@ import tern.checker.tlc.TlcSpec;
 import tern.checker.value.ValueJson;
 import tern.harness.Paper;
 import tern.harness.SpecMapping;
+import tern.harness.TraceEnd;
 import tern.tla.UserError;
 import tern.tla.support.StatusLine;
 import tern.tla.support.TextFiles;
@@ -118,7 +119,8 @@ final class ClassConformance {
     @SuppressWarnings("unchecked") // the path is one of the class
     public Optional<TraceView> counterexample() {
       return Optional.ofNullable((tern.checker.engine.Path<Object, Object>) result.approach())
-          .map(path -> new ClassTrace(binding, path, -1, true, text().lines().toList()));
+          .map(path ->
+              new ClassTrace(binding, path, new TraceEnd.Finite(), true, text().lines().toList()));
     }
 
     @Override

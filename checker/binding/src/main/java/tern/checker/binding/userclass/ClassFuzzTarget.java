@@ -24,6 +24,7 @@ import tern.harness.Fault;
 import tern.harness.Fuzz;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
+import tern.harness.TraceEnd;
 import tern.harness.Unreliable;
 import tern.tla.UserError;
 import tern.tla.support.OutputFile;
@@ -97,7 +98,12 @@ final class ClassFuzzTarget implements FuzzTarget {
         IntStream.range(1, states.size())
             .mapToObj(i -> new Step<>(schedule.events().get(i - 1), states.get(i)));
     var path = new Path<>(states.getFirst(), taken.toList());
-    return new ClassTrace(binding, path, -1, !schedule.holds(), schedule.ending().lines().toList());
+    return new ClassTrace(
+        binding,
+        path,
+        new TraceEnd.Finite(),
+        !schedule.holds(),
+        schedule.ending().lines().toList());
   }
 
   @Override

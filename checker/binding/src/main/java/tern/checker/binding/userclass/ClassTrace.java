@@ -14,20 +14,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// A trace of the protocol in a user's class, with the text that explains how the trace ends.
 ///
-/// @param repeated the length of the cycle at the end of an infinite trace; 0 if the trace stays in
-///   its last state forever, and negative if the trace is finite
 /// @param conclusion the lines printed under the trace's sequence diagram
 record ClassTrace(
     ClassBinding binding,
     Path<Object, Object> path,
-    int repeated,
+    TraceEnd end,
     boolean violates,
     List<String> conclusion)
     implements TraceView {
-  private TraceEnd end() {
-    return repeated < 0 ? new TraceEnd.Finite() : TraceEnd.forever(repeated);
-  }
-
   private Walk<Object, Object, Object, Object> walk() {
     return Walk.along(binding.system(), path).upToException(String.join("\n", conclusion));
   }
@@ -44,23 +38,23 @@ record ClassTrace(
 
   @Override
   public String diagram(Paper paper) {
-    return walk().diagram(repeated, paper)
+    return walk().diagram(end, paper)
         + conclusion.stream().map(line -> line + "\n").collect(joining());
   }
 
   @Override
   public String mermaid() {
-    return Mermaid.of(walk().sequence(end()), conclusion);
+    return Mermaid.of(walk().sequence(end), conclusion);
   }
 
   @Override
   public String ndjson() {
-    return new ClassTraceFile(binding).ndjson(path, repeated);
+    return new ClassTraceFile(binding).ndjson(path, end);
   }
 
   @Override
   public String itf() {
-    return new ClassTraceFile(binding).itf(path, repeated);
+    return new ClassTraceFile(binding).itf(path, end);
   }
 
   @Override
@@ -73,7 +67,7 @@ record ClassTrace(
             binding.name(),
             binding.settings(),
             path,
-            repeated,
+            end,
             conclusion.stream().filter(it -> !it.startsWith("Again: .replay(")).toList()));
   }
 }

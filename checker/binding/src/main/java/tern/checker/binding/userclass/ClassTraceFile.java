@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -17,6 +16,7 @@ import tern.checker.engine.Path;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
 import tern.harness.SpecMapping;
+import tern.harness.TraceEnd;
 import tern.harness.Walk;
 import tern.harness.World;
 import tern.tla.trace.Fields;
@@ -46,10 +46,8 @@ record ClassTraceFile(ClassBinding binding) {
       Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}&&[^\\n]]");
 
   /// Returns a path as NDJSON. The text has the states only if the actions do not determine them.
-  ///
-  /// @param repeated the number of steps at the end that repeat forever; negative for none
-  String ndjson(Path<Object, Object> path, int repeated) {
-    var behaviour = behaviour(path, repeated);
+  String ndjson(Path<Object, Object> path, TraceEnd end) {
+    var behaviour = behaviour(path, end);
     var moves =
         behaviour.moves().stream().map(it -> new ValuePath.Move(escaped(it.call()), it.next()));
     return visible(
@@ -77,24 +75,22 @@ record ClassTraceFile(ClassBinding binding) {
   }
 
   /// Returns a path in Apalache's Informal Trace Format.
-  ///
-  /// @param repeated the number of steps at the end that repeat forever; negative for none
-  String itf(Path<Object, Object> path, int repeated) {
+  String itf(Path<Object, Object> path, TraceEnd end) {
     var variables =
         hasVariables(path)
             ? ClassSchemas.ofVariables(path.initial())
             : Map.<String, ValueSchema>of(ClassSteps.WHOLE, ValueSchema.Atom.OTHER);
-    return visible(ItfTrace.write(binding.head(), behaviour(path, repeated), variables));
+    return visible(ItfTrace.write(binding.head(), behaviour(path, end), variables));
   }
 
-  private static ValuePath behaviour(Path<Object, Object> path, int repeated) {
+  private static ValuePath behaviour(Path<Object, Object> path, TraceEnd end) {
     Function<Object, Value> state = hasVariables(path) ? ClassSteps::state : ClassSteps::whole;
     return new ValuePath(
         state.apply(path.initial()),
         path.steps().stream()
             .map(it -> new ValuePath.Move(ClassSteps.call(it.event()), state.apply(it.next())))
             .toList(),
-        repeated < 0 ? OptionalInt.empty() : OptionalInt.of(repeated));
+        end.repeated());
   }
 
   /// Whether the components of a path's states can be the variables of a trace. All states must be
