@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Text;
@@ -17,6 +19,9 @@ final class CalmPhase<S> {
   private List<Property<S>> goals = List.of();
   private int steps = 10_000;
   private Duration time = ChronoUnit.FOREVER.getDuration();
+
+  /// Whether a phase has ended without a verdict. Copies share it.
+  private AtomicBoolean undecided = new AtomicBoolean();
 
   /// Returns the properties that must become true.
   List<Property<S>> goals() {
@@ -46,7 +51,16 @@ final class CalmPhase<S> {
     copy.goals = goals;
     copy.steps = steps;
     copy.time = time;
+    copy.undecided = undecided;
     return copy;
+  }
+
+  /// Returns a warning if a phase has ended without a verdict since the last call.
+  Optional<String> warning() {
+    return undecided.getAndSet(false)
+        ? Optional.of(
+            "a calm phase reached its limit after a wait, so its goals were not decided; call Simulator.waits to make that a violation")
+        : Optional.empty();
   }
 
   /// Runs the phase until each goal has been true, and adds the others to `violated`. It also adds
@@ -90,6 +104,7 @@ final class CalmPhase<S> {
         if (!simulator.mustRecoverInTime()) {
           end += ", which is no violation after a wait; see Simulator.waits";
           waiting.clear();
+          undecided.set(true);
         }
       } else {
         counter.run();

@@ -380,6 +380,13 @@ public final class Check<S, E> {
     return evaluate(graph, new Watchdog(limits.time()));
   }
 
+  /// Whether a declaration is a fairness condition or a bound, and this check was given none.
+  private boolean misses(Object declared) {
+    return declared instanceof Fairness
+        ? fairness == null
+        : declared instanceof Predicate && bounds.isEmpty();
+  }
+
   private Result<S, E> evaluate(StateGraph<S, E> graph, Watchdog watchdog) {
     var system = protocol.system();
     var fair = new FairSteps<>(system, fairness == null ? FairSteps.declaredBy(system) : fairness);
@@ -387,6 +394,7 @@ public final class Check<S, E> {
         ResultBuilder.of(
             system, symmetric ? reduction() : null, properties, fair, graph, paper, watchdog);
     var warnings = new ArrayList<>(it.warnings());
+    warnings.addAll(Pitfalls.ofDeclarations(system, properties, this::misses));
     graph.twinWarning(!it.fairness().isEmpty()).ifPresent(warnings::add);
     warnings.addAll(doubts.get());
     return new Result<>(

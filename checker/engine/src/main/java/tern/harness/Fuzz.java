@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -61,7 +62,11 @@ public final class Fuzz<S, E> {
   private int steps = CampaignSettings.STEPS;
   private Strategy strategy = Strategy.GUIDED;
   private boolean untilFirst;
-  private boolean bounded;
+  private @Nullable NodeSystem<S, ?, ?, E> system;
+
+  /// Whether the protocol records a history, and no walk has completed an operation yet.
+  private volatile boolean lacksResults;
+
   private Supplier<List<String>> doubts = List::of;
   private LongConsumer progress = unused -> {};
 
@@ -84,7 +89,8 @@ public final class Fuzz<S, E> {
             (invariants, all) -> Replayer.of(protocol, invariants, all),
             Check.all(protocol, List.of()));
     fuzz.doubts = doubts;
-    fuzz.bounded = !Bounded.of(protocol).isEmpty();
+    fuzz.system = protocol;
+    fuzz.lacksResults = Pitfalls.recordsHistory(protocol);
     return fuzz;
   }
 
@@ -258,14 +264,15 @@ public final class Fuzz<S, E> {
             var found = campaign.examine(hit, triage);
             if (found.isPresent() && !campaign.isBroken()) {
               violations.put(
-                  found.get().name(), replayer().confirm(found.get().schedule(), List.of(hit)));
+                  found.get().name(),
+                  campaign.watch(() -> replayer().confirm(found.get().schedule(), List.of(hit))));
             }
           }
         }
         progress.accept(campaign.events());
         return done.getAsBoolean();
       });
-      replayer().difference(campaign.longest()).ifPresent(notes::add);
+      campaign.watch(() -> replayer().difference(campaign.longest())).ifPresent(notes::add);
     } catch (OutOfMemoryError e) {
       if (triage.found().isEmpty()) {
         e.addSuppressed(
@@ -281,7 +288,7 @@ public final class Fuzz<S, E> {
       why = "These steps were not replayed, as a call of the protocol has not returned.";
     }
     notes.addAll(0, campaign.notes());
-    if (bounded) {
+    if (system != null && !Bounded.of(system).isEmpty()) {
       notes.add("Walks end at the protocol's bound: no state beyond it was searched.");
     }
     if (triage.found().isEmpty()) {
@@ -304,11 +311,24 @@ public final class Fuzz<S, E> {
   @Internal
   public List<String> warnings(Campaign campaign) {
     var warnings = new ArrayList<>(doubts.get());
+    warnings.addAll(declarationWarnings());
+    if (lacksResults && !campaign.isRemote()) {
+      warnings.add(History.NO_RESULT);
+    }
+    Optional.ofNullable(calm).flatMap(CalmPhase::warning).ifPresent(warnings::add);
+    campaign.warning().ifPresent(warnings::add);
+    return warnings;
+  }
+
+  private List<String> declarationWarnings() {
+    var warnings = new ArrayList<String>();
+    if (system != null) {
+      warnings.addAll(Pitfalls.ofDeclarations(system, properties, it -> false));
+    }
     if (properties.stream().allMatch(it -> it.kind().isLiveness())
         && (calm == null || calm.goals().isEmpty())) {
       warnings.add("the fuzzer has no property to check, so it finds only exceptions and failures");
     }
-    campaign.warning().ifPresent(warnings::add);
     return warnings;
   }
 
@@ -364,7 +384,7 @@ public final class Fuzz<S, E> {
   /// Returns a sampler that generates random schedules of the protocol one at a time, and checks
   /// this fuzzer's `always` properties on each.
   public Sampler<S, E> sampler() {
-    return new Sampler<>(replayer());
+    return new Sampler<>(replayer(), declarationWarnings());
   }
 
   private Replayer<S, E> replayer() {
@@ -379,6 +399,17 @@ public final class Fuzz<S, E> {
             .map(
                 it -> Property.always(it.name() + CurrentViolations.GOAL, ofGoal.apply(it.test())));
     var safety = Stream.concat(ofKind(Kind.ALWAYS), ofKind(Kind.NO_DEADLOCK));
-    return protocol.apply(Stream.concat(safety, goals).toList(), properties);
+    var all = new ArrayList<>(Stream.concat(safety, goals).toList());
+    if (lacksResults) {
+      all.add(Property.always("the search for a completed operation", this::noteResults));
+    }
+    return protocol.apply(all, properties);
+  }
+
+  private boolean noteResults(S state) {
+    if (lacksResults && !((World<?>) state).lacksResults()) {
+      lacksResults = false;
+    }
+    return true;
   }
 }

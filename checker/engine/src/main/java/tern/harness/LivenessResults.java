@@ -34,7 +34,7 @@ final class LivenessResults<S, E> {
   private final Set<Property<S>> throwing = new LinkedHashSet<>();
   private final List<String> warnings = new ArrayList<>();
   private List<TerminationResult<S, E>> ends = List.of();
-  private @Nullable HangException hang;
+  private @Nullable RuntimeException interruption;
 
   /// Checks those of `properties` that are about liveness.
   LivenessResults(
@@ -44,8 +44,8 @@ final class LivenessResults<S, E> {
     this.wanted = properties.stream().filter(it -> it.kind().isLiveness()).toList();
     try {
       ends = wanted.isEmpty() || !graph.complete() ? ends : watchdog.call(this::check);
-    } catch (HangException e) {
-      hang = e;
+    } catch (HangException | UnboundedException e) {
+      interruption = e;
     }
   }
 
@@ -87,7 +87,9 @@ final class LivenessResults<S, E> {
     }
     var demands =
         new LivenessProblem<S, E>(names, state -> tasks(properties, state), responses, fair);
-    return Liveness.check(graph, demands, visited -> true).orElseThrow().ends();
+    return Liveness.check(graph, demands, visited -> !Watchdog.isOverdue())
+        .orElseThrow(UnboundedException::new)
+        .ends();
   }
 
   private boolean isNeverTrue(Predicate<S> test) {
@@ -118,6 +120,9 @@ final class LivenessResults<S, E> {
 
   /// Evaluates a part of a property. If that throws, records the property and returns `otherwise`.
   private boolean test(Property<S> property, Predicate<S> part, S state, boolean otherwise) {
+    if (Watchdog.isOverdue()) {
+      throw new UnboundedException();
+    }
     Watchdog.at((Supplier<String>) () -> eventsTo(state));
     try {
       return Guard.test(property.name(), part, state);
@@ -137,9 +142,9 @@ final class LivenessResults<S, E> {
     return graph.eventsTo(numbers.findFirst().orElse(0));
   }
 
-  /// Returns the error for the property that has ended the check by not returning, if any.
-  Optional<HangException> hang() {
-    return Optional.ofNullable(hang);
+  /// Returns the error with which the time limit has ended the check, if it has.
+  Optional<RuntimeException> interruption() {
+    return Optional.ofNullable(interruption);
   }
 
   /// Returns the fairness that was assumed, or an empty string if nothing was checked.

@@ -1,13 +1,16 @@
 package tern.harness;
 
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.Link;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
+import tern.checker.engine.Text;
 import tern.checker.engine.guard.Guard;
 
 /// Finds the ways in which a [Check] can pass without testing what its author meant. Each method
@@ -15,19 +18,59 @@ import tern.checker.engine.guard.Guard;
 final class Pitfalls {
   private Pitfalls() {}
 
-  /// Warns of a method that Tern does not call, because the class lacks its interface.
-  static List<String> ofDeclarations(NodeSystem<?, ?, ?, ?> system) {
-    return Stream.of(system.getClass().getMethods())
+  /// Warns of a faulty network that omits faults, and of a method that Tern does not call, because
+  /// the class lacks its interface.
+  ///
+  /// @param checked the properties that are checked, which may come from such a method
+  /// @param isMissed whether a fairness condition or a bound would have made a difference
+  static <S> List<String> ofDeclarations(
+      NodeSystem<S, ?, ?, ?> system, List<Property<S>> checked, Predicate<Object> isMissed) {
+    var own = unwrapped(system);
+    var names = checked.stream().map(Property::name).toList();
+    Predicate<Object> isLost =
+        it -> it instanceof Property<?> one ? !names.contains(one.name()) : isMissed.test(it);
+    var warnings = new ArrayList<String>();
+    Stream.concat(
+            Stream.of(own.getClass().getMethods()), Stream.of(own.getClass().getDeclaredMethods()))
+        .distinct()
         .filter(it -> it.getParameterCount() == 0 && it.getReturnType() == List.class)
         .flatMap(it ->
             Stream.of(Promises.class, Bounded.class, Assumes.class)
-                .filter(type -> !type.isInstance(system) && declares(type, it.getName()))
+                .filter(type -> !type.isInstance(own) && declares(type, it.getName()))
+                .filter(unused -> result(it, own).stream().anyMatch(isLost))
                 .limit(1)
                 .map(type ->
                     "%s() is ignored, because %s does not implement %s"
-                        .formatted(it.getName(), Guard.name(system), type.getSimpleName())))
+                        .formatted(it.getName(), Guard.name(own), type.getSimpleName())))
         .sorted()
-        .toList();
+        .forEach(warnings::add);
+    if (system instanceof Unreliable<?, ?, ?, ?> it) {
+      it.warning().ifPresent(warnings::add);
+    }
+    return warnings;
+  }
+
+  /// Calls a method that returns a list. If that of `fairness()` is empty, it means no fairness.
+  private static List<?> result(Method method, Object owner) {
+    try {
+      method.setAccessible(true);
+      var list = (List<?>) method.invoke(owner);
+      return list.isEmpty() && method.getName().equals("fairness")
+          ? List.of(Fairness.none())
+          : list;
+    } catch (ReflectiveOperationException | RuntimeException ignored) {
+      return List.of();
+    }
+  }
+
+  private static NodeSystem<?, ?, ?, ?> unwrapped(NodeSystem<?, ?, ?, ?> system) {
+    return system instanceof Unreliable<?, ?, ?, ?> it ? unwrapped(it.wrapped()) : system;
+  }
+
+  /// Whether a protocol has actors whose history must be linearizable.
+  static boolean recordsHistory(NodeSystem<?, ?, ?, ?> system) {
+    return unwrapped(system) instanceof ActorSystem<?> it
+        && !ActorNodes.of(it).actors.models.isEmpty();
   }
 
   private static boolean declares(Class<?> type, String method) {
@@ -50,8 +93,7 @@ final class Pitfalls {
   /// Warns if actors record a history, but never complete an operation. The deepest states come
   /// first, as they are the likeliest to have a result.
   static List<String> ofHistory(NodeSystem<?, ?, ?, ?> system, StateGraph<?, ?> graph) {
-    var own = system instanceof Unreliable<?, ?, ?, ?> it ? it.wrapped() : system;
-    boolean none = own instanceof ActorSystem && graph.complete() && !graph.isExcerpt();
+    boolean none = recordsHistory(system) && graph.complete() && !graph.isExcerpt();
     for (int state = graph.size() - 1; none && state >= 0; state--) {
       none = graph.state(state) instanceof World<?> world && world.lacksResults();
     }
@@ -85,7 +127,7 @@ final class Pitfalls {
             "%s holds only because a fault or a step without effect counts as a step: after %s, the system is stuck but for \"%s\""
                 .formatted(
                     property.name(),
-                    Check.steps(graph.path(state).length()),
+                    Text.count(graph.path(state).length(), "step"),
                     ValueFormat.text(idle.getFirst())));
       }
     }

@@ -22,6 +22,7 @@ import tern.checker.engine.Walker;
 import tern.checker.engine.fuzz.RawViolation;
 import tern.checker.engine.fuzz.Shrinker;
 import tern.checker.engine.guard.ThrowSite;
+import tern.checker.engine.guard.Watchdog;
 import tern.harness.page.PageTrace;
 
 /// Turns step names into [Schedule]s by replaying them, and notices if a replay does not repeat
@@ -155,9 +156,10 @@ final class Replayer<S, E> {
   Schedule<S, E> confirm(List<String> steps, List<RawViolation> seen) {
     var names = seen.stream().map(RawViolation::name).toList();
     boolean repeats = true;
-    for (int i = 0; i < (seen.isEmpty() ? 0 : REPEATS) && repeats; i++) {
+    for (int i = 0; i < (seen.isEmpty() ? 0 : REPEATS) && repeats && !Watchdog.isOverdue(); i++) {
       repeats = takes(steps) && subject.violated().containsAll(names);
     }
+    Watchdog.at(null); // the last replay reports no progress
     try {
       if (repeats) {
         var schedule = replay(steps, seen);
@@ -195,7 +197,7 @@ final class Replayer<S, E> {
   Optional<String> difference(List<String> steps) {
     var one = observations(steps);
     var other = observations(steps);
-    return IntStream.rangeClosed(0, steps.size())
+    return IntStream.range(0, Math.min(one.size(), other.size()))
         .filter(i -> !one.get(i).equals(other.get(i)))
         .mapToObj(i ->
             "Two replays of the same steps differed %s: %s"
@@ -205,8 +207,10 @@ final class Replayer<S, E> {
 
   private List<Object> observations(List<String> steps) {
     var seen = new ArrayList<Object>();
+    Watchdog.at(List.of());
     subject.reset();
-    for (int i = 0; i <= steps.size(); i++) {
+    for (int i = 0; i <= steps.size() && !Watchdog.isOverdue(); i++) {
+      Watchdog.at(steps.subList(0, Math.min(i + 1, steps.size())));
       var enabled = IntStream.range(0, subject.steps()).mapToObj(it -> subject.choice(it).name());
       seen.add(List.of(enabled.toList(), subject.outline(), subject.violated()));
       int step = i < steps.size() ? subject.find(steps.get(i)) : -1;

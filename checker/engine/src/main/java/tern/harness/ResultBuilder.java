@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import tern.checker.engine.StateGraph.Caught;
 import tern.checker.engine.Step;
 import tern.checker.engine.Text;
 import tern.checker.engine.Thrown;
+import tern.checker.engine.guard.HangException;
 import tern.checker.engine.guard.Watchdog;
 import tern.checker.engine.liveness.Lasso;
 import tern.harness.page.PageTrace;
@@ -37,6 +39,9 @@ final class ResultBuilder<S, E> {
   private final List<Function<List<Property<S>>, String>> traces = new ArrayList<>();
 
   private final List<Thrown> exceptions = new ArrayList<>();
+
+  /// The error for a call that has not returned during the test of the symmetry.
+  private @Nullable HangException hang;
 
   private ResultBuilder(
       NodeSystem<S, ?, ?, E> system,
@@ -65,7 +70,7 @@ final class ResultBuilder<S, E> {
   }
 
   private Result<S, E> result(List<Property<S>> properties, FairSteps<E> fair, Watchdog watchdog) {
-    int symmetrySample = reduced == null ? 0 : reduced.test(graph);
+    int symmetrySample = reduced == null ? 0 : testSymmetry(reduced, watchdog);
     var eventually = new LivenessResults<>(properties, fair, graph, watchdog);
     warnings.addAll(eventually.warnings());
     graph.failures().forEach((name, state) -> violated(name, name, graph.path(state)));
@@ -89,12 +94,11 @@ final class ResultBuilder<S, E> {
               "the symmetry was tested on a sample of %,d states, not proved; also check a small instance without it",
               symmetrySample));
     }
-    var hang = graph.hang().or(eventually::hang);
-    if (hang.isPresent() && violations.isEmpty()) {
-      throw hang.get();
+    var stop = eventually.interruption().or(graph::hang).or(() -> Optional.ofNullable(hang));
+    if (stop.isPresent() && violations.isEmpty()) {
+      throw stop.get();
     }
-    hang.map(Throwable::getMessage).ifPresent(warnings::add);
-    warnings.addAll(Pitfalls.ofDeclarations(system));
+    stop.map(Throwable::getMessage).ifPresent(warnings::add);
     warnings.addAll(Pitfalls.ofHistory(system, graph));
     warnings.addAll(Pitfalls.hiddenDeadlock(system, properties, graph));
     Supplier<String> save =
@@ -107,6 +111,15 @@ final class ResultBuilder<S, E> {
         eventually.fairness(),
         warnings,
         symmetrySample);
+  }
+
+  private int testSymmetry(SymmetryReduction<S, E> reduction, Watchdog watchdog) {
+    try {
+      return watchdog.call(() -> reduction.test(graph));
+    } catch (HangException e) {
+      hang = e;
+      return 0;
+    }
   }
 
   /// A list of violations that can save their traces. A component of [Result] for this purpose
@@ -173,7 +186,7 @@ final class ResultBuilder<S, E> {
       violated(property, lasso.get());
     } else if (!isExhaustive(name)
         || eventually.isFalseAtFailure(name)
-        || eventually.hang().isPresent()) {
+        || eventually.interruption().isPresent()) {
       undecided.add(name);
     }
   }

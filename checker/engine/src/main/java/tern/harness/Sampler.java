@@ -3,7 +3,9 @@ package tern.harness;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
@@ -20,14 +22,18 @@ public final class Sampler<S, E> {
   private final Replayer<S, E> replayer;
   private final Subject subject;
 
-  Sampler(Replayer<S, E> replayer) {
+  /// The warnings that no schedule has printed yet.
+  private final Queue<String> warnings;
+
+  Sampler(Replayer<S, E> replayer, List<String> warnings) {
+    this.warnings = new ConcurrentLinkedQueue<>(warnings);
     this.replayer = replayer;
     this.subject = replayer.subject;
   }
 
   /// Returns a random schedule of at most `steps` steps. The same seed gives the same schedule.
   public Schedule<S, E> draw(long seed, int steps) {
-    return replayer.observe(() -> walk(seed, steps));
+    return replayer.observe(() -> walk(seed, steps)).warning(warnings);
   }
 
   private List<String> walk(long seed, int steps) {

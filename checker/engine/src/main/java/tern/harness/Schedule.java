@@ -2,7 +2,9 @@ package tern.harness;
 
 import static java.util.stream.Collectors.joining;
 
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
@@ -18,6 +20,7 @@ public final class Schedule<S, E> {
   private final List<String> steps;
   private final Replayer.Run<S, E> run;
   private final String remarks;
+  private Queue<String> warnings = new ArrayDeque<>(0);
 
   /// The violations under the fuzzer's own names, in which each exception has its [ThrowSite].
   final List<String> violations;
@@ -37,6 +40,12 @@ public final class Schedule<S, E> {
     var until =
         new Replayer.Run<>(prefix.run.length(), events(), states(), run.diagram(), run.save());
     return new Schedule<>(steps, until, prefix.violations, prefix.remarks);
+  }
+
+  /// Makes [#requireHolds] print and remove warnings, which other schedules may share.
+  Schedule<S, E> warning(Queue<String> warnings) {
+    this.warnings = warnings;
+    return this;
   }
 
   /// Returns the step names, in the form that [Fuzz#replay] takes.
@@ -74,6 +83,9 @@ public final class Schedule<S, E> {
   public void requireHolds() {
     if (!holds()) {
       throw new AssertionError("\n" + this + save());
+    }
+    for (var it = warnings.poll(); it != null; it = warnings.poll()) {
+      System.err.println(FuzzResult.WARNING + Plain.of(it) + ".");
     }
   }
 

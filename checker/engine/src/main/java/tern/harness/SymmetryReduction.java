@@ -23,6 +23,7 @@ import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.checker.engine.Thrown;
 import tern.checker.engine.guard.Guard;
+import tern.checker.engine.guard.Watchdog;
 import tern.checker.engine.reflect.Details;
 
 /// A protocol under symmetry reduction: each state is replaced by its representative.
@@ -185,7 +186,8 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
   }
 
   /// Tests the symmetry on states of random walks through the unreduced protocol, and on successors
-  /// of states from all depths of `graph`. Returns the number of distinct states tested.
+  /// of states from all depths of `graph`, until time is up. Returns the number of distinct states
+  /// tested.
   int test(StateGraph<S, E> graph) {
     var random = new SplittableRandom(0);
     var tested = new HashSet<S>();
@@ -193,10 +195,13 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
       S state = realStarts.get(random.nextInt(realStarts.size()));
       for (int i = 0; i < WALK && state != null; i++, taken++) {
         requireSameSuccessors(state, tested);
+        if (Watchdog.isOverdue()) {
+          return tested.size();
+        }
         state = anySuccessor(state, random);
       }
     }
-    for (long i = 0; i < SAMPLE; i++) {
+    for (long i = 0; i < SAMPLE && !Watchdog.isOverdue(); i++) {
       S state = anySuccessor(graph.state((int) (i * graph.size() / SAMPLE)), random);
       if (state != null) {
         requireSameSuccessors(state, tested);
@@ -211,6 +216,7 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
   }
 
   private void requireSameSuccessors(S state, Set<S> tested) {
+    Watchdog.at("a random walk that tests the symmetry");
     if (tested.add(state)) {
       S chosen = reduce(state);
       if (!Details.areSame(chosen, state)) {

@@ -10,6 +10,11 @@ import tern.checker.engine.Text;
 public final class UnboundedException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
+  /// Creates the exception for a time limit that has passed during the check of liveness.
+  UnboundedException() {
+    super("the time limit has passed before liveness was decided; raise it");
+  }
+
   UnboundedException(StateGraph<?, ?> graph, Limits limits) {
     super(
         graph.stopped().filter(Stop.DEPTH::equals).isPresent()

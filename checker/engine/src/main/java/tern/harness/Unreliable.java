@@ -24,9 +24,9 @@ import tern.checker.engine.guard.Guard;
 /// Check.of(Unreliable.of(new TwoPhaseCommit(3), 1, Fault.LOSS)).run();
 /// ```
 ///
-/// Each channel has at most one delayed message at a time, and a FIFO channel from one sender at
-/// most one that is delayed or duplicated. A fault is omitted where the kind of channel allows it
-/// anyway: a delay in a bag or set, and duplication in a set.
+/// Each channel or inbox has at most one delayed message at a time, and a FIFO channel from one
+/// sender at most one that is delayed or duplicated. A fault is omitted where the kind of channel
+/// allows it anyway: a delay in a bag or set, and duplication in a set.
 public final class Unreliable<S, N, M, E>
     implements NodeSystem<S, Unreliable.Host<N, M>, M, Unreliable.Act<E>>,
         Promises<S>,
@@ -38,6 +38,9 @@ public final class Unreliable<S, N, M, E>
   private final List<Fault> faults;
   private final int times;
   private final Predicate<Link> affected;
+
+  /// Whether a message has reached an inbox while that of another sender was delayed.
+  private volatile boolean wasOccupied;
 
   /// The local state of one node: its state in the wrapped protocol, and the delayed or duplicated
   /// messages that it has yet to receive.
@@ -124,6 +127,17 @@ public final class Unreliable<S, N, M, E>
     return new Unreliable<>(unguarded, times, faults, affected.and(channels));
   }
 
+  /// Returns a sentence if the searches so far have had fewer faults than were asked for.
+  Optional<String> warning() {
+    if (times > 0 && faults.isEmpty()) {
+      return Optional.of("Unreliable was given no Fault, so its network is reliable");
+    }
+    return wasOccupied && times > 1 && faults.contains(Fault.REORDER)
+        ? Optional.of(
+            "Unreliable delays one message to an inbox at a time, even if it has several senders; an unordered network covers every order")
+        : Optional.empty();
+  }
+
   @Internal
   public NodeSystem<S, N, M, E> wrapped() {
     return unguarded;
@@ -202,6 +216,9 @@ public final class Unreliable<S, N, M, E>
     boolean overtakes = held.filter(it -> inbox.sender(it.message) == channel.from()).isPresent();
     var moves = lifted(protocol.receive(link, host.node, message, place), host, overtakes);
     if (!overtakes && affected.test(channel)) {
+      if (held.isPresent()) {
+        wasOccupied = true;
+      }
       faults.stream()
           .filter(fault -> applies(fault, channel.kind(), held.isPresent()))
           .forEach(fault -> moves.add(fault(fault, link, channel, host, message)));

@@ -11,10 +11,13 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -147,6 +150,9 @@ class ChangedInPlaceTest {
   void aChangeIsRefusedEvenIfItKeepsTheHashCodeAndCannotBeRepeated() {
     assertOnlyTheChangeIsRefused(new HashSet<Integer>(), set -> set.add(0));
     assertOnlyTheChangeIsRefused(new HashMap<Integer, Integer>(), map -> map.put(1, 1));
+    assertOnlyTheChangeIsRefused(new LinkedHashSet<>(List.of(1, 2)), set -> set.addLast(1));
+    assertOnlyTheChangeIsRefused(
+        new LinkedHashMap<>(new TreeMap<>(Map.of(1, 1, 2, 2))), map -> map.putLast(1, 1));
     assertOnlyTheChangeIsRefused(new int[2], array -> array[1] = 1);
     assertOnlyTheChangeIsRefused(new Cell(), cell -> cell.value = 1 + cell.value % 1);
     assertOnlyTheChangeIsRefused(new Members(), members -> members.set.add(0));

@@ -1,6 +1,7 @@
 package tern.harness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -94,5 +95,40 @@ class FuzzVerdictsTest {
     assertEquals(
         List.of("the fuzzer has no property to check, so it finds only exceptions and failures"),
         counter(5).run().warnings());
+  }
+
+  @Test
+  void aSimulationWithoutAStepUnderTheFirstSeedIsTriedWithOthers() {
+    int first = new Simulator(0, null).random().nextInt(2);
+    var fuzz =
+        Fuzz.simulate(sim -> {
+          int[] pokes = {0};
+          if (sim.random().nextInt(2) != first) {
+            sim.node("a").step("Poke", () -> pokes[0]++);
+          }
+          return pokes;
+        });
+    assertFalse(fuzz.always("Quiet", pokes -> pokes[0] == 0).seed(1).events(200).run().holds());
+  }
+
+  @Test
+  void aRunWithoutAStepGivesAWarning() {
+    assertEquals(
+        List.of("no walk took a step, so only the start was checked"),
+        Fuzz.simulate(sim -> sim.node("a")).always("True", node -> true).run().warnings());
+  }
+
+  @Test
+  void aCalmPhaseThatEndsWithoutAVerdictGivesAWarning() {
+    var fuzz =
+        Fuzz.simulate(sim -> {
+          var clock = sim.clock();
+          sim.node("a").step("Beat", () -> {}).fair();
+          return clock;
+        });
+    long start = new Simulator(0, null).clock().millis();
+    fuzz.afterCalm("Prompt", clock -> clock.millis() - start < 1_000).calmSteps(2);
+    var warnings = fuzz.seed(1).steps(10).events(2_000).requireHolds().warnings();
+    assertTrue(warnings.getFirst().startsWith("a calm phase reached"), warnings::toString);
   }
 }

@@ -2,6 +2,7 @@ package tern.harness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,10 +10,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.Link;
+import tern.checker.engine.Move;
+import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Question;
 import tern.checker.engine.Step;
 
@@ -75,7 +80,7 @@ class PitfallsTest {
       return Machine.go(1);
     }
 
-    public List<Fairness<?>> fairness() {
+    List<Fairness<?>> fairness() {
       return List.of(Fairness.none());
     }
   }
@@ -94,20 +99,26 @@ class PitfallsTest {
     assertTrue(result.toString().contains("Warning: " + text), result.toString());
   }
 
-  @Test
-  @ResourceLock(Resources.SYSTEM_ERR)
-  void livenessWithoutAFairBehaviourInsideTheBoundWarnsOnStandardError() {
+  private static String standardError(Runnable action) {
     var printed = new ByteArrayOutputStream();
     var before = System.err;
     System.setErr(new PrintStream(printed, true, UTF_8));
     try {
-      assertWarns(
-          "Never cannot fail", countingUpToABound().eventually("Never", n -> false).requireHolds());
+      action.run();
     } finally {
       System.setErr(before);
     }
+    return printed.toString(UTF_8);
+  }
 
-    assertTrue(printed.toString(UTF_8).startsWith("Warning: Never cannot fail"));
+  @Test
+  @ResourceLock(Resources.SYSTEM_ERR)
+  void livenessWithoutAFairBehaviourInsideTheBoundWarnsOnStandardError() {
+    var check = countingUpToABound().eventually("Never", n -> false);
+
+    var printed = standardError(() -> assertWarns("Never cannot fail", check.requireHolds()));
+
+    assertTrue(printed.startsWith("Warning: Never cannot fail"));
   }
 
   @Test
@@ -148,14 +159,21 @@ class PitfallsTest {
     }
   }
 
+  private static ActorSystem<String> reader(boolean completes) {
+    return s -> {
+      s.add("client", new Client(completes));
+      s.linearizable("Atomic", new Register<>(0));
+    };
+  }
+
   private static Result<?, ?> read(boolean completes) {
-    return actors(
-            s -> {
-              s.add("client", new Client(completes));
-              s.linearizable("Atomic", new Register<>(0));
-            })
-        .bound(world -> true)
-        .run();
+    return Check.of(reader(completes)).bound(world -> true).run();
+  }
+
+  @Test
+  void theFuzzerWarnsOfAHistoryInWhichNoOperationCompletes() {
+    assertEquals(List.of(History.NO_RESULT), Fuzz.of(reader(false)).events(50).run().warnings());
+    assertEquals(List.of(), Fuzz.of(reader(true)).events(50).run().warnings());
   }
 
   @Test
@@ -257,6 +275,91 @@ class PitfallsTest {
     assertWarns(
         "fairness() is ignored, because Undeclared does not implement Assumes",
         Check.of(new Undeclared()).eventually("One", n -> n == 1).run());
+    assertEquals(List.of(), Check.of(new Undeclared()).fair(Fairness.byDefault()).run().warnings());
+  }
+
+  /// A node with a channel to itself, and with properties but without [Promises].
+  private record Unpromising() implements NodeSystem<Integer, Integer, String, String> {
+    @Override
+    public List<Integer> nodes() {
+      return List.of(0);
+    }
+
+    @Override
+    public List<Link> links() {
+      return List.of(new Link(0, 0));
+    }
+
+    @Override
+    public List<Integer> purse() {
+      return List.of();
+    }
+
+    @Override
+    public List<Move<Integer, String, String>> moves(int node, Integer n) {
+      return n == 0 ? List.of(Move.owed("Go", 1, List.of())) : List.of();
+    }
+
+    @Override
+    public List<Move<Integer, String, String>> receive(int link, Integer n, String text, int at) {
+      return List.of();
+    }
+
+    @Override
+    public String action(String event) {
+      return event;
+    }
+
+    @Override
+    public Integer state(List<Integer> nodes, List<List<String>> links, List<Integer> purse) {
+      return nodes.getFirst();
+    }
+
+    List<Property<Integer>> properties() {
+      return List.of(Property.always("Small", n -> n < 2));
+    }
+  }
+
+  @Test
+  void propertiesWithoutTheirInterfaceWarnBehindAFaultyNetworkUnlessTheyArePassedOn() {
+    var system = Unreliable.of(new Unpromising(), 1, Fault.LOSS);
+    var warning = "properties() is ignored, because Unpromising does not implement Promises";
+    assertWarns(warning, Check.of(system).run());
+    assertEquals(
+        List.of(warning), Fuzz.of(system).always("True", n -> true).events(50).run().warnings());
+    assertEquals(
+        List.of(), Check.of(system).check(new Unpromising().properties()).run().warnings());
+  }
+
+  @Test
+  void anInboxThatCannotDelayTheMessagesOfTwoSendersAtOnceWarns() {
+    IntFunction<ActorSystem<String>> vote =
+        voters ->
+            s -> {
+              s.add("voter", voters, new Voter());
+              s.add("counter", new Counter());
+              s.ordered();
+            };
+    assertWarns(
+        "Unreliable delays one message",
+        Check.of(Unreliable.of(vote.apply(2), 2, Fault.REORDER)).run());
+    assertEquals(
+        List.of(), Check.of(Unreliable.of(vote.apply(1), 2, Fault.REORDER)).run().warnings());
+  }
+
+  @Test
+  void aFaultyNetworkWithoutAKindOfFaultWarns() {
+    assertWarns("Unreliable was given no Fault", Check.of(Unreliable.of(new Pipe(1), 1)).run());
+  }
+
+  @Test
+  @ResourceLock(Resources.SYSTEM_ERR)
+  void schedulesWithoutAPropertyWarnOnceIfTheyAreRequiredToHold() {
+    var sampler = Fuzz.of(new Pipe(1)).sampler();
+    var warning = "no property to check";
+    assertFalse(standardError(() -> sampler.draw(1, 5)).contains(warning));
+    assertTrue(standardError(sampler.draw(2, 5)::requireHolds).contains(warning));
+    assertFalse(standardError(sampler.draw(3, 5)::requireHolds).contains(warning));
   }
 
   @Test

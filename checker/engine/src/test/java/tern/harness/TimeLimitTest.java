@@ -213,4 +213,46 @@ class TimeLimitTest {
       assertEquals(Set.of("Small"), result.violations().keySet());
     });
   }
+
+  /// Takes a fifth of the limit, and counts the call.
+  private static boolean dawdles(Duration limit, AtomicInteger calls) {
+    LockSupport.parkNanos(limit.toNanos() / 5);
+    return calls.incrementAndGet() > 0;
+  }
+
+  @Test
+  void theLimitEndsTheCheckOfLiveness() {
+    within(limit -> {
+      var check = Check.of(blockingAt(-1)).maxTime(limit);
+      check.leadsTo("Slow", n -> dawdles(limit, new AtomicInteger()) && n == 49, n -> n == 50);
+      assertThrows(UnboundedException.class, check::run);
+      assertEquals(List.of("Slow"), check.always("Small", n -> n < 2).run().undecided());
+    });
+  }
+
+  @Test
+  void theLimitEndsTheTestOfASymmetry() {
+    within(limit -> {
+      var calls = new AtomicInteger();
+      var slow = new Counter(n -> blocksIf(n > 40 && !dawdles(limit, calls)));
+      var check = Check.of(slow).always("Small", n -> n < 2).symmetry(n -> n).untilFirst();
+      assertEquals(1, check.maxTime(limit).run().violations().size());
+      assertTrue(calls.get() < 30, calls::toString);
+    });
+  }
+
+  @Test
+  void theLimitEndsTheReplaysOfAViolation() {
+    within(limit -> {
+      var calls = new AtomicInteger();
+      var fuzz =
+          Fuzz.simulate(sim -> {
+            sim.node("a").step("Dawdle", () -> dawdles(limit, calls));
+            return calls.get();
+          });
+      var result = fuzz.always("Idle", before -> calls.get() < before + 3).time(limit).run();
+      assertEquals(Set.of("Idle"), result.violations().keySet());
+      assertTrue(calls.get() < 20, calls::toString);
+    });
+  }
 }

@@ -81,7 +81,7 @@ public record Channels<T>(Function<T, ?> message) {
   }
 
   private boolean isSame(T a, T b) {
-    return message.apply(a).equals(message.apply(b));
+    return Details.areEqual(message.apply(a), message.apply(b));
   }
 
   /// Returns the indices of the entries that the receiver can take next.

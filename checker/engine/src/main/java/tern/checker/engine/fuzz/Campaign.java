@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
 import tern.checker.engine.Text;
@@ -112,7 +113,8 @@ public final class Campaign {
 
   private void fuzz(Predicate<List<RawViolation>> enough) {
     watchdog.run(subject::reset);
-    boolean stuck = subject.steps() == 0 && subject.calm() < 0 && !subject.canWait();
+    boolean varies = subject.seeding(new SplittableRandom(0)) >= 0;
+    boolean stuck = subject.steps() == 0 && subject.calm() < 0 && !subject.canWait() && !varies;
     watchdog.run(() -> addHits(List.of()));
     var late = plan.clock();
     long begin = System.nanoTime();
@@ -192,8 +194,12 @@ public final class Campaign {
     return List.copyOf(notes);
   }
 
-  /// Returns a warning if the limit on the length of a walk has kept all walks from their end.
+  /// Returns a warning if no walk has begun, or the limit on their length has kept all from their
+  /// end.
   public Optional<String> warning() {
+    if (longest().isEmpty()) {
+      return Optional.of("no walk took a step, so only the start was checked");
+    }
     if (fuzzers.stream().anyMatch(it -> it.hasEnded) || longest().size() < plan.steps()) {
       return Optional.empty();
     }
@@ -248,6 +254,11 @@ public final class Campaign {
       directory.keep(found.get().schedule());
     }
     return found;
+  }
+
+  /// Runs a job that calls the protocol, under the campaign's time limit.
+  public <T> T watch(Supplier<T> job) {
+    return watchdog.call(job);
   }
 
   /// Whether other JVMs take the steps, so that the subject sees few of them.

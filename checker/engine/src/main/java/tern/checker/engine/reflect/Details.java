@@ -19,9 +19,9 @@ import tern.checker.engine.reflect.ValueType.Kind;
 import tern.checker.engine.reflect.ValueType.Origin;
 
 /// Collects the details of a user's value that its `equals` may overlook: the order and comparator
-/// of each set and map, and the fields of each class with a hand-written `equals`. Equal values
-/// with different details are called twins. The order of `Set.of` and `Map.of` is no detail, as it
-/// differs between JVMs anyway.
+/// of each set and map, and the class and fields of each object with a hand-written `equals`. Equal
+/// values with different details are called twins. The order of `Set.of` and `Map.of` is no detail,
+/// as it differs between JVMs anyway.
 @Internal
 public final class Details {
   private static final ClassValue<Layout> LAYOUTS = PerClass.of(Layout::of);
@@ -39,7 +39,8 @@ public final class Details {
   ///
   /// @param fields all fields but a cached hash, and constants that `equals` reads
   @SuppressWarnings("ArrayRecordComponent") // layouts are never compared
-  private record Layout(ValueType type, Immutability immutability, FieldReader[] fields) {
+  private record Layout(
+      ValueType type, Immutability immutability, FieldReader[] fields, boolean hasOwnEquals) {
     static Layout of(Class<?> owner) {
       var type = ValueType.ofClass(owner);
       boolean ofLibrary = type.origin().isJdk() || type.origin() == Origin.VAVR_COLLECTION;
@@ -49,7 +50,11 @@ public final class Details {
               .filter(it ->
                   !Immutability.isConstantType(it.getType())
                       || !ComparedFields.readsDirectly(owner, it));
-      return new Layout(type, Immutability.ofClass(owner), FieldReader.of(fields));
+      boolean hasOwnEquals =
+          type.origin() == Origin.USER
+              && (type.kind() == Kind.OBJECT || type.kind() == Kind.RECORD)
+              && ComparedFields.isHandWritten(owner);
+      return new Layout(type, Immutability.ofClass(owner), FieldReader.of(fields), hasOwnEquals);
     }
 
     /// Whether the class has fields that can be read, but no `equals` to compare them.
@@ -81,7 +86,13 @@ public final class Details {
   /// Whether two values are equal, and are not twins.
   @SuppressWarnings("ReferenceEquality") // a shortcut
   public static boolean areSame(Object a, Object b) {
-    return a == b || (a.equals(b) && of(a).equals(of(b)));
+    return a == b || (areEqual(a, b) && of(a).equals(of(b)));
+  }
+
+  /// Whether a hash table would take two values for one. `equals` alone would not do, as that of a
+  /// sorted set compares the elements with its comparator.
+  public static boolean areEqual(Object a, Object b) {
+    return a.equals(b) && a.hashCode() == b.hashCode();
   }
 
   /// Whether a collection is one whose order is no detail.
@@ -119,6 +130,9 @@ public final class Details {
       }
       case RECORD, OBJECT -> {}
     }
+    if (layout.hasOwnEquals) { // it may accept an instance of another class
+      found.add(new Detail(field, compared, value.getClass()));
+    }
     if (type.isPlainRecord()) {
       for (var it : layout.immutability.shallowFields) {
         var container = it.read(value);
@@ -137,6 +151,9 @@ public final class Details {
   private void readFields(Object value, Layout layout, String outer, boolean compared) {
     for (var it : layout.fields) {
       var part = it.read(value);
+      if (part == null && it.field().getType() == String.class) {
+        part = afterPrinting(value, it);
+      }
       boolean isAtom = part != null && ValueType.isAtom(part);
       // An object without equals is described by its own fields.
       if (!it.name().isEmpty()
@@ -148,6 +165,16 @@ public final class Details {
         readAt(it, part, it.name(outer), seen && compared);
       }
     }
+  }
+
+  /// Reads a field that may cache the object's text, so that it does not matter who has printed it.
+  private static @Nullable Object afterPrinting(Object value, FieldReader field) {
+    try {
+      var unused = Modifier.isFinal(field.field().getModifiers()) ? "" : value.toString();
+    } catch (RuntimeException ignored) {
+      // Then nothing is cached.
+    }
+    return field.read(value);
   }
 
   private void readCollection(Object value, ValueType type, String field, boolean compared) {

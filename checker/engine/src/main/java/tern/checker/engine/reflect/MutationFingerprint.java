@@ -14,7 +14,7 @@ import tern.checker.engine.Subject;
 
 /// A 64-bit hash of the content of a user's value, by which a change in place is detected.
 /// `hashCode` would not do: it stays the same when a set gains 0, when a map gains a key that
-/// equals its value, and when an array changes.
+/// equals its value, and when an array or the order of a set changes.
 @Internal
 public final class MutationFingerprint {
   /// The fingerprint of every value that has no modifiable part.
@@ -115,10 +115,9 @@ public final class MutationFingerprint {
   }
 
   private long elements(Iterable<?> elements) {
-    boolean unordered = elements instanceof Set;
     long hash = 0;
     for (var element : elements) {
-      hash = unordered ? hash + Subject.mix(0, hash(element)) : Subject.mix(hash, hash(element));
+      hash = Subject.mix(hash, hash(element));
     }
     return hash;
   }
@@ -126,7 +125,7 @@ public final class MutationFingerprint {
   private long entries(Map<?, ?> map) {
     long hash = 0;
     for (var entry : map.entrySet()) {
-      hash += Subject.mix(Subject.mix(0, hash(entry.getKey())), hash(entry.getValue()));
+      hash = Subject.mix(Subject.mix(hash, hash(entry.getKey())), hash(entry.getValue()));
     }
     return hash;
   }
