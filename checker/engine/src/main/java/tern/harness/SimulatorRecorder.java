@@ -2,9 +2,11 @@ package tern.harness;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject;
@@ -32,6 +34,7 @@ final class SimulatorRecorder {
   Optional<String> conclusion = Optional.empty();
 
   private final Map<SimulatedNode, @Nullable Object> views = new HashMap<>();
+  private final Set<SimulatedNode> down = new HashSet<>();
   private Entry current = start;
 
   /// The number of steps to draw, if there are as many.
@@ -122,6 +125,9 @@ final class SimulatorRecorder {
       current.changes.addAll(Differences.between(views.getOrDefault(node, view), view));
       views.put(node, view);
       current.view = view;
+      down.remove(node);
+    } else {
+      down.add(node);
     }
     current.down = !node.isUp();
   }
@@ -156,11 +162,24 @@ final class SimulatorRecorder {
     var names = nodes.stream().map(SimulatedNode::name).toList();
     int more = entries.size() - happenings.size();
     var diagram = SequenceDiagram.of(names, node -> false, happenings, new TraceEnd.Finite());
-    return (names.isEmpty() ? "" : TraceText.of(diagram, Paper.PLAIN))
+    List<String> ending = more == 0 ? finalState(nodes) : List.of();
+    return (names.isEmpty() ? "" : new TraceText(diagram, Paper.PLAIN).write(List.of(), ending))
         + (more == 0
             ? ""
             : "... %s not shown, ending with %s\n"
                 .formatted(Text.count(more, "step"), Plain.of(current.name)))
         + conclusion.map(it -> it + "\n").orElse("");
+  }
+
+  /// Describes the nodes that have a view, as their last steps have left them.
+  private List<String> finalState(List<SimulatedNode> nodes) {
+    var lines = new ArrayList<String>();
+    for (var node : nodes) {
+      var view = views.get(node);
+      if (view != null && !view.equals("")) {
+        lines.add(node.name() + ": " + (down.contains(node) ? "down" : ValueFormat.labelled(view)));
+      }
+    }
+    return lines.isEmpty() ? lines : StateLines.titled("Final state", lines);
   }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tern.checker.engine.Mail;
 import tern.checker.engine.NodeSystem;
 import tern.harness.ActorState.Status;
@@ -37,9 +38,14 @@ final class StateLines {
     if (!inFlight.isEmpty()) {
       lines.add("in flight: " + inFlight);
     }
-    lines.replaceAll(it -> "• " + PageState.brief(it));
-    lines.addFirst(title + ":");
-    return lines;
+    return titled(title, lines);
+  }
+
+  /// Returns a title, followed by a line for each part of a state.
+  static List<String> titled(String title, List<String> parts) {
+    return Stream.concat(
+            Stream.of(title + ":"), parts.stream().map(it -> "• " + PageState.brief(it)))
+        .toList();
   }
 
   /// Returns a message's text in a diagram.

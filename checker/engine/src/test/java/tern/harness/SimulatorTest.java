@@ -287,6 +287,8 @@ class SimulatorTest {
           4   │ ╰Note(number=2)─▶●   Deliver(a, b, Note)
               │                  │   ◀ Note(number=2) from a, sent in step 1
               │                  │   • <<>> → <<2>>
+              │                  │   Final state:
+              │                  │   • b: <<2>>
         The calm phase ends after 1 ms of simulated time: no fair step is enabled.
         ✗ Arrives, after 3 steps
         Again: .replay("Send at a", "Lose(a, b, Note)", "Calm")
