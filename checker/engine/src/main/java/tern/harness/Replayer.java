@@ -94,8 +94,11 @@ final class Replayer<S, E> {
               Math.max(0, steps.size() - choices),
               path.steps().stream().map(Step::event).toList(),
               states.toList(),
-              () -> Walk.along(system, path).upToException(violated).diagram(-1, Paper.PLAIN),
-              conclusion -> PageTrace.save(system, shown, path, -1, conclusion));
+              () ->
+                  Walk.along(system, path)
+                      .upToException(violated)
+                      .diagram(new TraceEnd.Finite(), Paper.PLAIN),
+              conclusion -> PageTrace.save(system, shown, path, new TraceEnd.Finite(), conclusion));
         });
   }
 

@@ -25,8 +25,6 @@ import tern.harness.page.PageTrace;
 /// Builds the [Result] of a [Check] from an explored graph: it finds out which properties are
 /// violated or undecided, and draws the counterexamples.
 final class ResultBuilder<S, E> {
-  private static final int NONE_REPEATED = -1;
-
   private final NodeSystem<S, ?, ?, E> system;
   private final @Nullable SymmetryReduction<S, E> reduced;
   private final StateGraph<S, E> graph;
@@ -211,20 +209,21 @@ final class ResultBuilder<S, E> {
           default -> where + " it stays false forever";
         };
     var name = property.name();
-    violated(name, name + " does not hold: " + why, lasso.stem(), cycle, cycle.size());
+    violated(
+        name, name + " does not hold: " + why, lasso.stem(), cycle, TraceEnd.forever(cycle.size()));
   }
 
   private void violated(String name, String what, Path<S, E> path) {
-    violated(name, what, real(path), List.of(), NONE_REPEATED);
+    violated(name, what, real(path), List.of(), new TraceEnd.Finite());
   }
 
   private void violated(
-      String name, String what, Path<S, E> path, List<Step<S, E>> cycle, int repeated) {
+      String name, String what, Path<S, E> path, List<Step<S, E>> cycle, TraceEnd end) {
     var steps = new ArrayList<>(path.steps());
     steps.addAll(cycle);
     var whole = new Path<>(path.initial(), steps);
-    var diagram = Walk.along(system, whole).upToException(what).diagram(repeated, paper);
-    traces.add(shown -> PageTrace.save(system, shown, whole, repeated, List.of(line(what))));
+    var diagram = Walk.along(system, whole).upToException(what).diagram(end, paper);
+    traces.add(shown -> PageTrace.save(system, shown, whole, end, List.of(line(what))));
     violations.add(new Violation<>(name, line(what), path, cycle, diagram + line(what) + "\n"));
   }
 

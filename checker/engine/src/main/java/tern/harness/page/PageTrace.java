@@ -150,9 +150,8 @@ public final class PageTrace {
       NodeSystem<S, ?, ?, E> protocol,
       List<Property<S>> properties,
       Path<S, E> path,
-      int repeated,
+      TraceEnd end,
       List<String> conclusion) {
-    var end = repeated < 0 ? new TraceEnd.Finite() : TraceEnd.forever(repeated);
     var name = PageStates.name(protocol);
     return TraceFiles.save(name, () -> json(protocol, properties, name, "", path, end, conclusion));
   }

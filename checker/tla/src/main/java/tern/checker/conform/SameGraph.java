@@ -11,6 +11,7 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Text;
 import tern.checker.tlc.TlcJar;
 import tern.harness.Property;
+import tern.harness.TraceEnd;
 import tern.harness.page.PageTrace;
 
 /// Checks that a protocol written in Java and its TLA+ spec have the same state graph for the given
@@ -153,7 +154,8 @@ public final class SameGraph<S, E> {
     var lines = result.text(sides).lines().toList();
     return path == null
         ? ""
-        : ("\n" + PageTrace.save(protocol, properties, path, -1, lines)).stripTrailing();
+        : ("\n" + PageTrace.save(protocol, properties, path, new TraceEnd.Finite(), lines))
+            .stripTrailing();
   }
 
   private SpecComparison<S, E> comparison() {
