@@ -210,7 +210,7 @@ class StateVectorCodecTest {
   }
 
   @Test
-  void aStateKeepsWhatEqualsDoesNotCompare() {
+  void aStateKeepsTheFieldsThatEqualsIgnores() {
     assertKeeps((x, y) -> List.of(new View(x, y)));
     assertKeeps((x, y) ->
         Collections.unmodifiableSet(new LinkedHashSet<>(y < 3 ? List.of(x, -1) : List.of(-1, x))));
