@@ -16,6 +16,7 @@ import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.checker.engine.Thrown;
 import tern.checker.engine.guard.Guard;
+import tern.checker.engine.guard.Watchdog;
 import tern.checker.engine.liveness.Lasso;
 import tern.checker.engine.liveness.LivenessProblem;
 import tern.checker.engine.liveness.LivenessProblem.Condition;
@@ -70,6 +71,7 @@ final class FairSteps<E> implements LivenessProblem.Conditions<E> {
     actions.add(step.action());
     var conditions = new ArrayList<Condition>();
     for (var fairness : declared) {
+      Watchdog.at("unknown, in a fairness condition");
       try {
         var condition = fairness.condition(step);
         if (condition != null) {
@@ -83,6 +85,7 @@ final class FairSteps<E> implements LivenessProblem.Conditions<E> {
             "");
       }
     }
+    Watchdog.at(null);
     return conditions;
   }
 

@@ -18,8 +18,8 @@ import tern.checker.engine.guard.Guard;
 final class Pitfalls {
   private Pitfalls() {}
 
-  /// Warns of a faulty network that omits faults, and of a method that Tern does not call, because
-  /// the class lacks its interface.
+  /// Warns of a faulty network that omits faults, of a method that Tern does not call, because the
+  /// class lacks its interface, and of the properties that an overriding method drops.
   ///
   /// @param checked the properties that are checked, which may come from such a method
   /// @param isMissed whether a fairness condition or a bound would have made a difference
@@ -44,6 +44,13 @@ final class Pitfalls {
                         .formatted(it.getName(), Guard.name(own), type.getSimpleName())))
         .sorted()
         .forEach(warnings::add);
+    if (own instanceof ActorSystem<?> actors) {
+      var kept = actors.properties().stream().map(Property::name).toList();
+      ActorNodes.of(actors).actors.properties.stream()
+          .filter(it -> isLost.test(it) && !kept.contains(it.name()))
+          .forEach(
+              it -> warnings.add(it.name() + " is ignored, because properties() is overridden"));
+    }
     if (system instanceof Unreliable<?, ?, ?, ?> it) {
       it.warning().ifPresent(warnings::add);
     }

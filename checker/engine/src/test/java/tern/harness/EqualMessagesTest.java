@@ -2,6 +2,7 @@ package tern.harness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Set;
@@ -47,6 +48,29 @@ class EqualMessagesTest {
     public String toString() {
       text = text == null ? "Reply" + id : text;
       return text;
+    }
+  }
+
+  private static final class Block {
+    private final String hash;
+
+    Block(String hash) {
+      this.hash = hash;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Block;
+    }
+
+    @Override
+    public int hashCode() {
+      return 0;
+    }
+
+    @Override
+    public String toString() {
+      return hash;
     }
   }
 
@@ -109,6 +133,12 @@ class EqualMessagesTest {
   void subclassesThatInheritOneEqualsAreBothDelivered() {
     assertFound(neverFirst("Yes", new Yes(), new No()));
     assertFound(neverFirst("No", new Yes(), new No()));
+  }
+
+  @Test
+  void aFinalFieldNamedHashIsNoCache() {
+    var result = Check.of(neverFirst("c", new Block("a"), new Block("b"))).run();
+    assertTrue(result.toString().contains("equal values differ in"), result::toString);
   }
 
   @Test

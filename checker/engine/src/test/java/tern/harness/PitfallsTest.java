@@ -348,6 +348,24 @@ class PitfallsTest {
   }
 
   @Test
+  void anActorSystemThatOverridesItsPropertiesWarnsOfThoseThatItLoses() {
+    var system =
+        new ActorSystem<String>() {
+          @Override
+          public void define(Actors<String> actors) {
+            actors.add("counter", new Counter());
+            actors.always("Never", world -> false);
+          }
+
+          @Override
+          public List<Property<World<String>>> properties() {
+            return List.of(Property.always("True", world -> true));
+          }
+        };
+    assertWarns("Never is ignored, because properties() is overridden", Check.of(system).run());
+  }
+
+  @Test
   void aFaultyNetworkWithoutAKindOfFaultWarns() {
     assertWarns("Unreliable was given no Fault", Check.of(Unreliable.of(new Pipe(1), 1)).run());
   }

@@ -191,6 +191,15 @@ class TimeLimitTest {
   }
 
   @Test
+  void aCheckGivesUpOnAFairnessConditionThatBlocks() {
+    within(limit -> {
+      var fairness = Fairness.weak(String.class).where("stuck", event -> blocksIf(true));
+      var check = Check.of(blockingAt(-1)).eventually("Ends", n -> n == 50).fair(fairness);
+      assertHangs("in a fairness condition", check.maxTime(limit)::run);
+    });
+  }
+
+  @Test
   void aSlowCallIsNoHang() {
     var slow = new Counter(n -> LockSupport.parkNanos(n == 30 ? 60_000_000 : 0));
     assertThrows(UnboundedException.class, Check.of(slow).maxTime(Duration.ofMillis(20))::run);

@@ -46,7 +46,8 @@ public final class Details {
       boolean ofLibrary = type.origin().isJdk() || type.origin() == Origin.VAVR_COLLECTION;
       var fields =
           (ofLibrary ? Stream.<Field>empty() : InstanceFields.all(owner))
-              .filter(it -> owner.isRecord() || !InstanceFields.isCachedHash(it))
+              .filter(
+                  it -> owner.isRecord() || !InstanceFields.isCachedHash(it) || isFinalObject(it))
               .filter(it ->
                   !Immutability.isConstantType(it.getType())
                       || !ComparedFields.readsDirectly(owner, it));
@@ -55,6 +56,10 @@ public final class Details {
               && (type.kind() == Kind.OBJECT || type.kind() == Kind.RECORD)
               && ComparedFields.isHandWritten(owner);
       return new Layout(type, Immutability.ofClass(owner), FieldReader.of(fields), hasOwnEquals);
+    }
+
+    private static boolean isFinalObject(Field field) {
+      return Modifier.isFinal(field.getModifiers()) && !field.getType().isPrimitive();
     }
 
     /// Whether the class has fields that can be read, but no `equals` to compare them.

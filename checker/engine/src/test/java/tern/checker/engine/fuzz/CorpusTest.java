@@ -153,7 +153,9 @@ class CorpusTest {
   @Test
   void theTimeLimitEndsTheReplay() throws IOException {
     assertEquals(
-        List.of("The run ended with 2,001 of 2,001 corpus entries not yet replayed."),
+        List.of(
+            "The run ended with 2,001 of 2,001 corpus entries not yet replayed.",
+            "Warning: no walk took a step, so only the start was checked."),
         largeCorpus().time(Duration.ofNanos(1)).run().notes());
   }
 
