@@ -22,7 +22,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import tern.checker.engine.ExploreProgress;
+import tern.checker.engine.Explorer;
+import tern.checker.engine.Limits;
+import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
+import tern.checker.engine.guard.Guard;
 
 /// Equal values that hold more than `equals` compares hide no violation, or else cause a warning.
 class InsertionOrderTest {
@@ -59,6 +64,31 @@ class InsertionOrderTest {
   private static <T> Result<State<T>, String> fuzzAndCheck(Queue<T> queue) {
     assertFalse(Fuzz.of(queue).events(200).seed(1).threads(1).run().violations().isEmpty());
     return Check.of(queue).threads(1).run();
+  }
+
+  @Test
+  void aViolationThatCannotBeShownWhileOrdersAreMergedDoesNotEndTheSearch() {
+    var queue = new Queue<LinkedHashSet<Integer>>(LinkedHashSet::new, it -> it);
+    var reported = new ArrayList<String>();
+    var progress =
+        new ExploreProgress() {
+          @Override
+          public void at(int states, int waiting, long transitions, int depth) {}
+
+          @Override
+          public void found(String violation, StateGraph<?, ?> graph) {
+            reported.add(violation);
+            if (reported.size() == 1) {
+              throw new IllegalArgumentException("Serve is not enabled");
+            }
+          }
+        };
+    var unserved =
+        List.of(Property.<State<LinkedHashSet<Integer>>>always("Unserved", it -> it.served < 0));
+
+    new Explorer(1).explore(Guard.of(queue), Check.questions(unserved), Limits.NONE, progress);
+
+    assertEquals(List.of("Unserved", "Unserved"), reported);
   }
 
   private static <T> void assertFound(

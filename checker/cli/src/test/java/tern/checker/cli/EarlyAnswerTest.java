@@ -6,8 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static tern.checker.cli.MainTest.tern;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -71,6 +75,29 @@ class EarlyAnswerTest {
 
     assertEquals(2, outcome.status());
     assertTrue(outcome.out().contains("\"completeDepth\":3,\"stopped\":\"depth\""), outcome.out());
+  }
+
+  @Test
+  void assertStatementsOfAClassAreEnabled(@TempDir Path directory) throws Exception {
+    var source =
+        Files.writeString(
+            directory.resolve("Asserts.java"),
+            """
+            public record Asserts() implements tern.harness.StateMachine<Integer, String> {
+              public Integer initial() { return 0; }
+
+              public java.util.List<tern.checker.engine.Step<Integer, String>> steps(Integer state) {
+                assert state > 0;
+                return java.util.List.of();
+              }
+            }
+            """);
+    assertEquals(
+        0,
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, null, null, "-proc:none", source.toString()));
+
+    assertEquals(1, start("explore", "Asserts", "--class-path", directory.toString()).waitFor());
   }
 
   @Test

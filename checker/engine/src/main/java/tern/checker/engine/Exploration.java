@@ -221,7 +221,19 @@ final class Exploration<S, N, M, E> {
   }
 
   private void reportViolations() {
-    violations.report(graph.expanded(), name -> progress.found(name, graph));
+    violations.report(graph.expanded(), this::report);
+  }
+
+  /// Reports a violation. If [twins][MergedTwins] have been merged, the protocol may be unable to
+  /// take its path. The search that keeps them apart then reports it.
+  private void report(String violation) {
+    try {
+      progress.found(violation, graph);
+    } catch (RuntimeException e) {
+      if (cache.twins.fields().isEmpty()) {
+        throw e;
+      }
+    }
   }
 
   /// Returns the reason to stop after the states expanded so far, or null. Unlike the limits on

@@ -46,18 +46,21 @@ public final class Examples {
   }
 
   /// Returns a loader for a user's class path. A user's own build of an example takes precedence
-  /// over the one that comes with Tern.
+  /// over the one that comes with Tern. As in a test, `assert` statements are enabled.
   static ClassLoader loader(URL[] classPath) {
-    return new URLClassLoader(classPath, Examples.class.getClassLoader()) {
-      @Override
-      protected synchronized Class<?> loadClass(String name, boolean resolve)
-          throws ClassNotFoundException {
-        boolean isOwn =
-            name.startsWith(PACKAGE)
-                && findLoadedClass(name) == null
-                && findResource(name.replace('.', '/') + ".class") != null;
-        return isOwn ? findClass(name) : super.loadClass(name, resolve);
-      }
-    };
+    var loader =
+        new URLClassLoader(classPath, Examples.class.getClassLoader()) {
+          @Override
+          protected synchronized Class<?> loadClass(String name, boolean resolve)
+              throws ClassNotFoundException {
+            boolean isOwn =
+                name.startsWith(PACKAGE)
+                    && findLoadedClass(name) == null
+                    && findResource(name.replace('.', '/') + ".class") != null;
+            return isOwn ? findClass(name) : super.loadClass(name, resolve);
+          }
+        };
+    loader.setDefaultAssertionStatus(true);
+    return loader;
   }
 }
