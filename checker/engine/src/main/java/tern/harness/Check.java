@@ -350,7 +350,7 @@ public final class Check<S, E> {
   @Internal
   public Check<S, E> onlyLiveness() {
     var wanted = properties.stream().filter(it -> it.kind().isLiveness()).toList();
-    return new Check<>(protocol.withoutQuestions()).check(wanted);
+    return new Check<>(protocol.withoutQuestions()).doubting(doubts).check(wanted);
   }
 
   /// Returns the source of warnings about changes to the protocol since this check was created.
