@@ -103,4 +103,39 @@ final class DiffClassesTest {
   void theInitialStatesAreCompared() {
     assertDiff(1, "Init only under first=1", Ring.class, "first=0", "first=1");
   }
+
+  sealed interface Request {}
+
+  record Lock(String type) implements Request {}
+
+  record Unlock(String type) implements Request {}
+
+  interface Phase {}
+
+  record Committed() implements Phase {}
+
+  record Aborted() implements Phase {}
+
+  /// A machine whose only step stores one of several records.
+  public record Choice(int index) implements StateMachine<Cell, Cell> {
+    @Override
+    public Cell initial() {
+      return new Cell("empty");
+    }
+
+    @Override
+    public List<Step<Cell, Cell>> steps(Cell now) {
+      var values =
+          List.of(new Lock("r"), new Lock("w"), new Unlock("r"), new Committed(), new Aborted());
+      var next = new Cell(values.get(index));
+      return now.equals(initial()) ? List.of(new Step<>(next, next)) : List.of();
+    }
+  }
+
+  @Test
+  void recordsDifferByTheirClassAndByAComponentNamedType() {
+    assertDiff(1, "Lock(type=w)", Choice.class, "index=0", "index=1");
+    assertDiff(1, "Unlock(type=r)", Choice.class, "index=0", "index=2");
+    assertDiff(1, "Aborted", Choice.class, "index=3", "index=4");
+  }
 }

@@ -2,6 +2,7 @@ package tern.checker.conform;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.function.Consumer;
 import io.vavr.Tuple;
 import io.vavr.collection.Traversable;
 import io.vavr.control.Option;
@@ -47,19 +48,22 @@ import tern.tla.trace.Fields;
 /// [SameGraph] also infers from the spec's values that a record is a tuple there, or that its tag
 /// has another field or text.
 public final class ByName<S, E> implements Translation<S, E> {
-  private final Map<Class<?>, RecordLayout> layouts = new ConcurrentHashMap<>();
+  private final Map<Class<?>, RecordLayout> layouts;
   private final Mode mode;
+  private final Consumer<Object> observer;
 
   /// The variants of the translation.
   private enum Mode {
     STRICT,
     STRICT_INFERRING,
     TOTAL,
-    TOTAL_INFERRING;
+    TOTAL_INFERRING,
+    OF_PREDICATES,
+    OF_DIFFS;
 
     /// Whether the values that TLA+ does not have are accepted.
     boolean isTotal() {
-      return this == TOTAL || this == TOTAL_INFERRING;
+      return this != STRICT && this != STRICT_INFERRING;
     }
   }
 
@@ -69,7 +73,13 @@ public final class ByName<S, E> implements Translation<S, E> {
   }
 
   private ByName(Mode mode) {
+    this(mode, new ConcurrentHashMap<>(), unused -> {});
+  }
+
+  private ByName(Mode mode, Map<Class<?>, RecordLayout> layouts, Consumer<Object> observer) {
     this.mode = mode;
+    this.layouts = layouts;
+    this.observer = observer;
   }
 
   /// Returns a translation in which the spec's values decide the [RecordLayout] of each record
@@ -78,12 +88,31 @@ public final class ByName<S, E> implements Translation<S, E> {
     return new ByName<>(Mode.STRICT_INFERRING);
   }
 
-  /// Returns a translation that accepts every value, for traces and predicates. An optional value
+  /// Returns a translation that accepts every value, for traces. An optional value
   /// becomes a set of at most one element, and null becomes `[null |-> TRUE]`. Any other value that
   /// TLA+ does not have, such as a `double` or a large `long`, becomes its text.
   @Internal
   public static ByName<Object, Object> total() {
     return new ByName<>(Mode.TOTAL);
+  }
+
+  /// Like [#total], but a tag never replaces a component.
+  @Internal
+  public static ByName<Object, Object> ofPredicates() {
+    return new ByName<>(Mode.OF_PREDICATES);
+  }
+
+  /// Like [#total], but keeps all components, and tags every record that is one of several
+  /// alternatives.
+  @Internal
+  public static ByName<Object, Object> ofDiffs() {
+    return new ByName<>(Mode.OF_DIFFS);
+  }
+
+  /// Returns this translation, which also passes each string and enum constant to `observer`.
+  @Internal
+  public ByName<S, E> observedBy(Consumer<Object> observer) {
+    return new ByName<>(mode, layouts, observer);
   }
 
   /// Returns a translation of states that accepts every value, as [#total] does. Its second
@@ -172,6 +201,9 @@ public final class ByName<S, E> implements Translation<S, E> {
   }
 
   private Value value(@Nullable Object object, SpecSamples samples) {
+    if (object instanceof String || object instanceof Enum) {
+      observer.accept(object);
+    }
     return switch (object) {
       case Boolean truth -> Value.of(truth.booleanValue());
       case Integer number -> Value.of(number.intValue());
@@ -258,8 +290,9 @@ public final class ByName<S, E> implements Translation<S, E> {
     var type = record.getClass();
     var layout =
         switch (mode) {
-          case STRICT -> layouts.computeIfAbsent(type, RecordLayout::standard);
+          case STRICT, OF_PREDICATES -> layouts.computeIfAbsent(type, RecordLayout::standard);
           case TOTAL -> layouts.computeIfAbsent(type, RecordLayout::ofTraces);
+          case OF_DIFFS -> layouts.computeIfAbsent(type, RecordLayout::ofDiffs);
           case STRICT_INFERRING, TOTAL_INFERRING -> RecordLayout.infer(type, samples, layouts);
         };
     return layout.value(

@@ -40,6 +40,15 @@ record RecordLayout(boolean tuple, String field, @Nullable String tag) {
     return new RecordLayout(false, TAG_FIELD, tagged ? ByName.tag(type) : null);
   }
 
+  /// Returns the layout that a class has in a diff: a record that implements any interface of the
+  /// user's has a tag. No component can have the name `class`.
+  static RecordLayout ofDiffs(Class<?> type) {
+    boolean tagged = ofTraces(type).tag != null
+        || Stream.of(type.getInterfaces()).anyMatch(it -> !it.getName().matches("(java|tern\\.harness)\\..*"));
+    var field = components(type).contains(TAG_FIELD) ? "class" : TAG_FIELD;
+    return new RecordLayout(false, field, tagged ? ByName.tag(type) : null);
+  }
+
   /// Returns this layout, or one without a tag if a component of the class needs the tag's field.
   private RecordLayout keepingComponents(Class<?> type) {
     return !tuple && components(type).contains(field)

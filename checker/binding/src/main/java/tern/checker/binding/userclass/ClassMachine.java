@@ -27,6 +27,7 @@ import tern.tla.trace.ValuePath;
 final class ClassMachine implements ReplayTarget {
   private final BiFunction<Object, Integer, Value> translation;
   private final Value initial;
+  private ByName<Object, Object> names = ClassSteps.NAMES;
   private boolean ofSpec;
   private boolean ofModelChecker;
   private Value current;
@@ -138,7 +139,7 @@ final class ClassMachine implements ReplayTarget {
                 before,
                 it.step(),
                 new ValuePath.Move(
-                    ClassSteps.call(it.step().event()),
+                    ClassSteps.call(it.step().event(), names),
                     translation.apply(it.step().next(), followed + 1)),
                 followed + 1));
   }
@@ -174,10 +175,11 @@ final class ClassMachine implements ReplayTarget {
     return new Path<>(at.step.next(), steps.reversed());
   }
 
-  /// Converts a behaviour of the class, which consists of TLA+ values, to a path of its Java states
+  /// Converts a behaviour of the class's [TranslatedGraph] to a path of its Java states
   /// and events.
   static Path<Object, Object> path(ClassBinding binding, ValuePath behaviour) {
-    var machine = new ClassMachine(binding, behaviour.initial());
+    var machine = new ClassMachine(binding, behaviour.initial(), (state, _) -> ClassSteps.stateInDiff(state));
+    machine.names = ClassSteps.DIFF_NAMES;
     behaviour.moves().forEach(move -> machine.follow(move.call(), move.next()));
     return machine.path(_ -> true, 0);
   }

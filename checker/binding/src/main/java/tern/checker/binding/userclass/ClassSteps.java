@@ -34,7 +34,8 @@ final class ClassSteps {
   /// The only variable of a state that is translated by [#whole].
   static final String WHOLE = "state";
 
-  private static final ByName<Object, Object> NAMES = ByName.total();
+  static final ByName<Object, Object> NAMES = ByName.total();
+  static final ByName<Object, Object> DIFF_NAMES = ByName.ofDiffs();
 
   private static final Pattern CALL = Pattern.compile("(\\w+)\\((.+)\\)", Pattern.DOTALL);
 
@@ -43,17 +44,21 @@ final class ClassSteps {
   /// Translates an event to an action call. An event that is not a record is parsed from its
   /// `toString`, such as `Ask(1)`.
   static NamedCall call(Object event) {
+    return call(event, NAMES);
+  }
+
+  static NamedCall call(Object event, ByName<Object, Object> names) {
     if (event instanceof NamedCall translated) {
       return translated;
     }
     if (event instanceof Unreliable.OfProtocol<?>(var wrapped, _)) {
-      return call(wrapped);
+      return call(wrapped, names);
     }
     if (event instanceof ActorEvent step) {
-      return new NamedCall(step.action(), NAMES.fields((Record) step));
+      return new NamedCall(step.action(), names.fields((Record) step));
     }
     if (event instanceof Record call) {
-      return new NamedCall(call.getClass().getSimpleName(), NAMES.fields(call));
+      return new NamedCall(call.getClass().getSimpleName(), names.fields(call));
     }
     var call = CALL.matcher(event.toString());
     if (!call.matches()) {
@@ -83,6 +88,11 @@ final class ClassSteps {
       case Record _, World<?> _ -> NAMES.state(state);
       default -> Value.of(state.toString());
     };
+  }
+
+  /// Translates a state for a diff, in which the state itself may be one of several records.
+  static Value stateInDiff(Object state) {
+    return state instanceof Record || state instanceof World ? DIFF_NAMES.value(state) : state(state);
   }
 
   /// Translates a state of any type to a TLA+ record with the single variable [#WHOLE].

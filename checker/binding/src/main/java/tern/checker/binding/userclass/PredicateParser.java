@@ -106,8 +106,8 @@ final class PredicateParser {
       if (accept(relation)) {
         boolean leftQuoted = quoted;
         var right = term();
-        var relations = new Relations(leftQuoted || quoted);
-        return view -> relations.test(relation, left.of(view), right.of(view));
+        boolean anyQuoted = leftQuoted || quoted;
+        return view -> new Relations(view, anyQuoted).test(relation, left.of(view), right.of(view));
       }
     }
     return view -> Relations.truth(left.of(view));
@@ -141,12 +141,12 @@ final class PredicateParser {
       if (accept("[")) {
         var key = term();
         expect("]");
-        var relations = new Relations(quoted);
-        term = view -> relations.at(function.of(view), key.of(view));
+        boolean keyQuoted = quoted;
+        term = view -> new Relations(view, keyQuoted).at(function.of(view), key.of(view));
       } else if (accept(".")) {
         skipWhitespace();
         var field = Value.of(name());
-        term = view -> new Relations(true).at(function.of(view), field);
+        term = view -> new Relations(view, true).at(function.of(view), field);
       } else {
         quoted = false;
         return term;

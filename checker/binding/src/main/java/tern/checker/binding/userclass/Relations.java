@@ -22,7 +22,7 @@ import tern.tla.trace.Fields;
 /// number that TLA+ does not have, such as 0.5, is a string that holds its text.
 ///
 /// @param quoted whether an operand was written with strings, which then equal only the same text
-record Relations(boolean quoted) {
+record Relations(StateVariables view, boolean quoted) {
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?(E[-+]?\\d{1,9})?");
   private static final Pattern INFINITE = Pattern.compile("-?Infinity|NaN");
   private static final Value NULL = ByName.total().value(null);
@@ -61,8 +61,17 @@ record Relations(boolean quoted) {
     if (left.equals(right)) {
       return true;
     }
+    if (left instanceof Str(var first) && right instanceof Str(var second)) {
+      if (quoted) {
+        view.requireCase(first, second);
+        view.requireCase(second, first);
+      }
+      if (quoted || (view.hasString(first) && view.hasString(second))) {
+        return false;
+      }
+    }
     if (isNumber(left) && isNumber(right)) {
-      return !(quoted && left instanceof Str && right instanceof Str) && compare(left, right) == 0;
+      return compare(left, right) == 0;
     }
     if (left instanceof SetOf && right instanceof SetOf) {
       return isAmong(parts(left), parts(right)) && isAmong(parts(right), parts(left));

@@ -154,4 +154,31 @@ class PredicateParserTest {
         "no variable x: the state is not a record, so a predicate can only be PROPERTY holds or PROPERTY fails",
         error.getMessage());
   }
+
+  private enum Mode { READ, WRITE }
+
+  private record Holding(Mode type) implements Role {}
+
+  private record Upgrade(String from, String to, Role role) {}
+
+  private static boolean testUpgrade(String text) {
+    return PredicateParser.parse(text, Set.of("from", "to", "role"), Map.of())
+        .test(new StateVariables(new Upgrade("1.1", "1.10", new Holding(Mode.READ))));
+  }
+
+  @Test
+  void twoStringVariablesAreComparedByText() {
+    assertTrue(testUpgrade("from # to"));
+  }
+
+  @Test
+  void aTagDoesNotHideAComponentNamedType() {
+    assertTrue(testUpgrade("role.type = \"READ\""));
+  }
+
+  @Test
+  void anEnumConstantInTheWrongCaseIsAnError() {
+    var error = assertThrows(UserError.class, () -> testUpgrade("role.type \\in {\"Write\"}"));
+    assertEquals("Mode has no constant Write, did you mean WRITE?", error.getMessage());
+  }
 }
