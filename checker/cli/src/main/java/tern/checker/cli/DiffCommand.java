@@ -81,12 +81,15 @@ final class DiffCommand extends BindingCommand {
     var heads = labels.stream().map(this::head).toList();
     boolean one = words.size() == 3;
     var reports = new ArrayList<DiffReport<?, ?>>();
+    try {
     for (var name : one ? words.subList(0, 1) : ModelOptions.smallModels()) {
       var left = models.choose(name, heads.getFirst());
       reports.add(compare(left.name(), left, models.choose(name, heads.getLast()), labels, one));
     }
-    if (!one && !json) {
+    } finally { // a later model may run out of time
+    if (!one && !json && !reports.isEmpty()) {
       print(DiffReport.table(reports));
+    }
     }
     return reports.stream().allMatch(report -> report.diff().equal());
   }

@@ -2,6 +2,8 @@ package tern.checker.cli;
 
 import static java.util.stream.Collectors.joining;
 
+import tern.checker.binding.CommandResult;
+import tern.tla.support.FoundSoFar;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -82,18 +84,24 @@ final class LivenessCommand extends BindingCommand {
     var deadline = time.deadline();
     var reports = new ArrayList<LivenessReport>();
     var hint = "";
+    var found = new FoundSoFar();
+    try {
     for (var ceph : chosen()) {
-      reports.add(ceph.liveness(new TreeSet<>(without), deadline));
+      var report = ceph.liveness(new TreeSet<>(without), deadline);
+      reports.add(report);
       if (json) {
-        print(reports.getLast().json().toString());
-      } else if (hint.isEmpty() && !reports.getLast().holds()) {
+        print(report.json().toString());
+      } else if (!report.holds()) {
+        found.add(CommandResult.text(report.lines()));
         var options = without.stream().map(source -> " --without " + source).collect(joining());
-        hint = "liveness " + ceph.arguments() + options + " --format html";
+        hint = hint.isEmpty() ? "liveness " + ceph.arguments() + options + " --format html" : hint;
       }
     }
-    if (!json) {
+    } finally { // a later model may run out of time
+    if (!json && !reports.isEmpty()) {
       print(LivenessReport.table(reports));
       PageHint.print(hint, out());
+    }
     }
     return reports.stream().allMatch(LivenessReport::holds);
   }

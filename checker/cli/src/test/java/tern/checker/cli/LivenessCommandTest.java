@@ -3,6 +3,7 @@ package tern.checker.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -55,5 +56,13 @@ class LivenessCommandTest {
         unknown.err().contains("CHANNELS, QUEUES, JOURNALS, FLUSHES, REQUESTS, MAPS, MONITOR"),
         unknown.err());
     assertEquals(1, unknown.err().lines().count());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void theModelsThatWereCheckedInTimeAreReported() {
+    var outcome = MainTest.tern("liveness", "handover", "late-large", "--without", "channels", "--time", "4s");
+    assertEquals(2, outcome.status());
+    assertTrue(outcome.out().contains("VIOLATED"), outcome.toString());
   }
 }

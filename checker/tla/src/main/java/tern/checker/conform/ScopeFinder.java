@@ -76,6 +76,11 @@ record ScopeFinder(
                     .formatted(operator));
       }
     }
+    for (var it : config.after("PROPERTY", "PROPERTIES")) {
+      if (has(it.text(), STATE)) {
+        notes.add(ComparisonScope.WARNING + "%s: %s is a state predicate, so TLC tests it only in the initial states: use INVARIANT".formatted(config.place(it.line()), it.text()));
+      }
+    }
     var fairness =
         protocol instanceof Assumes<?> own ? own.fairness() : List.of(Fairness.byDefault());
     if (equal

@@ -160,13 +160,19 @@ public final class TlcRun implements AutoCloseable {
     return job;
   }
 
+  /// Waits for TLC's next frame. Unlike a call of the listener, that may take any time.
+  private @Nullable ByteReader receive() throws IOException {
+    Watchdog.at(null);
+    ByteReader frame = child.frames().receive();
+    Watchdog.at("");
+    return frame;
+  }
+
   private TlcResult exchangeFrames(TlcSpec spec, TlcOptions options) {
     GraphReader reader = graph == null ? null : new GraphReader(graph);
     try {
       child.frames().send(job(spec, options));
-      for (ByteReader next = child.frames().receive();
-          next != null;
-          next = child.frames().receive()) {
+      for (ByteReader next = receive(); next != null; next = receive()) {
         int kind = next.readByte();
         if (kind == ReplyKind.RESULT) {
           return readResult(next);

@@ -1,5 +1,6 @@
 package tern.checker.binding.userclass;
 
+import tern.harness.Plain;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,8 +30,8 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ClassCheck implements CommandResult {
   private final ClassBinding binding;
   private final PropertyVerdicts<Object, Object> explored;
-  private final ClassConformance.@Nullable Compared compared;
-  private final String skipped;
+  private ClassConformance.@Nullable Compared compared;
+  private String skipped;
   private final double seconds;
 
   /// Checks the class's properties, and compares the class with its TLA+ spec if it has one.
@@ -60,14 +61,20 @@ public final class ClassCheck implements CommandResult {
     var graph = search.get();
     this.binding = binding;
     this.explored = binding.evaluate(graph, limits, 0);
-    this.compared =
-        tlc != null && comparison != null && graph.complete() && graph.caught().isEmpty()
-            ? comparison.run(tlc, deadline.left())
-            : null;
     this.skipped =
         tlc == null
             ? "--kernel-only was given"
             : hasSpec ? obstacle(graph) : SpecFile.missing(binding);
+    try {
+      if (tlc != null && comparison != null && graph.complete() && graph.caught().isEmpty()) {
+        this.compared = comparison.run(tlc, deadline.left());
+      }
+    } catch (UserError | IllegalArgumentException e) {
+      if (explored.verdict() != CaseVerdict.VIOLATED) {
+        throw e;
+      }
+      this.skipped = Plain.of(OneLine.of(String.valueOf(e.getMessage())));
+    }
     this.seconds = (System.nanoTime() - begin) / 1e9;
   }
 
