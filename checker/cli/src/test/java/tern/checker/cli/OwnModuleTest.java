@@ -208,4 +208,12 @@ final class OwnModuleTest {
     home.write("Migration.tla", text.replace("\nSpec ==", "\nSpec == FALSE /\\"));
     assertRefused("Migration.tla differs from the spec's module", tern("find", "r0 owns /a"));
   }
+
+  @Test
+  @Tag("exhaustive")
+  void aMisspeltFieldInAnExceptIsRefused() {
+    home.replace("Home.tla", "Number == 7", "Typo == [Chain EXCEPT !.cap = {}]");
+    home.replace("Home.cfg", "HomeTree", "Typo");
+    assertRefused("Home.cfg:4: Typo: The EXCEPT was applied to non-existing fields", tern("explore"));
+  }
 }

@@ -1,5 +1,6 @@
 package tern.checker.tlc.child;
 
+import tlc2.output.EC;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -99,6 +100,10 @@ final class RequestHandler {
   private void evaluate(String name, ByteWriter out) {
     encoder.begin(out);
     encoder.write(guarded(-1, unused -> spec.constant(name)));
+    int misspelt = EC.TLC_EXCEPT_APPLIED_TO_UNKNOWN_FIELD; // for TLC, only a warning
+    if (Messages.has(misspelt)) {
+      throw new FaultException(new Fault(Fault.Kind.CONFIG, Messages.text(misspelt), List.of()));
+    }
   }
 
   /// Writes a random behaviour from a random initial state. Each step tries the actions in cyclic

@@ -27,6 +27,7 @@ final class Service {
     this.inbox = inbox;
     this.head = head;
     this.threads = job.readCount();
+    Messages.listen();
     this.spec = LoadedSpec.read(head, threads);
     ModelValues.declare(spec.tool(), head);
     spec.requireAssumptions();
