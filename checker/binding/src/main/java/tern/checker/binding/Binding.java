@@ -135,6 +135,11 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
     return List.of();
   }
 
+  /// Whether the header of a trace describes this model, and no option has changed it.
+  default boolean isDescribedBy(TraceHeader said) {
+    return true;
+  }
+
   /// Whether [#replay] requires the violation that the header of a trace names.
   default boolean requiresNamedViolation() {
     return false;

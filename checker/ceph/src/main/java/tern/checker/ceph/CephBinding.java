@@ -325,6 +325,7 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
 
   /// Whether a trace's header describes this model. It does not if command-line options have
   /// changed the model.
+  @Override
   public boolean isDescribedBy(TraceHeader said) {
     return (said.model() == null || fileName(said.model()).equals(fileName(head.model())))
         && hasRepairsOf(said)

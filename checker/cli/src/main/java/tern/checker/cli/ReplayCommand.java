@@ -1,5 +1,6 @@
 package tern.checker.cli;
 
+import tern.tla.trace.NamedCall;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,12 +126,21 @@ final class ReplayCommand extends BindingCommand {
     if (outcome instanceof TraceReplay.Agreement(var behaviour) && behaviour.moves().isEmpty()) {
       warnings.add("Warning: the trace has no step, so only its initial state was checked");
     }
-    if (trace.head().violates() != null && !binding.requiresNamedViolation()) {
-      warnings.add(
-          "Warning: the header names a violation of %s, which is not checked for a class"
-              .formatted(trace.head().violates()));
+    var first = trace.steps().getFirst().call();
+    if (trace.format() == Trace.Format.NDJSON && trace.hasStates() && first != null && !first.action().equals(NamedCall.INIT)) {
+      warnings.add("Warning: the first step was read as the initial state, so %s was not checked".formatted(first));
+    }
+    var violated = trace.head().violates();
+    if (violated != null && !binding.requiresNamedViolation()) {
+      warnings.add(unchecked(violated, "a class"));
+    } else if (violated != null && outcome instanceof TraceReplay.Agreement && !binding.isDescribedBy(trace.head())) {
+      warnings.add(unchecked(violated, "another model or protocol"));
     }
     return warnings;
+  }
+
+  static String unchecked(String violated, String subject) {
+    return "Warning: the header names a violation of %s, which is not checked for %s".formatted(violated, subject);
   }
 
   private static List<String> lines(

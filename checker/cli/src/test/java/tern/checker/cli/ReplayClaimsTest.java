@@ -37,4 +37,36 @@ final class ReplayClaimsTest {
     var ring = DiffClassesTest.Ring.class.getName();
     assertOutcome(1, "Nonsense is not enabled", "replay", "--model", ring, "--set", "first=0");
   }
+
+  private void writeExport(String claim) throws IOException {
+    var header = "{\"tern\": 1, \"model\": \"handover\", \"revision\": 2, " + claim + "}\n";
+    Files.writeString(file, header + "{\"action\": \"ExportDir\"}");
+  }
+
+  @Test
+  void aViolationThatIsNotCheckedGivesAWarning() throws IOException {
+    writeExport("\"violates\": \"RestInv\"");
+    var warning = "Warning: the header names a violation of RestInv";
+    assertOutcome(0, warning, "replay", "--set", "MaxPins=1");
+    assertOutcome(0, warning, "validate", "--set", "MaxPins=1", "--kernel-only");
+  }
+
+  @Test
+  void aLoopThatIsNotCheckedGivesAWarning() throws IOException {
+    writeExport("\"repeated\": 1");
+    assertOutcome(0, "Warning: the log ends in a loop", "validate", "--kernel-only");
+  }
+
+  @Test
+  void anActionInTheInitialStateGivesAWarning() throws IOException {
+    Files.writeString(
+        file,
+        """
+        {"tern": 1}
+        {"action": "Pass", "state": {"value": 0}}
+        {"action": "Pass", "state": {"value": 1}}
+        """);
+    var ring = DiffClassesTest.Ring.class.getName();
+    assertOutcome(0, "Warning: the first step", "replay", "--model", ring, "--set", "first=0");
+  }
 }

@@ -34,7 +34,7 @@ public final class LogReader {
   public record Line(int number, @Nullable NamedCall call, @Nullable JsonNode state) {}
 
   /// The header of the log, and the source of its remaining steps.
-  private record Contents(Trace header, Supplier<@Nullable Line> lines) {}
+  private record Contents(Trace header, boolean loops, Supplier<@Nullable Line> lines) {}
 
   /// Reads the header of a log. The caller must close `in`.
   ///
@@ -52,6 +52,11 @@ public final class LogReader {
   /// Returns the log's name and header, as a trace without steps.
   public Trace header() {
     return contents.header;
+  }
+
+  /// Whether the log says that its last steps repeat forever.
+  public boolean loops() {
+    return contents.loops;
   }
 
   /// Returns the keys that the user wants to be skipped.
@@ -87,7 +92,7 @@ public final class LogReader {
     var json = new Tokens();
     var trace = new NdjsonTrace(file, json.tokens, spec, ignored);
     return new Contents(
-        json.read(trace::header),
+        json.read(trace::header), trace.loops(),
         () -> json.<@Nullable Line>read(() -> trace.next(json.parser::readValueAsTree, Line::new)));
   }
 
@@ -105,7 +110,7 @@ public final class LogReader {
     var form = new ValueSchema.RecordOf(new TreeMap<>(spec.variables()));
     var steps = withInit(trace.steps()).iterator();
     return new Contents(
-        new Trace(file, trace.line(), trace.head(), List.of()),
+        new Trace(file, trace.line(), trace.head(), List.of()), trace.repeated().isPresent(),
         () -> steps.hasNext() ? line(steps.next(), form) : null);
   }
 

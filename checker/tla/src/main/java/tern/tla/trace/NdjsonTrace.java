@@ -99,6 +99,11 @@ public final class NdjsonTrace {
     return new Trace(file, line, HeadJson.read(members), List.of());
   }
 
+  /// Whether the header, once read, says that the last steps repeat forever.
+  boolean loops() {
+    return repeated != null;
+  }
+
   private boolean isIgnored(String key) {
     return ignored != null && ignored.contains(key);
   }

@@ -245,7 +245,7 @@ public record ClassBinding(
     }
     var graph =
         GoalSearch.requireComplete(name, GoalSearch.explore(name, system, List.of(), limits));
-    return verdicts(wanted, Check.of(system).onlyLiveness().within(limits), graph);
+    return verdicts(wanted, Check.of(system).onlyLiveness().doubting(doubts).within(limits), graph);
   }
 
   @Override
