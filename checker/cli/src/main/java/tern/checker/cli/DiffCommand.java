@@ -82,14 +82,14 @@ final class DiffCommand extends BindingCommand {
     boolean one = words.size() == 3;
     var reports = new ArrayList<DiffReport<?, ?>>();
     try {
-    for (var name : one ? words.subList(0, 1) : ModelOptions.smallModels()) {
-      var left = models.choose(name, heads.getFirst());
-      reports.add(compare(left.name(), left, models.choose(name, heads.getLast()), labels, one));
-    }
+      for (var name : one ? words.subList(0, 1) : ModelOptions.smallModels()) {
+        var left = models.choose(name, heads.getFirst());
+        reports.add(compare(left.name(), left, models.choose(name, heads.getLast()), labels, one));
+      }
     } finally { // a later model may run out of time
-    if (!one && !json && !reports.isEmpty()) {
-      print(DiffReport.table(reports));
-    }
+      if (!one && !json && !reports.isEmpty()) {
+        print(DiffReport.table(reports));
+      }
     }
     return reports.stream().allMatch(report -> report.diff().equal());
   }

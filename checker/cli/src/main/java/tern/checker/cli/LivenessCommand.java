@@ -2,8 +2,6 @@ package tern.checker.cli;
 
 import static java.util.stream.Collectors.joining;
 
-import tern.checker.binding.CommandResult;
-import tern.tla.support.FoundSoFar;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -11,11 +9,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.binding.CommandResult;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.liveness.FairSource;
 import tern.checker.ceph.liveness.LivenessReport;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.cli.html.PageHint;
+import tern.tla.support.FoundSoFar;
 import tern.tla.trace.TraceHeader;
 
 /// The command `tern liveness`, which checks liveness properties under fairness.
@@ -86,22 +86,23 @@ final class LivenessCommand extends BindingCommand {
     var hint = "";
     var found = new FoundSoFar();
     try {
-    for (var ceph : chosen()) {
-      var report = ceph.liveness(new TreeSet<>(without), deadline);
-      reports.add(report);
-      if (json) {
-        print(report.json().toString());
-      } else if (!report.holds()) {
-        found.add(CommandResult.text(report.lines()));
-        var options = without.stream().map(source -> " --without " + source).collect(joining());
-        hint = hint.isEmpty() ? "liveness " + ceph.arguments() + options + " --format html" : hint;
+      for (var ceph : chosen()) {
+        var report = ceph.liveness(new TreeSet<>(without), deadline);
+        reports.add(report);
+        if (json) {
+          print(report.json().toString());
+        } else if (!report.holds()) {
+          found.add(CommandResult.text(report.lines()));
+          var options = without.stream().map(source -> " --without " + source).collect(joining());
+          hint =
+              hint.isEmpty() ? "liveness " + ceph.arguments() + options + " --format html" : hint;
+        }
       }
-    }
     } finally { // a later model may run out of time
-    if (!json && !reports.isEmpty()) {
-      print(LivenessReport.table(reports));
-      PageHint.print(hint, out());
-    }
+      if (!json && !reports.isEmpty()) {
+        print(LivenessReport.table(reports));
+        PageHint.print(hint, out());
+      }
     }
     return reports.stream().allMatch(LivenessReport::holds);
   }

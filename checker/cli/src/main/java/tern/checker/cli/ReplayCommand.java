@@ -1,6 +1,5 @@
 package tern.checker.cli;
 
-import tern.tla.trace.NamedCall;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +16,7 @@ import tern.checker.engine.Text;
 import tern.checker.value.Value;
 import tern.harness.Plain;
 import tern.tla.UserError;
+import tern.tla.trace.NamedCall;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceReplay;
 import tern.tla.trace.ValuePath;
@@ -127,20 +127,28 @@ final class ReplayCommand extends BindingCommand {
       warnings.add("Warning: the trace has no step, so only its initial state was checked");
     }
     var first = trace.steps().getFirst().call();
-    if (trace.format() == Trace.Format.NDJSON && trace.hasStates() && first != null && !first.action().equals(NamedCall.INIT)) {
-      warnings.add("Warning: the first step was read as the initial state, so %s was not checked".formatted(first));
+    if (trace.format() == Trace.Format.NDJSON
+        && trace.hasStates()
+        && first != null
+        && !first.action().equals(NamedCall.INIT)) {
+      warnings.add(
+          "Warning: the first step was read as the initial state, so %s was not checked"
+              .formatted(first));
     }
     var violated = trace.head().violates();
     if (violated != null && !binding.requiresNamedViolation()) {
       warnings.add(unchecked(violated, "a class"));
-    } else if (violated != null && outcome instanceof TraceReplay.Agreement && !binding.isDescribedBy(trace.head())) {
+    } else if (violated != null
+        && outcome instanceof TraceReplay.Agreement
+        && !binding.isDescribedBy(trace.head())) {
       warnings.add(unchecked(violated, "another model or protocol"));
     }
     return warnings;
   }
 
   static String unchecked(String violated, String subject) {
-    return "Warning: the header names a violation of %s, which is not checked for %s".formatted(violated, subject);
+    return "Warning: the header names a violation of %s, which is not checked for %s"
+        .formatted(violated, subject);
   }
 
   private static List<String> lines(

@@ -105,7 +105,9 @@ final class ValidateCommand extends Subcommand {
             .orElseGet(() -> models.choose(name, header));
     var result = onKernel(name, chosen, log, mode);
     var warning =
-        result.mismatch().isEmpty() ? warning(log, chosen, result.validator()) : Optional.<String>empty();
+        result.mismatch().isEmpty()
+            ? warning(log, chosen, result.validator())
+            : Optional.<String>empty();
     if (result.mismatch().isEmpty() && mode == Mode.SPEC) {
       result = onSpec(result, chosen, jar);
     }
@@ -122,8 +124,11 @@ final class ValidateCommand extends Subcommand {
   /// Returns a warning about a claim of the header that was not checked; throws if one is false.
   private static Optional<String> warning(LogReader log, CephBinding chosen, Validator validator) {
     var head = log.header().head();
-    var violation = chosen.isDescribedBy(head) ? validator.checkHeader()
-        : Optional.ofNullable(head.violates()).map(it -> ReplayCommand.unchecked(it, "another model or protocol"));
+    var violation =
+        chosen.isDescribedBy(head)
+            ? validator.checkHeader()
+            : Optional.ofNullable(head.violates())
+                .map(it -> ReplayCommand.unchecked(it, "another model or protocol"));
     return violation.isEmpty() && log.loops()
         ? Optional.of("Warning: the log ends in a loop, which only tern replay checks")
         : violation;

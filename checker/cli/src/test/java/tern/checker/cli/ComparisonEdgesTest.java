@@ -17,7 +17,8 @@ import tern.harness.Promises;
 import tern.harness.Property;
 import tern.harness.StateMachine;
 
-/// Tests what a command reports when the comparison of a class with its spec says little or nothing.
+/// Tests what a command reports when the comparison of a class with its spec says little or
+/// nothing.
 @Isolated
 @Tag("exhaustive")
 final class ComparisonEdgesTest {

@@ -61,7 +61,9 @@ class LivenessCommandTest {
   @Test
   @Tag("exhaustive")
   void theModelsThatWereCheckedInTimeAreReported() {
-    var outcome = MainTest.tern("liveness", "handover", "late-large", "--without", "channels", "--time", "4s");
+    var outcome =
+        MainTest.tern(
+            "liveness", "handover", "late-large", "--without", "channels", "--time", "4s");
     assertEquals(2, outcome.status());
     assertTrue(outcome.out().contains("VIOLATED"), outcome.toString());
   }

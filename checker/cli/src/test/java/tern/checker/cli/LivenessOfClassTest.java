@@ -11,7 +11,8 @@ import tern.harness.StateMachine;
 
 /// Tests `tern liveness` on a user's class.
 final class LivenessOfClassTest {
-  public static final class Remembering implements StateMachine<Integer, String>, Promises<Integer> {
+  public static final class Remembering
+      implements StateMachine<Integer, String>, Promises<Integer> {
     int highest;
 
     @Override

@@ -214,6 +214,7 @@ final class OwnModuleTest {
   void aMisspeltFieldInAnExceptIsRefused() {
     home.replace("Home.tla", "Number == 7", "Typo == [Chain EXCEPT !.cap = {}]");
     home.replace("Home.cfg", "HomeTree", "Typo");
-    assertRefused("Home.cfg:4: Typo: The EXCEPT was applied to non-existing fields", tern("explore"));
+    assertRefused(
+        "Home.cfg:4: Typo: The EXCEPT was applied to non-existing fields", tern("explore"));
   }
 }

@@ -2,7 +2,6 @@ package tern.checker.conform;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.function.Consumer;
 import io.vavr.Tuple;
 import io.vavr.collection.Traversable;
 import io.vavr.control.Option;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -88,9 +88,9 @@ public final class ByName<S, E> implements Translation<S, E> {
     return new ByName<>(Mode.STRICT_INFERRING);
   }
 
-  /// Returns a translation that accepts every value, for traces. An optional value
-  /// becomes a set of at most one element, and null becomes `[null |-> TRUE]`. Any other value that
-  /// TLA+ does not have, such as a `double` or a large `long`, becomes its text.
+  /// Returns a translation that accepts every value, for traces. An optional value becomes a set of
+  /// at most one element, and null becomes `[null |-> TRUE]`. Any other value that TLA+ does not
+  /// have, such as a `double` or a large `long`, becomes its text.
   @Internal
   public static ByName<Object, Object> total() {
     return new ByName<>(Mode.TOTAL);

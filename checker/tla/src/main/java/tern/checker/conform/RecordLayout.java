@@ -43,8 +43,10 @@ record RecordLayout(boolean tuple, String field, @Nullable String tag) {
   /// Returns the layout that a class has in a diff: a record that implements any interface of the
   /// user's has a tag. No component can have the name `class`.
   static RecordLayout ofDiffs(Class<?> type) {
-    boolean tagged = ofTraces(type).tag != null
-        || Stream.of(type.getInterfaces()).anyMatch(it -> !it.getName().matches("(java|tern\\.harness)\\..*"));
+    boolean tagged =
+        ofTraces(type).tag != null
+            || Stream.of(type.getInterfaces())
+                .anyMatch(it -> !it.getName().matches("(java|tern\\.harness)\\..*"));
     var field = components(type).contains(TAG_FIELD) ? "class" : TAG_FIELD;
     return new RecordLayout(false, field, tagged ? ByName.tag(type) : null);
   }

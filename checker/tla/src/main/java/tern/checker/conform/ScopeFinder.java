@@ -78,7 +78,10 @@ record ScopeFinder(
     }
     for (var it : config.after("PROPERTY", "PROPERTIES")) {
       if (has(it.text(), STATE)) {
-        notes.add(ComparisonScope.WARNING + "%s: %s is a state predicate, so TLC tests it only in the initial states: use INVARIANT".formatted(config.place(it.line()), it.text()));
+        notes.add(
+            ComparisonScope.WARNING
+                + "%s: %s is a state predicate, so TLC tests it only in the initial states: use INVARIANT"
+                    .formatted(config.place(it.line()), it.text()));
       }
     }
     var fairness =

@@ -92,7 +92,8 @@ public final class LogReader {
     var json = new Tokens();
     var trace = new NdjsonTrace(file, json.tokens, spec, ignored);
     return new Contents(
-        json.read(trace::header), trace.loops(),
+        json.read(trace::header),
+        trace.loops(),
         () -> json.<@Nullable Line>read(() -> trace.next(json.parser::readValueAsTree, Line::new)));
   }
 
@@ -110,7 +111,8 @@ public final class LogReader {
     var form = new ValueSchema.RecordOf(new TreeMap<>(spec.variables()));
     var steps = withInit(trace.steps()).iterator();
     return new Contents(
-        new Trace(file, trace.line(), trace.head(), List.of()), trace.repeated().isPresent(),
+        new Trace(file, trace.line(), trace.head(), List.of()),
+        trace.repeated().isPresent(),
         () -> steps.hasNext() ? line(steps.next(), form) : null);
   }
 

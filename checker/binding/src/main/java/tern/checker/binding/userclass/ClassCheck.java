@@ -1,6 +1,5 @@
 package tern.checker.binding.userclass;
 
-import tern.harness.Plain;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +21,7 @@ import tern.checker.engine.StateGraph;
 import tern.checker.tlc.TlcJar;
 import tern.harness.OneLine;
 import tern.harness.Paper;
+import tern.harness.Plain;
 import tern.tla.UserError;
 import tools.jackson.databind.node.ObjectNode;
 

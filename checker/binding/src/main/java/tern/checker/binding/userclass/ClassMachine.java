@@ -175,10 +175,10 @@ final class ClassMachine implements ReplayTarget {
     return new Path<>(at.step.next(), steps.reversed());
   }
 
-  /// Converts a behaviour of the class's [TranslatedGraph] to a path of its Java states
-  /// and events.
+  /// Converts a behaviour of the class's [TranslatedGraph] to a path of its Java states and events.
   static Path<Object, Object> path(ClassBinding binding, ValuePath behaviour) {
-    var machine = new ClassMachine(binding, behaviour.initial(), (state, _) -> ClassSteps.stateInDiff(state));
+    var machine =
+        new ClassMachine(binding, behaviour.initial(), (state, _) -> ClassSteps.stateInDiff(state));
     machine.names = ClassSteps.DIFF_NAMES;
     behaviour.moves().forEach(move -> machine.follow(move.call(), move.next()));
     return machine.path(_ -> true, 0);

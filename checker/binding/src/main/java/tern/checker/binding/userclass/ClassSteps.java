@@ -92,7 +92,9 @@ final class ClassSteps {
 
   /// Translates a state for a diff, in which the state itself may be one of several records.
   static Value stateInDiff(Object state) {
-    return state instanceof Record || state instanceof World ? DIFF_NAMES.value(state) : state(state);
+    return state instanceof Record || state instanceof World
+        ? DIFF_NAMES.value(state)
+        : state(state);
   }
 
   /// Translates a state of any type to a TLA+ record with the single variable [#WHOLE].

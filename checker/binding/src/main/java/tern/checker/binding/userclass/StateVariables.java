@@ -1,13 +1,13 @@
 package tern.checker.binding.userclass;
 
-import tern.tla.UserError;
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.ByName;
 import tern.checker.value.Fn;
 import tern.checker.value.Value;
+import tern.tla.UserError;
 
 /// A state of a user's class, translated to a TLA+ record when a variable is first read. Not
 /// thread-safe.
@@ -44,14 +44,21 @@ final class StateVariables {
     return stringsAndConstants.contains(text);
   }
 
-  /// Throws if `text` stands for an enum constant, and `other` is one of that enum in the wrong case.
+  /// Throws if `text` stands for an enum constant, and `other` is one of that enum in the wrong
+  /// case.
   void requireCase(String text, String other) {
     for (var it : stringsAndConstants) {
       if (it instanceof Enum<?> constant && constant.toString().equals(text) && !hasString(text)) {
         var type = constant.getDeclaringClass();
-        var alike = Stream.of(type.getEnumConstants()).map(Object::toString).filter(other::equalsIgnoreCase).toList();
+        var alike =
+            Stream.of(type.getEnumConstants())
+                .map(Object::toString)
+                .filter(other::equalsIgnoreCase)
+                .toList();
         if (!alike.isEmpty() && !alike.contains(other)) {
-          throw new UserError("%s has no constant %s, did you mean %s?".formatted(type.getSimpleName(), other, alike.getFirst()));
+          throw new UserError(
+              "%s has no constant %s, did you mean %s?"
+                  .formatted(type.getSimpleName(), other, alike.getFirst()));
         }
       }
     }

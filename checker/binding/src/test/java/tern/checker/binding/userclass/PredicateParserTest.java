@@ -155,7 +155,10 @@ class PredicateParserTest {
         error.getMessage());
   }
 
-  private enum Mode { READ, WRITE }
+  private enum Mode {
+    READ,
+    WRITE
+  }
 
   private record Holding(Mode type) implements Role {}
 

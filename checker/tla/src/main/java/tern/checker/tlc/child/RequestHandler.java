@@ -1,6 +1,5 @@
 package tern.checker.tlc.child;
 
-import tlc2.output.EC;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -10,6 +9,7 @@ import tern.checker.tlc.wire.Fault.Kind;
 import tern.checker.tlc.wire.RequestKind;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
+import tlc2.output.EC;
 import tlc2.tool.ITool;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
