@@ -60,8 +60,9 @@ final class ComparisonEdgesTest {
         Spec == x = 0 /\\ [][Next]_x
         %s
         ====
-        """;
-    var file = Files.writeString(directory.resolve("Flip.tla"), module.formatted(definition));
+        """
+            .formatted(definition);
+    var file = Files.writeString(directory.resolve("Flip.tla"), module);
     var rest = Stream.of(Flip.class.getName(), "--spec", file.toString());
     var outcome = MainTest.tern(Stream.concat(Stream.of(words), rest).toArray(String[]::new));
     assertEquals(status, outcome.status(), outcome.toString());
