@@ -91,6 +91,29 @@ class InsertionOrderTest {
     assertEquals(List.of("Unserved", "Unserved"), reported);
   }
 
+  @Test
+  void aViolationIsKeptIfTheSearchOfAllOrdersReachesItsLimit() {
+    var members =
+        new Machine<Set<Integer>>(
+            new LinkedHashSet<>(),
+            set -> {
+              var steps = new ArrayList<Step<Set<Integer>, Object>>();
+              set.stream().limit(1).forEach(it -> steps.add(new Step<>("Greet" + it, set)));
+              for (int member = 0; member < 7; member++) {
+                var next = new LinkedHashSet<>(set);
+                if (next.add(member)) {
+                  steps.add(new Step<>("Join" + member, next));
+                }
+              }
+              return steps;
+            });
+
+    var result = Check.of(members).always("Room", it -> it.size() < 7).maxStates(200).run();
+
+    assertEquals(7, result.violations().getFirst().path().length());
+    assertTrue(result.warnings().getFirst().startsWith("equal values differ"), result.toString());
+  }
+
   private static <T> void assertFound(
       Function<List<Integer>, T> build, Function<T, ? extends Collection<Integer>> list) {
     var result = fuzzAndCheck(new Queue<>(build, list));

@@ -99,10 +99,14 @@ public final class Explorer {
     graph.twins =
         new Watchdog(left.time())
             .call(() -> new TwinSearch<>(tables, questions, merged, it -> it < expanded, left));
-    return graph.twins.witness().isEmpty()
-        ? graph
-        : explore(
+    if (graph.twins.witness().isEmpty()) {
+      return graph;
+    }
+    var apart =
+        explore(
             TransitionCache.apart(system, catching), questions, left, progress, untilTrue, null);
+    // The merged graph warns that it may be inexact, which is better than losing its violation.
+    return apart.complete() || apart.hasViolation() || !graph.hasViolation() ? apart : graph;
   }
 
   <S, N, M, E> StateGraph<S, E> explore(

@@ -464,6 +464,13 @@ public final class StateGraph<S, E> {
     return Collections.unmodifiableSortedMap(totals.failures);
   }
 
+  /// Whether a state that has been expanded has a violation, a fatal failure or an exception.
+  boolean hasViolation() {
+    return !totals.failures.isEmpty()
+        || !caught.isEmpty()
+        || verdicts().stream().anyMatch(it -> it.kind() != Question.Kind.REACH && !it.holds());
+  }
+
   /// An exception with the number of the first state in which it was thrown.
   @Internal
   public record Caught(Thrown thrown, int state) {}
