@@ -63,7 +63,7 @@ public record Lock(int clients, Manner manner, boolean giving)
   @Override
   public State initial() {
     var idle = IntStream.rangeClosed(1, clients).boxed().collect(toMap(c -> c, _ -> "idle"));
-    return new State(idle, Set.of(), List.of());
+    return new State(Map.copyOf(idle), Set.of(), List.of());
   }
 
   @Override

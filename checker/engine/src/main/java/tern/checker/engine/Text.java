@@ -17,6 +17,6 @@ public final class Text {
 
   /// Returns a number with its noun, such as `1 step` or `2,000 steps`.
   public static String count(long number, String noun) {
-    return format("%,d %s%s", number, noun, number == 1 ? "" : "s");
+    return Text.format("%,d %s%s", number, noun, number == 1 ? "" : "s");
   }
 }

@@ -68,7 +68,7 @@ public final class TwinSearch<S, E> {
               .equals(behaviour(graph, theirs, merged, it -> it))) {
             continue;
           }
-        } catch (ExplorationException ignored) {
+        } catch (ExplorationException | InvalidProtocolException ignored) {
           // A search with twins kept apart reports it.
         }
         witness = new Witness<>(apart, twin, merged);

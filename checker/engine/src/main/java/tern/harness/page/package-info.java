@@ -1,5 +1,7 @@
 /// Converts the state graph or a trace of a user's protocol to the data of the browser page.
+@Internal
 @NullMarked
 package tern.harness.page;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;

@@ -2,6 +2,7 @@ package tern.checker.tlc;
 
 import java.time.Duration;
 import java.util.List;
+import tern.checker.engine.Internal;
 import tern.checker.engine.Limits;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Value;
@@ -30,6 +31,7 @@ public interface GraphListener {
   default void outline(SpecOutline outline) {}
 
   /// Returns the time after which the run gives up on a call of this listener that hangs.
+  @Internal
   default Duration timeLimit() {
     return Limits.NONE.time();
   }

@@ -1,5 +1,7 @@
 /// The tables in which a search stores states and values compactly.
+@Internal
 @NullMarked
 package tern.checker.engine.store;
 
 import org.jspecify.annotations.NullMarked;
+import tern.checker.engine.Internal;
