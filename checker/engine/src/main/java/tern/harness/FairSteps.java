@@ -1,5 +1,7 @@
 package tern.harness;
 
+import java.util.stream.Stream;
+import java.util.function.Predicate;
 import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
@@ -98,34 +100,38 @@ final class FairSteps<E> implements LivenessProblem.Conditions<E> {
   }
 
   /// Returns a sentence about a step that is enabled where a counterexample ends or repeats, but
-  /// that it never takes because no fairness requires that. Faults are never suggested.
-  <S> Optional<String> unfairStep(String property, Lasso<S, E> lasso, StateGraph<S, E> graph) {
+  /// that it never takes because no fairness requires that. A step that reaches `goal` comes first,
+  /// even if it is weakly fair. Faults are never suggested.
+  <S> Optional<String> unfairStep(String property, Predicate<S> goal, Lasso<S, E> lasso, StateGraph<S, E> graph) {
     var repeated = lasso.cycle().stream().map(Step::event).toList();
     var unfair = new ArrayList<E>();
+    var reaching = new ArrayList<E>();
     var cursor = graph.cursor();
     int state = graph.endOf(lasso.stem());
-    for (int i = 0; i < Math.max(1, repeated.size()) && unfair.isEmpty(); i++) {
+    for (int i = 0; i < Math.max(1, repeated.size()) && reaching.isEmpty(); i++) {
       int from = state;
       cursor.go(from);
       cursor.forEachStep((id, owed, next) -> {
         var event = cursor.event(id);
-        if (next != from
-            && !repeated.contains(event)
-            && !Pitfalls.isFault(event)
-            && of(event, cursor.node(), owed, cursor::state).stream()
-                .noneMatch(Condition::enables)) {
+        if (next == from || repeated.contains(event) || Pitfalls.isFault(event)) {
+          return;
+        }
+        if (goal.test(graph.state(next))) {
+          reaching.add(event);
+        } else if (of(event, cursor.node(), owed, cursor::state).stream().noneMatch(Condition::enables)) {
           unfair.add(event);
         }
       });
       state = repeated.isEmpty() ? from : graph.after(from, lasso.cycle().get(i));
     }
-    return unfair.stream()
+    return Stream.concat(reaching.stream(), unfair.stream())
         .findFirst()
         .map(it ->
-            "in the counterexample to %s, \"%s\" is enabled but not fair; if it must happen, declare Fairness.%s(\"%s\").each()%s"
+            "in the counterexample to %s, \"%s\" is enabled but not %s; if it must happen, declare Fairness.%s(\"%s\").each()%s"
                 .formatted(
                     property,
                     ValueFormat.text(it),
+                    repeated.isEmpty() ? "fair" : "strongly fair",
                     repeated.isEmpty() ? "weak" : "strong",
                     system.action(it),
                     declared.equals(List.of(byDefault)) ? " and Fairness.byDefault()" : ""));

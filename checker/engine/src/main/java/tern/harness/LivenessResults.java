@@ -58,7 +58,7 @@ final class LivenessResults<S, E> {
       var it = wanted.get(i);
       var lasso = results.get(i).lasso();
       if (lasso.isPresent()) {
-        fair.unfairStep(it.name(), lasso.get(), graph).ifPresent(warnings::add);
+        fair.unfairStep(it.name(), goal(it), lasso.get(), graph).ifPresent(warnings::add);
       } else if (it.kind() == Kind.LEADS_TO && isNeverTrue(premise(it)) && !throwing.contains(it)) {
         warnings.add("the premise of " + it.name() + " is true in none of the states found");
       } else if (graph.outside() > 0 && !throwing.contains(it)) {

@@ -256,7 +256,10 @@ class FairnessTest {
     var result = door().fair(Fairness.byDefault(), strong("Pas")).run();
     var warning =
         "the strong fairness of Pas as a whole matches no step that changes the state; the actions that do are Close, Open, Pass";
-    assertEquals(List.of(warning), result.warnings());
+    var remedy =
+        "in the counterexample to %s, \"Pass\" is enabled but not strongly fair; if it must happen, declare Fairness.strong(\"Pass\").each()"
+            .formatted(result.violations().getFirst().property());
+    assertEquals(List.of(warning, remedy), result.warnings());
     assertTrue(result.toString().contains("Warning: " + warning + ".\n"));
   }
 
