@@ -1,7 +1,5 @@
 package tern.harness;
 
-import java.util.stream.Stream;
-import java.util.function.Predicate;
 import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
@@ -11,7 +9,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.StateGraph;
@@ -102,7 +102,8 @@ final class FairSteps<E> implements LivenessProblem.Conditions<E> {
   /// Returns a sentence about a step that is enabled where a counterexample ends or repeats, but
   /// that it never takes because no fairness requires that. A step that reaches `goal` comes first,
   /// even if it is weakly fair. Faults are never suggested.
-  <S> Optional<String> unfairStep(String property, Predicate<S> goal, Lasso<S, E> lasso, StateGraph<S, E> graph) {
+  <S> Optional<String> unfairStep(
+      String property, Predicate<S> goal, Lasso<S, E> lasso, StateGraph<S, E> graph) {
     var repeated = lasso.cycle().stream().map(Step::event).toList();
     var unfair = new ArrayList<E>();
     var reaching = new ArrayList<E>();
@@ -118,7 +119,8 @@ final class FairSteps<E> implements LivenessProblem.Conditions<E> {
         }
         if (goal.test(graph.state(next))) {
           reaching.add(event);
-        } else if (of(event, cursor.node(), owed, cursor::state).stream().noneMatch(Condition::enables)) {
+        } else if (of(event, cursor.node(), owed, cursor::state).stream()
+            .noneMatch(Condition::enables)) {
           unfair.add(event);
         }
       });

@@ -264,9 +264,14 @@ class PitfallsTest {
                   default -> List.of();
                 });
 
-    var result = Check.of(loop).eventually("Left", n -> n == 2).fair(Fairness.weak("Go"), Fairness.weak("Leave")).run();
+    var result =
+        Check.of(loop)
+            .eventually("Left", n -> n == 2)
+            .fair(Fairness.weak("Go"), Fairness.weak("Leave"))
+            .run();
 
-    assertWarns("in the counterexample to Left, \"Leave\" is enabled but not strongly fair", result);
+    assertWarns(
+        "in the counterexample to Left, \"Leave\" is enabled but not strongly fair", result);
     assertTrue(result.toString().contains("Fairness.strong(\"Leave\").each()."), result.toString());
   }
 

@@ -2,7 +2,6 @@ package tern.checker.engine;
 
 import java.util.Optional;
 import tern.checker.engine.store.HeapMonitor;
-import tern.checker.engine.store.PairTable;
 import tern.checker.engine.store.VectorTree;
 
 /// Detects when an exploration reaches one of its [Limits].

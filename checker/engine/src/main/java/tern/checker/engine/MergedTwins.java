@@ -5,7 +5,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import tern.checker.engine.reflect.Details;
 import tern.checker.engine.reflect.Details.Detail;
 
 /// The fields in which the [twins][Details] differ that a search has taken for one value.

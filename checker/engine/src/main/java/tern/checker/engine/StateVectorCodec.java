@@ -19,7 +19,6 @@ import tern.checker.engine.reflect.ValueType;
 import tern.checker.engine.store.Interner;
 import tern.checker.engine.store.PagedArray;
 import tern.checker.engine.store.RecentCollections;
-import tern.checker.engine.store.VectorTree;
 
 /// Converts the states of a [state machine][StateMachines] to vectors and back. Each component of
 /// the state's record has a place in the vector, and each of its distinct values is stored once.

@@ -11,7 +11,6 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.MovePacker.Cause;
 import tern.checker.engine.guard.Guard;
-import tern.checker.engine.reflect.Details;
 import tern.checker.engine.store.AppendOnlyTable;
 import tern.checker.engine.store.Interner;
 import tern.checker.engine.store.PagedArray;

@@ -1,7 +1,5 @@
 package tern.checker.engine;
 
-import tern.checker.engine.guard.Guard;
-
 /// A [NodeSystem] of Tern's own, which needs no [Guard] around it.
 @Internal
 public interface Trusted {

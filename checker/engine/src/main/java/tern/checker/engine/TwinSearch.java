@@ -9,7 +9,6 @@ import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.guard.Watchdog;
-import tern.checker.engine.reflect.Details;
 
 /// Finds out whether a protocol can tell [twins][Details] apart, after a search has merged some. It
 /// explores the protocol with twins kept apart, and compares each state with the merged one. If all

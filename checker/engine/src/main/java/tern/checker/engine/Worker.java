@@ -10,7 +10,6 @@ import tern.checker.engine.guard.Watchdog;
 import tern.checker.engine.store.PairBatch;
 import tern.checker.engine.store.PairTable;
 import tern.checker.engine.store.RecentRoots;
-import tern.checker.engine.store.VectorTree;
 
 /// The per-thread part of an exploration, which computes the successors of states and evaluates the
 /// properties (`Question`s) on them. Not thread-safe.

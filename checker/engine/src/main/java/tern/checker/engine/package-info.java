@@ -13,4 +13,3 @@
 package tern.checker.engine;
 
 import org.jspecify.annotations.NullMarked;
-import tern.checker.engine.store.VectorTree;

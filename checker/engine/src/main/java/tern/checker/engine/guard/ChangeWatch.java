@@ -2,9 +2,7 @@ package tern.checker.engine.guard;
 
 import java.util.ArrayDeque;
 import java.util.Queue;
-import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.reflect.MutationFingerprint;
-import tern.checker.engine.store.Interner;
 
 /// Watches the latest modifiable values of a run that keeps no table of its values. It detects a
 /// change through any reference, as an [Interner] does. Thread-safe.

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.Channels;
 import tern.checker.engine.Effect;
-import tern.checker.engine.Explorer;
 import tern.checker.engine.Internal;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;

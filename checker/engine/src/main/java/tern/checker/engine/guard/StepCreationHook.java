@@ -1,9 +1,6 @@
 package tern.checker.engine.guard;
 
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Effect;
-import tern.checker.engine.Move;
-import tern.checker.engine.Step;
 
 /// Tells a [Guard] about each [Step], [Move] and [Effect] at the moment when a protocol creates it.
 /// A protocol that reuses one collection for several steps can be detected only then: by the time

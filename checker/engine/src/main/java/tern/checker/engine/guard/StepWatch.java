@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Move;
-import tern.checker.engine.Step;
 import tern.checker.engine.reflect.MutationFingerprint;
 
 /// Watches one call of a protocol's code, and detects if it changes its arguments, or a value that

@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.MergedTwins;
 import tern.checker.engine.guard.ChangeWatch;
 import tern.checker.engine.reflect.Details;
