@@ -8,7 +8,7 @@ import tern.checker.engine.store.VectorTree;
 final class LimitMonitor {
   private static final long INTERVAL_NANOS = 50_000_000;
 
-  /// An upper bound on the number of entries that a [PairTable] gains between two heap checks.
+  /// An upper bound on the number of entries that a `PairTable` gains between two heap checks.
   private static final int SOON = 1 << 20;
 
   private final Limits limits;

@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import tern.checker.engine.reflect.Details.Detail;
 
-/// The fields in which the [twins][Details] differ that a search has taken for one value.
-/// Thread-safe.
+/// The fields in which the [twins][tern.checker.engine.reflect.Details] differ that a search has
+/// taken for one value. Thread-safe.
 @Internal
 public final class MergedTwins {
   private final SortedSet<String> fields = new TreeSet<>();

@@ -123,7 +123,7 @@ final class StateVectorCodec<N> {
         parts++, values.size() - 1, constantOnly, new PagedArray<>(), new PagedArray<>());
   }
 
-  /// Returns the length of a vector. A [VectorTree] needs at least two places.
+  /// Returns the length of a vector. A `VectorTree` needs at least two places.
   int places() {
     return Math.max(2, values.size());
   }

@@ -56,7 +56,7 @@ final class TransitionCache<S, N, M, E> {
   /// The encoding of a state machine's states, or null if each node has one place.
   final @Nullable StateVectorCodec<N> components;
 
-  /// The [twins][Details] that this cache has given one id.
+  /// The [twins][tern.checker.engine.reflect.Details] that this cache has given one id.
   final MergedTwins twins = new MergedTwins();
 
   /// A memo table whose keys are pairs of ids.
@@ -79,7 +79,8 @@ final class TransitionCache<S, N, M, E> {
     this(protocol, catching, false);
   }
 
-  /// Returns an empty cache that gives different ids to [twins][Details].
+  /// Returns an empty cache that gives different ids to
+  /// [twins][tern.checker.engine.reflect.Details].
   static <S, N, M, E> TransitionCache<S, N, M, E> apart(
       NodeSystem<S, N, M, E> protocol, boolean catching) {
     return new TransitionCache<>(protocol, catching, false, true);

@@ -1,6 +1,6 @@
 package tern.checker.engine;
 
-/// A [NodeSystem] of Tern's own, which needs no [Guard] around it.
+/// A [NodeSystem] of Tern's own, which needs no `Guard` around it.
 @Internal
 public interface Trusted {
   /// Whether the system passes on the values of a user's protocol, which may be modifiable, and its

@@ -10,9 +10,9 @@ import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.guard.Watchdog;
 
-/// Finds out whether a protocol can tell [twins][Details] apart, after a search has merged some. It
-/// explores the protocol with twins kept apart, and compares each state with the merged one. If all
-/// of them behave alike, the merged graph is exact.
+/// Finds out whether a protocol can tell [twins][tern.checker.engine.reflect.Details] apart, after
+/// a search has merged some. It explores the protocol with twins kept apart, and compares each
+/// state with the merged one. If all of them behave alike, the merged graph is exact.
 @Internal
 public final class TwinSearch<S, E> {
   /// The number of states at which this search gives up, as a set of n elements has n! orders.

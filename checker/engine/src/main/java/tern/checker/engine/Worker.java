@@ -30,7 +30,7 @@ final class Worker<S, N, M, E> {
   @FunctionalInterface
   interface StepVisitor {
     /// Visits one step. `event` is the event's id, and `root` is the successor state in compressed
-    /// form; see [VectorTree].
+    /// form; see `VectorTree`.
     void step(int event, long root);
   }
 
@@ -158,7 +158,7 @@ final class Worker<S, N, M, E> {
 
   // Queries on stored states, for StateGraph.
 
-  /// Returns the initial state with index `start`, in compressed form; see [VectorTree].
+  /// Returns the initial state with index `start`, in compressed form; see `VectorTree`.
   long initial(int start) {
     return expander.loadInitial(start);
   }
@@ -175,7 +175,7 @@ final class Worker<S, N, M, E> {
   }
 
   /// Returns the first event that leads from one state to another. Both states are in compressed
-  /// form; see [VectorTree].
+  /// form; see `VectorTree`.
   E eventBetween(long from, long to) {
     var between = new ArrayList<Integer>();
     forEachStep(

@@ -4,7 +4,7 @@
 ///
 /// A step depends only on one node's value and one message, so it is computed once and cached. Node
 /// values, messages and channel contents get integer ids, a state is a short vector of ids
-/// ([VectorTree]), and computing successors is a series of table lookups ([Expander]). For steps
+/// (`VectorTree`), and computing successors is a series of table lookups ([Expander]). For steps
 /// that commute, only one order is looked up ([SleepSets]). The package is independent of any
 /// protocol.
 ///

@@ -5,7 +5,7 @@ import java.util.Queue;
 import tern.checker.engine.reflect.MutationFingerprint;
 
 /// Watches the latest modifiable values of a run that keeps no table of its values. It detects a
-/// change through any reference, as an [Interner] does. Thread-safe.
+/// change through any reference, as an `Interner` does. Thread-safe.
 public final class ChangeWatch {
   private static final int MOST_VALUES = 20_000;
 
@@ -29,7 +29,7 @@ public final class ChangeWatch {
     }
   }
 
-  /// Throws an [InvalidProtocolException] if a watched value has changed.
+  /// Throws an `InvalidProtocolException` if a watched value has changed.
   public synchronized void requireUnchanged() {
     latest.forEach(it -> requireUnchanged(it.what, it.value, it.fingerprint));
   }

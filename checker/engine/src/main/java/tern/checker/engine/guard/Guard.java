@@ -79,7 +79,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
     return new Guard<>(system, system instanceof Trusted, List.of(), start, purse);
   }
 
-  /// Like [#of], but lets a node send on any link, as a direct user of the [Explorer] may.
+  /// Like [#of], but lets a node send on any link, as a direct user of the `Explorer` may.
   public static <S, N, M, E> NodeSystem<S, N, M, E> withForeignSends(
       NodeSystem<S, N, M, E> system) {
     return system instanceof Trusted ? system : new Guard<>(system, true);

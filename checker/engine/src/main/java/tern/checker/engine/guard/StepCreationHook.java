@@ -2,7 +2,7 @@ package tern.checker.engine.guard;
 
 import org.jspecify.annotations.Nullable;
 
-/// Tells a [Guard] about each [Step], [Move] and [Effect] at the moment when a protocol creates it.
+/// Tells a [Guard] about each `Step`, `Move` and `Effect` at the moment when a protocol creates it.
 /// A protocol that reuses one collection for several steps can be detected only then: by the time
 /// that it returns, the collection has its final content.
 public final class StepCreationHook {

@@ -14,7 +14,7 @@ final class StepWatch implements StepCreationHook.Listener {
   private final List<Created> created = new ArrayList<>();
 
   /// The index in `created` of the step that is expected to be reported again. A state machine's
-  /// steps are reported twice in the same order, as [Step]s and as [Move]s.
+  /// steps are reported twice in the same order, as `Step`s and as `Move`s.
   private int repeated;
 
   private record Created(

@@ -133,7 +133,7 @@ public final class Interner<T> {
     return fingerprints.get(number) != null;
   }
 
-  /// Throws an [InvalidProtocolException] if any watched value has changed.
+  /// Throws an `InvalidProtocolException` if any watched value has changed.
   public void requireUnchanged() {
     for (int number = watched == null ? 0 : size(); number > 0; number--) {
       var unused = value(number - 1);
