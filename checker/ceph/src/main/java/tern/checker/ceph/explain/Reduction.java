@@ -18,7 +18,7 @@ public record Reduction(ValuePath behaviour, String sentence) {
   /// Shortens a trace of `model` to the steps that its safety violation needs, and drops any loop
   /// after the violation. A trace that has a loop but no safety violation is returned unchanged.
   ///
-  /// @throws BadTrace if the trace has neither a violation nor a loop
+  /// @throws tern.tla.trace.TraceFormatException if the trace has neither a violation nor a loop
   public static Reduction of(Model model, ValuePath behaviour) {
     return Reducer.reduce(model, KernelMachine.path(behaviour))
         .map(reduced -> of(model, behaviour, reduced))
