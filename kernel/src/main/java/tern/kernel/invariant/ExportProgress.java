@@ -22,8 +22,9 @@ record ExportProgress(
       new ExportProgress(false, false, TreeSet.empty(), TreeSet.empty());
 
   static ExportProgress of(Model model, Mds m) {
+    int attempts = m.lastTid(); // attempts are numbered from 1
     boolean disturbed =
-        m.lastTid() > 1
+        attempts > 1
             || m.map().epoch() != model.rules().firstMap().epoch()
             || m.halted()
             || m.readonly()
@@ -33,7 +34,7 @@ record ExportProgress(
         ? DISTURBED
         : new ExportProgress(
             true,
-            m.lastTid() == 1,
+            attempts == 1,
             roots(m, export -> !(export instanceof Export.Cancelling)),
             roots(m, export -> mustContinue(model, export)));
   }
@@ -60,11 +61,13 @@ record ExportProgress(
       Model model, TreeMap<Rank, ExportProgress> before, TreeMap<Rank, ExportProgress> after) {
     return !isUndisturbed(before)
         || !isUndisturbed(after)
-        || before.forAll(rank -> after.get(rank._1).get().running.containsAll(rank._2.required));
+        || before.forAll(
+            entry -> entry.apply((r, old) -> after.get(r).get().running.containsAll(old.required)));
   }
 
   /// Whether exactly one export has begun, and nothing interferes with it. TLA+: `Undisturbed`.
   private static boolean isUndisturbed(TreeMap<Rank, ExportProgress> ranks) {
-    return ranks.forAll(rank -> rank._2.undisturbed) && ranks.count(rank -> rank._2.begun) == 1;
+    return ranks.valuesIterator().forAll(ExportProgress::undisturbed)
+        && ranks.valuesIterator().count(ExportProgress::begun) == 1;
   }
 }

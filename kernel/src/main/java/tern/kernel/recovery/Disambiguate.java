@@ -32,11 +32,13 @@ final class Disambiguate {
     return t.mds().state() == State.RESOLVE ? resolved(t) : survived(t);
   }
 
+  /// Ends the resolve phase of a rank that did not fail.
   private static Step survived(Step t) {
     return t.check(t.mds().ambiguousImports().isEmpty(), Assertion.DisambiguateMyImports)
         .then(Rejoins::maybeSendPendingRejoins);
   }
 
+  /// Ends the resolve phase of a recovering rank, which then asks for the state `RECONNECT`.
   private static Step resolved(Step t) {
     return Reconnecting.goOn(
         disambiguateOtherImports(t)
@@ -60,6 +62,7 @@ final class Disambiguate {
         m -> m.withRecovery(m.recovery().withOtherAmbiguousImports(TreeMap.empty())));
   }
 
+  /// Settles one import of another rank, `owner`.
   private static Step other(Step t, Dir d, TreeSet<Dir> bounds, Rank owner) {
     if (!t.mds().holds(d)) {
       return t;

@@ -195,7 +195,7 @@ abstract class BindingCommand extends Subcommand {
       if (result.pageCommand().isPresent()) {
         PageHint.print(result.pageCommand().get(), out());
       } else if (Browser.isTerminal() && result.counterexample().isPresent()) {
-        PageHint.again(spec);
+        PageHint.printRerun(spec);
       }
     }
     out().flush();

@@ -154,7 +154,7 @@ final class FormatOptions {
       case TLA -> module().write(trace);
     }
     if (printsDiagram() && trace.violates() && command != null && !hinted) {
-      PageHint.again(command);
+      PageHint.printRerun(command);
     }
     hinted = true; // the page shows only the first trace of a command
   }

@@ -154,7 +154,7 @@ final class FuzzRun {
         && !options.wantsPage()
         && !command.json
         && target.hasPageForEveryTrace()) {
-      PageHint.again(command.spec, "--random-seed " + plan.seed());
+      PageHint.printRerun(command.spec, "--random-seed", String.valueOf(plan.seed()));
     }
     return found;
   }

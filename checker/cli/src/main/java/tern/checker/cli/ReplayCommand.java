@@ -108,7 +108,7 @@ final class ReplayCommand extends BindingCommand {
       lines(trace, binding, outcome).forEach(line -> print(Plain.of(line)));
       warnings.forEach(line -> print(Plain.of(line)));
       if (files.size() == 1 && Browser.isTerminal() && binding.view(trace, outcome).violates()) {
-        PageHint.again(spec);
+        PageHint.printRerun(spec);
       }
     } else {
       formats.print(binding.view(trace, outcome), out());

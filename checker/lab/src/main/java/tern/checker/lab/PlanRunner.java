@@ -28,14 +28,14 @@ public record PlanRunner(Runner runner, int jobs, Optional<Path> output) {
   /// Runs one plan or control, as [Lab#run] does.
   @FunctionalInterface
   public interface Runner {
-    PlanResult run(Plan plan, boolean control, Optional<Path> output, Consumer<String> steps);
+    PlanResult run(Plan plan, boolean isControl, Optional<Path> output, Consumer<String> steps);
   }
 
   /// An observer of the runs, which several threads may call.
   public interface Listener {
-    void begin(Plan plan, boolean control);
+    void begin(Plan plan, boolean isControl);
 
-    void step(Plan plan, boolean control, String step);
+    void step(Plan plan, boolean isControl, String step);
 
     void end(Reproduction result);
   }
@@ -50,19 +50,23 @@ public record PlanRunner(Runner runner, int jobs, Optional<Path> output) {
       var finished = new ExecutorCompletionService<Job>(pool);
       var waiting = new ArrayDeque<Callable<Job>>();
       for (var plan : plans) {
-        waiting.add(() -> run(plan, false, listener));
-        waiting.add(() -> run(plan, true, listener));
+        waiting.add(() -> runJob(plan, /* isControl= */ false, listener));
+        waiting.add(() -> runJob(plan, /* isControl= */ true, listener));
       }
       var halves = new HashMap<Plan, Job>();
       var results = new HashMap<Plan, Reproduction>();
-      for (int running = 0; results.size() < plans.size(); running--) {
-        for (; running < jobs && !waiting.isEmpty(); running++) {
+      int running = 0;
+      while (results.size() < plans.size()) {
+        if (running < jobs && !waiting.isEmpty()) {
           var _ = finished.submit(waiting.remove());
+          running++;
+          continue;
         }
         var job = next(finished);
+        running--;
         var other = halves.put(job.plan(), job);
         if (other != null) {
-          var result = job.control() ? other.with(job) : job.with(other);
+          var result = job.isControl() ? other.withControl(job) : job.withControl(other);
           results.put(job.plan(), result);
           listener.end(result);
         }
@@ -74,17 +78,17 @@ public record PlanRunner(Runner runner, int jobs, Optional<Path> output) {
   }
 
   /// A finished run of a plan or of its control.
-  private record Job(Plan plan, boolean control, PlanResult run) {
-    Reproduction with(Job control) {
-      return new Reproduction(plan, run, control.run());
+  private record Job(Plan plan, boolean isControl, PlanResult result) {
+    Reproduction withControl(Job control) {
+      return new Reproduction(plan, result, control.result());
     }
   }
 
-  private Job run(Plan plan, boolean control, Listener listener) {
-    listener.begin(plan, control);
-    var logs = output.map(it -> it.resolve(plan.finding(), control ? "control" : "plan"));
-    return new Job(
-        plan, control, runner.run(plan, control, logs, step -> listener.step(plan, control, step)));
+  private Job runJob(Plan plan, boolean isControl, Listener listener) {
+    listener.begin(plan, isControl);
+    var logs = output.map(it -> it.resolve(plan.finding(), isControl ? "control" : "plan"));
+    var result = runner.run(plan, isControl, logs, step -> listener.step(plan, isControl, step));
+    return new Job(plan, isControl, result);
   }
 
   private static Job next(CompletionService<Job> finished) {

@@ -13,10 +13,11 @@ import tern.runtime.Requests;
 import tern.runtime.wire.Wire;
 
 /// A filter that queues the control commands ([ControlCommand]s) among incoming requests, and
-/// passes the other requests on.
+/// passes the other requests on. A command travels as a read of [Dir#NONE]: see
+/// [ControlCommand#operation].
 final class ControlQueue implements Requests {
   private final Requests requests;
-  private final Queue<Request> orders = new ArrayDeque<>();
+  private final Queue<Request> commands = new ArrayDeque<>();
 
   ControlQueue(Requests requests) {
     this.requests = requests;
@@ -28,7 +29,7 @@ final class ControlQueue implements Requests {
     while (request != null
         && request.operation() instanceof Operation.Read read
         && read.dir().equals(Dir.NONE)) {
-      orders.add(request);
+      commands.add(request);
       request = requests.receive();
     }
     return request;
@@ -46,14 +47,14 @@ final class ControlQueue implements Requests {
   void obey(
       Function<ControlCommand, Option<String>> act,
       Function<ControlCommand, ProcessStatus> status) {
-    while (!orders.isEmpty()) {
-      var request = orders.remove();
-      var order = Wire.read(ControlCommand.class, ((Operation.Read) request.operation()).query());
+    while (!commands.isEmpty()) {
+      var request = commands.remove();
+      var command = Wire.read(ControlCommand.class, ((Operation.Read) request.operation()).query());
       answer(
           request,
-          act.apply(order)
+          act.apply(command)
               .<Answer>map(Answer.Refused::new)
-              .getOrElse(() -> status.apply(order).answer()));
+              .getOrElse(() -> status.apply(command).answer()));
     }
   }
 }

@@ -65,18 +65,17 @@ public final class Daemon {
   private static void monitor(Setup setup, Site site, StepLog notes) {
     try (var server = site.monitor(bulletin -> notes.add(new StepLogEntry.OfMonitor(bulletin)))) {
       var node = server.node();
-      var orders = new ControlQueue(server.requests());
+      var commands = new ControlQueue(server.requests());
       if (setup.led()) {
         node.lead();
       }
       while (true) {
         server.turn();
-        for (var it = orders.receive(); it != null; it = orders.receive()) {
+        for (var it = commands.receive(); it != null; it = commands.receive()) {
           node.request(it);
         }
-        orders.obey(
-            order ->
-                order instanceof ControlCommand.Take take ? node.take(take.event()) : Option.none(),
+        commands.obey(
+            it -> it instanceof ControlCommand.Take take ? node.take(take.event()) : Option.none(),
             _ ->
                 new ProcessStatus(
                     node.last().number(),
@@ -101,7 +100,7 @@ public final class Daemon {
                   notes.add(
                       new StepLogEntry.OfClient(
                           step.event(), step.heard(), Wire.digest(step.next()))));
-      var orders = new ControlQueue(endpoint.requests());
+      var commands = new ControlQueue(endpoint.requests());
       long nextTick = endpoint.millis();
       while (true) {
         endpoint.await(nextTick - endpoint.millis());
@@ -113,12 +112,12 @@ public final class Daemon {
           nextTick = endpoint.millis() + Clock.TICK;
           node.tick();
         }
-        for (var it = orders.receive(); it != null; it = orders.receive()) {
-          orders.answer(it, new Answer.Elsewhere(Rank.ROOT));
+        for (var it = commands.receive(); it != null; it = commands.receive()) {
+          commands.answer(it, new Answer.Elsewhere(Rank.ROOT));
         }
-        orders.obey(
-            order ->
-                order instanceof ControlCommand.Take(Event.AtClient event, _)
+        commands.obey(
+            command ->
+                command instanceof ControlCommand.Take(Event.AtClient event, _)
                     ? node.take(event)
                     : Option.none(),
             _ ->

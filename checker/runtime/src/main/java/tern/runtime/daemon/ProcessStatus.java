@@ -14,8 +14,8 @@ import tern.runtime.wire.Wire;
 /// @param seen the number of the latest bulletin from the monitor that the process knows of
 /// @param states the MDS state of each rank. The monitor reports all ranks. A rank reports only
 ///   itself, and only once its incarnation has started.
-/// @param access whether a rank serves, delays or redirects requests, for each directory named in
-///   an `Order.Look` command
+/// @param access whether a rank serves, delays or redirects requests, for each directory named in a
+///   [ControlCommand.Look] command
 /// @param idle whether the process has no work in progress; with manual stepping, whether it has no
 ///   journal write in progress
 /// @param dirtyFiles the number of files that a rank has not yet written to the shared directory

@@ -27,7 +27,7 @@ final class RankDaemon {
   private final StepLog notes;
   private final FileStorage storage;
   private final HeldJournal held;
-  private final ControlQueue orders;
+  private final ControlQueue commands;
   private final Server server;
 
   RankDaemon(Setup setup, Site site, Rank rank, Site.Seat seat, StepLog notes) {
@@ -35,8 +35,8 @@ final class RankDaemon {
     this.notes = notes;
     storage = new FileStorage(Setup.files(site.home()));
     held = new HeldJournal(seat.journal());
-    orders = new ControlQueue(seat.endpoint().requests());
-    var host = seat.host(storage).with(orders).with(setup.led() ? held : seat.journal());
+    commands = new ControlQueue(seat.endpoint().requests());
+    var host = seat.host(storage).with(commands).with(setup.led() ? held : seat.journal());
     server =
         new Server(
             site.model(),
@@ -60,7 +60,7 @@ final class RankDaemon {
     }
     while (true) {
       server.turn();
-      orders.obey(this::act, this::status);
+      commands.obey(this::act, this::status);
       server.await();
     }
   }
@@ -75,9 +75,9 @@ final class RankDaemon {
     }
   }
 
-  private Option<String> act(ControlCommand order) {
+  private Option<String> act(ControlCommand command) {
     var node = server.node();
-    switch (order) {
+    switch (command) {
       case ControlCommand.Look _ -> {}
       case ControlCommand.Audit _ ->
           notes.add(new StepLogEntry.Audited(mds().rank(), node.treeVersion(), Wire.digest(mds())));
@@ -97,9 +97,9 @@ final class RankDaemon {
     return Option.none();
   }
 
-  private ProcessStatus status(ControlCommand order) {
+  private ProcessStatus status(ControlCommand command) {
     var m = mds();
-    var dirs = order instanceof ControlCommand.Look look ? look.dirs() : TreeSet.<Dir>empty();
+    var dirs = command instanceof ControlCommand.Look look ? look.dirs() : TreeSet.<Dir>empty();
     return new ProcessStatus(
         server.node().seen(),
         m.halted() ? TreeMap.empty() : TreeMap.of(m.rank(), m.state()),

@@ -29,7 +29,7 @@ public sealed interface StepLogEntry {
   record Opened(Rank rank, int treeVersion, int digest) implements StepLogEntry {}
 
   /// A checksum of a rank's state between two steps. The rank logs it when it receives an
-  /// `Order.Audit` command.
+  /// [ControlCommand.Audit] command.
   record Audited(Rank rank, int treeVersion, int digest) implements StepLogEntry {}
 
   /// Returns a checksum of the durable part of a rank's state: the part that the rank can recover

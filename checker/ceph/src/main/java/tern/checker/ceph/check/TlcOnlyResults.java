@@ -7,7 +7,6 @@ import tern.checker.binding.report.PropertyReport;
 import tern.checker.ceph.model.SpecProperties.Named;
 import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.Verdict;
-import tern.checker.tlc.wire.Fault;
 import tern.tla.UserError;
 import tern.tla.support.Excerpt;
 
@@ -45,40 +44,38 @@ record TlcOnlyResults(
       var verdict = spec.check(asked, states).verdict();
       if (verdict instanceof Verdict.Cancelled) {
         open.add(asked);
-        open.forEach(left -> left.forEach(named -> reports.add(report(named, false, 0))));
-        return new TlcOnlyResults(reports, violations, false);
+        open.forEach(left -> left.forEach(named -> reports.add(unconfirmed(named))));
+        return new TlcOnlyResults(reports, violations, /* complete= */ false);
       }
       if (verdict instanceof Verdict.Holds) {
-        asked.forEach(named -> reports.add(report(named, true, states)));
+        asked.forEach(named -> reports.add(holds(named, states)));
         continue;
       }
-      var violated = asked.stream().filter(named -> isAbout(verdict, named, asked)).toList();
-      if (violated.size() != 1) {
+      var suspects = asked.stream().filter(named -> isAbout(verdict, named, asked)).toList();
+      if (suspects.size() != 1) {
         asked.forEach(named -> add(open, List.of(named)));
         continue;
       }
-      var named = violated.getFirst();
-      reports.add(report(named, false, 0));
+      var named = suspects.getFirst();
+      reports.add(unconfirmed(named));
       violations.add(
           new Counterexample(named.name(), ManifestCheck.trace(behaviour(verdict, named))));
       add(open, asked.stream().filter(other -> !other.equals(named)).toList());
     }
-    return new TlcOnlyResults(reports, violations, true);
+    return new TlcOnlyResults(reports, violations, /* complete= */ true);
   }
 
   /// Returns results in which every additional property of the model file holds, without running
   /// TLC. Use this when an earlier run of TLC has already checked them.
   static TlcOnlyResults holding(Case work, long states) {
-    var reports = work.properties().all().stream().map(named -> report(named, true, states));
-    return new TlcOnlyResults(reports.toList(), List.of(), true);
+    var reports = work.properties().all().stream().map(named -> holds(named, states));
+    return new TlcOnlyResults(reports.toList(), List.of(), /* complete= */ true);
   }
 
   /// Returns the results for a case that is checked without TLC: no property is decided.
   static TlcOnlyResults skipped(Case work) {
-    var reports =
-        work.properties().all().stream()
-            .map(named -> new PropertyReport(named.name(), kind(named), false, 0, false));
-    return new TlcOnlyResults(reports.toList(), List.of(), true);
+    var reports = work.properties().all().stream().map(TlcOnlyResults::undecided);
+    return new TlcOnlyResults(reports.toList(), List.of(), /* complete= */ true);
   }
 
   private static void add(ArrayDeque<List<Named>> open, List<Named> properties) {
@@ -104,19 +101,25 @@ record TlcOnlyResults(
       case Verdict.StepPropertyViolated(_, var behaviour) -> behaviour;
       case Verdict.TemporalViolated(_, var behaviour) -> behaviour;
       case Verdict.Deadlock(var behaviour) -> behaviour;
-      case Verdict.Failed(var fault, _) -> throw refused(named, fault);
+      case Verdict.Failed(var fault, _) ->
+          throw new UserError(
+              "%s: TLC cannot check %s: %s"
+                  .formatted(named.place(), named.name(), Excerpt.of(fault.toString(), LONGEST)));
       case Verdict.Holds _, Verdict.Cancelled _ -> Behaviour.NONE;
     };
   }
 
-  private static UserError refused(Named named, Fault fault) {
-    return new UserError(
-        "%s: TLC cannot check %s: %s"
-            .formatted(named.place(), named.name(), Excerpt.of(fault.toString(), LONGEST)));
+  private static PropertyReport holds(Named named, long states) {
+    return new PropertyReport(named.name(), kind(named), /* holds= */ true, states);
   }
 
-  private static PropertyReport report(Named named, boolean holds, long states) {
-    return new PropertyReport(named.name(), kind(named), holds, states);
+  /// Reports a property that is violated, or for which TLC ran out of time.
+  private static PropertyReport unconfirmed(Named named) {
+    return new PropertyReport(named.name(), kind(named), /* holds= */ false, /* states= */ 0);
+  }
+
+  private static PropertyReport undecided(Named named) {
+    return new PropertyReport(named.name(), kind(named), false, 0, /* decided= */ false);
   }
 
   private static String kind(Named named) {

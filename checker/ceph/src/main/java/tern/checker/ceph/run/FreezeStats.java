@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.Mds;
@@ -19,9 +20,10 @@ final class FreezeStats {
   private final Dir dir;
   private final int handovers;
   private final List<Double> millis = new ArrayList<>();
-  private TreeMap<String, Integer> phases = TreeMap.empty();
-  private long since = -1;
+  private TreeMap<String, Integer> crashesByPhase = TreeMap.empty();
+  private OptionalLong frozenSince = OptionalLong.empty();
 
+  /// Measures at most `handovers` freezes: one for each planned migration of `dir`.
   FreezeStats(Dir dir, int handovers) {
     this.dir = dir;
     this.handovers = handovers;
@@ -29,21 +31,21 @@ final class FreezeStats {
 
   void step(long nanos, Event event, Cluster before, Cluster after) {
     if (event instanceof Event.Halt(var r)) {
-      phases(before.mds().get(r).get())
-          .forEach(phase -> phases = phases.put(phase, 1, Integer::sum));
+      phasesOf(before.mds().get(r).get())
+          .forEach(phase -> crashesByPhase = crashesByPhase.put(phase, 1, Integer::sum));
     }
-    if (phases.isEmpty() && millis.size() < handovers) {
+    if (crashesByPhase.isEmpty() && millis.size() < handovers) {
       boolean served = after.mds().exists(m -> Access.of(m._2, dir) == Access.HERE);
-      if (!served && since < 0) {
-        since = nanos;
-      } else if (served && since >= 0) {
-        millis.add((nanos - since) / 1e6);
-        since = -1;
+      if (!served && frozenSince.isEmpty()) {
+        frozenSince = OptionalLong.of(nanos);
+      } else if (served && frozenSince.isPresent()) {
+        millis.add((nanos - frozenSince.getAsLong()) / 1e6);
+        frozenSince = OptionalLong.empty();
       }
     }
   }
 
-  private static Vector<String> phases(Mds m) {
+  private static Vector<String> phasesOf(Mds m) {
     var all =
         m.exports()
             .values()
@@ -63,7 +65,7 @@ final class FreezeStats {
     return millis.stream().sorted().toList();
   }
 
-  Map<String, Integer> phases() {
-    return phases.toJavaMap();
+  Map<String, Integer> crashesByPhase() {
+    return crashesByPhase.toJavaMap();
   }
 }

@@ -142,10 +142,10 @@ public final class RunResult {
               millis.get((millis.size() * 9 - 1) / 10),
               millis.getLast()));
     }
-    if (!freezes.phases().isEmpty()) {
+    if (!freezes.crashesByPhase().isEmpty()) {
       rows.put(
           "killed in",
-          freezes.phases().entrySet().stream()
+          freezes.crashesByPhase().entrySet().stream()
               .map(it -> it.getKey() + ": " + it.getValue())
               .collect(joining(", ")));
     }
@@ -181,7 +181,7 @@ public final class RunResult {
     replay.divergence().ifPresent(where -> all.put("divergence", where));
     replay.violations().forEach(all.putArray("violations")::add);
     freezes.millis().forEach(all.putArray("frozenMillis")::add);
-    freezes.phases().forEach(all.putObject("diedIn")::put);
+    freezes.crashesByPhase().forEach(all.putObject("diedIn")::put);
     return all.toString();
   }
 }

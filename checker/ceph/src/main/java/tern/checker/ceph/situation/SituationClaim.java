@@ -245,7 +245,7 @@ final class SituationClaim {
     SituationLexer.Word named = words.peek();
     List<Participant> nodes = names.nodes();
     if (nodes.getFirst().isClient() != client) {
-      throw words.wrong(named, type.name() + " is only sent " + type.way());
+      throw words.wrong(named, type.name() + " is only sent " + type.direction());
     }
     return nodes;
   }

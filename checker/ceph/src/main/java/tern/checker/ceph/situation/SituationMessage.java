@@ -44,7 +44,7 @@ public record SituationMessage(
   /// The message fields that a predicate's clause `about DIR` tests, if the message has a field
   /// named `dir`. The other directories in such a message, such as the roots of nested subtrees,
   /// are ignored because they only describe the subtree.
-  private static final Set<String> MORE = Set.of("dir", "want", "wants", "pinned");
+  private static final Set<String> SUBJECTS = Set.of("dir", "want", "wants", "pinned");
 
   private static final Map<String, SituationMessage> ALL = all();
 
@@ -68,7 +68,7 @@ public record SituationMessage(
         fields.stream().filter(field -> ANSWERS.contains(field.name())).findFirst().orElse(null),
         fields.stream()
             .filter(field -> isOfDirs(field.type()))
-            .filter(field -> !names.contains("dir") || MORE.contains(field.name()))
+            .filter(field -> !names.contains("dir") || SUBJECTS.contains(field.name()))
             .toList());
   }
 
@@ -94,7 +94,7 @@ public record SituationMessage(
   }
 
   /// Describes who sends this type of message to whom, such as `from a client to a rank`.
-  String way() {
+  String direction() {
     return "from a " + kind(fromClient) + " to a " + kind(toClient);
   }
 
@@ -106,7 +106,7 @@ public record SituationMessage(
   Vector<?> inFlight(Cluster state, Participant from, Participant to) {
     Vector<?> channel;
     if (isOfClients()) {
-      var client = new Client(from.client() + to.client());
+      var client = new Client((fromClient ? from : to).client());
       var line = Calls.line(state.calls(), client, new Rank((fromClient ? to : from).rank()));
       channel = fromClient ? line.up() : line.down();
     } else {

@@ -145,6 +145,11 @@ record ClusterView(Model model, Cluster cluster, TracePrefix history) {
   }
 
   /// Returns the step in which a rank receives its next map, if a map is in flight to it.
+  Optional<Blocker> nextMap(Rank r) {
+    return nextMap(r, "");
+  }
+
+  /// Like [#nextMap(Rank)], with a clause that explains why the map matters.
   Optional<Blocker> nextMap(Rank r, String fact) {
     return unseen(r).isEmpty()
         ? Optional.empty()

@@ -102,7 +102,7 @@ record ContextWaits(ClusterView view) {
           new Wait(
               activity,
               "a map in which its peer is an export target",
-              () -> view.nextMap(r, "").or(() -> exportTarget(activity)),
+              () -> view.nextMap(r).or(() -> exportTarget(activity)),
               "the monitor never publishes such a map");
       case Created ->
           new Wait(

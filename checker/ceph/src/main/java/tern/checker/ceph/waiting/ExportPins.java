@@ -81,7 +81,7 @@ record ExportPins(ClusterView view) {
             () ->
                 view.inFlight(r, at, finish)
                     .or(() -> view.isKnown(r, at) ? requester(r, tid) : Optional.empty())
-                    .or(() -> new RecoveryWaits(view).loss(at, r)),
+                    .or(() -> new RecoveryWaits(view).newsOfFailure(at, r)),
             () ->
                 "r%s never learns that the request has ended".formatted(at)
                     + view.history().fate(r, at, finish).map(fate -> "; " + fate).orElse(""));

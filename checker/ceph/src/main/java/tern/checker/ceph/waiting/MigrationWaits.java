@@ -66,7 +66,7 @@ record MigrationWaits(ClusterView view, Activity activity) {
             view.inFlight(q, r, reply)
                 .or(() -> view.inFlight(r, q, request))
                 .or(sender)
-                .or(() -> new RecoveryWaits(view).loss(r, q)),
+                .or(() -> new RecoveryWaits(view).newsOfFailure(r, q)),
         () -> whyNeverSent(q, reply, request));
   }
 

@@ -16,7 +16,7 @@ final class PendingActivities {
   static List<PendingActivity> tasks(ClusterView view, Rank r) {
     var m = view.mds(r);
     var tasks = new ArrayList<PendingActivity>();
-    new RecoveryWaits(view).task(r).ifPresent(tasks::add);
+    new RecoveryWaits(view).pending(r).ifPresent(tasks::add);
     if (view.runs(r)) {
       new StopWaits(view, r).task().ifPresent(tasks::add);
       tasks.addAll(migrations(view, r));

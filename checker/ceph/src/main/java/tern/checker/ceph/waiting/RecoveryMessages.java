@@ -63,7 +63,7 @@ record RecoveryMessages(ClusterView view) {
         at,
         q,
         Message.MMDSResolve.class,
-        () -> deferred ? deferredResolves(q).blocker() : recoveries().late(State.REPLAY));
+        () -> deferred ? deferredResolves(q).blocker() : recoveries().rankStillIn(State.REPLAY));
   }
 
   private Optional<Blocker> rejoin(Rank at, Rank q) {
@@ -74,7 +74,7 @@ record RecoveryMessages(ClusterView view) {
         () ->
             view.mds(q).recovery().rejoinsPending()
                 ? deferredRejoins(q).blocker()
-                : recoveries().late(State.REPLAY, State.RESOLVE));
+                : recoveries().rankStillIn(State.REPLAY, State.RESOLVE));
   }
 
   /// Finds what has to happen before rank `at` receives the rejoin ack of rank `q`. A surviving
@@ -104,7 +104,7 @@ record RecoveryMessages(ClusterView view) {
     return view.inFlight(q, at, type::isInstance)
         .or(sender)
         .or(() -> view.nextMap(q, "r%s has not received map %s".formatted(q, view.map().epoch())))
-        .or(() -> recoveries().loss(at, q));
+        .or(() -> recoveries().newsOfFailure(at, q));
   }
 
   private RecoveryWaits recoveries() {
@@ -139,9 +139,9 @@ record RecoveryMessages(ClusterView view) {
         () ->
             view.inFlight(Rank.ROOT, r, Message.MMDSTableQueryReply.class::isInstance)
                 .or(() -> view.inFlight(r, Rank.ROOT, Message.MMDSTableQuery.class::isInstance))
-                .or(() -> view.nextMap(r, ""))
-                .or(() -> recoveries().loss(r, Rank.ROOT))
-                .or(() -> recoveries().late(State.REPLAY)),
+                .or(() -> view.nextMap(r))
+                .or(() -> recoveries().newsOfFailure(r, Rank.ROOT))
+                .or(() -> recoveries().rankStillIn(State.REPLAY)),
         "r0 does not recover");
   }
 

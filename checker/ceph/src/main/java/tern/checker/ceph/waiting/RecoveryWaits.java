@@ -16,7 +16,7 @@ import tern.kernel.journal.Entry;
 record RecoveryWaits(ClusterView view) {
   /// Returns the recovery of rank `r` with everything that it waits for, or empty if no recovery is
   /// pending.
-  Optional<PendingActivity> task(Rank r) {
+  Optional<PendingActivity> pending(Rank r) {
     return switch (view.instance(r)) {
       case HALTED -> halted(r);
       case UNBOOTED ->
@@ -24,7 +24,7 @@ record RecoveryWaits(ClusterView view) {
               PendingActivity.of(
                   activity(r, "BOOTING"),
                   "its new process to boot",
-                  () -> view.nextMap(r, ""),
+                  () -> view.nextMap(r),
                   "no map that starts the rank is in flight"));
       case RUNS -> running(r);
       case STOPPED -> Optional.empty();
@@ -33,24 +33,23 @@ record RecoveryWaits(ClusterView view) {
 
   /// Returns a dependency on the recovery of rank `r`, or empty if no recovery is pending.
   Optional<Blocker> blocker(Rank r) {
-    return task(r).flatMap(PendingActivity::blocker);
+    return pending(r).flatMap(PendingActivity::blocker);
   }
 
   /// Returns the blocker that keeps rank `r` from learning that rank `q` has failed or stopped.
-  Optional<Blocker> loss(Rank r, Rank q) {
+  Optional<Blocker> newsOfFailure(Rank r, Rank q) {
     return isUnreported(q) ? blocker(q) : view.outdatedMap(r, q);
   }
 
   /// Finds the first rank that is down or whose recovery is in one of `states`, and returns its
   /// recovery as a [Blocker]. The states are read from the monitor's map. A crashed rank counts as
   /// down even if that map does not show its failure yet.
-  Optional<Blocker> late(State... states) {
-    var early = List.of(states);
+  Optional<Blocker> rankStillIn(State... states) {
     return Blocker.first(
         view.ranks(),
         q -> {
           var state = view.standing(q);
-          return early.contains(state) || state == State.FAILED || isUnreported(q)
+          return List.of(states).contains(state) || state == State.FAILED || isUnreported(q)
               ? blocker(q)
               : Optional.empty();
         });
@@ -60,7 +59,7 @@ record RecoveryWaits(ClusterView view) {
   /// requests when its map shows that a recovering rank has reached the `rejoin` state. Ceph:
   /// `MDCache::kick_discovers`.
   Optional<Blocker> beforeRejoin(Rank r) {
-    return late(State.REPLAY, State.RESOLVE, State.RECONNECT).or(() -> view.nextMap(r, ""));
+    return rankStillIn(State.REPLAY, State.RESOLVE, State.RECONNECT).or(() -> view.nextMap(r));
   }
 
   /// Whether a rank has crashed and the monitor's map does not show that yet.
@@ -122,7 +121,7 @@ record RecoveryWaits(ClusterView view) {
               () -> grant,
               "the monitor never publishes that map"));
     }
-    var waits = phase(activity, state);
+    var waits = waitsIn(activity, state);
     return Optional.of(
         waits.isEmpty()
             ? PendingActivity.of(
@@ -149,31 +148,30 @@ record RecoveryWaits(ClusterView view) {
         standing == view.mds(activity.at()).state()
             ? "the newest map, without which the monitor ignores its request"
             : "the map in which it is " + standing,
-        () -> view.nextMap(activity.at(), ""),
+        () -> view.nextMap(activity.at()),
         "no map is in flight to the rank");
   }
 
-  private List<Wait> phase(Activity activity, State state) {
+  private List<Wait> waitsIn(Activity activity, State state) {
+    var messages = new RecoveryMessages(view);
     return switch (state) {
-      case RESOLVE -> new RecoveryMessages(view).resolves(activity);
+      case RESOLVE -> messages.resolves(activity);
       case RECONNECT -> {
         var waits = new ArrayList<>(reconnects(activity));
         if (view.mds(activity.at()).recovery().snapTable().awaited()) {
-          waits.add(new RecoveryMessages(view).snapTable(activity));
+          waits.add(messages.snapTable(activity));
         }
         yield waits;
       }
       case REJOIN ->
-          Stream.concat(
-                  gathering(activity.at()).stream(),
-                  new RecoveryMessages(view).acks(activity).stream())
+          Stream.concat(gathering(activity.at()).stream(), messages.acks(activity).stream())
               .toList();
       case STARTING ->
           List.of(
               new Wait(
                   activity,
                   "the other ranks to recover",
-                  () -> late(State.REPLAY, State.RESOLVE, State.RECONNECT, State.REJOIN),
+                  () -> rankStillIn(State.REPLAY, State.RESOLVE, State.RECONNECT, State.REJOIN),
                   "no other rank is recovering"));
       case REPLAY, ACTIVE, STOPPING, STOPPED, FAILED -> List.of();
     };
@@ -204,20 +202,20 @@ record RecoveryWaits(ClusterView view) {
   List<Wait> gathering(Rank r) {
     var activity = activity(r, State.REJOIN.name());
     var m = view.mds(r);
-    var resolves = new RecoveryMessages(view);
+    var messages = new RecoveryMessages(view);
     var waits = new ArrayList<Wait>();
     if (m.recovery().rejoinsPending()) {
-      waits.addAll(resolves.resolves(activity));
+      waits.addAll(messages.resolves(activity));
     } else if (!m.map().isRejoining()) {
       waits.add(
           new Wait(
               activity,
               "all other ranks to finish resolve",
-              () -> late(State.REPLAY, State.RESOLVE).or(() -> view.nextMap(r, "")),
+              () -> rankStillIn(State.REPLAY, State.RESOLVE).or(() -> view.nextMap(r)),
               "no rank is in resolve, and no map that starts the rejoin is in flight"));
     }
     waits.addAll(lookups(activity));
-    waits.addAll(resolves.rejoins(activity));
+    waits.addAll(messages.rejoins(activity));
     if (m.journal().exists(Entry.ERejoinSessions.class::isInstance)) {
       waits.add(
           new Wait(

@@ -60,6 +60,6 @@ record SubtreesToDrain(StopWaits stop) {
   /// recovery, or the delivery of a newer map. The rank starts no export while its map is degraded.
   private Optional<Blocker> degraded() {
     return Blocker.first(stop.view().ranks(), new RecoveryWaits(stop.view())::blocker)
-        .or(() -> stop.view().nextMap(stop.r(), ""));
+        .or(() -> stop.view().nextMap(stop.r()));
   }
 }

@@ -13,12 +13,17 @@ public final class PageHint {
   private PageHint() {}
 
   /// Prints a hint that suggests running the current command again with `--format html`.
-  public static void again(CommandSpec command) {
-    again(command, "");
+  public static void printRerun(CommandSpec command) {
+    printRerun(command, "--format html");
   }
 
-  /// Like [#again(CommandSpec)], and adds `option` with its value unless the command has it.
-  public static void again(CommandSpec command, String option) {
+  /// Like [#printRerun(CommandSpec)], and adds `option` with `value` unless the command has it.
+  public static void printRerun(CommandSpec command, String option, String value) {
+    boolean given = command.commandLine().getParseResult().hasMatchedOption(option);
+    printRerun(command, (given ? "" : option + " " + value + " ") + "--format html");
+  }
+
+  private static void printRerun(CommandSpec command, String addedOptions) {
     var words = new ArrayList<String>();
     var given = command.root().commandLine().getParseResult().expandedArgs().iterator();
     while (given.hasNext()) {
@@ -30,10 +35,7 @@ public final class PageHint {
       }
     }
     int end = words.contains("--") ? words.indexOf("--") : words.size();
-    boolean adds =
-        !option.isEmpty()
-            && !command.commandLine().getParseResult().hasMatchedOption(option.split(" ", 2)[0]);
-    words.add(end, (adds ? option + " " : "") + "--format html");
+    words.add(end, addedOptions);
     print(String.join(" ", words), command.commandLine().getOut());
   }
 
