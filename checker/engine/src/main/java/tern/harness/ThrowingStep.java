@@ -7,7 +7,8 @@ import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Thrown;
 import tern.checker.engine.guard.ThrowSite;
 
-/// Finds the step that throws the exception with which a trace ends.
+/// Finds the step that throws the exception with which a trace ends. A trace keeps only the text of
+/// its conclusion, so the steps are tried again, and what they throw is matched with that text.
 final class ThrowingStep {
   private final String conclusion;
   private @Nullable Happening found;
@@ -19,9 +20,10 @@ final class ThrowingStep {
 
   /// Makes a call of the protocol, and keeps its step if it throws that exception.
   ///
-  /// @param event the step's name, unless an actor's handler throws, whose step has its own
+  /// @param event the step's name, unless an actor's handler throws, whose step has its own. That
+  ///   step is read from [ActorNodes#THROWING], since the call returns nothing.
   void attempt(String event, int node, Happening.@Nullable Received received, Runnable call) {
-    ActorNodes.THROWING.remove();
+    ActorNodes.THROWING.remove(); // it may hold the step of an earlier exception
     try {
       call.run();
     } catch (Throwable e) {

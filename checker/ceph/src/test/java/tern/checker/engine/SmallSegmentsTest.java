@@ -35,7 +35,7 @@ class SmallSegmentsTest {
   private static StateGraph<?, ?> explore(int segment, int threads, @Nullable CheckpointFile file) {
     var model =
         ModelCodec.decode(ModelFile.find(MODELS, MODEL).changed(List.of(), List.of()).constants());
-    var cache = new TransitionCache<>(new ClusterSystem(model), false);
+    var cache = TransitionCache.byNode(new ClusterSystem(model), false);
     cache.tree.useSegmentsOf(segment);
     var checkpoints =
         file == null

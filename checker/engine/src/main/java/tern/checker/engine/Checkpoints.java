@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.store.AppendOnlyTable;
+import tern.checker.engine.store.VectorTree;
 
 /// Saves an exploration to a [CheckpointFile], periodically and on request. Pass an instance to
 /// [Explorer#explore]; it serves one exploration.
@@ -66,10 +67,7 @@ public final class Checkpoints<N, M, E> {
   /// Restores the graph and the cache from the file, or writes the first commit if the file is new.
   /// Called before the exploration starts.
   <S> void begin(StateGraph<S, E> graph, TransitionCache<S, N, M, E> cache) {
-    var savedTables = new ArrayList<AppendOnlyTable>();
-    savedTables.add(new SavedStates(graph));
-    savedTables.addAll(cache.savedTables(encoding));
-    tables = savedTables;
+    tables = tablesOf(graph, cache.tree, cache.ids);
     totals = graph.totals();
     saved = CheckpointSummary.none(tables);
     if (file.commits() > 0) {
@@ -82,6 +80,23 @@ public final class Checkpoints<N, M, E> {
       open = true;
       next = System.nanoTime() + interval;
     }
+  }
+
+  /// Returns the tables to save, in the order of the file. An entry may refer only to entries of
+  /// later tables. Cached moves are not saved; they are recomputed on demand.
+  private List<AppendOnlyTable> tablesOf(
+      StateGraph<?, E> graph, VectorTree tree, IdTables<N, M, E> ids) {
+    var all = new ArrayList<AppendOnlyTable>();
+    all.add(new SavedStates(graph));
+    for (int inner = VectorTree.ROOT + 1; inner < tree.places - 1; inner++) {
+      all.add(new SavedPairs(tree.table(inner)));
+    }
+    all.add(ids.contents.savedTable());
+    all.add(ids.budgets.savedTable());
+    ids.values.forEach(each -> all.add(new SavedValues<>(each, encoding::ofNode, encoding::node)));
+    all.add(new SavedValues<>(ids.messages, encoding::ofMessage, encoding::message));
+    all.add(new SavedValues<>(ids.events, encoding::ofEvent, encoding::event));
+    return all;
   }
 
   private void restore(ExplorationTotals totals) {

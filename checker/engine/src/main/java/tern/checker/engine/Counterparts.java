@@ -61,8 +61,8 @@ public final class Counterparts {
     if (to.components != null) {
       to.components.write(value, found, to.components.noParts());
     } else {
-      found[0] = to.numberAt(0, value);
-      found[1] = to.numberAt(1, List.of());
+      found[0] = to.ids.find(0, value);
+      found[1] = to.ids.find(1, List.of());
     }
     return to.tree.find(found) - 1;
   }
@@ -72,7 +72,7 @@ public final class Counterparts {
     if (before != 0) {
       return before - OFFSET;
     }
-    int now = to.numberAt(place, from.valueAt(place, number));
+    int now = to.ids.find(place, from.ids.valueAt(place, number));
     known.get(place).set(number, now + OFFSET);
     return now;
   }
@@ -84,7 +84,7 @@ public final class Counterparts {
     if (before != 0) {
       return before - OFFSET;
     }
-    int now = to.eventNumber(from.event(number));
+    int now = to.ids.events.find(from.event(number));
     knownEvents.set(number, now + OFFSET);
     return now;
   }

@@ -27,8 +27,7 @@ public final class DistributedSystem<S, N, M, E> {
   /// Prepares a system. As with [Explorer#catching], an exception of a user's code is a violation.
   public DistributedSystem(
       NodeSystem<S, N, M, E> system, List<Question<S, N>> questions, Encoding<N, M, E> encoding) {
-    this.cache =
-        new TransitionCache<>(Guard.of(system), true, StateMachines.applyTo(system, questions));
+    this.cache = TransitionCache.forQuestions(Guard.of(system), questions, true);
     this.evaluator = new PropertyEvaluator<>(questions, cache);
     this.ids = new GlobalIds<>(cache, encoding);
     this.questions = questions;

@@ -126,7 +126,7 @@ final class Expander<S, N, M, E> implements StateView<S> {
   void identifyNodes() {
     long above = 0;
     for (int node = 0; node < nodes && !hasInboxes && machine == null; node++) {
-      above |= tree.above(node);
+      above |= tree.ancestors(node);
     }
     var unused = writer.write(cells, above);
   }
@@ -327,23 +327,23 @@ final class Expander<S, N, M, E> implements StateView<S> {
 
   private void take(boolean owed, Visitor visitor) {
     int node = trigger.node;
-    long changed = tree.above(node);
+    long changed = tree.ancestors(node);
     int cost = packed[offset + PackedMoves.COST];
     if (cost != Move.FREE) {
       next[budget] = cache.pay(cells[budget], cost);
-      changed |= tree.above(budget);
+      changed |= tree.ancestors(budget);
     }
     next[node] = packed[offset + PackedMoves.NEXT];
     if (trigger.hasMessage()) {
       next[trigger.place()] = rest;
-      changed |= tree.above(trigger.place());
+      changed |= tree.ancestors(trigger.place());
     }
     int end = PackedMoves.end(packed, offset);
     try {
       for (int effect = PackedMoves.effects(offset); effect < end; effect += 2) {
         int place = packed[effect];
         next[place] = threadCache.after(place, next[place], packed[effect + 1]);
-        changed |= tree.above(place);
+        changed |= tree.ancestors(place);
       }
     } catch (Throwable e) { // from NodeSystem.told
       if (!recover("", e)) {

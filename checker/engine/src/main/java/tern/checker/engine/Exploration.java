@@ -31,12 +31,15 @@ final class Exploration<S, N, M, E> {
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
+
+  // Guarded by `lock`. The chunks from `nextToAdd` up to `nextSequence` are claimed but not merged.
+  // There are at most `done.length`, and each waits in `done` once it is expanded.
   private final @Nullable Chunk[] done;
   private int nextSequence;
   private int nextToAdd;
-  private int nextState;
-  private int known;
-  private boolean adding;
+  private int nextState; // the first state that no chunk has claimed; at most `known`
+  private int known; // the graph's size after the latest merge
+  private boolean adding; // one worker is merging, without the lock; only it may change the graph
   private boolean over;
   private @Nullable Throwable thrown;
 
@@ -108,8 +111,8 @@ final class Exploration<S, N, M, E> {
             .min(Comparator.comparingInt(it -> ((Chunk) it.way).sequence))
             .orElseThrow();
     var chunk = (Chunk) hang.way;
-    graph.hang = hang.after("unknown");
-    // The call may hold a lock that the rest of the user's code needs.
+    // Naming the steps runs the user's code, which may need a lock that the hanging call holds.
+    graph.hang = hang.after("unknown"); // stands if the attempt hangs before it has the steps
     boolean ended =
         Watchdog.attempt(() -> {
           graph.hang = hang.after(graph.eventsTo(chunk.from + chunk.states()));

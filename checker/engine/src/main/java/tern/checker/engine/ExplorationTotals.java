@@ -13,23 +13,49 @@ import java.util.TreeMap;
 /// size does not grow with the number of states.
 final class ExplorationTotals {
   final ResultCounts tally = new ResultCounts();
-  final SortedMap<String, Integer> failures = new TreeMap<>();
+
+  /// The lowest number of a state with each failure, by the failure's name.
+  final SortedMap<String, Integer> firstFailures = new TreeMap<>();
+
+  /// The number of transitions of each event, by the event's id.
   long[] events = new long[64];
+
   long transitions;
-  int expanded;
-  int levels;
-  int levelEnd;
+  int expanded; // states are expanded in the order of their numbers, so this is also the next one
+  int levels; // the breadth-first levels that have been begun
+  private int levelEnd; // the number of the first state beyond those levels
   private final int questions;
 
   ExplorationTotals(int questions) {
     this.questions = questions;
   }
 
+  /// Begins a level if the next state to expand is its first. The level then ends with the last of
+  /// the `known` states, as all earlier levels have been expanded.
+  void beginState(int known) {
+    if (expanded == levelEnd) {
+      levels++;
+      levelEnd = known;
+    }
+  }
+
+  int completeLevels() {
+    return expanded == levelEnd ? levels : levels - 1;
+  }
+
+  /// Takes over the counts of a larger search, with all its levels counted as complete.
+  void adopt(long transitions, int levels, int expanded) {
+    this.transitions = transitions;
+    this.levels = levels;
+    this.expanded = expanded;
+    this.levelEnd = expanded;
+  }
+
   /// Adds the transition counts, failures and property results of a chunk of expanded states to
   /// these totals.
   void add(Chunk chunk) {
     tally.addAll(chunk.tally);
-    chunk.failures.forEach((name, state) -> failures.merge(name, state, Math::min));
+    chunk.failures.forEach((name, state) -> firstFailures.merge(name, state, Math::min));
     long[] counts = chunk.events();
     if (counts.length > events.length) {
       events = Arrays.copyOf(events, counts.length);
@@ -46,8 +72,8 @@ final class ExplorationTotals {
       var bytes = new ByteArrayOutputStream();
       var out = new DataOutputStream(bytes);
       tally.write(out, questions);
-      out.writeInt(failures.size());
-      for (var failure : failures.entrySet()) {
+      out.writeInt(firstFailures.size());
+      for (var failure : firstFailures.entrySet()) {
         out.writeUTF(failure.getKey());
         out.writeInt(failure.getValue());
       }
@@ -68,9 +94,9 @@ final class ExplorationTotals {
   /// Replaces the counts with those read from a checkpoint.
   void read(DataInputStream in) throws IOException {
     tally.read(in, questions);
-    failures.clear();
+    firstFailures.clear();
     for (int i = in.readInt(); i > 0; i--) {
-      failures.put(in.readUTF(), in.readInt());
+      firstFailures.put(in.readUTF(), in.readInt());
     }
     events = new long[in.readInt()];
     for (int event = 0; event < events.length; event++) {

@@ -81,13 +81,13 @@ public final class Explorer {
     // A checkpoint's encoding is one of whole node values.
     var cache =
         new Watchdog(limits.time())
-            .call(() -> {
-              boolean isMachine = checkpoints == null && StateMachines.applyTo(system, questions);
-              return new TransitionCache<>(system, catching && checkpoints == null, isMachine);
-            });
+            .call(() ->
+                checkpoints == null
+                    ? TransitionCache.forQuestions(system, questions, catching)
+                    : TransitionCache.byNode(system, false));
     var graph = explore(cache, questions, limits, progress, untilTrue, checkpoints);
     if (graph.hang == null && cache.components != null && cache.components.hasLostOrder()) {
-      cache = new TransitionCache<>(system, catching);
+      cache = TransitionCache.byNode(system, catching);
       graph = explore(cache, questions, limits, progress, untilTrue, null);
     }
     int expanded = graph.hang == null ? graph.expanded() : 0;

@@ -69,7 +69,7 @@ final class GlobalIds<N, M> {
     var bytes = new ByteArrayOutputStream();
     var value =
         cache.components == null
-            ? cache.valueAt(place, localId)
+            ? cache.ids.valueAt(place, localId)
             : cache.components.values.get(place).value(localId);
     if (holdsNode(place)) {
       bytes.writeBytes(encoding.ofNode((N) value));
@@ -97,7 +97,7 @@ final class GlobalIds<N, M> {
       return cache.components.values.get(place).number(encoding.node(bytes));
     }
     if (holdsNode(place)) {
-      return cache.intern(place, encoding.node(bytes));
+      return cache.ids.intern(place, encoding.node(bytes));
     }
     var elements = new ArrayList<Object>();
     for (var in = ByteBuffer.wrap(bytes); in.hasRemaining(); ) {
@@ -109,7 +109,7 @@ final class GlobalIds<N, M> {
         elements.add(encoding.message(message));
       }
     }
-    return cache.intern(place, elements);
+    return cache.ids.intern(place, elements);
   }
 
   private boolean holdsNode(int place) {

@@ -19,7 +19,7 @@ public final class LazyStateGraph<S, N, E> {
   public LazyStateGraph(
       NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, Limits limits) {
     // Storage by component may lose the order of a collection, and this search cannot start again.
-    this(new TransitionCache<>(Guard.of(system), false), questions, limits);
+    this(TransitionCache.byNode(Guard.of(system), false), questions, limits);
   }
 
   LazyStateGraph(TransitionCache<S, N, ?, E> cache, List<Question<S, N>> questions, Limits limits) {

@@ -39,7 +39,7 @@ final class LinkContents {
   /// each such message.
   ///
   /// @param offers for each message, an id that encodes the message and its position in the
-  ///   channel; see [#message] and [#place]
+  ///   channel; see [#message] and [#position]
   /// @param rests for each message, the id of the sequence that remains in the channel once that
   ///   message is taken
   @SuppressWarnings("ArrayRecordComponent") // instances are never compared
@@ -151,8 +151,8 @@ final class LinkContents {
     return PairTable.first(offers.get(offer));
   }
 
-  /// Returns the `place` of [NodeSystem#receive] for an id from [Inbox#offers].
-  int place(int offer) {
+  /// Returns an offer's position in its channel, which is the `place` of [NodeSystem#receive].
+  int position(int offer) {
     return PairTable.second(offers.get(offer));
   }
 

@@ -88,7 +88,7 @@ final class MachineExpander<S, N, M, E> {
       long changed = 0;
       for (int place = 0; place < places; place++) {
         next[place] = successor[place];
-        changed |= successor[place] == cells[place] ? 0 : cache.tree.above(place);
+        changed |= successor[place] == cells[place] ? 0 : cache.tree.ancestors(place);
       }
       event = successor[places];
       visitor.step(event, moves.get(step).owed(), next, changed);
@@ -106,7 +106,7 @@ final class MachineExpander<S, N, M, E> {
       for (int step = 0; step < moves.size(); step++) {
         System.arraycopy(cells, 0, successors[step], 0, places);
         components.write(moves.get(step).next(), successors[step], parts);
-        successors[step][places] = cache.number(moves.get(step).event());
+        successors[step][places] = cache.eventId(moves.get(step).event());
       }
       return moves;
     } catch (Throwable e) {

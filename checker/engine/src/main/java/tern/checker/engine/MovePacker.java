@@ -4,18 +4,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.LinkContents.Change;
-import tern.checker.engine.store.Interner;
 
-/// Encodes a system's moves as [PackedMoves], and assigns ids to their parts in the tables of a
-/// [TransitionCache]. Thread-safe.
+/// Encodes a system's moves as [PackedMoves], and assigns ids to their parts in the [IdTables].
+/// Thread-safe.
 record MovePacker<N, M, E>(
     NodeSystem<?, N, M, E> system,
     List<Link> links,
-    List<Interner<N>> values,
-    Interner<M> messages,
-    Interner<Object> notes,
-    Interner<E> events,
-    LinkContents contents,
+    IdTables<N, M, E> ids,
     TransitionClasses classes) {
 
   /// The node that moves and the message that it receives, as in a [Trigger].
@@ -41,8 +36,8 @@ record MovePacker<N, M, E>(
   }
 
   private int[] head(Cause cause, Move<N, M, E> move) {
-    int event = events.number(move.event());
-    int next = values.get(cause.node).number(move.next());
+    int event = ids.events.number(move.event());
+    int next = ids.values.get(cause.node).number(move.next());
     boolean local =
         system.failure(move.next()).isEmpty()
             && move.effects().stream().allMatch(effect -> isLocal(cause, effect));
@@ -69,18 +64,20 @@ record MovePacker<N, M, E>(
 
   private void add(Cause cause, Effect<M> effect, IntStream.Builder packed) {
     switch (effect) {
-      case Effect.Send<M>(int link, M it) -> add(link, Change.SEND, messages.number(it), packed);
+      case Effect.Send<M>(int link, M it) ->
+          add(link, Change.SEND, ids.messages.number(it), packed);
       case Effect.Empty<M>(int link) -> add(link, Change.EMPTY, 0, packed);
-      case Effect.Tell<M>(int other, Object note) -> packed.add(other).add(notes.number(note));
-      case Effect.Lose<M>() -> add(cause.link, Change.LOSE, contents.message(cause.offer), packed);
+      case Effect.Tell<M>(int other, Object note) -> packed.add(other).add(ids.notes.number(note));
+      case Effect.Lose<M>() ->
+          add(cause.link, Change.LOSE, ids.contents.message(cause.offer), packed);
       case Effect.Duplicate<M>() ->
-          add(cause.link, Change.DUPLICATE, contents.message(cause.offer), packed);
+          add(cause.link, Change.DUPLICATE, ids.contents.message(cause.offer), packed);
       case Effect.Disconnect<M>(int link, int sender) ->
           add(link, Change.DISCONNECT, sender, packed);
     }
   }
 
   private void add(int link, Change change, int argument, IntStream.Builder packed) {
-    packed.add(values.size() + link).add(contents.effect(link, change, argument));
+    packed.add(ids.values.size() + link).add(ids.contents.effect(link, change, argument));
   }
 }

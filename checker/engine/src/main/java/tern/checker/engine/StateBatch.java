@@ -21,11 +21,11 @@ final class StateBatch {
     for (int i = 0; i < count; i++) {
       tree.put(VectorTree.ROOT, tree.root().get(from + i), vectors[i]);
     }
-    for (int cell = VectorTree.ROOT + 1; cell < tree.places - 1; cell++) {
-      var table = tree.table(cell);
-      int place = tree.places + cell;
+    for (int inner = VectorTree.ROOT + 1; inner < tree.places - 1; inner++) {
+      var table = tree.table(inner);
+      int cell = tree.places + inner;
       for (int i = 0; i < count; i++) {
-        tree.put(cell, table.get(vectors[i][place]), vectors[i]);
+        tree.put(inner, table.get(vectors[i][cell]), vectors[i]);
       }
     }
   }

@@ -79,10 +79,7 @@ public final class StateGraph<S, E> {
   ///
   /// @param state the state's index within `chunk`, which holds its successors
   void addSteps(Chunk chunk, int state) {
-    if (totals.expanded == totals.levelEnd) {
-      totals.levels++;
-      totals.levelEnd = size;
-    }
+    totals.beginState(size);
     for (int i = chunk.begin(state); i < chunk.end(state); i++) {
       if (cache.components != null) {
         add(chunk.unknown(i), totals.expanded, (int) chunk.asleep(i)); // see Expander.asleepNext
@@ -136,10 +133,7 @@ public final class StateGraph<S, E> {
   void setOverall(Overall overall) {
     this.overall = overall;
     stop = overall.stop();
-    totals.transitions = overall.counts().transitions();
-    totals.levels = overall.depth();
-    totals.expanded = stop == null ? size : 0;
-    totals.levelEnd = totals.expanded;
+    totals.adopt(overall.counts().transitions(), overall.depth(), stop == null ? size : 0);
     outside = Math.clamp(overall.counts().outside(), 0, Integer.MAX_VALUE);
   }
 
@@ -266,7 +260,7 @@ public final class StateGraph<S, E> {
 
   /// Returns the number of breadth-first levels whose states have all been checked and expanded.
   public int completeDepth() {
-    return totals.expanded == totals.levelEnd ? totals.levels : totals.levels - 1;
+    return totals.completeLevels();
   }
 
   /// Returns the number of transitions of each action, by action name.
@@ -294,7 +288,9 @@ public final class StateGraph<S, E> {
     footprints.add(new Footprint("index", size, roots.indexBytes()));
     footprints.add(new Footprint("paths", size, parents.bytes() + arrivals.bytes()));
     footprints.add(new Footprint("sleep sets", (long) size - totals.expanded, sleepSets.bytes()));
-    footprints.addAll(cache.footprints());
+    footprints.add(new Footprint("inner tables", cache.tree.innerPairs(), cache.tree.innerBytes()));
+    footprints.addAll(cache.ids.footprints(cache.nodeValues()));
+    footprints.add(cache.footprint());
     footprints.add(evaluator.footprint());
     return footprints;
   }
@@ -461,12 +457,12 @@ public final class StateGraph<S, E> {
   /// Returns the names of the fatal failures that were reached, each with the number of the first
   /// state that has it.
   public SortedMap<String, Integer> failures() {
-    return Collections.unmodifiableSortedMap(totals.failures);
+    return Collections.unmodifiableSortedMap(totals.firstFailures);
   }
 
   /// Whether a state that has been expanded has a violation, a fatal failure or an exception.
   boolean hasViolation() {
-    return !totals.failures.isEmpty()
+    return !totals.firstFailures.isEmpty()
         || !caught.isEmpty()
         || verdicts().stream().anyMatch(it -> it.kind() != Question.Kind.REACH && !it.holds());
   }

@@ -88,7 +88,7 @@ final class StepOrder<E> {
   }
 
   private String text(int place, int number) {
-    return contents.get(place).get(number, () -> texts.contents(cache.valueAt(place, number)));
+    return contents.get(place).get(number, () -> texts.contents(cache.ids.valueAt(place, number)));
   }
 
   /// Returns the name that earlier releases gave each of the enabled steps.

@@ -64,8 +64,8 @@ final class Successors {
 
   /// Compresses all waiting vectors. Call this before [#root].
   void lookUp() {
-    for (int cell = tree.places - 2; cell > VectorTree.ROOT; cell--) {
-      number(cell);
+    for (int inner = tree.places - 2; inner > VectorTree.ROOT; inner--) {
+      number(inner);
     }
     if (roots.length - size < waiting) {
       roots = Arrays.copyOf(roots, 2 * roots.length);
@@ -73,32 +73,32 @@ final class Successors {
     }
     for (int i = 0; i < waiting; i++) {
       asleep[size] = asleepWaiting[i];
-      roots[size++] = tree.below(VectorTree.ROOT, vectors[i]);
+      roots[size++] = tree.childPair(VectorTree.ROOT, vectors[i]);
     }
     waiting = 0;
   }
 
   /// Computes one inner cell of the [VectorTree] for all queued vectors. The cell's children must
   /// already be computed.
-  private void number(int cell) {
-    var latest = pairCaches[cell];
-    int place = tree.places + cell;
-    long bit = tree.bit(cell);
+  private void number(int inner) {
+    var latest = pairCaches[inner];
+    int cell = tree.places + inner;
+    long bit = tree.bit(inner);
     batch.size = 0;
     for (int i = 0; i < waiting; i++) {
       if ((changed[i] & bit) != 0) {
-        long pair = tree.below(cell, vectors[i]);
+        long pair = tree.childPair(inner, vectors[i]);
         int known = latest.get(pair);
         if (known == PairTable.ABSENT) {
           owners[batch.size] = i;
           batch.add(pair);
         }
-        vectors[i][place] = known;
+        vectors[i][cell] = known;
       }
     }
-    tree.table(cell).number(batch);
+    tree.table(inner).number(batch);
     for (int i = 0; i < batch.size; i++) {
-      vectors[owners[i]][place] = batch.found[i];
+      vectors[owners[i]][cell] = batch.found[i];
       latest.put(batch.wanted[i], batch.found[i]);
     }
   }

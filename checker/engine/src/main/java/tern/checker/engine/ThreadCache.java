@@ -36,16 +36,16 @@ final class ThreadCache {
   /// Returns the messages that a channel offers. It may omit those for which the receiver has no
   /// move, as is true of most messages that have stayed in a bag or set.
   ///
-  /// @param number the id of the receiver's value
-  Inbox inbox(int link, int number, int content) {
+  /// @param id the id of the receiver's value
+  Inbox inbox(int link, int id, int content) {
     var latest = inboxes[link];
     if (latest == null) {
       return cache.inbox(link, content);
     }
-    long pair = PairTable.pair(number, content);
+    long pair = PairTable.pair(id, content);
     var known = latest.get(pair);
     if (known == null) {
-      IntPredicate handled = offer -> !receive(link, number, offer).isEmpty();
+      IntPredicate handled = offer -> !receive(link, id, offer).isEmpty();
       known = SlowPath.call(() -> cache.inbox(link, content).only(handled));
       latest.put(pair, known);
     }
@@ -54,12 +54,12 @@ final class ThreadCache {
 
   /// Returns the transitions that a channel's receiver can take when it receives a given message.
   /// This is a cached form of [TransitionCache#receive].
-  PackedMoves receive(int link, int number, int offer) {
+  PackedMoves receive(int link, int id, int offer) {
     var latest = receipts[link];
-    long pair = PairTable.pair(number, offer);
+    long pair = PairTable.pair(id, offer);
     var known = latest.get(pair);
     if (known == null) {
-      known = cache.receive(link, number, offer);
+      known = cache.receive(link, id, offer);
       latest.put(pair, known);
     }
     return known;
@@ -68,15 +68,15 @@ final class ThreadCache {
   /// Applies one effect of a transition, such as sending a message, to a node or channel. Returns
   /// the id of the new local state or channel contents. This is a cached form of
   /// [TransitionCache#after].
-  int after(int place, int number, int given) {
-    return place < nodes ? cache.after(place, number, given) : afterLink(place, number, given);
+  int after(int place, int id, int effect) {
+    return place < nodes ? cache.after(place, id, effect) : afterLink(place, id, effect);
   }
 
-  private int afterLink(int place, int number, int given) {
-    long pair = PairTable.pair(number, given);
+  private int afterLink(int place, int id, int effect) {
+    long pair = PairTable.pair(id, effect);
     int known = extended.get(pair);
     if (known == PairTable.ABSENT) { // also the id of an empty channel, which is cheap to look up
-      known = cache.after(place, number, given);
+      known = cache.after(place, id, effect);
       extended.put(pair, known);
     }
     return known;

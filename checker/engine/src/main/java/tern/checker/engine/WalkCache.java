@@ -91,7 +91,7 @@ final class WalkCache<S, N, M, E> {
             () ->
                 (node
                         ? outline.detail().apply(cache.value(place, number))
-                        : cache.valueAt(place, number))
+                        : cache.ids.valueAt(place, number))
                     .hashCode());
   }
 
@@ -99,7 +99,7 @@ final class WalkCache<S, N, M, E> {
     if (place < cache.nodeCount()) {
       return outline.node().apply(cache.value(place, number)).hashCode();
     }
-    var summaries = cache.messages(number).stream().map(outline.message());
+    var summaries = cache.ids.messagesIn(number).stream().map(outline.message());
     boolean ordered = cache.links().get(place - cache.nodeCount()).kind() == Link.Kind.FIFO;
     return (ordered ? summaries : summaries.sorted()).toList().hashCode();
   }

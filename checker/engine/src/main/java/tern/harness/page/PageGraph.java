@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
-import tern.checker.engine.Internal;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.StateGraph;
@@ -38,7 +37,6 @@ import tern.harness.page.PageState.Caption;
 
 /// The states of a protocol that can be reached from some starting points, for the browser page. A
 /// step is named by its title, in which white space is ignored. Not thread-safe.
-@Internal
 public final class PageGraph<S, N, M, E> {
   /// The most states of a graph.
   public static final int MOST_STATES = 200_000;

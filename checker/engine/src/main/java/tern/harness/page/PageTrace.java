@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Internal;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.harness.Property;
@@ -20,7 +19,6 @@ import tern.harness.page.PageJson.Claim;
 import tern.harness.page.PageJson.Facts;
 
 /// Writes a single trace for the browser page, as a graph that has only the states of the trace.
-@Internal
 public final class PageTrace {
   /// The version of the format of a saved trace.
   public static final int VERSION = 1;

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.Channels;
 import tern.checker.engine.Effect;
-import tern.checker.engine.Internal;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
@@ -22,7 +21,6 @@ import tern.checker.engine.reflect.MutationFingerprint;
 /// A user's protocol, with a test of each result against the rules of [NodeSystem]. The explorer,
 /// the fuzzer and walks all call a protocol through this class, which throws an
 /// [InvalidProtocolException] for a mistake that could otherwise give a false pass.
-@Internal
 public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<S>, Trusted {
   private final NodeSystem<S, N, M, E> system;
   private final String name;

@@ -5,12 +5,10 @@ import static java.util.stream.Collectors.joining;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import tern.checker.engine.Internal;
 import tern.checker.engine.Subject;
 
 /// Thrown when a time limit has passed while a user's code loops or blocks. Its stack trace is that
 /// of the call that has not returned.
-@Internal
 public final class HangException extends RuntimeException {
   private static final long serialVersionUID = 1;
   private static final int FRAMES = 3;

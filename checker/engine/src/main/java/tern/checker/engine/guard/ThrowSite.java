@@ -9,11 +9,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import tern.checker.engine.Internal;
 
 /// The place in a user's code from which an exception comes. Two exceptions of one class are the
 /// same violation if they have the same origin, whatever their messages.
-@Internal
 public final class ThrowSite {
   /// The exceptions that HotSpot throws without a stack trace once the code is compiled. Their
   /// origin would depend on the timing of the compiler, so they have none.

@@ -5,14 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Internal;
 import tern.checker.engine.Limits;
 
 /// Enforces a time limit on work that calls a user's code, which may loop or block. The work runs
 /// on daemon threads, and must call [#at] before each such call. If the limit has passed, and no
 /// thread has done so for five seconds, the watchdog abandons the work. The system property
 /// `tern.patience` replaces the five seconds, in milliseconds.
-@Internal
 public final class Watchdog {
   /// The milliseconds between two looks at the threads. Counting the looks leaves out the pauses of
   /// the whole JVM.

@@ -14,23 +14,25 @@ import tern.checker.engine.liveness.LivenessProblem.Condition;
 final class FairnessConditions<E> {
   private final Cursor<?, E> cursor;
   private final LivenessProblem.Conditions<E> fairness;
-  private final Map<Object, Integer> numbers = new HashMap<>();
+  private final Map<Object, Integer> numberByKey = new HashMap<>();
   private final BitSet strong = new BitSet();
 
-  /// The latest label of each event, by the event's number.
+  /// The newest in the chain of each event's labels, by the event's number.
   private final List<@Nullable Label> labels = new ArrayList<>();
 
   /// The labels of steps whose conditions depend on the state, so that equal ones are stored once.
   private final Map<List<?>, Label> ofStates = new HashMap<>();
 
+  /// Whether the current call of `fairness` has asked for the state. If so, its result holds for
+  /// that state only, and must not go into [#labels].
   private boolean readsState;
 
   /// An event at a node, with the numbers of the conditions that its steps enable and satisfy.
   ///
-  /// @param other a label of the same event at another node or with another `owed`, or null
+  /// @param older the next in the chain of this event's labels, which differ in `node` or `owed`
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Label(
-      int event, int node, boolean owed, int[] enables, int[] satisfies, @Nullable Label other) {}
+      int event, int node, boolean owed, int[] enables, int[] satisfies, @Nullable Label older) {}
 
   FairnessConditions(Cursor<?, E> cursor, LivenessProblem.Conditions<E> fairness) {
     this.cursor = cursor;
@@ -43,7 +45,7 @@ final class FairnessConditions<E> {
       labels.add(null);
     }
     int node = cursor.node();
-    for (var known = labels.get(event); known != null; known = known.other) {
+    for (var known = labels.get(event); known != null; known = known.older) {
       if (known.node == node && known.owed == owed) {
         return known;
       }
@@ -52,9 +54,9 @@ final class FairnessConditions<E> {
     var conditions = fairness.of(cursor.event(event), node, owed, this::state);
     if (readsState) {
       return ofStates.computeIfAbsent(
-          List.of(event, conditions), key -> label(event, owed, conditions, null));
+          List.of(event, conditions), key -> newLabel(event, owed, conditions, null));
     }
-    var label = label(event, owed, conditions, labels.get(event));
+    var label = newLabel(event, owed, conditions, labels.get(event));
     labels.set(event, label);
     return label;
   }
@@ -64,9 +66,10 @@ final class FairnessConditions<E> {
     return cursor.state();
   }
 
-  private Label label(int event, boolean owed, List<Condition> conditions, @Nullable Label other) {
+  private Label newLabel(
+      int event, boolean owed, List<Condition> conditions, @Nullable Label older) {
     int[] enables = numbers(conditions.stream().filter(Condition::enables));
-    return new Label(event, cursor.node(), owed, enables, numbers(conditions.stream()), other);
+    return new Label(event, cursor.node(), owed, enables, numbers(conditions.stream()), older);
   }
 
   private int[] numbers(Stream<Condition> conditions) {
@@ -74,7 +77,7 @@ final class FairnessConditions<E> {
   }
 
   private int number(Condition condition) {
-    int number = numbers.computeIfAbsent(condition.key(), key -> numbers.size());
+    int number = numberByKey.computeIfAbsent(condition.key(), key -> numberByKey.size());
     if (condition.strong()) {
       strong.set(number);
     }

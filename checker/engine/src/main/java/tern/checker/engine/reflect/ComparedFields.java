@@ -9,12 +9,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import tern.checker.engine.Internal;
 
 /// Finds the fields that a class's hand-written `equals` reads, directly or through other methods
 /// of the class. Any other field, such as a cache or a reference to a parent, is no part of the
 /// value.
-@Internal
 public final class ComparedFields {
   private static final ClassValue<Boolean> HAND_WRITTEN =
       PerClass.of(ComparedFields::declaresEquals);

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.Spliterator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Internal;
 import tern.checker.engine.reflect.ValueType.Kind;
 import tern.checker.engine.reflect.ValueType.Origin;
 
@@ -22,7 +21,6 @@ import tern.checker.engine.reflect.ValueType.Origin;
 /// of each set and map, and the class and fields of each object with a hand-written `equals`. Equal
 /// values with different details are called twins. The order of `Set.of` and `Map.of` is no detail,
 /// as it differs between JVMs anyway.
-@Internal
 public final class Details {
   private static final ClassValue<Layout> LAYOUTS = PerClass.of(Layout::of);
 

@@ -16,7 +16,8 @@ import tern.checker.engine.Link;
 /// combinations of ids than the system has states.
 ///
 /// An array `cells` holds one id for each cell: first the places, then the inner cells in
-/// pre-order, starting with the root.
+/// pre-order, starting with the root. A `cell` is an index into that array, whereas `inner` counts
+/// only the inner cells: `cell == places + inner`.
 public final class VectorTree {
   /// The index of the root among the inner cells.
   public static final int ROOT = 0;
@@ -30,8 +31,8 @@ public final class VectorTree {
   private final int[] left;
   private final int[] right;
   private final PairTable[] tables;
-  private final long[] above;
-  private int inner;
+  private final long[] ancestors;
+  private int innerCount;
 
   /// Creates an empty store whose root divides the first `middle` places from the others.
   public VectorTree(int middle, int places) {
@@ -48,7 +49,7 @@ public final class VectorTree {
     this.tables = new PairTable[places - 1];
     this.left = new int[places - 1];
     this.right = new int[places - 1];
-    this.above = new long[2 * places - 1];
+    this.ancestors = new long[2 * places - 1];
     build(groups);
   }
 
@@ -56,14 +57,15 @@ public final class VectorTree {
   /// its incoming channels, as one step changes both. Otherwise all nodes form one group; see
   /// [#left].
   public static VectorTree of(int nodes, List<Link> links) {
-    int budget = nodes + links.size();
+    int budgetPlace = nodes + links.size(); // the last place, after the nodes and channels
     if (links.stream().noneMatch(Link::isInbox)) {
-      return new VectorTree(nodes, budget + 1);
+      return new VectorTree(nodes, budgetPlace + 1);
     }
     var groups = new ArrayList<List<Integer>>();
     range(0, nodes).forEach(node -> groups.add(new ArrayList<>(List.of(node))));
-    range(nodes, budget).forEach(place -> groups.get(links.get(place - nodes).to()).add(place));
-    groups.add(List.of(budget));
+    range(nodes, budgetPlace)
+        .forEach(place -> groups.get(links.get(place - nodes).to()).add(place));
+    groups.add(List.of(budgetPlace));
     return new VectorTree(groups);
   }
 
@@ -80,12 +82,12 @@ public final class VectorTree {
           ? group.getFirst()
           : build(List.of(group.subList(0, middle), group.subList(middle, group.size())));
     }
-    int cell = inner++;
-    tables[cell] = new PairTable();
-    left[cell] = build(everyOther(groups, 0));
-    right[cell] = build(everyOther(groups, 1));
-    groups.forEach(group -> group.forEach(place -> above[place] |= bit(cell)));
-    return places + cell;
+    int inner = innerCount++;
+    tables[inner] = new PairTable();
+    left[inner] = build(everyOther(groups, 0));
+    right[inner] = build(everyOther(groups, 1));
+    groups.forEach(group -> group.forEach(place -> ancestors[place] |= bit(inner)));
+    return places + inner;
   }
 
   private static <T> List<T> everyOther(List<T> list, int first) {
@@ -99,8 +101,8 @@ public final class VectorTree {
   }
 
   /// Returns the bit of an inner cell in a set of cells.
-  public long bit(int cell) {
-    return 1L << (cell >> shift);
+  public long bit(int inner) {
+    return 1L << (inner >> shift);
   }
 
   /// Returns the number of cells: leaves plus inner cells.
@@ -123,8 +125,8 @@ public final class VectorTree {
 
   /// Returns the tree cells whose ids depend on the vector element at index `place`, as a bit set.
   /// They are the inner cells on the path from that leaf to the root.
-  public long above(int place) {
-    return above[place];
+  public long ancestors(int place) {
+    return ancestors[place];
   }
 
   /// Decompresses a state vector from its root pair into `cells`. Subtrees that `cells` already
@@ -134,9 +136,9 @@ public final class VectorTree {
     read(ROOT, root, cells);
   }
 
-  private void read(int cell, long pair, int[] cells) {
-    readHalf(left[cell], PairTable.first(pair), cells);
-    readHalf(right[cell], PairTable.second(pair), cells);
+  private void read(int inner, long pair, int[] cells) {
+    readHalf(left[inner], PairTable.first(pair), cells);
+    readHalf(right[inner], PairTable.second(pair), cells);
   }
 
   private void readHalf(int cell, int number, int[] cells) {
@@ -149,34 +151,34 @@ public final class VectorTree {
   }
 
   /// Decompresses one level of the tree: writes the two ids in `pair` to `cells`, at the positions
-  /// of the two children of `cell`.
-  public void put(int cell, long pair, int[] cells) {
-    cells[left[cell]] = PairTable.first(pair);
-    cells[right[cell]] = PairTable.second(pair);
+  /// of the two children of an inner cell.
+  public void put(int inner, long pair, int[] cells) {
+    cells[left[inner]] = PairTable.first(pair);
+    cells[right[inner]] = PairTable.second(pair);
   }
 
   /// Returns the table that maps the ids of an inner cell's two children to the cell's own id.
-  public PairTable table(int cell) {
-    return tables[cell];
+  public PairTable table(int inner) {
+    return tables[inner];
   }
 
-  /// Reads the ids of the two children of `cell` from `cells`, and returns them packed into one
-  /// `long`.
-  public long below(int cell, int[] cells) {
-    return PairTable.pair(cells[left[cell]], cells[right[cell]]);
+  /// Reads the ids of the two children of an inner cell from `cells`, and returns them packed into
+  /// one `long`.
+  public long childPair(int inner, int[] cells) {
+    return PairTable.pair(cells[left[inner]], cells[right[inner]]);
   }
 
   /// Looks up a state vector, which is given in the first elements of `cells`. Returns its id in
   /// the root's table, or [PairTable#ABSENT] if it is not stored.
   public int find(int[] cells) {
-    for (int cell = inner - 1; cell > ROOT; cell--) {
-      int number = tables[cell].find(below(cell, cells));
+    for (int inner = innerCount - 1; inner > ROOT; inner--) {
+      int number = tables[inner].find(childPair(inner, cells));
       if (number == PairTable.ABSENT) {
         return PairTable.ABSENT;
       }
-      cells[places + cell] = number;
+      cells[places + inner] = number;
     }
-    return root().find(below(ROOT, cells));
+    return root().find(childPair(ROOT, cells));
   }
 
   /// Returns the heap usage of the tables below the root, in bytes.

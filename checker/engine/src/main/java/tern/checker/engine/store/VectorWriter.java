@@ -19,12 +19,12 @@ public final class VectorWriter {
   ///
   /// @param changed a bit set of the tree cells to recompute: the ancestors of the changed elements
   public long write(int[] cells, long changed) {
-    for (int cell = tree.places - 2; cell > VectorTree.ROOT; cell--) {
-      if ((changed & tree.bit(cell)) != 0) {
-        cells[tree.places + cell] = number(cell, tree.below(cell, cells));
+    for (int inner = tree.places - 2; inner > VectorTree.ROOT; inner--) {
+      if ((changed & tree.bit(inner)) != 0) {
+        cells[tree.places + inner] = number(inner, tree.childPair(inner, cells));
       }
     }
-    return tree.below(VectorTree.ROOT, cells);
+    return tree.childPair(VectorTree.ROOT, cells);
   }
 
   /// Compresses the state vector in the first elements of `cells`, and returns its root pair.
@@ -33,11 +33,11 @@ public final class VectorWriter {
     return write(cells, -1L);
   }
 
-  private int number(int cell, long pair) {
-    int known = pairCaches[cell].get(pair);
+  private int number(int inner, long pair) {
+    int known = pairCaches[inner].get(pair);
     if (known == PairTable.ABSENT) {
-      known = tree.table(cell).number(pair);
-      pairCaches[cell].put(pair, known);
+      known = tree.table(inner).number(pair);
+      pairCaches[inner].put(pair, known);
     }
     return known;
   }

@@ -1,0 +1,92 @@
+package tern.checker.engine;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.guard.Guard;
+import tern.checker.engine.store.Interner;
+
+/// Gives integer ids to the values of a [TransitionCache], and translates between the id and the
+/// value in each place of a state vector. Thread-safe.
+final class IdTables<N, M, E> {
+  /// The values of each node.
+  final List<Interner<N>> values = new ArrayList<>();
+
+  final Interner<M> messages;
+  final Interner<Object> notes;
+  final Interner<E> events;
+  final LinkContents contents;
+  final BudgetTable budgets = new BudgetTable();
+  private final int linkCount;
+
+  /// Creates empty tables, which record twins in `merged`, or keep them apart if it is null.
+  IdTables(
+      NodeSystem<?, N, M, E> system, int nodes, List<Link> links, @Nullable MergedTwins merged) {
+    boolean watched = Guard.runsUserCode(system);
+    messages = watched ? watching("a message", merged) : new Interner<>();
+    notes = watched ? watching("a note", merged) : new Interner<>();
+    events = watched ? new Interner<>("an event") : new Interner<>();
+    contents = new LinkContents(links, messages::value);
+    linkCount = links.size();
+    for (int node = 0; node < nodes; node++) {
+      values.add(
+          watched
+              ? Interner.<N>ofStates().withTwins("the state of " + system.name(node), merged)
+              : new Interner<>());
+    }
+  }
+
+  private static <T> Interner<T> watching(String what, @Nullable MergedTwins merged) {
+    return new Interner<T>(what).withTwins(what, merged);
+  }
+
+  int budgetPlace() {
+    return values.size() + linkCount;
+  }
+
+  List<M> messagesIn(int content) {
+    return contents.value(content).stream().map(messages::value).toList();
+  }
+
+  /// Decodes the id in a place to a node value, a list of messages or the budget.
+  Object valueAt(int place, int id) {
+    if (place < values.size()) {
+      return values.get(place).value(id);
+    }
+    return place == budgetPlace() ? budgets.value(id) : messagesIn(id);
+  }
+
+  /// Returns the id of `value` in a place, or [Interner#ABSENT] if it has none.
+  int find(int place, Object value) {
+    if (place < values.size()) {
+      return values.get(place).find(value);
+    }
+    return place == budgetPlace() ? budgets.find(value) : findContent((List<?>) value);
+  }
+
+  private int findContent(List<?> sent) {
+    return contents.find(sent.stream().map(Objects::requireNonNull).map(messages::find).toList());
+  }
+
+  /// Like [#find], but assigns an id to a value that has none.
+  @SuppressWarnings("unchecked") // the caller passes the kind of value that `valueAt` returns
+  int intern(int place, Object value) {
+    if (place < values.size()) {
+      return values.get(place).number((N) value);
+    }
+    return place == budgetPlace()
+        ? budgets.number((List<Integer>) value)
+        : contents.number(((List<M>) value).stream().map(messages::number).toList());
+  }
+
+  /// Returns the heap usage of these tables, with that of [TransitionCache#nodeValues].
+  List<Footprint> footprints(List<? extends Interner<?>> nodeValues) {
+    long count = nodeValues.stream().mapToLong(Interner::size).sum();
+    return List.of(
+        new Footprint("node values", count, nodeValues.stream().mapToLong(Interner::bytes).sum()),
+        new Footprint("messages", messages.size(), messages.bytes()),
+        new Footprint("contents of links", contents.size(), contents.bytes()),
+        new Footprint("events", events.size(), events.bytes()));
+  }
+}
