@@ -110,16 +110,16 @@ final class LoggedMigration {
     if (isExport) {
       bystanders.remove(name(rank));
       acknowledge(entry, rank);
-      if (phase() != Phase.BEGUN && (peer == rank || isBefore(Phase.WARNING))) {
+      if (showsPhases() && (peer == rank || isBefore(Phase.WARNING))) {
         cancel(entry, why);
       }
-    } else if (peer == rank || peer < 0) {
+    } else if (peer == rank || !knowsPeer()) {
       reason = why;
       last = entry;
       if (phase() == Phase.FINISHING) {
         end(entry, "moved");
       } else if (isBefore(Phase.PREPPED)) {
-        end(entry, peer < 0 ? "unknown" : "cancelled");
+        end(entry, knowsPeer() ? "cancelled" : "unknown");
       }
     }
   }
@@ -127,7 +127,7 @@ final class LoggedMigration {
   /// Ends the migration, because its own rank has failed by the time `micros`. If the log lacks
   /// detail, the migration may have ended long before.
   void interrupt(long micros) {
-    boolean known = phase() != Phase.BEGUN && last.log().hasDetail(first.rank(), micros);
+    boolean known = showsPhases() && last.log().hasDetail(first.rank(), micros);
     reason = known ? name(first.rank()) + " failed" : reason;
     idle = Math.min(waited(), micros - last.micros());
     switch (phase()) {
@@ -142,6 +142,32 @@ final class LoggedMigration {
       outcome = result;
       ended.accept(this);
     }
+  }
+
+  /// Gives up at the end of the log, if the log lacks the detail to show that the export is open.
+  void logEnds() {
+    outcome = showsPhases() ? outcome : "unknown";
+  }
+
+  /// Links this import and `export`, if they are the two sides of one migration.
+  void linkIfSame(@Nullable LoggedMigration export) {
+    if (export != null && export.peer == importer() && export.phase() != Phase.CANCELLING) {
+      export.other = this;
+      other = export;
+      peer = knowsPeer() ? peer : export.exporter();
+    }
+  }
+
+  boolean knowsPeer() {
+    return peer >= 0;
+  }
+
+  boolean mayHavePeer(int rank) {
+    return knowsPeer() ? rank == peer : rank != first.rank();
+  }
+
+  boolean showsPhases() {
+    return phase() != Phase.BEGUN;
   }
 
   Phase phase() {

@@ -16,7 +16,7 @@ record LoggedWait(String what, List<String> on) {
   private static final Pattern REVOKING = Pattern.compile("[{,](\\d+)=[-\\w]+/[-\\w]+/[-\\w]+@");
 
   static LoggedWait of(LoggedMigration it) {
-    List<String> peer = it.peer < 0 ? List.of() : List.of(name(it.peer));
+    List<String> peer = it.knowsPeer() ? List.of(name(it.peer)) : List.of();
     var awaited = List.copyOf(it.awaited.keySet());
     return switch (it.phase()) {
       case BEGUN, LOCKING -> locking(it);

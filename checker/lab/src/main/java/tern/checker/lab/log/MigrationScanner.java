@@ -17,7 +17,10 @@ final class MigrationScanner {
   /// The number of ended migrations that are held back, to sort them and to join their two sides.
   private static final int WINDOW = 10_000;
 
-  private static final long CLOCK_SKEW = 5_000_000;
+  /// The highest debug level at which a rank logs anything about the phases of a migration.
+  private static final int HIGHEST_LEVEL = 10;
+
+  private static final long CLOCK_SKEW_MICROS = 5_000_000;
   private static final Pattern FAILURE =
       Pattern.compile("\\S++ handle_mds_failure_or_stop (?:mds\\.)?(\\d{1,9})");
 
@@ -26,11 +29,17 @@ final class MigrationScanner {
     "encode_", "decode_", "finish_", "added ", "had ", "show_"
   };
 
+  private record Period(long first, long last) {
+    boolean roughlyContains(long micros) {
+      return micros > first - CLOCK_SKEW_MICROS && micros < last + CLOCK_SKEW_MICROS;
+    }
+  }
+
   private final Map<Integer, RankLog> ranks = new HashMap<>();
   private final Holders holders = new Holders();
 
-  /// For each rank, the first and the last time at which its log shows a phase of an export.
-  private final Map<Integer, long[]> exporting = new HashMap<>();
+  /// For each rank, the period in which its log shows phases of exports.
+  private final Map<Integer, Period> exporting = new HashMap<>();
 
   private final PriorityQueue<LoggedMigration> ended =
       new PriorityQueue<>(
@@ -41,16 +50,16 @@ final class MigrationScanner {
   /// Passes each migration to `listener`, in the order of their starts. Returns the unfinished
   /// ones.
   static List<LoggedMigration> read(Logs logs, Consumer<LoggedMigration> listener) {
-    var all = new MigrationScanner(listener);
-    logs.read(all::needs, all::accept);
-    logs.daemons().forEach(all.holders::end);
+    var scanner = new MigrationScanner(listener);
+    logs.read(scanner::needs, scanner::accept);
+    logs.daemons().forEach(scanner.holders::end);
     var open = new ArrayList<LoggedMigration>();
-    all.ranks.values().forEach(rank -> open.addAll(rank.open()));
-    open.stream().filter(it -> it.phase() == Phase.BEGUN).forEach(it -> it.outcome = "unknown");
-    all.ended.addAll(open);
+    scanner.ranks.values().forEach(rank -> open.addAll(rank.open()));
+    open.forEach(LoggedMigration::logEnds);
+    scanner.ended.addAll(open);
     open.removeIf(it -> !it.isOpen());
-    open.sort(all.ended.comparator());
-    all.release(0);
+    open.sort(scanner.ended.comparator());
+    scanner.release(0);
     return open;
   }
 
@@ -59,7 +68,7 @@ final class MigrationScanner {
   }
 
   private boolean needs(LogLine line) {
-    if (line.level() > 10 || line.rank < 0) {
+    if (line.level() > HIGHEST_LEVEL || line.rank < 0) {
       return false;
     } else if (line.isFrom("mig")) {
       for (var start : CONTENTS) {
@@ -109,46 +118,48 @@ final class MigrationScanner {
   }
 
   private RankLog rank(int number) {
-    return ranks.computeIfAbsent(number, _ -> new RankLog(this::join, ended::add));
+    return ranks.computeIfAbsent(number, _ -> new RankLog(this::stepped, ended::add));
   }
 
-  /// Records that an exporter's log has detail, or links an import to its export.
-  private void join(LoggedMigration it) {
-    long now = it.last.micros();
-    if (it.isExport && it.phase() != Phase.BEGUN) {
-      exporting.computeIfAbsent(it.exporter(), _ -> new long[] {now, now})[1] = now;
-    } else if (!it.isExport && it.other == null && it.isBefore(Phase.FINISHING)) {
-      for (var rank : ranks.values()) {
-        var export = rank.exports.get(it.dir.id());
-        if (export != null && export.peer == it.importer() && export.phase() != Phase.CANCELLING) {
-          export.other = it;
-          it.peer = it.peer < 0 ? export.exporter() : it.peer;
-          it.other = export;
-        }
-      }
+  private void stepped(LoggedMigration side) {
+    if (side.isExport) {
+      extendPeriod(side);
+    } else if (side.other == null && side.isBefore(Phase.FINISHING)) {
+      ranks.values().forEach(rank -> side.linkIfSame(rank.exports.get(side.dir.id())));
     }
   }
 
-  /// Passes on all but `keep` migrations. Of two sides, passes on the exporter's if it has detail.
+  private void extendPeriod(LoggedMigration export) {
+    if (export.showsPhases()) {
+      var now = new Period(export.last.micros(), export.last.micros());
+      exporting.merge(export.exporter(), now, (old, _) -> new Period(old.first(), now.last()));
+    }
+  }
+
+  /// Passes on all but `keep` migrations, each by one of its sides.
   private void release(int keep) {
     while (ended.size() > keep) {
-      var it = ended.remove();
-      if (it.isExport ? it.other == null || it.phase() != Phase.BEGUN : !isShownByExporter(it)) {
-        listener.accept(it);
+      var side = ended.remove();
+      if (!isShownByOtherSide(side)) {
+        listener.accept(side);
       }
     }
   }
 
-  private boolean isShownByExporter(LoggedMigration it) {
-    if (it.other != null || it.isOpen()) {
-      return it.other != null
-          && it.other.phase() != Phase.BEGUN
-          && (it.other.isOpen() || !it.isOpen());
+  /// The exporter's side is preferred, unless it lacks phases or only the import is still open.
+  private boolean isShownByOtherSide(LoggedMigration side) {
+    if (side.other == null) {
+      return !side.isExport && !side.isOpen() && isInExportersLog(side);
+    } else if (side.isExport) {
+      return !side.showsPhases();
     }
-    long start = it.first.micros();
+    return side.other.showsPhases() && (side.other.isOpen() || !side.isOpen());
+  }
+
+  /// Whether a rank that may be the exporter was logging phases when the import began.
+  private boolean isInExportersLog(LoggedMigration imported) {
     return exporting.entrySet().stream()
-        .filter(rank -> it.peer < 0 ? rank.getKey() != it.importer() : rank.getKey() == it.peer)
-        .map(Map.Entry::getValue)
-        .anyMatch(span -> start > span[0] - CLOCK_SKEW && start < span[1] + CLOCK_SKEW);
+        .filter(rank -> imported.mayHavePeer(rank.getKey()))
+        .anyMatch(rank -> rank.getValue().roughlyContains(imported.first.micros()));
   }
 }

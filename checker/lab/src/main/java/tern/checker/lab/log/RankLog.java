@@ -142,7 +142,7 @@ final class RankLog {
       }
       case "dispatch_export_dir request" -> {
         var it = step.to(Phase.LOCKING, "");
-        it.peer = it.peer < 0 && requested.equals(dir.id()) ? destination : it.peer;
+        it.peer = !it.knowsPeer() && requested.equals(dir.id()) ? destination : it.peer;
       }
       case "freeze_tree waiting" -> locking.ifPresent(it -> it.advance(entry, Phase.DISCOVERING));
       case "export_discover_ack from mds. on", "handle_export_discover_ack from mds. on" -> {
@@ -298,7 +298,7 @@ final class RankLog {
       side.put(dir.id(), it);
     }
     int peer = peerKey.isEmpty() ? -1 : number(entry, peerKey);
-    it.peer = it.peer < 0 && peer != entry.rank() ? peer : it.peer;
+    it.peer = !it.knowsPeer() && peer != entry.rank() ? peer : it.peer;
     it.advance(entry, phase);
     current = it;
     stepped.accept(it);
