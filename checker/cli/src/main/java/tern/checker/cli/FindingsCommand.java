@@ -88,52 +88,53 @@ final class FindingsCommand extends Subcommand {
 
   @Override
   boolean run() {
+    checkOptions();
+    var findings = Findings.of(ModelOptions.spec());
+    if (write) {
+      regenerate(name == null ? findings.all() : List.of(findings.named(name, this::note)));
+    } else if (name != null) {
+      lookUp(findings, name);
+    } else {
+      return checkRepairs(findings, list(findings));
+    }
+    return true;
+  }
+
+  private void checkOptions() {
     if (report) {
       allowOnly("--report", "--output");
       if (name == null) {
         throw new UserError("--report needs the name of a finding; tern findings lists them");
       }
     }
-    formats.check(json && name != null && !write);
-    if (name == null || write) {
+    boolean showsOne = name != null && !write;
+    formats.check(json && showsOne);
+    if (!showsOne) {
       formats.checkTable("name a finding, without --write");
     }
-    var findings = Findings.of(ModelOptions.spec());
-    var directory = ModelOptions.spec().resolve("findings");
-    if (write) {
-      var chosen = name == null ? findings.all() : List.of(findings.named(name, this::note));
-      for (var finding : chosen) {
-        if (finding.shortest()) {
-          OutputFile.check(ReplayedFinding.trace(directory, finding));
-        }
-        OutputFile.check(ReplayedFinding.text(directory, finding));
-      }
-      chosen.forEach(finding -> write(directory, finding));
-      return true;
+  }
+
+  /// Shows the bug that `text` names, or else the candidates for `text` as a symptom.
+  private void lookUp(Findings findings, String text) {
+    var unmodelled =
+        findings.unmodelled().stream().filter(it -> it.name().equals(text)).findFirst();
+    if (unmodelled.isPresent()) {
+      show(findings, unmodelled.get());
+    } else if (report || findings.has(text) || !showCandidates(findings, text)) {
+      show(findings, findings.named(text, this::note));
     }
-    for (var bug : findings.unmodelled()) {
-      if (bug.name().equals(name)) {
-        show(findings, bug);
-        return true;
-      }
+  }
+
+  private void show(Findings findings, Finding finding) {
+    var model = choose(finding);
+    var witness = ReplayedFinding.read(directory(), finding, model.model());
+    if (report) {
+      formats.print(_ -> BugReport.of(ModelOptions.spec(), findings, witness), out());
+    } else if (json) {
+      print(FindingsText.json(witness));
+    } else {
+      formats.print(view(model, witness), out());
     }
-    if (name != null && !report && !findings.has(name) && search(findings, name)) {
-      return true;
-    }
-    if (name != null) {
-      var finding = findings.named(name, this::note);
-      var model = choose(finding);
-      var witness = ReplayedFinding.read(directory, finding, model.model());
-      if (report) {
-        formats.print(_ -> BugReport.of(ModelOptions.spec(), findings, witness), out());
-      } else if (json) {
-        print(FindingsText.json(witness));
-      } else {
-        formats.print(view(model, witness), out());
-      }
-      return true;
-    }
-    return list(findings);
   }
 
   private void show(Findings findings, Unmodelled bug) {
@@ -146,7 +147,7 @@ final class FindingsCommand extends Subcommand {
   }
 
   /// Prints the candidates for a symptom. Returns false if `text` may be a mistyped name instead.
-  private boolean search(Findings findings, String text) {
+  private boolean showCandidates(Findings findings, String text) {
     var candidates = Symptoms.search(findings, text);
     if (candidates.isEmpty() && text.matches("[\\w-]*")) {
       return false;
@@ -162,7 +163,8 @@ final class FindingsCommand extends Subcommand {
     return true;
   }
 
-  private boolean list(Findings findings) {
+  /// Lists all findings, and returns their replayed traces.
+  private List<ReplayedFinding> list(Findings findings) {
     if (!json) {
       print(FindingsList.of(findings));
       print(
@@ -176,6 +178,11 @@ final class FindingsCommand extends Subcommand {
     if (json) {
       print(witnesses.stream().map(FindingsText::json).toList());
     }
+    return witnesses;
+  }
+
+  /// Returns whether each repair is necessary, and reports those that are not.
+  private boolean checkRepairs(Findings findings, List<ReplayedFinding> witnesses) {
     var unneeded =
         findings.needs().stream()
             .filter(need ->
@@ -207,28 +214,44 @@ final class FindingsCommand extends Subcommand {
                 .toList(),
             TraceHeader.UNKNOWN.set(),
             need.property());
-    var found = search(new ModelOptions().choose(need.model(), head), need.situation());
+    var found = shortestWay(new ModelOptions().choose(need.model(), head), need.situation());
     return found.stream().anyMatch(way -> way.moves().size() == need.steps());
   }
 
-  private static Optional<ValuePath> search(CephBinding ceph, String situation) {
+  private static Optional<ValuePath> shortestWay(CephBinding ceph, String situation) {
     return GoalSearch.find(ceph.name(), ceph.system(), ceph.situation(situation), Limits.NONE)
         .path()
         .map(ceph::behaviour);
   }
 
-  private void write(Path directory, Finding finding) {
+  private static Path directory() {
+    return ModelOptions.spec().resolve("findings");
+  }
+
+  private void regenerate(List<Finding> findings) {
+    for (var finding : findings) {
+      if (finding.shortest()) {
+        OutputFile.check(ReplayedFinding.trace(directory(), finding));
+      }
+      OutputFile.check(ReplayedFinding.text(directory(), finding));
+    }
+    findings.forEach(this::write);
+  }
+
+  private void write(Finding finding) {
     var chosen = choose(finding);
     var way =
         finding.shortest()
-            ? shortest(finding, chosen)
-            : ReplayedFinding.read(directory, finding, chosen.model()).behaviour();
+            ? shortestWay(chosen, finding.situation()).orElseThrow(() -> unreachable(finding))
+            : ReplayedFinding.read(directory(), finding, chosen.model()).behaviour();
     var witness = ReplayedFinding.of(finding, way, chosen.model());
     var files = new TreeMap<Path, String>();
-    files.put(ReplayedFinding.text(directory, finding), view(chosen, witness).diagram(Paper.PLAIN));
+    files.put(
+        ReplayedFinding.text(directory(), finding), view(chosen, witness).diagram(Paper.PLAIN));
     if (finding.shortest()) {
       files.put(
-          ReplayedFinding.trace(directory, finding), NdjsonTrace.write(finding.head(), way, false));
+          ReplayedFinding.trace(directory(), finding),
+          NdjsonTrace.write(finding.head(), way, false));
     }
     OutputFile.write(files);
     print(
@@ -237,12 +260,10 @@ final class FindingsCommand extends Subcommand {
             : "%s: %s steps".formatted(finding.name(), way.moves().size()));
   }
 
-  private static ValuePath shortest(Finding finding, CephBinding chosen) {
-    return search(chosen, finding.situation())
-        .orElseThrow(() ->
-            new UserError(
-                "%s: %s is not reachable in %s"
-                    .formatted(finding.name(), finding.situation(), finding.model())));
+  private static UserError unreachable(Finding finding) {
+    return new UserError(
+        "%s: %s is not reachable in %s"
+            .formatted(finding.name(), finding.situation(), finding.model()));
   }
 
   private static CephTrace view(CephBinding chosen, ReplayedFinding witness) {
