@@ -301,7 +301,8 @@ public record ClassBinding(
     return ClassPage.data(this, start);
   }
 
-  /// Parses a trace; throws a `BadTrace` unless its states have the variables of this class.
+  /// Parses a trace; throws a `TraceFormatException` unless its states have the variables of this
+  /// class.
   public Trace parse(String file, String text) {
     return new ClassTraceFile(this).parse(file, text);
   }

@@ -10,9 +10,9 @@ import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.kernel.invariant.QuietInvariants;
 
-/// Searches for a path from one state to a quiescent state. [Rest] answers the same question for
-/// all states of a graph. The search is depth-first and tries weakly fair steps first, because they
-/// lead towards quiescence.
+/// Searches for a path from one state to a quiescent state. `QuiescenceResult` answers the same
+/// question for all states of a graph. The search is depth-first and tries weakly fair steps first,
+/// because they lead towards quiescence.
 final class QuiescenceSearch {
   /// The maximum number of states to visit.
   private static final int MOST = 5_000;
