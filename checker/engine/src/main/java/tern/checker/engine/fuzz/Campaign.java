@@ -197,7 +197,7 @@ public final class Campaign {
   /// Returns a warning if no walk has begun, or the limit on their length has kept all from their
   /// end.
   public Optional<String> warning() {
-    if (longest().isEmpty()) {
+    if (events() == 0) {
       return Optional.of("no walk took a step, so only the start was checked");
     }
     if (fuzzers.stream().anyMatch(it -> it.hasEnded) || longest().size() < plan.steps()) {
