@@ -150,7 +150,7 @@ final class OwnModuleTest {
   @Tag("exhaustive")
   void aSyntaxErrorInTheModuleIsReportedWithItsLine() {
     home.replace("Home.tla", "HomeTree == Topology(2,", "HomeTree == Topology(2");
-    assertRefused("Home.cfg:4: HomeTree: Home.tla:3:24: Encountered \"{\"", tern("explore"));
+    assertRefused("Home.tla:3: syntax error near {", tern("explore"));
     home.replace("Home.tla", "HomeTree == Topology(2", "HomeTree == Topologi(2,");
     assertRefused("Home.cfg:4: HomeTree: Home.tla:3:13: Unknown operator", tern("explore"));
   }

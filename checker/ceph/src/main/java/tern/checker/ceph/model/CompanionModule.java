@@ -55,7 +55,9 @@ final class CompanionModule {
     SpecModules known = modules;
     if (known == null) {
       known = SpecModules.of(file, List.of(spec));
-      var copy = known.parsed().editedCopy();
+      // If this module itself has such a name, RootModule refuses that.
+      var copy =
+          known.parsed().editedCopy().filter(it -> !it.getFileName().equals(file.getFileName()));
       if (copy.isPresent()) {
         throw new UserError(
             copy.get()
