@@ -69,7 +69,7 @@ class ReferenceSearchTest {
             Map.entry("restarts", rare.getAsInt())));
   }
 
-  /// The same system as the reference, declared as a user would.
+  /// The reference actors, declared through the public API as a user would declare them.
   private record Declared(ReferenceActors reference) implements ActorSystem<Integer> {
     @Override
     public void define(Actors<Integer> system) {

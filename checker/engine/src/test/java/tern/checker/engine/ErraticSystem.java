@@ -16,7 +16,7 @@ record ErraticSystem(RandomSystem base, Shape shape, Method throwing)
     NETWORK,
     /// One node with the moves of all, which the engine takes for a [state machine][StateMachines].
     MACHINE,
-    /// The same states and steps, but an unused budget keeps the engine on its general path.
+    /// A state machine with an unused budget, which keeps the engine on its general path.
     DISGUISED_MACHINE
   }
 
