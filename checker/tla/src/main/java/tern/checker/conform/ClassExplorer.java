@@ -26,6 +26,7 @@ import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Expansion;
 import tern.checker.tlc.GraphListener;
 import tern.checker.tlc.SpecOutline;
+import tern.checker.tlc.SpecStep;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TraceStep;
 import tern.checker.tlc.Verdict;
@@ -44,7 +45,7 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
   private final ClassTranslation<S, E> translation;
   private final boolean names;
   private final List<Predicate<S>> bounds;
-  private final @Nullable UnconstrainedSpec unconstrained;
+  private final @Nullable SpecEvaluator unconstrained;
   private final List<Property<S>> properties;
   private final List<Property<S>> required;
   private final Supplier<Limits> limits;
@@ -63,13 +64,14 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
 
   /// Creates a listener.
   ///
-  /// @param unconstrained the spec without its constraints; null if it has none
+  /// @param unconstrained computes the steps that a constraint cuts off, which TLC's search does
+  ///   not report; null if the spec has no constraints
   /// @param required those of the `properties` that the spec must define
   /// @param limits returns the limits of the exploration, with the time that is left
   ClassExplorer(
       NodeSystem<S, ?, ?, E> protocol,
       ClassTranslation.Mapping<S, E> mapping,
-      @Nullable UnconstrainedSpec unconstrained,
+      @Nullable SpecEvaluator unconstrained,
       List<Property<S>> properties,
       List<Property<S>> required,
       Supplier<Limits> limits,
@@ -149,12 +151,14 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
 
   @Override
   public List<Value> unconstrainedStarts() {
-    return unconstrained == null ? List.of() : unconstrained.starts();
+    return unconstrained == null ? List.of() : unconstrained.service().initialStates();
   }
 
   @Override
   public List<TraceStep> unconstrainedSteps(Value state) {
-    return unconstrained == null ? List.of() : unconstrained.steps(state);
+    return unconstrained == null
+        ? List.of()
+        : unconstrained.steps(state).stream().map(SpecStep::step).toList();
   }
 
   private Conformance<S, E> conformance() {
@@ -167,7 +171,7 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
   @Override
   public boolean begin(List<Value> initial) {
     translation.expect(() ->
-        (unconstrained == null ? initial : unconstrained.starts())
+        (unconstrained == null ? initial : unconstrainedStarts())
             .stream().map(state -> new TraceStep(ActionCall.INIT, state)).toList());
     return conformance().begin(initial);
   }
@@ -175,7 +179,7 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
   @Override
   public boolean next(Expansion theirs) {
     translation.expect(
-        () -> unconstrained == null ? theirs.successors() : unconstrained.steps(theirs.state()));
+        () -> unconstrained == null ? theirs.successors() : unconstrainedSteps(theirs.state()));
     var truths = shared.stream().map(theirs.truths()::get).toList();
     return conformance().next(new Expansion(theirs.state(), truths, theirs.successors()));
   }

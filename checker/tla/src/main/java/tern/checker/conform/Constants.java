@@ -3,6 +3,7 @@ package tern.checker.conform;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Bool;
@@ -42,19 +43,37 @@ public final class Constants {
   /// @param library further directories with modules
   static ConfigFile config(
       Path module, @Nullable Path chosen, List<Path> library, Object protocol) {
-    var name = String.valueOf(module.getFileName()).replaceFirst("\\.tla$", "");
-    var file = chosen == null ? module.resolveSibling(name + ".cfg") : chosen;
-    IntFunction<String> place =
-        line -> line == 0 ? file.toString() : file.getFileName() + ":" + line;
+    var file = chosen == null ? beside(module) : chosen;
     if (chosen == null && !Files.isRegularFile(file)) {
-      return new ConfigFile(place, generated(module, library, file, protocol));
+      return new ConfigFile(place(file), generated(module, library, file, protocol));
     }
+    var config = read(file);
+    config.assignments().forEach(it -> requireSame(file, it, protocol));
+    return config;
+  }
+
+  /// Returns the path of the `.cfg` file that has a module's name.
+  static Path beside(Path module) {
+    var name = String.valueOf(module.getFileName()).replaceFirst("\\.tla$", "");
+    return module.resolveSibling(name + ".cfg");
+  }
+
+  static ConfigFile read(Path file) {
     if (file.toString().endsWith(".tla")) {
       throw new UserError(file + " is a TLA+ module, not a configuration: name a .cfg file");
     }
-    var config = new ConfigFile(place, TextFiles.read(file));
-    config.assignments().forEach(it -> requireSame(file, it, protocol));
-    return config;
+    return new ConfigFile(place(file), TextFiles.read(file));
+  }
+
+  static void requireBehaviour(ConfigFile config) {
+    if (config.entries(Set.of("SPECIFICATION", "INIT")).isEmpty()) {
+      throw new UserError(
+          config.place(0) + " names no behaviour: add SPECIFICATION, or INIT and NEXT");
+    }
+  }
+
+  private static IntFunction<String> place(Path file) {
+    return line -> line == 0 ? file.toString() : file.getFileName() + ":" + line;
   }
 
   private static String generated(Path module, List<Path> library, Path file, Object protocol) {

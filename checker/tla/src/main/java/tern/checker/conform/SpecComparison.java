@@ -15,7 +15,6 @@ import tern.checker.engine.Internal;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.tlc.GraphListener;
-import tern.checker.tlc.SpecService;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcResult;
@@ -25,7 +24,6 @@ import tern.checker.tlc.Verdict;
 import tern.harness.Check;
 import tern.harness.Promises;
 import tern.harness.Property;
-import tern.tla.UserError;
 import tern.tla.config.ConfigFile;
 import tern.tla.syntax.ParsedSpec;
 
@@ -65,10 +63,7 @@ public final class SpecComparison<S, E> {
     this.required = List.copyOf(required);
     this.properties = Stream.concat(own(protocol).stream(), required.stream()).distinct().toList();
     this.config = Constants.config(module, options.config(), library, protocol);
-    if (config.entries(Set.of("SPECIFICATION", "INIT")).isEmpty()) {
-      throw new UserError(
-          config.place(0) + " names no behaviour: add SPECIFICATION, or INIT and NEXT");
-    }
+    Constants.requireBehaviour(config);
   }
 
   /// Throws an [IllegalArgumentException] if a state has no TLA+ value, so that a caller can fail
@@ -112,9 +107,7 @@ public final class SpecComparison<S, E> {
         var unconstrained =
             config.entries(ConfigFile.CONSTRAINTS).isEmpty()
                 ? null
-                : new UnconstrainedSpec(() ->
-                    SpecService.open(
-                        tlc, new TlcSpec(apart.module(), used.text(), modules.places()), 1))) {
+                : new SpecEvaluator(module, config, library, tlc)) {
       Supplier<ClassExplorer<S, E>> sides =
           () ->
               new ClassExplorer<>(

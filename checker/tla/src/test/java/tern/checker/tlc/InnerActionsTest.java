@@ -93,7 +93,8 @@ final class InnerActionsTest {
 
   /// Returns a line for each step from `x`, with the main action of each chain in brackets.
   private static List<String> steps(int x) {
-    return spec.expandNested(state(x)).stream()
+    return spec.submitDetailed(List.of(state(x))).await().getFirst().stream()
+        .map(SpecStep::step)
         .map(step ->
             ((Fn) step.state()).values().getFirst()
                 + ": "
@@ -168,7 +169,8 @@ final class InnerActionsTest {
   @Test
   void stepsHaveChainsOnlyOnRequest() {
     assertEquals(
-        spec.expandNested(state(10)).stream()
+        spec.submitDetailed(List.of(state(10))).await().getFirst().stream()
+            .map(SpecStep::step)
             .map(step -> new TraceStep(step.action(), step.state()))
             .toList(),
         spec.expand(List.of(state(10))).getFirst());

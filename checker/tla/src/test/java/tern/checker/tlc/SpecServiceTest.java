@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tern.checker.tlc.wire.Fault.Kind;
 import tern.checker.tlc.wire.Fault.Spot;
 import tern.checker.value.Fn;
@@ -98,6 +102,34 @@ final class SpecServiceTest {
       for (int i = 0; i < behaviour.size(); i++) {
         assertTrue(allowed.get(i).contains(behaviour.get(i).action()), behaviour::toString);
       }
+    }
+  }
+
+  @Test
+  void randomBehavioursTakeEachEnabledActionEquallyOften(@TempDir Path directory)
+      throws IOException {
+    var module =
+        Files.writeString(
+            directory.resolve("Skew.tla"),
+            """
+            ---- MODULE Skew ----
+            EXTENDS Integers
+            VARIABLE x
+            Init == x = 0
+            Never(i) == x = -i /\\ x' = x
+            Left == x' = 1
+            Right == x' = 2
+            Next == (\\E i \\in 1..50 : Never(i)) \\/ Left \\/ Right
+            ====
+            """);
+    try (var skew =
+        SpecService.open(TlcJar.bundled(), new TlcSpec(module, "INIT Init NEXT Next"), 1)) {
+      long left =
+          skew.simulate(20, 51, 1).stream()
+              .flatMap(List::stream)
+              .filter(it -> it.action().name().equals("Left"))
+              .count();
+      assertEquals(500.0, (double) left, 60);
     }
   }
 

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Fault.Kind;
 import tern.checker.tlc.wire.SpecLocation;
@@ -121,21 +122,19 @@ final class LoadedSpec {
     return operator;
   }
 
-  /// Returns the value of a constant, or of an operator that does not depend on the state.
-  IValue constant(String name) {
-    for (OpDeclNode constant : processor(tool).getRootModule().getConstantDecls()) {
-      if (constant.getName().toString().equals(name)) {
-        return valueOf(constant);
-      }
-    }
-    return valueOf(operator(name));
-  }
-
-  private IValue valueOf(SymbolNode symbol) {
+  /// Returns the value of a constant, or of a parameterless operator in `state`.
+  ///
+  /// @param evaluator [#tool], or a copy that records the call stack
+  IValue value(ITool evaluator, String name, TLCState state) {
+    SymbolNode symbol =
+        Stream.<SymbolNode>of(processor(tool).getRootModule().getConstantDecls())
+            .filter(constant -> constant.getName().toString().equals(name))
+            .findFirst()
+            .orElseGet(() -> operator(name));
     Object found = tool.lookup(symbol, Context.Empty, false);
     return found instanceof IValue value
         ? value
-        : tool.eval(operatorOf(found, symbol).getBody(), Context.Empty, TLCState.Empty);
+        : evaluator.eval(operatorOf(found, symbol).getBody(), Context.Empty, state);
   }
 
   private static OpDefNode operatorOf(Object found, SymbolNode symbol) {

@@ -14,16 +14,17 @@ public final class RequestKind {
   /// Requests all initial states. Contains the request's number.
   public static final int INITIAL = 3;
 
-  /// Requests the successors of states. Contains the request's number, whether to send the actions
-  /// that each step calls, the count of states, and the states.
+  /// Requests the successors of states. Contains the request's number, the count of states, and the
+  /// states.
   public static final int EXPAND = 4;
 
-  /// Requests the value of a constant or an operator. Contains the request's number and the name.
+  /// Requests the values of constants and operators. Contains the request's number, the names, and
+  /// at most one state.
   public static final int EVALUATE = 5;
 
-  /// Requests a random behaviour. Contains the request's number, the behaviour's index, its maximum
-  /// length, and the random seed.
-  public static final int WALK = 6;
+  /// Like [#EXPAND], but also requests the actions that each step calls, and whether the
+  /// constraints admit it.
+  public static final int EXPAND_DETAILED = 6;
 
   private RequestKind() {}
 }

@@ -1,0 +1,109 @@
+package tern.checker.conform;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Internal;
+import tern.checker.tlc.SpecService;
+import tern.checker.tlc.SpecStep;
+import tern.checker.tlc.TlcJar;
+import tern.checker.tlc.TlcSpec;
+import tern.checker.value.Value;
+import tern.tla.UserError;
+import tern.tla.config.ConfigFile;
+
+/// A user's spec with its configuration, evaluated state by state. TLC starts with the first
+/// question, and again with the first one after [#close].
+@Internal
+public final class SpecEvaluator implements AutoCloseable {
+  private final Path module;
+  private final ConfigFile config;
+  private final List<Path> library;
+  private final TlcJar tlc;
+  private @Nullable Running running;
+
+  private record Running(ApartFromClasses apart, SpecLibrary modules, SpecService service) {}
+
+  SpecEvaluator(Path module, ConfigFile config, List<Path> library, TlcJar tlc) {
+    Constants.requireBehaviour(config);
+    this.module = module;
+    this.config = config;
+    this.library = library;
+    this.tlc = tlc;
+  }
+
+  /// Prepares the spec whose root module is in the file `module`.
+  ///
+  /// @param config the `.cfg` file; null for the one beside the module
+  /// @param library the directories and jars that hold further modules
+  public static SpecEvaluator of(
+      Path module, @Nullable Path config, List<Path> library, TlcJar tlc) {
+    var unused = new TlcSpec(module, "", library); // throws if one of the files is missing
+    var file = config == null ? Constants.beside(module) : config;
+    if (config == null && !Files.exists(file)) {
+      throw new UserError(
+          "%s has no configuration: write %s, with INIT Init NEXT Next and the constants"
+              .formatted(module.getFileName(), file));
+    }
+    return new SpecEvaluator(module, Constants.read(file), library, tlc);
+  }
+
+  /// Prepares a spec whose configuration is given as text.
+  public static SpecEvaluator of(TlcSpec spec, TlcJar tlc) {
+    var config = new ConfigFile(line -> "the configuration", spec.config());
+    return new SpecEvaluator(spec.module(), config, spec.library(), tlc);
+  }
+
+  public Path module() {
+    return module;
+  }
+
+  public ConfigFile config() {
+    return config;
+  }
+
+  /// Returns the names of the configuration's invariants.
+  public List<String> invariants() {
+    return config.names(Set.of("INVARIANT", "INVARIANTS"));
+  }
+
+  /// Returns the distinct initial states that satisfy each `CONSTRAINT`.
+  public List<Value> starts() {
+    var constraints = config.names(Set.of("CONSTRAINT", "CONSTRAINTS"));
+    return service().initialStates().stream()
+        .distinct()
+        .filter(state ->
+            constraints.isEmpty()
+                || !service().values(constraints, state).contains(Value.of(false)))
+        .toList();
+  }
+
+  /// Returns the steps from a state, including those that a constraint cuts off.
+  public List<SpecStep> steps(Value state) {
+    return service().submitDetailed(List.of(state)).await().getFirst();
+  }
+
+  /// Returns the running TLC.
+  public synchronized SpecService service() {
+    if (running == null) {
+      var apart = ApartFromClasses.of(module);
+      var modules = SpecLibrary.of(module, library, tlc);
+      var text = config.without(ConfigFile.IGNORED).text();
+      var spec = new TlcSpec(apart.module(), text, modules.places());
+      running = new Running(apart, modules, SpecService.open(tlc, spec, 1));
+    }
+    return running.service();
+  }
+
+  @Override
+  public synchronized void close() {
+    if (running != null) {
+      running.service().close();
+      running.modules().close();
+      running.apart().close();
+      running = null;
+    }
+  }
+}
