@@ -50,6 +50,8 @@ final class Differences {
       add(path, from.state(), to.state());
       add("", "timer set: ", to.timers(), from.timers());
       add("", "timer cleared: ", from.timers(), to.timers());
+    } else if (before instanceof SelfDescribing from && after instanceof SelfDescribing to) {
+      lines.addAll(from.changesTo(to));
     } else if (before instanceof Address) {
       change(path, ValueFormat.labelled(before), ValueFormat.labelled(after));
     } else if (before instanceof Record from

@@ -23,6 +23,11 @@ final class StateLines {
   static <N, M> List<String> of(
       String title, NodeSystem<?, N, M, ?> system, Walk.Parts<N, M> state, List<Integer> shown) {
     var first = state.nodes().getFirst();
+    if (first instanceof SelfDescribing it) {
+      var lines = new ArrayList<>(List.of(title + ":"));
+      it.fields().forEach((name, value) -> lines.add("• " + name + " = " + value));
+      return lines;
+    }
     if (state.nodes().size() == 1 && state.links().isEmpty() && !(first instanceof ActorState)) {
       return List.of(title + ": " + PageState.brief(ValueFormat.components(first)));
     }

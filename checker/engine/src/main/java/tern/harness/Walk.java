@@ -38,7 +38,7 @@ public final class Walk<S, N, M, E> {
   private final NodeSystem<S, N, M, E> system;
   private final S initial;
 
-  /// The parts of the initial state, if there are several to choose from.
+  /// The parts of the initial state, if there are several, or if no Java class defines it.
   private final @Nullable Parts<N, M> chosenStart;
 
   private final Channels<Sent<M>> channels = new Channels<>(Sent::message);
@@ -88,7 +88,7 @@ public final class Walk<S, N, M, E> {
     this.links = sentAtStart(starts.get(start).links());
     this.budget = List.copyOf(this.system.purse());
     this.initial = state();
-    this.chosenStart = starts.size() > 1 ? parts() : null;
+    this.chosenStart = starts.size() > 1 || initial instanceof SelfDescribing ? parts() : null;
   }
 
   private Walk(Walk<S, N, M, E> other) {

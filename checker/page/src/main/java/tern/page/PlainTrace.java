@@ -5,13 +5,12 @@ import static tern.page.Json.object;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.describe.Participant;
 import tern.checker.ceph.describe.TraceDescription;
 import tern.checker.ceph.explain.TraceConclusions;
 import tern.checker.ceph.play.BrokenAssumption;
-import tern.checker.value.Diff;
+import tern.checker.value.SpecState;
 import tern.checker.value.Value;
 import tern.tla.trace.Trace;
 import tern.tla.trace.ValuePath;
@@ -74,13 +73,6 @@ final class PlainTrace {
   private static List<String> changes(@Nullable Value before, @Nullable Value after) {
     return before == null || after == null
         ? List.of()
-        : Diff.between(before, after).stream()
-            .map(it ->
-                it.path()
-                    + ": "
-                    + Objects.toString(it.left(), "nothing")
-                    + " → "
-                    + Objects.toString(it.right(), "nothing"))
-            .toList();
+        : new SpecState(before).changesTo(new SpecState(after));
   }
 }

@@ -13,6 +13,8 @@ import tern.checker.engine.reflect.RecordType;
 import tern.harness.ActorState;
 import tern.harness.Address;
 import tern.harness.HistoryValue;
+import tern.harness.Plain;
+import tern.harness.SelfDescribing;
 import tern.harness.StableText;
 import tern.harness.Unreliable;
 import tern.harness.ValueFormat;
@@ -50,6 +52,8 @@ public final class NodeFields {
           put("", actor.status().name().toLowerCase(Locale.ROOT));
         }
       }
+      case SelfDescribing state ->
+          state.fields().forEach((name, it) -> fields.put(Plain.of(name), Plain.of(it)));
       case HistoryValue history -> addHistory(history);
       case Record record when hasParts(record) -> {
         for (var type : record.getClass().getInterfaces()) {

@@ -57,11 +57,11 @@ public final class Diff {
     return a.isEmpty() || b.isEmpty() || a.keySet().stream().anyMatch(b::containsKey);
   }
 
-  private static boolean isFunction(Value value) {
+  static boolean isFunction(Value value) {
     return value instanceof Tuple || value instanceof Fn;
   }
 
-  private static Map<Value, Value> mappings(Value function) {
+  static Map<Value, Value> mappings(Value function) {
     TreeMap<Value, Value> mappings = new TreeMap<>();
     switch (function) {
       case Tuple tuple -> {
@@ -83,7 +83,7 @@ public final class Diff {
     return SetOf.of(from.elements().stream().filter(element -> !other.contains(element)).toList());
   }
 
-  private static String step(String path, Value key) {
+  static String step(String path, Value key) {
     if (key instanceof Str name && name.isFieldName()) {
       return path.isEmpty() ? name.text() : path + "." + name.text();
     }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.conform.ByName;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
+import tern.checker.value.SpecState;
 import tern.checker.value.Value;
 import tern.checker.value.ValueJson;
 import tern.harness.ActorEvent;
@@ -85,6 +86,7 @@ final class ClassSteps {
   static Value state(Object state) {
     return switch (state) {
       case Value translated -> translated;
+      case SpecState(var variables) -> variables;
       case Record _, World<?> _ -> NAMES.state(state);
       default -> Value.of(state.toString());
     };

@@ -1,0 +1,16 @@
+package tern.harness;
+
+import java.util.List;
+import java.util.Map;
+import tern.checker.engine.Internal;
+
+/// A state whose variables are known only at run time, and which supplies its own texts for
+/// diagrams and the browser page.
+@Internal
+public interface SelfDescribing {
+  /// Returns the text of each part of this state by its name, in the order of display.
+  Map<String, String> fields();
+
+  /// Returns a line for each difference between this state and `next`, which has the same class.
+  List<String> changesTo(SelfDescribing next);
+}

@@ -1,0 +1,54 @@
+package tern.checker.value;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Internal;
+import tern.harness.SelfDescribing;
+
+/// A state of a TLA+ spec as the state of a protocol, which diagrams show in TLA+ notation.
+///
+/// @param variables a record with a field for each variable
+@Internal
+public record SpecState(Value variables) implements SelfDescribing {
+  /// The length of text above which a function is shown entry by entry.
+  private static final int LONGEST = 60;
+
+  @Override
+  public Map<String, String> fields() {
+    var fields = new LinkedHashMap<String, String>();
+    split("", variables, fields);
+    return fields;
+  }
+
+  private static void split(String path, Value value, Map<String, String> fields) {
+    if (Diff.isFunction(value) && (path.isEmpty() || text(value).length() > LONGEST)) {
+      Diff.mappings(value).forEach((key, it) -> split(Diff.step(path, key), it, fields));
+    } else {
+      fields.put(path, text(value));
+    }
+  }
+
+  @Override
+  public List<String> changesTo(SelfDescribing next) {
+    var lines = new ArrayList<String>();
+    for (var it : Diff.between(variables, ((SpecState) next).variables)) {
+      if (!it.path().endsWith("{}")) {
+        lines.add(it.path() + ": " + text(it.left()) + " → " + text(it.right()));
+      } else if (it.left() instanceof SetOf lost && it.right() instanceof SetOf gained) {
+        var set = it.path().substring(0, it.path().length() - "{}".length());
+        gained.elements().forEach(element -> lines.add(set + " gains " + text(element)));
+        lost.elements().forEach(element -> lines.add(set + " loses " + text(element)));
+      }
+    }
+    return lines;
+  }
+
+  /// Returns the text of a value. An integer beyond 32 bits is stored as a string of its digits,
+  /// but is shown without quotes.
+  private static String text(@Nullable Value value) {
+    return value == null ? "nothing" : value.toString().replaceAll("\"(-?[1-9]\\d{9,})\"", "$1");
+  }
+}
