@@ -25,6 +25,8 @@ import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
 import tern.harness.Plain;
 import tern.tla.UserError;
+import tern.tla.log.LogReport;
+import tern.tla.log.RejectedLine;
 import tern.tla.support.StatusLine;
 import tern.tla.support.TextFiles;
 import tern.tla.trace.LogReader;
@@ -103,14 +105,14 @@ final class ValidateCommand extends Subcommand {
     var chosen =
         size.map(it -> models.generate(it, header.head()))
             .orElseGet(() -> models.choose(name, header));
-    var result = onKernel(name, chosen, log, mode);
+    var validator = new Validator(chosen.model(), log, mode);
+    var report = new LogReport(logName, validator, onKernel(validator, chosen), null);
     var warning =
-        result.mismatch().isEmpty()
-            ? warning(log, chosen, result.validator())
-            : Optional.<String>empty();
-    if (result.mismatch().isEmpty() && mode == Mode.SPEC) {
-      result = onSpec(result, chosen, jar);
+        report.mismatch().isEmpty() ? warning(log, chosen, validator) : Optional.<String>empty();
+    if (report.mismatch().isEmpty() && mode == Mode.SPEC) {
+      report = onSpec(logName, validator, chosen, jar);
     }
+    var result = new Validation(name, chosen.protocol(), validator, report);
     if (json) {
       var object = result.json();
       warning.ifPresent(it -> object.putArray("warnings").add(it));
@@ -118,7 +120,7 @@ final class ValidateCommand extends Subcommand {
     } else {
       print(Stream.concat(result.lines().stream(), warning.stream()).map(Plain::of).toList());
     }
-    return result.mismatch().isEmpty();
+    return report.mismatch().isEmpty();
   }
 
   /// Returns a warning about a claim of the header that was not checked; throws if one is false.
@@ -134,25 +136,21 @@ final class ValidateCommand extends Subcommand {
         : violation;
   }
 
-  private static Validation onKernel(String name, CephBinding chosen, LogReader log, Mode mode) {
-    var validator = new Validator(chosen.model(), log, mode);
+  private static Optional<RejectedLine> onKernel(Validator validator, CephBinding chosen) {
     try (var progress = new StatusLine()) {
-      var mismatch =
-          validator.run(
-              steps -> progress.show(() -> Text.format("%s: %,d steps", chosen.protocol(), steps)));
-      return new Validation(
-          log.header().file(), name, chosen.protocol(), validator, mismatch, null);
+      return validator.run(
+          steps -> progress.show(() -> Text.format("%s: %,d steps", chosen.protocol(), steps)));
     }
   }
 
-  private static Validation onSpec(Validation onKernel, CephBinding chosen, TlcJar jar) {
+  private static LogReport onSpec(
+      String file, Validator validator, CephBinding chosen, TlcJar jar) {
     var config = chosen.config();
     var root = RootModule.of(ModelOptions.spec(), null, config.definitions());
     try (var service = SpecService.open(jar, root.with(config.text()), CORES)) {
       var warnings = service.warnings().stream().map(Object::toString).toList();
-      return onKernel.onSpec(
-          SpecValidator.run(service, chosen.model(), onKernel.validator().explanation()),
-          new Validation.Tlc(jar.version(), warnings));
+      var mismatch = SpecValidator.run(service, chosen.model(), validator.explanation());
+      return new LogReport(file, validator, mismatch, new LogReport.Tlc(jar.version(), warnings));
     } catch (TlcException e) {
       throw new UserError("TLC: " + e.getMessage(), e);
     }

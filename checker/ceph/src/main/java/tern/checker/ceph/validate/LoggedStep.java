@@ -8,17 +8,16 @@ import tern.checker.ceph.describe.Actions;
 import tern.checker.value.Difference;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
+import tern.tla.log.LogSearch;
 import tern.tla.trace.NamedCall;
 
 /// A line of a log, in the kernel's terms.
 ///
 /// @param event the event, if the line gives its action and all its parameters
-record LoggedStep(int line, @Nullable NamedCall call, @Nullable Event event, PartialState state) {
-  boolean isInit() {
-    return call != null && call.action().equals(NamedCall.INIT);
-  }
-
-  boolean hasState() {
+record LoggedStep(int line, @Nullable NamedCall call, @Nullable Event event, PartialState state)
+    implements LogSearch.Line<Cluster> {
+  @Override
+  public boolean hasState() {
     return !state.equals(PartialState.ANY);
   }
 
@@ -28,7 +27,8 @@ record LoggedStep(int line, @Nullable NamedCall call, @Nullable Event event, Par
         || (call.action().equals(EventCodec.name(other)) && call.matches(Actions.call(other)));
   }
 
-  List<Difference> differences(Cluster cluster) {
+  @Override
+  public List<Difference> differences(Cluster cluster) {
     return state.differences(cluster);
   }
 }

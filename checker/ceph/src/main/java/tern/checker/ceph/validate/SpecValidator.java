@@ -11,6 +11,7 @@ import tern.checker.tlc.TraceStep;
 import tern.checker.value.Diff;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
+import tern.tla.log.RejectedLine;
 
 /// Checks with TLC that the spec allows a sequence of the kernel's steps.
 public final class SpecValidator {

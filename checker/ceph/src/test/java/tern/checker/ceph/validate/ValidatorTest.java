@@ -21,6 +21,7 @@ import tern.checker.ceph.model.ModelFile;
 import tern.checker.ceph.model.Repairs;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.kernel.cluster.Model;
+import tern.tla.log.LoggedViolation;
 import tern.tla.trace.NdjsonTrace;
 import tern.tla.trace.TraceReplay;
 import tern.tla.trace.ValuePath;

@@ -1,4 +1,4 @@
-package tern.checker.ceph.validate;
+package tern.tla.log;
 
 /// A property that a log violates, although the model allows the log's steps.
 ///

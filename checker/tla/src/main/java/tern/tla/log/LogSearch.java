@@ -1,0 +1,215 @@
+package tern.tla.log;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Text;
+import tern.checker.value.Difference;
+import tern.tla.trace.NamedCall;
+import tern.tla.trace.Trace;
+import tern.tla.trace.TraceFormatException;
+
+/// Checks a log line by line. A line that omits its action or parameters can match several steps,
+/// so the search tracks the states that are consistent with the log so far.
+///
+/// @param <L> a line of the log
+/// @param <S> a state of the model
+/// @param <P> the steps that lead to a state
+public abstract class LogSearch<L extends LogSearch.Line<S>, S, P> {
+  /// The maximum number of candidate states that a search tracks at once.
+  public static final int MOST_CANDIDATES = 10_000;
+
+  protected final Trace header;
+  protected List<Candidate<S, P>> candidates = List.of();
+  protected int lastChecked;
+  private final int width;
+  private int steps;
+  private int blank;
+
+  /// A line of a log, in the model's terms.
+  public interface Line<S> {
+    int line();
+
+    @Nullable NamedCall call();
+
+    boolean hasState();
+
+    /// Returns the differences between the line's state (left) and a state of the model (right).
+    List<Difference> differences(S state);
+  }
+
+  /// Creates a search that tracks at most `width` states.
+  protected LogSearch(Trace header, int width) {
+    this.header = header;
+    this.width = width;
+  }
+
+  /// Returns the next line, or null at the end of the log.
+  protected abstract @Nullable L next();
+
+  /// Returns a line that has neither an action nor a state.
+  protected abstract L blank(int line);
+
+  /// Returns the candidates that the line's action leads to from the current ones. A line without
+  /// an action may also record a step that does not change the model's state.
+  protected abstract List<Candidate<S, P>> successors(L line);
+
+  /// Returns a copy of a candidate that also has the violations of its last step.
+  protected abstract Candidate<S, P> checked(Candidate<S, P> candidate, int line, int step);
+
+  /// Returns the actions that are enabled in a state, with their parameters.
+  protected abstract Stream<String> enabled(S state);
+
+  protected abstract String lastAction(P past);
+
+  /// Called if more states match a line than the search tracks. Unless this method throws, the
+  /// search continues with the first of them.
+  protected abstract void overflow(int line);
+
+  /// Combines two ways of matching the log.
+  protected Candidate<S, P> merge(Candidate<S, P> one, Candidate<S, P> other) {
+    return one.or(other);
+  }
+
+  /// Checks the log, and returns the first mismatch, if any. Throws [TraceFormatException] if a
+  /// line names something that the model lacks, or if the log says nothing.
+  ///
+  /// @param progress receives the number of steps from time to time
+  public Optional<RejectedLine> run(IntConsumer progress) {
+    // Blank lines cannot fail, so they are followed only when a later line needs their states.
+    int waiting = 0;
+    for (var line = next(); line != null; line = next()) {
+      if (line.call() == null && !line.hasState()) {
+        waiting++;
+        blank++;
+        steps++;
+        continue;
+      }
+      followBlanks(waiting, line.line());
+      waiting = 0;
+      var mismatch = follow(line);
+      if (mismatch.isPresent()) {
+        return mismatch;
+      }
+      if (steps % 1024 == 0) {
+        progress.accept(steps);
+      }
+    }
+    if (checkedSteps() == 0) {
+      throw refusal(
+          header.line(),
+          steps == 0
+              ? "the trace has no steps"
+              : "nothing to check: no line of the log has an action or a part of the state");
+    }
+    return Optional.empty();
+  }
+
+  /// Follows the last `count` lines, which say nothing, until they add no further candidate. What
+  /// happens in them is attributed to the line `next`.
+  private void followBlanks(int count, int next) {
+    List<Candidate<S, P>> before = List.of();
+    for (int i = 0; i < count && !candidates.equals(before); i++) {
+      before = candidates;
+      keep(successors(blank(next)), next, steps + 1);
+    }
+  }
+
+  private Optional<RejectedLine> follow(L line) {
+    var call = line.call();
+    boolean init = steps == 0 && call != null && call.action().equals(NamedCall.INIT);
+    int step = init ? 0 : steps + 1;
+    var possible = init ? candidates : successors(line);
+    var fitting =
+        line.hasState()
+            ? possible.stream().filter(it -> line.differences(it.state()).isEmpty()).toList()
+            : possible;
+    if (fitting.isEmpty()) {
+      return Optional.of(rejection(line, step, possible));
+    }
+    keep(fitting, line.line(), step);
+    steps = step;
+    lastChecked = line.line();
+    return Optional.empty();
+  }
+
+  /// Explains why the model does not allow a line.
+  ///
+  /// @param possible the candidates that the line's action leads to, none of which has its state
+  protected RejectedLine rejection(L line, int step, List<Candidate<S, P>> possible) {
+    var allowed = candidates.stream().flatMap(it -> enabled(it.state())).distinct().toList();
+    if (possible.isEmpty()) {
+      return new RejectedLine(
+          line.line(), step, line.call() + " is not enabled", allowed, List.of());
+    }
+    var nearest =
+        Collections.min(
+            possible, Comparator.comparingInt(it -> line.differences(it.state()).size()));
+    var differences = line.differences(nearest.state());
+    var apart = " differs in " + Text.count(differences.size(), "place");
+    if (step == 0) {
+      return new RejectedLine(line.line(), 0, "the initial state" + apart, List.of(), differences);
+    }
+    var how =
+        candidates.contains(nearest) ? "without a step" : "after " + lastAction(nearest.past());
+    var what = "the closest state of the model, " + how + "," + apart;
+    return new RejectedLine(line.line(), step, what, allowed, differences);
+  }
+
+  /// Checks the properties of the candidates that match a line, and keeps one for each state.
+  private void keep(List<Candidate<S, P>> fitting, int line, int step) {
+    if (fitting.size() == 1) {
+      candidates = List.of(checked(fitting.getFirst(), line, step));
+      return;
+    }
+    var distinct = new LinkedHashMap<S, Candidate<S, P>>();
+    for (var candidate : fitting) {
+      if (distinct.size() == width && !distinct.containsKey(candidate.state())) {
+        overflow(line);
+        break;
+      }
+      distinct.merge(candidate.state(), checked(candidate, line, step), this::merge);
+    }
+    candidates = List.copyOf(distinct.values());
+  }
+
+  /// Returns the reason why a search cannot go on once it has [#MOST_CANDIDATES].
+  protected static String ambiguity() {
+    return Text.format(
+        "more than %,d states match it up to this line; log the actions, their parameters, or more of the state",
+        MOST_CANDIDATES);
+  }
+
+  protected TraceFormatException refusal(int line, String message) {
+    return new TraceFormatException(header.file(), line, message);
+  }
+
+  /// Returns the number of steps of the log that have been matched.
+  public int steps() {
+    return steps;
+  }
+
+  /// Returns the number of matched steps that have an action or a part of the state.
+  public int checkedSteps() {
+    return steps - blank;
+  }
+
+  /// Returns the fewest steps of the model that match the lines accepted so far.
+  public int fewestSteps() {
+    return certain().fewestSteps();
+  }
+
+  /// Returns the violations of every behaviour that matches the lines accepted so far.
+  public List<LoggedViolation> violations() {
+    return certain().violations();
+  }
+
+  private Candidate<S, P> certain() {
+    return candidates.stream().reduce(this::merge).orElseThrow();
+  }
+}
