@@ -2,85 +2,78 @@ package tern.checker.tools.rules;
 
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
-import java.util.List;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
-import tern.kernel.Event.AtRank;
 import tern.kernel.Event.Delivery;
 import tern.kernel.Event.HandleCacheExpire;
 import tern.kernel.Event.HandleExportNotify;
 import tern.kernel.Input;
 import tern.kernel.Message;
 import tern.kernel.cache.Authority;
+import tern.kernel.cache.Dirfrag;
 import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 
 /// The protocol's rules for adjusting and merging subtrees, and for handling cache expire messages
 /// during a migration. Each rule is a [CoverageRule] that some model should exercise.
-final class CacheRules {
-  private CacheRules() {}
-
-  static List<CoverageRule> rows() {
-    return expires(subtrees(new RuleListBuilder().section("1.12"))).rows();
+final class CacheRules extends RuleTable {
+  CacheRules() {
+    section("1.12");
+    subtrees();
+    expires();
   }
 
-  private static RuleListBuilder subtrees(RuleListBuilder table) {
-    return table
-        .step(
+  private void subtrees() {
+    on(HandleExportNotify.class)
+        .rule(
             "adjust.root",
             "A notify makes a dirfrag a subtree root, and the dirfrags below it follow its"
                 + " authority.",
-            HandleExportNotify.class,
             step ->
                 step.receives(
                     Message.MExportDirNotify.class,
-                    m -> !isRoot(step, m.dir(), true) && isRoot(step, m.dir(), false)))
-        .step(
-            "adjust.new-bound",
-            "A bound named in a message becomes a subtree root, and keeps its previous authority.",
-            AtRank.class,
-            step -> trees(step).exists(tree -> tree._2.exists(b -> isNewBound(step, tree._1, b))))
-        .step(
-            "adjust.swallows",
-            "A nested subtree root that a message does not name as a bound is absorbed by the"
-                + " enclosing subtree.",
-            AtRank.class,
-            step -> trees(step).exists(tree -> absorbsRoot(step, tree._1, tree._2)))
-        .assertion(
-            "adjust.stuck",
-            "An assertion fails if a nested subtree cannot be absorbed: it is the bound of an export,"
-                + " or the enclosing subtree's authority is ambiguous.",
-            Assertion.AdjustBoundedSubtreeAuthExtra)
-        .step(
+                    m ->
+                        !Dirfrags.isRoot(step.before(), m.dir())
+                            && Dirfrags.isRoot(step.after(), m.dir())));
+    onAnyStep.rule(
+        "adjust.new-bound",
+        "A bound named in a message becomes a subtree root, and keeps its previous authority.",
+        step -> trees(step).exists(tree -> tree._2.exists(b -> isNewBound(step, tree._1, b))));
+    onAnyStep.rule(
+        "adjust.swallows",
+        "A nested subtree root that a message does not name as a bound is absorbed by the"
+            + " enclosing subtree.",
+        step -> trees(step).exists(tree -> absorbsRoot(step, tree._1, tree._2)));
+    assertion(
+        "adjust.stuck",
+        "An assertion fails if a nested subtree cannot be absorbed: it is the bound of an export,"
+            + " or the enclosing subtree's authority is ambiguous.",
+        Assertion.AdjustBoundedSubtreeAuthExtra);
+    on(HandleExportNotify.class)
+        .rule(
             "merge",
             "A subtree merges into the enclosing subtree if both have the same unambiguous"
                 + " authority.",
-            HandleExportNotify.class,
             step ->
                 step.receives(
                     Message.MExportDirNotify.class,
-                    m -> isRoot(step, m.dir(), true) && !isRoot(step, m.dir(), false)))
-        .step(
-            "merge.bound",
-            "A subtree that is the bound of an export does not merge into the enclosing subtree.",
-            AtRank.class,
-            step ->
-                step.after()
-                    .cache()
-                    .exists(held ->
-                        held._2.state().contains(Flag.EXPORTBOUND)
-                            && !held._1.equals(Dir.ROOT)
-                            && step.before().holds(held._1)
-                            && !held._2.equals(step.before().dirfrag(held._1))
-                            && step.after().holds(step.tree().parentOf(held._1))
-                            && held._2
-                                .dirAuth()
-                                .equals(
-                                    Authority.authorityOf(
-                                        step.tree(),
-                                        step.after(),
-                                        step.tree().parentOf(held._1)))));
+                    m ->
+                        Dirfrags.isRoot(step.before(), m.dir())
+                            && !Dirfrags.isRoot(step.after(), m.dir())));
+    onAnyStep.rule(
+        "merge.bound",
+        "A subtree that is the bound of an export does not merge into the enclosing subtree.",
+        step -> step.after().cache().exists(held -> isUnmergedBound(step, held._1, held._2)));
+  }
+
+  private static boolean isUnmergedBound(RankStep step, Dir d, Dirfrag after) {
+    return after.state().contains(Flag.EXPORTBOUND)
+        && !d.equals(Dir.ROOT)
+        && step.before().holds(d)
+        && !after.equals(step.before().dirfrag(d))
+        && step.after().holds(step.tree().parentOf(d))
+        && after.dirAuth().equals(step.authorityAfter(step.tree().parentOf(d)));
   }
 
   /// Returns the subtrees that the received message names. Each subtree's root is mapped to its
@@ -92,16 +85,14 @@ final class CacheRules {
     if (step.input() instanceof Input.Mail(Message.MExportDirPrep m)) {
       return TreeMap.of(m.dir(), m.bounds());
     }
-    return step.input() instanceof Input.Mail(Message.MMDSResolve m)
-        ? m.subtrees()
-        : TreeMap.empty();
+    return ResolveRules.subtrees(step);
   }
 
   private static boolean isNewBound(RankStep step, Dir d, Dir b) {
     return step.before().holds(d)
         && step.before().holds(b)
-        && !isRoot(step, b, true)
-        && Dirfrags.has(step.after(), b, Authority.authorityOf(step.tree(), step.before(), b));
+        && !Dirfrags.isRoot(step.before(), b)
+        && Dirfrags.has(step.after(), b, step.authorityBefore(b));
   }
 
   /// Whether the step merges a nested subtree into the subtree rooted at `d`. Nested subtrees at or
@@ -113,28 +104,22 @@ final class CacheRules {
             .exists(b ->
                 !bounds.exists(x -> step.tree().isWithin(b, x))
                     && step.after().holds(b)
-                    && !isRoot(step, b, false));
+                    && !Dirfrags.isRoot(step.after(), b));
   }
 
-  private static boolean isRoot(RankStep step, Dir d, boolean before) {
-    return Dirfrags.isRoot(before ? step.before() : step.after(), d);
-  }
-
-  private static RuleListBuilder expires(RuleListBuilder table) {
-    return table
-        .section("3.7")
+  private void expires() {
+    section("3.7");
+    on(HandleCacheExpire.class)
         .imported(
             "expire.prepped",
             "An importer in PREPPED defers cache expires for the subtree.",
             Import.Prepped.class,
-            HandleCacheExpire.class,
             i -> defersExpire(i.step(), i.dir()))
         .imported(
             "expire.importing",
             "From LOGGINGSTART on, the importer processes cache expires for the subtree"
                 + " immediately.",
             Import.Named.class,
-            HandleCacheExpire.class,
             i ->
                 !(i.before() instanceof Import.Prepping)
                     && !(i.before() instanceof Import.Prepped)
@@ -144,18 +129,17 @@ final class CacheRules {
             "expire.cancelling",
             "An exporter in CANCELLING processes cache expires for the subtree immediately.",
             Export.Cancelling.class,
-            HandleCacheExpire.class,
-            e -> processesExpire(e.step(), e.dir()))
-        .assertion(
-            "expire.notified",
-            "An assertion fails if an exporter in NOTIFYING gets a cache expire from a bystander"
-                + " that has already acked the notify.",
-            Assertion.HandleCacheExpireNotified)
-        .step(
+            e -> processesExpire(e.step(), e.dir()));
+    assertion(
+        "expire.notified",
+        "An assertion fails if an exporter in NOTIFYING gets a cache expire from a bystander"
+            + " that has already acked the notify.",
+        Assertion.HandleCacheExpireNotified);
+    on(HandleCacheExpire.class)
+        .rule(
             "expire.enclosing",
             "A rank that was not warned may name an enclosing subtree in its cache expire. The"
                 + " exporter processes that expire immediately.",
-            HandleCacheExpire.class,
             step ->
                 step.receives(
                     Message.MCacheExpire.class,
@@ -174,7 +158,6 @@ final class CacheRules {
   private static boolean processesExpire(RankStep step, Dir d) {
     return step.event() instanceof Delivery e
         && step.receives(Message.MCacheExpire.class, m -> m.dir().equals(d))
-        && Dirfrags.isReplicaOf(step.before(), d, e.p())
-        && !Dirfrags.isReplicaOf(step.after(), d, e.p());
+        && step.dropsReplica(d, e.p());
   }
 }

@@ -1,12 +1,9 @@
 package tern.checker.tools.rules;
 
-import java.util.List;
 import tern.kernel.Context;
-import tern.kernel.Event.AtRank;
 import tern.kernel.Event.DispatchExportDir;
 import tern.kernel.Event.ExportFrozen;
 import tern.kernel.Event.FindStaleExportFreeze;
-import tern.kernel.Event.HandleMdsMap;
 import tern.kernel.exporting.Export;
 import tern.kernel.exporting.Export.Discovering;
 import tern.kernel.exporting.Export.Exporting;
@@ -17,159 +14,136 @@ import tern.kernel.exporting.Export.Warning;
 
 /// The protocol's rules for when an export is cancelled, and whether the importer is then notified.
 /// Each rule is a [CoverageRule] that some model should exercise.
-final class CancelCallerRules {
-  private CancelCallerRules() {}
-
-  static List<CoverageRule> rows() {
-    return callers(new RuleListBuilder().section("1.8")).rows();
-  }
-
-  private static RuleListBuilder callers(RuleListBuilder table) {
-    return table
+final class CancelCallerRules extends RuleTable {
+  CancelCallerRules() {
+    section("1.8");
+    on(DispatchExportDir.class)
         .export(
             "cancel.by.dispatch",
             "dispatch_export_dir cancels an export in LOCKING while the importer is still up.",
             Locking.class,
-            DispatchExportDir.class,
-            ExportStep::ends)
-        .export(
-            "cancel.by.any-loss.locking",
-            "The failure or stop of a third rank cancels an export in LOCKING.",
-            Locking.class,
-            HandleMdsMap.class,
-            e -> e.losesAnother() && e.ends())
+            ExportStep::ends);
+    onNewMap.export(
+        "cancel.by.any-loss.locking",
+        "The failure or stop of a third rank cancels an export in LOCKING.",
+        Locking.class,
+        e -> e.losesAnother() && e.ends());
+    on(FindStaleExportFreeze.class)
         .export(
             "cancel.by.stale-freeze.discovering",
             "A freeze that makes no progress cancels an export in DISCOVERING.",
             Discovering.class,
-            FindStaleExportFreeze.class,
-            ExportStep::ends)
-        .export(
-            "cancel.by.any-failure.discovering",
-            "The failure of a third rank cancels an export in DISCOVERING.",
-            Discovering.class,
-            HandleMdsMap.class,
-            e -> fails(e) && e.ends())
-        .export(
-            "cancel.by.any-stop.discovering",
-            "The stop of a third rank cancels an export in DISCOVERING.",
-            Discovering.class,
-            HandleMdsMap.class,
-            e -> stops(e) && e.ends())
+            ExportStep::ends);
+    onNewMap.export(
+        "cancel.by.any-failure.discovering",
+        "The failure of a third rank cancels an export in DISCOVERING.",
+        Discovering.class,
+        e -> fails(e) && e.ends());
+    onNewMap.export(
+        "cancel.by.any-stop.discovering",
+        "The stop of a third rank cancels an export in DISCOVERING.",
+        Discovering.class,
+        e -> stops(e) && e.ends());
+    on(FindStaleExportFreeze.class)
         .export(
             "cancel.by.stale-freeze.freezing",
             "A freeze that makes no progress cancels an export in FREEZING.",
             Freezing.class,
-            FindStaleExportFreeze.class,
-            ExportStep::ends)
+            ExportStep::ends);
+    on(ExportFrozen.class)
         .export(
             "cancel.by.locks.freezing",
             "An export in FREEZING is cancelled if a lock is unavailable once the subtree is"
                 + " frozen.",
             Freezing.class,
-            ExportFrozen.class,
-            ExportStep::ends)
-        .export(
-            "cancel.by.any-failure.freezing",
-            "The failure of a third rank cancels an export in FREEZING.",
-            Freezing.class,
-            HandleMdsMap.class,
-            e -> fails(e) && e.ends())
-        .export(
-            "cancel.by.any-stop.freezing",
-            "The stop of a third rank cancels an export in FREEZING.",
-            Freezing.class,
-            HandleMdsMap.class,
-            e -> stops(e) && e.ends())
-        .export(
-            "cancel.by.any-failure.prepping",
-            "The failure of a third rank cancels an export in PREPPING.",
-            Prepping.class,
-            HandleMdsMap.class,
-            e -> fails(e) && e.ends())
-        .export(
-            "cancel.by.any-stop.prepping",
-            "The stop of a third rank cancels an export in PREPPING.",
-            Prepping.class,
-            HandleMdsMap.class,
-            e -> stops(e) && e.ends())
-        .export(
-            "cancel.by.peer-failure.warning",
-            "The failure of the importer cancels an export in WARNING.",
-            Warning.class,
-            HandleMdsMap.class,
-            e -> e.losesPeer() && !e.step().failures().isEmpty() && CancelRules.cancels(e))
-        .export(
-            "cancel.by.peer-failure.exporting",
-            "The failure of the importer cancels an export in EXPORTING.",
-            Exporting.class,
-            HandleMdsMap.class,
-            e -> e.losesPeer() && !e.step().failures().isEmpty() && CancelRules.cancels(e))
-        .section("3.7")
-        .export(
-            "cancel.by.peer-stop.warning",
-            "The stop of the importer cancels an export in WARNING.",
-            Warning.class,
-            HandleMdsMap.class,
-            e -> e.losesPeer() && !e.step().stopped().isEmpty() && CancelRules.cancels(e))
-        .export(
-            "cancel.by.peer-stop.exporting",
-            "The stop of the importer cancels an export in EXPORTING.",
-            Exporting.class,
-            HandleMdsMap.class,
-            e -> e.losesPeer() && !e.step().stopped().isEmpty() && CancelRules.cancels(e))
-        .step(
+            ExportStep::ends);
+    onNewMap.export(
+        "cancel.by.any-failure.freezing",
+        "The failure of a third rank cancels an export in FREEZING.",
+        Freezing.class,
+        e -> fails(e) && e.ends());
+    onNewMap.export(
+        "cancel.by.any-stop.freezing",
+        "The stop of a third rank cancels an export in FREEZING.",
+        Freezing.class,
+        e -> stops(e) && e.ends());
+    onNewMap.export(
+        "cancel.by.any-failure.prepping",
+        "The failure of a third rank cancels an export in PREPPING.",
+        Prepping.class,
+        e -> fails(e) && e.ends());
+    onNewMap.export(
+        "cancel.by.any-stop.prepping",
+        "The stop of a third rank cancels an export in PREPPING.",
+        Prepping.class,
+        e -> stops(e) && e.ends());
+    onNewMap.export(
+        "cancel.by.peer-failure.warning",
+        "The failure of the importer cancels an export in WARNING.",
+        Warning.class,
+        e -> e.losesPeer() && !e.step().failures().isEmpty() && e.isCancelled());
+    onNewMap.export(
+        "cancel.by.peer-failure.exporting",
+        "The failure of the importer cancels an export in EXPORTING.",
+        Exporting.class,
+        e -> e.losesPeer() && !e.step().failures().isEmpty() && e.isCancelled());
+    section("3.7");
+    onNewMap.export(
+        "cancel.by.peer-stop.warning",
+        "The stop of the importer cancels an export in WARNING.",
+        Warning.class,
+        e -> e.losesPeer() && !e.step().stopped().isEmpty() && e.isCancelled());
+    onNewMap.export(
+        "cancel.by.peer-stop.exporting",
+        "The stop of the importer cancels an export in EXPORTING.",
+        Exporting.class,
+        e -> e.losesPeer() && !e.step().stopped().isEmpty() && e.isCancelled());
+    on(DispatchExportDir.class)
+        .rule(
             "cancel.killed-request",
             "A queued dispatch_export_dir that runs after the export was cancelled finds no"
                 + " export.",
-            DispatchExportDir.class,
-            CancelCallerRules::findsNoEntry)
-        .export(
-            "cancel.told.restarted.discovering",
-            "If the importer has stopped and restarted, an exporter in DISCOVERING sends the"
-                + " cancel to the new incarnation.",
-            Discovering.class,
-            HandleMdsMap.class,
-            CancelCallerRules::sendsCancelToRestarted)
-        .export(
-            "cancel.told.restarted.freezing",
-            "If the importer has stopped and restarted, an exporter in FREEZING sends the cancel"
-                + " to the new incarnation.",
-            Freezing.class,
-            HandleMdsMap.class,
-            CancelCallerRules::sendsCancelToRestarted)
-        .export(
-            "cancel.told.restarted.prepping",
-            "If the importer has stopped and restarted, an exporter in PREPPING sends the cancel"
-                + " to the new incarnation.",
-            Prepping.class,
-            HandleMdsMap.class,
-            CancelCallerRules::sendsCancelToRestarted)
-        .export(
-            "cancel.told.restarted.warning",
-            "If the importer has stopped and restarted, an exporter in WARNING sends the cancel to"
-                + " the new incarnation.",
-            Warning.class,
-            HandleMdsMap.class,
-            CancelCallerRules::sendsCancelToRestarted)
-        .step(
-            "cancel.aborted-request",
-            "If a cancelled export's request waits for a remote auth pin, the request is marked as"
-                + " aborted and keeps its pins until the reply arrives.",
-            AtRank.class,
-            s ->
-                !s.before()
-                    .remoteRequests()
-                    .aborted()
-                    .keySet()
-                    .containsAll(s.after().remoteRequests().aborted().keySet()))
-        .step(
-            "cancel.kick",
-            "Cancelling an export starts the next export in the queue.",
-            AtRank.class,
-            s ->
-                s.exports().exists(e -> e.ends() && e.before() instanceof Export.Freezable)
-                    && !QueueRules.begun(s).isEmpty());
+            CancelCallerRules::findsNoEntry);
+    onNewMap.export(
+        "cancel.told.restarted.discovering",
+        "If the importer has stopped and restarted, an exporter in DISCOVERING sends the"
+            + " cancel to the new incarnation.",
+        Discovering.class,
+        CancelCallerRules::sendsCancelToRestarted);
+    onNewMap.export(
+        "cancel.told.restarted.freezing",
+        "If the importer has stopped and restarted, an exporter in FREEZING sends the cancel"
+            + " to the new incarnation.",
+        Freezing.class,
+        CancelCallerRules::sendsCancelToRestarted);
+    onNewMap.export(
+        "cancel.told.restarted.prepping",
+        "If the importer has stopped and restarted, an exporter in PREPPING sends the cancel"
+            + " to the new incarnation.",
+        Prepping.class,
+        CancelCallerRules::sendsCancelToRestarted);
+    onNewMap.export(
+        "cancel.told.restarted.warning",
+        "If the importer has stopped and restarted, an exporter in WARNING sends the cancel to"
+            + " the new incarnation.",
+        Warning.class,
+        CancelCallerRules::sendsCancelToRestarted);
+    onAnyStep.rule(
+        "cancel.aborted-request",
+        "If a cancelled export's request waits for a remote auth pin, the request is marked as"
+            + " aborted and keeps its pins until the reply arrives.",
+        s ->
+            !s.before()
+                .remoteRequests()
+                .aborted()
+                .keySet()
+                .containsAll(s.after().remoteRequests().aborted().keySet()));
+    onAnyStep.rule(
+        "cancel.kick",
+        "Cancelling an export starts the next export in the queue.",
+        s ->
+            s.exports().exists(e -> e.ends() && e.before() instanceof Export.Freezable)
+                && !QueueRules.begun(s).isEmpty());
   }
 
   private static boolean fails(ExportStep e) {
@@ -181,7 +155,7 @@ final class CancelCallerRules {
   }
 
   private static boolean sendsCancelToRestarted(ExportStep e) {
-    return e.step().restarted().contains(e.peer()) && CancelRules.cancels(e) && e.sendsCancel();
+    return e.step().restarted().contains(e.peer()) && e.isCancelled() && e.sendsCancel();
   }
 
   private static boolean findsNoEntry(RankStep step) {

@@ -1,11 +1,8 @@
 package tern.checker.tools.rules;
 
-import java.util.List;
-import tern.kernel.Event.AtRank;
 import tern.kernel.Event.HandleExportDiscoverAck;
 import tern.kernel.Event.HandleExportNotifyAck;
 import tern.kernel.Event.HandleExportPrepAck;
-import tern.kernel.Event.HandleMdsMap;
 import tern.kernel.Message;
 import tern.kernel.cache.Dirfrag.Flag;
 import tern.kernel.exporting.Export;
@@ -22,238 +19,204 @@ import tern.kernel.exporting.Export.Warning;
 
 /// The protocol's rules for cancelling an export: the effect in each phase, and the cleanup
 /// afterwards. Each rule is a [CoverageRule] that some model should exercise.
-final class CancelRules {
-  private CancelRules() {}
-
-  static List<CoverageRule> rows() {
-    return after(phases(new RuleListBuilder().section("1.8"))).rows();
+final class CancelRules extends RuleTable {
+  CancelRules() {
+    section("1.8");
+    phases();
+    after();
   }
 
-  private static RuleListBuilder phases(RuleListBuilder table) {
-    table
-        .export(
-            "cancel.locking",
-            "A cancel in LOCKING releases the auth pin and ends the export.",
-            Locking.class,
-            AtRank.class,
-            e -> e.ends() && pins(e) < pinsBefore(e))
-        .export(
-            "cancel.discovering.told",
-            "A cancel in DISCOVERING unfreezes the subtree, releases the auth pin and notifies the"
-                + " importer.",
-            Discovering.class,
-            AtRank.class,
-            e -> e.ends() && e.sendsCancel() && unfreezes(e) && pins(e) < pinsBefore(e))
+  private void phases() {
+    onAnyStep.export(
+        "cancel.locking",
+        "A cancel in LOCKING releases the auth pin and ends the export.",
+        Locking.class,
+        e -> e.ends() && pins(e) < pinsBefore(e));
+    onAnyStep.export(
+        "cancel.discovering.told",
+        "A cancel in DISCOVERING unfreezes the subtree, releases the auth pin and notifies the"
+            + " importer.",
+        Discovering.class,
+        e -> e.ends() && e.sendsCancel() && unfreezes(e) && pins(e) < pinsBefore(e));
+    on(HandleExportDiscoverAck.class)
         .export(
             "cancel.discovering.declined",
             "A cancel in DISCOVERING does not notify an importer that has declined.",
             Discovering.class,
-            HandleExportDiscoverAck.class,
-            e -> e.ends() && !e.sendsCancel())
-        .export(
-            "cancel.freezing.told",
-            "A cancel in FREEZING unfreezes the subtree and notifies the importer.",
-            Freezing.class,
-            AtRank.class,
-            e -> e.ends() && e.sendsCancel() && unfreezes(e))
-        .export(
-            "cancel.freezing.root",
-            "A cancel in FREEZING merges a directory that has become a subtree root into the"
-                + " enclosing subtree.",
-            Freezing.class,
-            AtRank.class,
-            e -> e.ends() && isRoot(e) && !isRootAfter(e))
-        .export(
-            "cancel.freezing.no-root",
-            "A cancel in FREEZING merges nothing unless the directory is a subtree root.",
-            Freezing.class,
-            AtRank.class,
-            e -> e.ends() && !isRoot(e))
-        .export(
-            "cancel.prepping.told",
-            "A cancel in PREPPING unfreezes the subtree, merges it into the enclosing subtree and"
-                + " notifies the importer.",
-            Prepping.class,
-            AtRank.class,
-            e -> e.ends() && e.sendsCancel() && unfreezes(e) && !isRootAfter(e))
+            e -> e.ends() && !e.sendsCancel());
+    onAnyStep.export(
+        "cancel.freezing.told",
+        "A cancel in FREEZING unfreezes the subtree and notifies the importer.",
+        Freezing.class,
+        e -> e.ends() && e.sendsCancel() && unfreezes(e));
+    onAnyStep.export(
+        "cancel.freezing.root",
+        "A cancel in FREEZING merges a directory that has become a subtree root into the"
+            + " enclosing subtree.",
+        Freezing.class,
+        e -> e.ends() && e.wasRoot() && !e.isRoot());
+    onAnyStep.export(
+        "cancel.freezing.no-root",
+        "A cancel in FREEZING merges nothing unless the directory is a subtree root.",
+        Freezing.class,
+        e -> e.ends() && !e.wasRoot());
+    onAnyStep.export(
+        "cancel.prepping.told",
+        "A cancel in PREPPING unfreezes the subtree, merges it into the enclosing subtree and"
+            + " notifies the importer.",
+        Prepping.class,
+        e -> e.ends() && e.sendsCancel() && unfreezes(e) && !e.isRoot());
+    on(HandleExportPrepAck.class)
         .export(
             "cancel.prepping.declined",
             "A cancel in PREPPING does not notify an importer that has declined.",
             Prepping.class,
-            HandleExportPrepAck.class,
-            e -> e.ends() && !e.sendsCancel())
-        .export(
-            "cancel.prepping.bounds",
-            "A cancel in PREPPING clears the EXPORTBOUND flag of the subtree's bounds.",
-            Prepping.class,
-            AtRank.class,
-            e -> e.ends() && unmarksBound(e))
-        .export(
-            "cancel.warning.waits",
-            "A cancel in WARNING enters CANCELLING, notifies the warned bystanders, and auth-pins"
-                + " the subtree root until all have acked.",
-            Warning.class,
-            AtRank.class,
-            e ->
-                e.endsUpIn(Cancelling.class)
-                    && e.abortRecipients().equals(e.notifyAcksBefore())
-                    && pins(e) > 0
-                    && unfreezes(e))
-        .export(
-            "cancel.warning.nobody",
-            "A cancel in WARNING ends the export immediately if no bystander was warned.",
-            Warning.class,
-            AtRank.class,
-            e -> e.ends() && e.notifyAcksBefore().isEmpty() && unfreezes(e))
-        .export(
-            "cancel.warning.expires",
-            "A cancel in WARNING processes the deferred cache expires.",
-            Warning.class,
-            AtRank.class,
-            e -> cancels(e) && e.hasDeferredExpires() && !hasDeferredExpiresAfter(e))
-        .export(
-            "cancel.warning.bounds",
-            "A cancel in WARNING clears the EXPORTBOUND flag of the subtree's bounds.",
-            Warning.class,
-            AtRank.class,
-            e -> cancels(e) && unmarksBound(e))
-        .export(
-            "cancel.exporting.waits",
-            "A cancel in EXPORTING takes the subtree back, enters CANCELLING and notifies the"
-                + " warned bystanders. It sends nothing to the importer.",
-            Exporting.class,
-            AtRank.class,
-            e ->
-                e.endsUpIn(Cancelling.class)
-                    && e.abortRecipients().equals(e.notifyAcksBefore())
-                    && !e.sendsCancel()
-                    && pins(e) > 0
-                    && unfreezes(e))
-        .export(
-            "cancel.exporting.nobody",
-            "A cancel in EXPORTING ends the export immediately if no bystander was warned.",
-            Exporting.class,
-            AtRank.class,
-            e -> e.ends() && e.notifyAcksBefore().isEmpty() && !e.sendsCancel() && unfreezes(e))
-        .export(
-            "cancel.exporting.expires",
-            "A cancel in EXPORTING processes the deferred cache expires.",
-            Exporting.class,
-            AtRank.class,
-            e -> cancels(e) && e.hasDeferredExpires() && !hasDeferredExpiresAfter(e))
-        .export(
-            "cancel.exporting.bounds",
-            "A cancel in EXPORTING clears the EXPORTBOUND flag of the subtree's bounds.",
-            Exporting.class,
-            AtRank.class,
-            e -> cancels(e) && unmarksBound(e))
-        .export(
-            "cancel.logging-finish",
-            "An export in LOGGINGFINISH has already succeeded and cannot be cancelled.",
-            LoggingFinish.class,
-            HandleMdsMap.class,
-            e -> e.losesPeer() && e.isUnchanged())
-        .export(
-            "cancel.notifying",
-            "An export in NOTIFYING has already succeeded and cannot be cancelled.",
-            Notifying.class,
-            HandleMdsMap.class,
-            e -> e.losesPeer() && e.isUnchanged())
-        .none(
-            "cancel.cancelling",
-            "Cancelling an export that is already in CANCELLING has no effect.")
-        .export(
-            "cancel.untold.failed",
-            "While the cluster is degraded, the exporter sends no cancel to an importer that has"
-                + " failed or is recovering.",
-            Prepping.class,
-            HandleMdsMap.class,
-            e -> e.losesPeer() && e.ends() && e.step().map().isDegraded() && !e.sendsCancel())
-        .export(
-            "cancel.untold.stopped",
-            "The exporter drops its cancel message if the importer has stopped.",
-            Prepping.class,
-            HandleMdsMap.class,
-            e -> e.losesPeer() && e.ends() && !e.step().map().isDegraded() && !e.sendsCancel());
-    return table;
+            e -> e.ends() && !e.sendsCancel());
+    onAnyStep.export(
+        "cancel.prepping.bounds",
+        "A cancel in PREPPING clears the EXPORTBOUND flag of the subtree's bounds.",
+        Prepping.class,
+        e -> e.ends() && unmarksBound(e));
+    onAnyStep.export(
+        "cancel.warning.waits",
+        "A cancel in WARNING enters CANCELLING, notifies the warned bystanders, and auth-pins"
+            + " the subtree root until all have acked.",
+        Warning.class,
+        e ->
+            e.endsUpIn(Cancelling.class)
+                && e.abortRecipients().equals(e.notifyAcksBefore())
+                && pins(e) > 0
+                && unfreezes(e));
+    onAnyStep.export(
+        "cancel.warning.nobody",
+        "A cancel in WARNING ends the export immediately if no bystander was warned.",
+        Warning.class,
+        e -> e.ends() && e.notifyAcksBefore().isEmpty() && unfreezes(e));
+    onAnyStep.export(
+        "cancel.warning.expires",
+        "A cancel in WARNING processes the deferred cache expires.",
+        Warning.class,
+        e -> e.isCancelled() && e.releasesExpires());
+    onAnyStep.export(
+        "cancel.warning.bounds",
+        "A cancel in WARNING clears the EXPORTBOUND flag of the subtree's bounds.",
+        Warning.class,
+        e -> e.isCancelled() && unmarksBound(e));
+    onAnyStep.export(
+        "cancel.exporting.waits",
+        "A cancel in EXPORTING takes the subtree back, enters CANCELLING and notifies the"
+            + " warned bystanders. It sends nothing to the importer.",
+        Exporting.class,
+        e ->
+            e.endsUpIn(Cancelling.class)
+                && e.abortRecipients().equals(e.notifyAcksBefore())
+                && !e.sendsCancel()
+                && pins(e) > 0
+                && unfreezes(e));
+    onAnyStep.export(
+        "cancel.exporting.nobody",
+        "A cancel in EXPORTING ends the export immediately if no bystander was warned.",
+        Exporting.class,
+        e -> e.ends() && e.notifyAcksBefore().isEmpty() && !e.sendsCancel() && unfreezes(e));
+    onAnyStep.export(
+        "cancel.exporting.expires",
+        "A cancel in EXPORTING processes the deferred cache expires.",
+        Exporting.class,
+        e -> e.isCancelled() && e.releasesExpires());
+    onAnyStep.export(
+        "cancel.exporting.bounds",
+        "A cancel in EXPORTING clears the EXPORTBOUND flag of the subtree's bounds.",
+        Exporting.class,
+        e -> e.isCancelled() && unmarksBound(e));
+    onNewMap.export(
+        "cancel.logging-finish",
+        "An export in LOGGINGFINISH has already succeeded and cannot be cancelled.",
+        LoggingFinish.class,
+        e -> e.losesPeer() && e.isUnchanged());
+    onNewMap.export(
+        "cancel.notifying",
+        "An export in NOTIFYING has already succeeded and cannot be cancelled.",
+        Notifying.class,
+        e -> e.losesPeer() && e.isUnchanged());
+    none("cancel.cancelling", "Cancelling an export that is already in CANCELLING has no effect.");
+    onNewMap.export(
+        "cancel.untold.failed",
+        "While the cluster is degraded, the exporter sends no cancel to an importer that has"
+            + " failed or is recovering.",
+        Prepping.class,
+        e -> e.losesPeer() && e.ends() && e.step().map().isDegraded() && !e.sendsCancel());
+    onNewMap.export(
+        "cancel.untold.stopped",
+        "The exporter drops its cancel message if the importer has stopped.",
+        Prepping.class,
+        e -> e.losesPeer() && e.ends() && !e.step().map().isDegraded() && !e.sendsCancel());
   }
 
-  private static RuleListBuilder after(RuleListBuilder table) {
-    return table
-        .export(
-            "cancelled.unmarked",
-            "When a cancelled export ends, the subtree root loses its EXPORTING flag.",
-            Locking.class,
-            AtRank.class,
-            e ->
-                e.ends()
-                    && Dirfrags.isMarked(e.step().before(), e.dir(), Flag.EXPORTING)
-                    && !Dirfrags.isMarked(e.step().after(), e.dir(), Flag.EXPORTING))
+  private void after() {
+    onAnyStep.export(
+        "cancelled.unmarked",
+        "When a cancelled export ends, the subtree root loses its EXPORTING flag.",
+        Locking.class,
+        e ->
+            e.ends()
+                && Dirfrags.isMarked(e.step().before(), e.dir(), Flag.EXPORTING)
+                && !Dirfrags.isMarked(e.step().after(), e.dir(), Flag.EXPORTING));
+    on(HandleExportNotifyAck.class)
         .export(
             "cancelled.unpinned",
             "When CANCELLING ends, the exporter releases its auth pin on the subtree root.",
             Cancelling.class,
-            HandleExportNotifyAck.class,
-            e -> e.ends() && pins(e) < pinsBefore(e))
-        .export(
-            "cancelled.resolves",
-            "When a cancelled export ends, the rank sends the resolve messages that waited for it.",
-            Export.class,
-            AtRank.class,
-            e ->
-                !(e.before() instanceof Notifying)
-                    && !(e.before() instanceof LoggingFinish)
-                    && e.ends()
-                    && !e.step().recipients(Message.MMDSResolve.class, _ -> true).isEmpty())
-        .export(
-            "cancelled.child",
-            "A cancelled export that is part of a split is removed from the split's pending parts.",
-            Freezable.class,
-            AtRank.class,
-            e ->
-                e.ends()
-                    && e.step().before().exportQueue().isPart(e.dir())
-                    && !e.step().after().exportQueue().isPart(e.dir()))
-        .export(
-            "cancelled.locks",
-            "A cancel releases the export's locks immediately, even if it must then wait for"
-                + " bystanders.",
-            Warning.class,
-            AtRank.class,
-            e ->
-                e.endsUpIn(Cancelling.class)
-                    && !e.before().pins().isEmpty()
-                    && !e.isUnchanged()
-                    && e.after() instanceof Cancelling c
-                    && c.pins().isEmpty())
+            e -> e.ends() && pins(e) < pinsBefore(e));
+    onAnyStep.export(
+        "cancelled.resolves",
+        "When a cancelled export ends, the rank sends the resolve messages that waited for it.",
+        Export.class,
+        e ->
+            !(e.before() instanceof Notifying)
+                && !(e.before() instanceof LoggingFinish)
+                && e.ends()
+                && e.step().sends(Message.MMDSResolve.class));
+    onAnyStep.export(
+        "cancelled.child",
+        "A cancelled export that is part of a split is removed from the split's pending parts.",
+        Freezable.class,
+        e ->
+            e.ends()
+                && e.step().before().exportQueue().isPart(e.dir())
+                && !e.step().after().exportQueue().isPart(e.dir()));
+    onAnyStep.export(
+        "cancelled.locks",
+        "A cancel releases the export's locks immediately, even if it must then wait for"
+            + " bystanders.",
+        Warning.class,
+        e ->
+            e.endsUpIn(Cancelling.class)
+                && !e.before().pins().isEmpty()
+                && !e.isUnchanged()
+                && e.after() instanceof Cancelling c
+                && c.pins().isEmpty());
+    on(HandleExportNotifyAck.class)
         .export(
             "cancelling.ack",
             "In CANCELLING, one bystander acks the abort, and the exporter keeps waiting for the"
                 + " others.",
             Cancelling.class,
-            HandleExportNotifyAck.class,
             e -> e.notifyAcksAfter().size() < e.notifyAcksBefore().size() && !e.ends())
         .export(
             "cancelling.last-ack",
             "In CANCELLING, the last bystander's ack of the abort ends the export.",
             Cancelling.class,
-            HandleExportNotifyAck.class,
             e -> e.ends())
         .export(
             "cancelling.late-warning-ack",
             "In CANCELLING, a late ack of the warning is ignored.",
             Cancelling.class,
-            HandleExportNotifyAck.class,
             e ->
                 e.isUnchanged()
                     && e.step()
                         .receives(
                             Message.MExportDirNotifyAck.class,
                             m -> m.dir().equals(e.dir()) && m.newAuth().isAmbiguous()));
-  }
-
-  static boolean cancels(ExportStep e) {
-    return e.ends() || e.endsUpIn(Cancelling.class);
   }
 
   private static int pins(ExportStep e) {
@@ -267,18 +230,6 @@ final class CancelRules {
   private static boolean unfreezes(ExportStep e) {
     return Dirfrags.freezes(e.step().before(), e.dir())
         && !Dirfrags.freezes(e.step().after(), e.dir());
-  }
-
-  private static boolean isRoot(ExportStep e) {
-    return Dirfrags.isRoot(e.step().before(), e.dir());
-  }
-
-  private static boolean isRootAfter(ExportStep e) {
-    return Dirfrags.isRoot(e.step().after(), e.dir());
-  }
-
-  private static boolean hasDeferredExpiresAfter(ExportStep e) {
-    return e.step().after().delayedExpires().containsKey(e.dir());
   }
 
   private static boolean unmarksBound(ExportStep e) {

@@ -1,6 +1,7 @@
 package tern.checker.tools.rules;
 
-import java.util.ArrayList;
+import static java.util.Comparator.comparingInt;
+
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,25 +27,27 @@ public final class CoverageRules {
   private static SequencedMap<String, CoverageRule> all() {
     var tables =
         List.of(
-            CancelRules.rows(),
-            CancelCallerRules.rows(),
-            ExportLossRules.rows(),
-            ImportLossRules.rows(),
-            LossRules.rows(),
-            OutcomeRules.rows(),
-            MapRules.rows(),
-            JournalRules.rows(),
-            ResolveSentRules.rows(),
-            ResolveRules.rows(),
-            DisambiguateRules.rows(),
-            RejoinRules.rows(),
-            CacheRules.rows(),
-            QueueRules.rows(),
-            SplitRules.rows(),
-            StartRules.rows(),
-            StopRules.rows());
+            new CancelRules(),
+            new CancelCallerRules(),
+            new ExportLossRules(),
+            new ImportLossRules(),
+            new LossRules(),
+            new OutcomeRules(),
+            new MapRules(),
+            new JournalRules(),
+            new ResolveSentRules(),
+            new ResolveRules(),
+            new DisambiguateRules(),
+            new RejoinRules(),
+            new CacheRules(),
+            new QueueRules(),
+            new SplitRules(),
+            new StartRules(),
+            new StopRules());
     var all = new LinkedHashMap<String, CoverageRule>();
-    for (var row : tables.stream().flatMap(List::stream).sorted(Sections.ORDER).toList()) {
+    // The sort is stable, so the rows of one section stay in their order of definition.
+    var rows = tables.stream().flatMap(table -> table.rows.stream());
+    for (var row : rows.sorted(comparingInt(it -> place(it.section()))).toList()) {
       if (all.put(row.id(), row) != null) {
         throw new IllegalStateException("duplicate row id: " + row.id());
       }
@@ -52,25 +55,25 @@ public final class CoverageRules {
     return Collections.unmodifiableSequencedMap(all);
   }
 
-  /// Returns the protocol rules that a step with this type of event could exercise.
-  static synchronized List<CoverageRule> of(Class<? extends Event> event) {
-    return BY_EVENT.computeIfAbsent(event, CoverageRules::find);
+  /// Returns the sort key of a section number, which has the form `chapter.number` or `chapter`.
+  private static int place(String section) {
+    var parts = section.split("\\.", 2);
+    int number = parts.length == 1 ? 0 : Integer.parseInt(parts[1]);
+    return 100 * Integer.parseInt(parts[0]) + number;
   }
 
-  private static List<CoverageRule> find(Class<? extends Event> event) {
-    var found = new ArrayList<CoverageRule>();
-    for (var row : ALL.values()) {
-      boolean applies =
-          switch (row.proof()) {
-            case Proof.OfRank(var type, _) -> type.isAssignableFrom(event);
-            case Proof.OfCluster(var type, _) -> type.isAssignableFrom(event);
-            case Proof.OfAssertion _ -> true;
-            case Proof.None _ -> false;
-          };
-      if (applies) {
-        found.add(row);
-      }
-    }
-    return List.copyOf(found);
+  /// Returns the protocol rules that a step with this type of event could exercise.
+  static synchronized List<CoverageRule> of(Class<? extends Event> event) {
+    return BY_EVENT.computeIfAbsent(
+        event, _ -> ALL.values().stream().filter(row -> appliesTo(row, event)).toList());
+  }
+
+  private static boolean appliesTo(CoverageRule row, Class<? extends Event> event) {
+    return switch (row.proof()) {
+      case Proof.OfRank(var type, _) -> type.isAssignableFrom(event);
+      case Proof.OfCluster(var type, _) -> type.isAssignableFrom(event);
+      case Proof.OfAssertion _ -> true;
+      case Proof.None _ -> false;
+    };
   }
 }

@@ -72,4 +72,9 @@ record ExportStep(RankStep step, Dir dir, Export before, @Nullable Export after)
   boolean losesAwaited() {
     return losesAnother() && notifyAcksBefore().contains(step.lost().head());
   }
+
+  /// Whether the step ends the export, or leaves it in CANCELLING.
+  boolean isCancelled() {
+    return ends() || endsUpIn(Export.Cancelling.class);
+  }
 }

@@ -1,10 +1,7 @@
 package tern.checker.tools.rules;
 
-import java.util.List;
 import tern.kernel.Assertion;
-import tern.kernel.Event.AtRank;
 import tern.kernel.Event.HandleExportNotifyAck;
-import tern.kernel.Event.HandleMdsMap;
 import tern.kernel.Message;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.importing.Import;
@@ -16,196 +13,176 @@ import tern.kernel.importing.Import.Prepped;
 
 /// The rules for a rank's imports when another rank fails or stops. Each [CoverageRule] is one rule
 /// that the models should exercise.
-final class ImportLossRules {
-  private ImportLossRules() {}
-
-  static List<CoverageRule> rows() {
-    return aborts(imports(new RuleListBuilder().section("1.9"))).rows();
+final class ImportLossRules extends RuleTable {
+  ImportLossRules() {
+    section("1.9");
+    imports();
+    aborts();
   }
 
-  private static RuleListBuilder imports(RuleListBuilder table) {
-    return table
-        .imported(
-            "loss.import.discovering",
-            "The exporter fails or stops while the import is in DISCOVERING: the importer drops"
-                + " the import.",
-            Import.Discovering.class,
-            HandleMdsMap.class,
-            i -> i.losesPeer() && i.ends())
-        .imported(
-            "loss.import.discovered",
-            "The exporter fails or stops while the import is in DISCOVERED: the importer unpins"
-                + " the inode and drops the import.",
-            Import.Discovered.class,
-            HandleMdsMap.class,
-            i ->
-                i.losesPeer()
-                    && i.ends()
-                    && i.step().after().inodes().get(i.dir()).exists(pins -> pins.isEmpty()))
-        .imported(
-            "loss.import.prepping",
-            "The exporter fails or stops while the import is in PREPPING: the importer unpins the"
-                + " root, the bounds and their inodes, and drops the import.",
-            Import.Prepping.class,
-            HandleMdsMap.class,
-            i -> i.losesPeer() && i.ends())
-        .imported(
-            "loss.import.prepped",
-            "The exporter fails or stops while the import is in PREPPED: the importer unpins,"
-                + " restores the exporter's authority and notifies the bystanders.",
-            Prepped.class,
-            HandleMdsMap.class,
-            i ->
-                i.losesPeer() && isExporterAuthority(i) && (i.endsUpIn(Aborting.class) || i.ends()))
-        .imported(
-            "loss.import.logging-start",
-            "The exporter fails or stops while the import is in LOGGINGSTART: the importer reverts"
-                + " the import, journals that and notifies the bystanders.",
-            LoggingStart.class,
-            HandleMdsMap.class,
-            i ->
-                i.losesPeer()
-                    && isExporterAuthority(i)
-                    && i.logsEnd(false)
-                    && (i.endsUpIn(Aborting.class) || i.ends()))
-        .imported(
-            "loss.import.acking",
-            "The exporter fails or stops while the import is in ACKING: the import is recorded as"
-                + " ambiguous, and the subtree stays frozen.",
-            Acking.class,
-            HandleMdsMap.class,
-            i -> i.losesPeer() && i.isUnchanged() && isAmbiguous(i) && isFrozen(i))
-        .imported(
-            "loss.import.finishing",
-            "The exporter fails or stops while the import is in FINISHING: the import succeeds,"
-                + " and the importer notifies the bystanders.",
-            Finishing.class,
-            HandleMdsMap.class,
-            i -> i.losesPeer() && i.ends() && i.logsEnd(true))
-        .imported(
-            "loss.import.aborting",
-            "The exporter fails or stops while the import is in ABORTING: the abort continues.",
-            Aborting.class,
-            HandleMdsMap.class,
-            i -> i.losesPeer() && i.isUnchanged())
-        .imported(
-            "loss.import.bystander",
-            "A bystander of an import fails or stops: the importer will not notify it.",
-            Import.Named.class,
-            HandleMdsMap.class,
-            i ->
-                !(i.before() instanceof Aborting)
-                    && i.losesBystander()
-                    && i.bystandersAfter().size() == i.bystanders().size() - 1)
-        .imported(
-            "loss.import.aborting.more",
-            "In ABORTING, a bystander fails or stops before it acks: the importer waits only for"
-                + " the others.",
-            Aborting.class,
-            HandleMdsMap.class,
-            i -> i.losesBystander() && i.endsUpIn(Aborting.class))
-        .imported(
-            "loss.import.aborting.last",
-            "In ABORTING, the last bystander that has not acked fails or stops: the importer"
-                + " unfreezes the subtree and ends the import.",
-            Aborting.class,
-            HandleMdsMap.class,
-            i -> i.losesBystander() && i.ends() && unfreezes(i));
+  private void imports() {
+    onNewMap.imported(
+        "loss.import.discovering",
+        "The exporter fails or stops while the import is in DISCOVERING: the importer drops"
+            + " the import.",
+        Import.Discovering.class,
+        i -> i.losesPeer() && i.ends());
+    onNewMap.imported(
+        "loss.import.discovered",
+        "The exporter fails or stops while the import is in DISCOVERED: the importer unpins"
+            + " the inode and drops the import.",
+        Import.Discovered.class,
+        i ->
+            i.losesPeer()
+                && i.ends()
+                && i.step().after().inodes().get(i.dir()).exists(pins -> pins.isEmpty()));
+    onNewMap.imported(
+        "loss.import.prepping",
+        "The exporter fails or stops while the import is in PREPPING: the importer unpins the"
+            + " root, the bounds and their inodes, and drops the import.",
+        Import.Prepping.class,
+        i -> i.losesPeer() && i.ends());
+    onNewMap.imported(
+        "loss.import.prepped",
+        "The exporter fails or stops while the import is in PREPPED: the importer unpins,"
+            + " restores the exporter's authority and notifies the bystanders.",
+        Prepped.class,
+        i -> i.losesPeer() && isExporterAuthority(i) && (i.endsUpIn(Aborting.class) || i.ends()));
+    onNewMap.imported(
+        "loss.import.logging-start",
+        "The exporter fails or stops while the import is in LOGGINGSTART: the importer reverts"
+            + " the import, journals that and notifies the bystanders.",
+        LoggingStart.class,
+        i ->
+            i.losesPeer()
+                && isExporterAuthority(i)
+                && i.logsEnd(false)
+                && (i.endsUpIn(Aborting.class) || i.ends()));
+    onNewMap.imported(
+        "loss.import.acking",
+        "The exporter fails or stops while the import is in ACKING: the import is recorded as"
+            + " ambiguous, and the subtree stays frozen.",
+        Acking.class,
+        i ->
+            i.losesPeer()
+                && i.isUnchanged()
+                && isAmbiguous(i)
+                && Dirfrags.freezes(i.step().after(), i.dir()));
+    onNewMap.imported(
+        "loss.import.finishing",
+        "The exporter fails or stops while the import is in FINISHING: the import succeeds,"
+            + " and the importer notifies the bystanders.",
+        Finishing.class,
+        i -> i.losesPeer() && i.ends() && i.logsEnd(true));
+    onNewMap.imported(
+        "loss.import.aborting",
+        "The exporter fails or stops while the import is in ABORTING: the abort continues.",
+        Aborting.class,
+        i -> i.losesPeer() && i.isUnchanged());
+    onNewMap.imported(
+        "loss.import.bystander",
+        "A bystander of an import fails or stops: the importer will not notify it.",
+        Import.Named.class,
+        i ->
+            !(i.before() instanceof Aborting)
+                && i.losesBystander()
+                && i.bystandersAfter().size() == i.bystanders().size() - 1);
+    onNewMap.imported(
+        "loss.import.aborting.more",
+        "In ABORTING, a bystander fails or stops before it acks: the importer waits only for"
+            + " the others.",
+        Aborting.class,
+        i -> i.losesBystander() && i.endsUpIn(Aborting.class));
+    onNewMap.imported(
+        "loss.import.aborting.last",
+        "In ABORTING, the last bystander that has not acked fails or stops: the importer"
+            + " unfreezes the subtree and ends the import.",
+        Aborting.class,
+        i -> i.losesBystander() && i.ends() && unfreezes(i));
   }
 
-  private static RuleListBuilder aborts(RuleListBuilder table) {
-    return table
-        .imported(
-            "reverse.cleared",
-            "import_reverse clears the importer's auth bits throughout the subtree.",
-            LoggingStart.class,
-            HandleMdsMap.class,
-            i ->
-                !i.endsUpIn(LoggingStart.class)
-                    && Dirfrags.isAuth(i.step().before(), i.dir())
-                    && !Dirfrags.isAuth(i.step().after(), i.dir()))
-        .imported(
-            "reverse.caps",
-            "import_reverse never runs its cap cleanup for the phase ACKING, so the client"
-                + " sessions stay marked as importing.",
-            Acking.class,
-            AtRank.class,
-            i ->
-                i.logsEnd(false)
-                    && (i.endsUpIn(Aborting.class) || i.ends())
-                    && i.step().after().importing() == i.step().before().importing())
-        .imported(
-            "abort.told",
-            "import_notify_abort notifies each bystander and waits for its ack.",
-            Prepped.class,
-            HandleMdsMap.class,
-            i -> i.endsUpIn(Aborting.class) && i.abortRecipients().equals(i.bystandersAfter()))
-        .imported(
-            "abort.skips",
-            "import_notify_abort neither notifies nor waits for a bystander that has failed or is"
-                + " recovering.",
-            Import.Named.class,
-            HandleMdsMap.class,
-            i ->
-                (i.before() instanceof Prepped || i.before() instanceof LoggingStart)
-                    && i.step().failed().contains(i.peer())
-                    && isExporterAuthority(i)
-                    && i.bystanders()
-                        .exists(b -> i.step().failed().contains(b) && b.compareTo(i.peer()) > 0))
-        .imported(
-            "abort.nobody",
-            "With no bystander to notify, import_notify_abort unfreezes the subtree and ends the"
-                + " import.",
-            Import.Named.class,
-            HandleMdsMap.class,
-            i ->
-                (i.before() instanceof Prepped || i.before() instanceof LoggingStart)
-                    && i.losesPeer()
-                    && i.ends()
-                    && unfreezes(i))
-        .imported(
-            "abort.expires",
-            "When an aborted import ends, the importer discards the deferred cache expires.",
-            Aborting.class,
-            AtRank.class,
-            i -> i.ends() && dropsExpires(i))
-        .imported(
-            "abort.resolves",
-            "When an aborted import ends, the rank sends the resolve messages that waited for it.",
-            Aborting.class,
-            AtRank.class,
-            i -> i.ends() && !i.step().recipients(Message.MMDSResolve.class, _ -> true).isEmpty())
+  private void aborts() {
+    onNewMap.imported(
+        "reverse.cleared",
+        "import_reverse clears the importer's auth bits throughout the subtree.",
+        LoggingStart.class,
+        i ->
+            !i.endsUpIn(LoggingStart.class)
+                && Dirfrags.isAuth(i.step().before(), i.dir())
+                && !Dirfrags.isAuth(i.step().after(), i.dir()));
+    onAnyStep.imported(
+        "reverse.caps",
+        "import_reverse never runs its cap cleanup for the phase ACKING, so the client"
+            + " sessions stay marked as importing.",
+        Acking.class,
+        i ->
+            i.logsEnd(false)
+                && (i.endsUpIn(Aborting.class) || i.ends())
+                && i.step().after().importing() == i.step().before().importing());
+    onNewMap.imported(
+        "abort.told",
+        "import_notify_abort notifies each bystander and waits for its ack.",
+        Prepped.class,
+        i -> i.endsUpIn(Aborting.class) && i.abortRecipients().equals(i.bystandersAfter()));
+    onNewMap.imported(
+        "abort.skips",
+        "import_notify_abort neither notifies nor waits for a bystander that has failed or is"
+            + " recovering.",
+        Import.Named.class,
+        i ->
+            (i.before() instanceof Prepped || i.before() instanceof LoggingStart)
+                && i.step().failed().contains(i.peer())
+                && isExporterAuthority(i)
+                && i.bystanders()
+                    .exists(b -> i.step().failed().contains(b) && b.compareTo(i.peer()) > 0));
+    onNewMap.imported(
+        "abort.nobody",
+        "With no bystander to notify, import_notify_abort unfreezes the subtree and ends the"
+            + " import.",
+        Import.Named.class,
+        i ->
+            (i.before() instanceof Prepped || i.before() instanceof LoggingStart)
+                && i.losesPeer()
+                && i.ends()
+                && unfreezes(i));
+    onAnyStep.imported(
+        "abort.expires",
+        "When an aborted import ends, the importer discards the deferred cache expires.",
+        Aborting.class,
+        i -> i.ends() && i.releasesExpires());
+    onAnyStep.imported(
+        "abort.resolves",
+        "When an aborted import ends, the rank sends the resolve messages that waited for it.",
+        Aborting.class,
+        i -> i.ends() && i.step().sends(Message.MMDSResolve.class));
+    on(HandleExportNotifyAck.class)
         .imported(
             "abort.ack",
             "In ABORTING, one bystander acks the abort, and the importer keeps waiting for the"
                 + " others.",
             Aborting.class,
-            HandleExportNotifyAck.class,
             i -> i.endsUpIn(Aborting.class) && !i.isUnchanged())
         .imported(
             "abort.last-ack",
             "In ABORTING, the last bystander acks the abort: the importer unfreezes the subtree"
                 + " and ends the import.",
             Aborting.class,
-            HandleExportNotifyAck.class,
             i -> i.ends() && unfreezes(i))
         .imported(
             "abort.merges",
             "When an aborted import ends, the subtree merges into the enclosing subtree.",
             Import.Named.class,
-            HandleExportNotifyAck.class,
-            i -> i.ends() && merges(i))
-        .assertion(
-            "abort.stranger",
-            "An assertion fails if an importer in ABORTING gets an ack from a rank that it is not"
-                + " waiting for.",
-            Assertion.HandleExportNotifyAckBystander)
-        .imported(
-            "finish.told",
-            "import_notify_finish notifies the bystanders, and asks for no ack.",
-            Finishing.class,
-            HandleMdsMap.class,
-            i -> i.losesPeer() && i.ends() && !i.finishRecipients().isEmpty());
+            i -> i.ends() && i.wasRoot() && !i.isRoot());
+    assertion(
+        "abort.stranger",
+        "An assertion fails if an importer in ABORTING gets an ack from a rank that it is not"
+            + " waiting for.",
+        Assertion.HandleExportNotifyAckBystander);
+    onNewMap.imported(
+        "finish.told",
+        "import_notify_finish notifies the bystanders, and asks for no ack.",
+        Finishing.class,
+        i -> i.losesPeer() && i.ends() && !i.finishRecipients().isEmpty());
   }
 
   private static boolean isExporterAuthority(ImportStep i) {
@@ -218,21 +195,8 @@ final class ImportLossRules {
     return i.step().after().ambiguousImports().containsKey(i.dir());
   }
 
-  private static boolean isFrozen(ImportStep i) {
-    return Dirfrags.freezes(i.step().after(), i.dir());
-  }
-
   static boolean unfreezes(ImportStep i) {
     return Dirfrags.freezes(i.step().before(), i.dir())
         && !Dirfrags.inFreeze(i.step().after(), i.dir());
-  }
-
-  private static boolean merges(ImportStep i) {
-    return Dirfrags.isRoot(i.step().before(), i.dir())
-        && !Dirfrags.isRoot(i.step().after(), i.dir());
-  }
-
-  static boolean dropsExpires(ImportStep i) {
-    return i.hasDeferredExpires() && !i.step().after().delayedExpires().containsKey(i.dir());
   }
 }

@@ -51,13 +51,8 @@ record ImportStep(RankStep step, Dir dir, Import before, @Nullable Import after)
 
   /// Whether the step journals an `EImportFinish` with this outcome for the import.
   boolean logsEnd(boolean success) {
-    return step.after().journal().size() > step.before().journal().size()
-        && step.after()
-            .journal()
-            .drop(step.before().journal().size())
-            .exists(e ->
-                e instanceof Entry.EImportFinish f
-                    && f.dir().equals(dir)
-                    && f.success() == success);
+    return step.submitted()
+        .exists(e ->
+            e instanceof Entry.EImportFinish f && f.dir().equals(dir) && f.success() == success);
   }
 }

@@ -1,19 +1,16 @@
 package tern.checker.tools.rules;
 
-import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
-import tern.kernel.Event.AtRank;
 import tern.kernel.Event.BootStart;
 import tern.kernel.Event.HandleExportAck;
 import tern.kernel.Event.HandleExportDir;
 import tern.kernel.Event.HandleExportFinish;
-import tern.kernel.Event.HandleMdsMap;
 import tern.kernel.Event.HandleResolve;
 import tern.kernel.Event.StartSegment;
 import tern.kernel.MdsMap.State;
-import tern.kernel.cache.Authority;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
@@ -25,195 +22,167 @@ import tern.kernel.journal.Replay.Standing;
 ///
 /// The kernel does not replay a whole journal when a rank restarts. It replays each entry as soon
 /// as the entry is durable, and a restarted rank begins with the accumulated state.
-final class JournalRules {
-  private JournalRules() {}
-
-  static List<CoverageRule> rows() {
-    return results(replay(events(new RuleListBuilder().section("1.11")))).rows();
+final class JournalRules extends RuleTable {
+  JournalRules() {
+    section("1.11");
+    events();
+    replay();
+    results();
   }
 
-  private static RuleListBuilder events(RuleListBuilder table) {
-    return table
+  private void events() {
+    on(HandleExportDir.class)
         .imported(
             "journal.import-start",
             "The importer journals EImportStart when the subtree arrives. It enters LOGGINGSTART"
                 + " with the authority (importer, exporter).",
             Import.Prepped.class,
-            HandleExportDir.class,
             i ->
                 i.endsUpIn(Import.LoggingStart.class)
                     && i.step().submits(Entry.EImportStart.class::isInstance)
                     && Dirfrags.has(
-                        i.step().after(), i.dir(), new DirAuth(i.step().rank(), i.peer())))
+                        i.step().after(), i.dir(), new DirAuth(i.step().rank(), i.peer())));
+    on(HandleExportAck.class)
         .export(
             "journal.export",
             "The exporter journals EExport when the importer's ack arrives. The authority is then"
                 + " already (importer, exporter).",
             Export.Exporting.class,
-            HandleExportAck.class,
             e ->
                 e.endsUpIn(Export.LoggingFinish.class)
                     && e.step().submits(Entry.EExport.class::isInstance)
                     && Dirfrags.has(
-                        e.step().after(), e.dir(), new DirAuth(e.peer(), e.step().rank())))
+                        e.step().after(), e.dir(), new DirAuth(e.peer(), e.step().rank())));
+    on(HandleExportFinish.class)
         .imported(
             "journal.import-finish",
             "The importer journals a successful EImportFinish when the import ends.",
             Import.Named.class,
-            HandleExportFinish.class,
-            i -> i.ends() && i.logsEnd(true))
-        .imported(
-            "journal.import-finish.failure",
-            "The importer journals a failed EImportFinish on entering ABORTING, with the exporter"
-                + " as sole authority.",
-            Import.LoggingStart.class,
-            HandleMdsMap.class,
-            i -> i.endsUpIn(Import.Aborting.class) && i.logsEnd(false))
-        .step(
+            i -> i.ends() && i.logsEnd(true));
+    onNewMap.imported(
+        "journal.import-finish.failure",
+        "The importer journals a failed EImportFinish on entering ABORTING, with the exporter"
+            + " as sole authority.",
+        Import.LoggingStart.class,
+        i -> i.endsUpIn(Import.Aborting.class) && i.logsEnd(false));
+    on(StartSegment.class)
+        .rule(
             "journal.subtree-map",
             "Each journal segment starts with an ESubtreeMap, which lists the rank's subtrees.",
-            StartSegment.class,
             step -> step.submits(Entry.ESubtreeMap.class::isInstance))
-        .step(
+        .rule(
             "journal.subtree-map.importing",
             "An ESubtreeMap lists the imports that may still be reverted.",
-            StartSegment.class,
             step ->
                 step.submits(e -> e instanceof Entry.ESubtreeMap map && !map.imports().isEmpty())
                     && step.before().ambiguousImports().isEmpty())
-        .step(
+        .rule(
             "journal.subtree-map.noted",
             "An ESubtreeMap lists the ambiguous imports, whose exporter has failed.",
-            StartSegment.class,
             step ->
                 step.submits(e -> e instanceof Entry.ESubtreeMap map && !map.imports().isEmpty())
-                    && !step.before().ambiguousImports().isEmpty())
-        .none(
-            "journal.subtree-map.resolve",
-            "No ESubtreeMap is written between the journal entries of a resolve.")
-        .section("3.9")
-        .step(
+                    && !step.before().ambiguousImports().isEmpty());
+    none(
+        "journal.subtree-map.resolve",
+        "No ESubtreeMap is written between the journal entries of a resolve.");
+    section("3.9");
+    on(HandleResolve.class)
+        .rule(
             "journal.import-finish.mine",
             "At the end of resolve, a rank journals a successful EImportFinish once it is the"
                 + " subtree's sole authority.",
-            HandleResolve.class,
             step ->
                 step.state() == State.RESOLVE
                     && step.submits(e ->
                         e instanceof Entry.EImportFinish f
                             && f.success()
-                            && Authority.authorityOf(step.tree(), step.before(), f.dir())
+                            && step.authorityBefore(f.dir())
                                 .equals(new DirAuth(step.rank(), step.rank()))))
-        .step(
+        .rule(
             "journal.import-finish.theirs",
             "At the end of resolve, a rank journals a failed EImportFinish once it has dropped the"
                 + " ambiguous import.",
-            HandleResolve.class,
             step ->
                 step.state() == State.RESOLVE
                     && step.submits(e ->
                         e instanceof Entry.EImportFinish f
                             && !f.success()
-                            && !step.after().ambiguousImports().containsKey(f.dir())))
-        .imported(
-            "journal.prepped-ends",
-            "An import that is cancelled or aborted in PREPPED journals nothing.",
-            Import.Prepped.class,
-            AtRank.class,
-            i ->
-                (i.ends() || i.endsUpIn(Import.Aborting.class))
-                    && i.step().after().journal().equals(i.step().before().journal()))
-        .section("1.11");
+                            && !step.after().ambiguousImports().containsKey(f.dir())));
+    onAnyStep.imported(
+        "journal.prepped-ends",
+        "An import that is cancelled or aborted in PREPPED journals nothing.",
+        Import.Prepped.class,
+        i ->
+            (i.ends() || i.endsUpIn(Import.Aborting.class))
+                && i.step().after().journal().equals(i.step().before().journal()));
+    section("1.11");
   }
 
-  private static RuleListBuilder replay(RuleListBuilder table) {
-    return table
-        .step(
-            "replay.import-start",
-            "Replaying EImportStart makes the subtree an ambiguous import.",
-            AtRank.class,
-            replays(
-                Entry.EImportStart.class,
-                step -> is(step, ((Entry.EImportStart) head(step)).dir(), Standing.AMBIGUOUS)))
-        .none(
-            "replay.import-start.metadata",
-            "Replaying EImportStart restores the subtree's contents.")
-        .step(
-            "replay.import-start.sessions",
-            "Replaying EImportStart restores the sessions of the subtree's clients.",
-            AtRank.class,
-            replays(
-                Entry.EImportStart.class,
-                step ->
-                    !((Entry.EImportStart) head(step))
-                        .sessions()
-                        .keySet()
-                        .diff(step.before().sessionMap().durable().keySet())
-                        .isEmpty()))
-        .step(
-            "replay.import-finish.success",
-            "Replaying a successful EImportFinish makes the rank the authority of the ambiguous"
-                + " import.",
-            AtRank.class,
-            replays(
-                Entry.EImportFinish.class,
-                step ->
-                    head(step) instanceof Entry.EImportFinish f
-                        && f.success()
-                        && is(step, f.dir(), Standing.OWNED)))
-        .step(
-            "replay.import-finish.failure",
-            "Replaying a failed EImportFinish drops the ambiguous import.",
-            AtRank.class,
-            replays(
-                Entry.EImportFinish.class,
-                step ->
-                    head(step) instanceof Entry.EImportFinish f
-                        && !f.success()
-                        && !step.after().durable().containsKey(f.dir())))
-        .step(
-            "replay.export",
-            "Replaying EExport removes the subtree from the rank's own subtrees.",
-            AtRank.class,
-            replays(
-                Entry.EExport.class,
-                step ->
-                    head(step) instanceof Entry.EExport x
-                        && !step.after().durable().containsKey(x.dir())));
+  private void replay() {
+    onAnyStep.rule(
+        "replay.import-start",
+        "Replaying EImportStart makes the subtree an ambiguous import.",
+        replays(Entry.EImportStart.class, (step, e) -> is(step, e.dir(), Standing.AMBIGUOUS)));
+    none("replay.import-start.metadata", "Replaying EImportStart restores the subtree's contents.");
+    onAnyStep.rule(
+        "replay.import-start.sessions",
+        "Replaying EImportStart restores the sessions of the subtree's clients.",
+        replays(
+            Entry.EImportStart.class,
+            (step, e) ->
+                !e.sessions()
+                    .keySet()
+                    .diff(step.before().sessionMap().durable().keySet())
+                    .isEmpty()));
+    onAnyStep.rule(
+        "replay.import-finish.success",
+        "Replaying a successful EImportFinish makes the rank the authority of the ambiguous"
+            + " import.",
+        replays(
+            Entry.EImportFinish.class,
+            (step, f) -> f.success() && is(step, f.dir(), Standing.OWNED)));
+    onAnyStep.rule(
+        "replay.import-finish.failure",
+        "Replaying a failed EImportFinish drops the ambiguous import.",
+        replays(
+            Entry.EImportFinish.class,
+            (step, f) -> !f.success() && !step.after().durable().containsKey(f.dir())));
+    onAnyStep.rule(
+        "replay.export",
+        "Replaying EExport removes the subtree from the rank's own subtrees.",
+        replays(Entry.EExport.class, (step, x) -> !step.after().durable().containsKey(x.dir())));
   }
 
-  private static RuleListBuilder results(RuleListBuilder table) {
-    return table
-        .none(
-            "replay.first-map",
-            "The first ESubtreeMap of a replay sets the rank's subtrees and its ambiguous imports.")
-        .step(
-            "replay.later-map",
-            "Each later ESubtreeMap of a replay agrees with the state replayed so far.",
-            AtRank.class,
-            step ->
-                isMadeDurable(step)
-                    && head(step) instanceof Entry.ESubtreeMap
-                    && step.after().durableError() == null)
-        .assertion(
-            "replay.later-map.differs",
-            "An assertion fails if a later ESubtreeMap of a replay disagrees with the state"
-                + " replayed so far.",
-            Assertion.ESubtreeMapReplay)
-        .assertion(
-            "replay.import-start.twice",
-            "An assertion fails if an EImportStart is replayed for a subtree that is already an"
-                + " ambiguous import.",
-            Assertion.EImportStartReplay)
-        .assertion(
-            "replay.import-finish.unknown",
-            "The rank is marked as damaged if an EImportFinish is replayed for a subtree that is"
-                + " not an ambiguous import.",
-            Assertion.EImportFinishReplay)
-        .step(
+  private void results() {
+    none(
+        "replay.first-map",
+        "The first ESubtreeMap of a replay sets the rank's subtrees and its ambiguous imports.");
+    onAnyStep.rule(
+        "replay.later-map",
+        "Each later ESubtreeMap of a replay agrees with the state replayed so far.",
+        step ->
+            isMadeDurable(step)
+                && head(step) instanceof Entry.ESubtreeMap
+                && step.after().durableError() == null);
+    assertion(
+        "replay.later-map.differs",
+        "An assertion fails if a later ESubtreeMap of a replay disagrees with the state"
+            + " replayed so far.",
+        Assertion.ESubtreeMapReplay);
+    assertion(
+        "replay.import-start.twice",
+        "An assertion fails if an EImportStart is replayed for a subtree that is already an"
+            + " ambiguous import.",
+        Assertion.EImportStartReplay);
+    assertion(
+        "replay.import-finish.unknown",
+        "The rank is marked as damaged if an EImportFinish is replayed for a subtree that is"
+            + " not an ambiguous import.",
+        Assertion.EImportFinishReplay);
+    on(BootStart.class)
+        .rule(
             "replay.ends.owned",
             "After replay, the rank is the sole authority of some subtree.",
-            BootStart.class,
             step ->
                 replays(step)
                     && step.after()
@@ -221,48 +190,45 @@ final class JournalRules {
                         .keySet()
                         .exists(d ->
                             Dirfrags.isAuth(step.after(), d)
-                                && Authority.authorityOf(step.tree(), step.after(), d)
-                                    .equals(DirAuth.sole(step.rank()))))
-        .step(
+                                && step.authorityAfter(d).equals(DirAuth.sole(step.rank()))))
+        .rule(
             "replay.ends.ambiguous",
             "After replay, some subtree is an ambiguous import, with the rank itself in both"
                 + " places of the authority pair.",
-            BootStart.class,
             step ->
                 step.after()
                     .ambiguousImports()
                     .keySet()
                     .exists(
                         d -> Dirfrags.has(step.after(), d, new DirAuth(step.rank(), step.rank()))))
-        .step(
+        .rule(
             "replay.ends.undefined",
             "After replay, the authority of some cached subtree is unknown.",
-            BootStart.class,
             step ->
                 replays(step)
                     && step.after()
                         .cache()
                         .exists(held ->
                             !held._1.equals(Dir.ROOT) && held._2.dirAuth().equals(DirAuth.UNDEF)))
-        .step(
+        .rule(
             "replay.ends.absent",
             "After replay, some directory is not in the rank's cache.",
-            BootStart.class,
             step ->
                 replays(step) && step.tree().parent().keySet().exists(d -> !step.after().holds(d)));
   }
 
   private static boolean replays(RankStep step) {
-    return step.map().stateOf(step.rank()) == State.REPLAY;
+    return step.stateAfter() == State.REPLAY;
   }
 
-  private static Predicate<RankStep> replays(
-      Class<? extends Entry> type, Predicate<RankStep> leaves) {
+  /// Matches a step that makes an entry of this type durable, and so changes the replayed state.
+  private static <E extends Entry> Predicate<RankStep> replays(
+      Class<E> type, BiPredicate<RankStep, E> leaves) {
     return step ->
         isMadeDurable(step)
             && !step.before().durable().equals(step.after().durable())
             && type.isInstance(head(step))
-            && leaves.test(step);
+            && leaves.test(step, type.cast(head(step)));
   }
 
   private static boolean isMadeDurable(RankStep step) {

@@ -1,6 +1,5 @@
 package tern.checker.tools.rules;
 
-import java.util.List;
 import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Event.AtRank;
@@ -30,149 +29,131 @@ import tern.kernel.journal.Entry;
 
 /// The rules for the guarantees of MDS maps, message delivery and the journal. Each [CoverageRule]
 /// is one rule that the models should exercise.
-final class MapRules {
-  private MapRules() {}
-
-  static List<CoverageRule> rows() {
-    return environment(
-            cases(corrections(journal(maps(delivery(new RuleListBuilder().section("1.10")))))))
-        .rows();
+final class MapRules extends RuleTable {
+  MapRules() {
+    section("1.10");
+    delivery();
+    maps();
+    journal();
+    corrections();
+    cases();
+    environment();
   }
 
-  private static RuleListBuilder delivery(RuleListBuilder table) {
-    return table
-        .none("delivery.fifo", "Messages between two incarnations arrive in order, each once.")
-        .none(
-            "delivery.reset",
-            "A reset of the connection between two ranks loses the queued messages.")
-        .step(
+  private void delivery() {
+    none("delivery.fifo", "Messages between two incarnations arrive in order, each once.");
+    none(
+        "delivery.reset", "A reset of the connection between two ranks loses the queued messages.");
+    on(DropStale.class)
+        .rule(
             "stale.sender",
             "A message is dropped if its sender is not up in the receiver's MDS map.",
-            DropStale.class,
             step -> step.event() instanceof Delivery d && !step.before().map().isUp(d.p()))
-        .step(
+        .rule(
             "stale.replaced",
             "A message is dropped if the receiver's MDS map has a newer incarnation of the sender.",
-            DropStale.class,
             step ->
                 step.event() instanceof Delivery d
                     && step.input() instanceof Input.Mail(var message)
                     && step.before().map().isUp(d.p())
                     && message.sender() < step.before().map().incarnationOf(d.p()))
-        .step(
+        .rule(
             "stale.receiver",
             "A message is dropped if it was addressed to an earlier incarnation of the receiver.",
-            DropStale.class,
             step ->
                 step.input() instanceof Input.Mail(var message)
                     && message.receiver() != step.before().incarnation())
-        .step(
+        .rule(
             "stale.expire",
             "A cache expire is dropped if its sender is not up in the receiver's MDS map.",
-            DropStale.class,
             step ->
                 step.event() instanceof Delivery d
                     && !step.before().map().isUp(d.p())
-                    && step.receives(Message.MCacheExpire.class, _ -> true))
-        .none("stale.maps", "An MDS map is never dropped as stale.")
-        .none(
-            "causality",
-            "A message is not delivered until the receiver's MDS map is at least as new as the"
-                + " sender's was.")
-        .export(
-            "suppressed.cancel",
-            "A cancel is not sent to an importer that is not up in the exporter's MDS map.",
-            Export.class,
-            HandleMdsMap.class,
-            e ->
-                !(e.before() instanceof Export.Locking)
-                    && e.losesPeer()
-                    && !e.step().stopped().isEmpty()
-                    && e.ends()
-                    && !e.sendsCancel())
+                    && step.receives(Message.MCacheExpire.class, _ -> true));
+    none("stale.maps", "An MDS map is never dropped as stale.");
+    none(
+        "causality",
+        "A message is not delivered until the receiver's MDS map is at least as new as the"
+            + " sender's was.");
+    onNewMap.export(
+        "suppressed.cancel",
+        "A cancel is not sent to an importer that is not up in the exporter's MDS map.",
+        Export.class,
+        e ->
+            !(e.before() instanceof Export.Locking)
+                && e.losesPeer()
+                && !e.step().stopped().isEmpty()
+                && e.ends()
+                && !e.sendsCancel());
+    on(HandleExportPrepAck.class)
         .export(
             "suppressed.warning",
             "A warning is not sent to a bystander that is not up, but the exporter still waits for"
                 + " its ack.",
             Prepping.class,
-            HandleExportPrepAck.class,
             e ->
                 e.endsUpIn(Export.Warning.class)
                     && e.notifyAcksAfter().exists(q -> !e.step().before().map().isUp(q)));
   }
 
-  private static RuleListBuilder maps(RuleListBuilder table) {
-    return table
-        .step(
-            "map.failed",
-            "A new MDS map shows a rank as failed: the migrator handles the failure.",
-            HandleMdsMap.class,
-            step -> step.failed().size() == 1)
-        .step(
-            "map.stopped",
-            "A new MDS map shows a rank as stopped: the migrator handles the stop.",
-            HandleMdsMap.class,
-            step -> step.stopped().size() == 1)
-        .step(
-            "map.failed.several",
-            "A new MDS map shows several ranks as failed: the migrator handles them in rank order.",
-            HandleMdsMap.class,
-            step -> step.failed().size() > 1)
-        .step(
-            "map.replaced.replay",
-            "A rank that was up has a new incarnation in replay: this is handled as a failure.",
-            HandleMdsMap.class,
-            step -> replacedIn(step, State.REPLAY, true))
-        .step(
-            "map.replaced.resolve",
-            "A rank that was up has a new incarnation in resolve: this is handled as a failure.",
-            HandleMdsMap.class,
-            step -> replacedIn(step, State.RESOLVE, true))
-        .step(
-            "map.restarted",
-            "A rank that was up has a new incarnation that is starting or active: only the"
-                + " migrator handles the loss, and no recovery begins.",
-            HandleMdsMap.class,
-            step -> !step.restarted().isEmpty())
-        .step(
-            "map.failed.replaced",
-            "One MDS map shows one rank as failed and another as replaced: the failed rank is"
-                + " handled first.",
-            HandleMdsMap.class,
-            step -> !step.failed().isEmpty() && !step.replaced().isEmpty())
-        .step(
-            "map.replaying",
-            "A rank that is starting or in replay only stores a new MDS map.",
-            HandleMdsMap.class,
-            step -> !step.map().stateOf(step.rank()).isAtLeast(State.RESOLVE))
-        .step(
-            "map.stopped.recovering",
-            "A recovering rank ignores the stop of another rank.",
-            HandleMdsMap.class,
-            step -> step.map().stateOf(step.rank()).isRecovering() && !step.stopped().isEmpty())
-        .step(
-            "map.resolving",
-            "The cluster starts resolving: some rank is in resolve, and none is failed or in"
-                + " replay.",
-            HandleMdsMap.class,
-            step -> !step.before().map().isResolving() && step.map().isResolving())
-        .step(
-            "map.rejoining",
-            "The cluster starts rejoining: some rank is in rejoin, and none is failed, in replay"
-                + " or in resolve.",
-            HandleMdsMap.class,
-            step -> !step.before().map().isRejoining() && step.map().isRejoining())
-        .step(
-            "map.skips",
-            "A rank skips some MDS maps, and learns of a failure or stop from a later map.",
-            HandleMdsMap.class,
-            step ->
-                step.event() instanceof HandleMdsMap seen && seen.k() > 1 && !step.lost().isEmpty())
-        .step(
-            "map.degraded",
-            "The cluster becomes degraded when a rank fails.",
-            HandleMdsMap.class,
-            step -> !step.before().map().isDegraded() && step.map().isDegraded());
+  private void maps() {
+    onNewMap.rule(
+        "map.failed",
+        "A new MDS map shows a rank as failed: the migrator handles the failure.",
+        step -> step.failed().size() == 1);
+    onNewMap.rule(
+        "map.stopped",
+        "A new MDS map shows a rank as stopped: the migrator handles the stop.",
+        step -> step.stopped().size() == 1);
+    onNewMap.rule(
+        "map.failed.several",
+        "A new MDS map shows several ranks as failed: the migrator handles them in rank order.",
+        step -> step.failed().size() > 1);
+    onNewMap.rule(
+        "map.replaced.replay",
+        "A rank that was up has a new incarnation in replay: this is handled as a failure.",
+        step -> replacedIn(step, State.REPLAY, true));
+    onNewMap.rule(
+        "map.replaced.resolve",
+        "A rank that was up has a new incarnation in resolve: this is handled as a failure.",
+        step -> replacedIn(step, State.RESOLVE, true));
+    onNewMap.rule(
+        "map.restarted",
+        "A rank that was up has a new incarnation that is starting or active: only the"
+            + " migrator handles the loss, and no recovery begins.",
+        step -> !step.restarted().isEmpty());
+    onNewMap.rule(
+        "map.failed.replaced",
+        "One MDS map shows one rank as failed and another as replaced: the failed rank is"
+            + " handled first.",
+        step -> !step.failed().isEmpty() && !step.replaced().isEmpty());
+    onNewMap.rule(
+        "map.replaying",
+        "A rank that is starting or in replay only stores a new MDS map.",
+        step -> !step.stateAfter().isAtLeast(State.RESOLVE));
+    onNewMap.rule(
+        "map.stopped.recovering",
+        "A recovering rank ignores the stop of another rank.",
+        step -> step.stateAfter().isRecovering() && !step.stopped().isEmpty());
+    onNewMap.rule(
+        "map.resolving",
+        "The cluster starts resolving: some rank is in resolve, and none is failed or in"
+            + " replay.",
+        step -> !step.before().map().isResolving() && step.map().isResolving());
+    onNewMap.rule(
+        "map.rejoining",
+        "The cluster starts rejoining: some rank is in rejoin, and none is failed, in replay"
+            + " or in resolve.",
+        step -> !step.before().map().isRejoining() && step.map().isRejoining());
+    onNewMap.rule(
+        "map.skips",
+        "A rank skips some MDS maps, and learns of a failure or stop from a later map.",
+        step ->
+            step.event() instanceof HandleMdsMap seen && seen.k() > 1 && !step.lost().isEmpty());
+    onNewMap.rule(
+        "map.degraded",
+        "The cluster becomes degraded when a rank fails.",
+        step -> !step.before().map().isDegraded() && step.map().isDegraded());
   }
 
   private static boolean replacedIn(RankStep step, State state, boolean wasUp) {
@@ -180,80 +161,78 @@ final class MapRules {
         .exists(q -> step.map().stateOf(q) == state && step.before().map().isUp(q) == wasUp);
   }
 
-  private static RuleListBuilder journal(RuleListBuilder table) {
-    return table
-        .step(
+  private void journal() {
+    on(BootStart.class)
+        .rule(
             "journal.lost",
             "Journal entries that are not yet durable when a rank is replaced are lost.",
-            BootStart.class,
-            step -> !step.before().journal().isEmpty())
-        .none(
-            "journal.fence",
-            "A new incarnation reads the journal only after the old one has been fenced.")
-        .none(
-            "journal.order",
-            "Journal entries become durable in the order in which they were submitted.")
-        .step(
+            step -> !step.before().journal().isEmpty());
+    none(
+        "journal.fence",
+        "A new incarnation reads the journal only after the old one has been fenced.");
+    none(
+        "journal.order",
+        "Journal entries become durable in the order in which they were submitted.");
+    on(Completes.class)
+        .rule(
             "journal.overtakes",
             "A journal entry completes before an earlier sync of export_go.",
-            Completes.class,
             step ->
                 step.before().journal().head() instanceof Entry.ExportGo
-                    && !(step.event() instanceof ExportGoSynced))
-        .step(
+                    && !(step.event() instanceof ExportGoSynced));
+    on(SurviveJournal.class)
+        .rule(
             "journal.kept",
             "A journal entry that a rank submitted just before it crashed turns out to be durable.",
-            SurviveJournal.class,
-            step -> !step.before().journal().isEmpty())
-        .step(
+            step -> !step.before().journal().isEmpty());
+    on(JournalSafe.class)
+        .rule(
             "journal.slow",
             "A journal entry becomes durable only after later entries have been submitted.",
-            JournalSafe.class,
             step -> step.before().journal().size() > 1);
   }
 
   /// Adds the coverage rules for exceptions to the normal handling of messages. Normally, a rank
   /// drops a stale message, and handles a message only after the MDS maps that precede it.
-  private static RuleListBuilder corrections(RuleListBuilder table) {
-    return table
-        .section("3.1")
-        .step(
+  private void corrections() {
+    section("3.1");
+    on(ResumeExportDiscover.class)
+        .rule(
             "stale.resumed.discover",
             "An MExportDirDiscover that resumes after a wait is not checked for staleness again,"
                 + " although its sender is now down.",
-            ResumeExportDiscover.class,
             step ->
                 step.before().contexts().head() instanceof Context.ResumeExportDiscover c
-                    && !step.before().map().isUp(c.from()))
-        .step(
+                    && !step.before().map().isUp(c.from()));
+    on(ResumeExportPrep.class)
+        .rule(
             "stale.resumed.prep",
             "An MExportDirPrep that resumes after a wait is not checked for staleness again,"
                 + " although its sender is now down.",
-            ResumeExportPrep.class,
             step ->
                 step.before().contexts().head() instanceof Context.ResumeExportPrep c
-                    && !step.before().map().isUp(c.from()))
-        .step(
+                    && !step.before().map().isUp(c.from()));
+    on(RetryDiscover.class)
+        .rule(
             "stale.put-aside",
             "A deferred MDiscover is checked for staleness again, and dropped because its sender"
                 + " is now down.",
-            RetryDiscover.class,
             step ->
                 step.before().contexts().head() instanceof Context.RetryDiscover c
                     && !step.before().map().isUp(c.from())
-                    && step.effects().isEmpty())
+                    && step.effects().isEmpty());
+    on(HandleExportPrepAck.class)
         .cluster(
             "causality.prep-ack",
             "A PrepAck arrives at an exporter whose MDS map is older than the importer's.",
-            HandleExportPrepAck.class,
-            step -> hasOlderMap(step))
-        .none(
-            "causality.resolve-ack",
-            "A resolve ack arrives at a rank whose MDS map is older than the sender's.")
+            step -> hasOlderMap(step));
+    none(
+        "causality.resolve-ack",
+        "A resolve ack arrives at a rank whose MDS map is older than the sender's.");
+    on(HandleDiscoverReply.class)
         .cluster(
             "causality.discover-reply",
             "A discover reply arrives at a rank whose MDS map is older than the sender's.",
-            HandleDiscoverReply.class,
             step -> hasOlderMap(step));
   }
 
@@ -265,77 +244,68 @@ final class MapRules {
   /// Adds the coverage rules for special cases in the handling of a new MDS map, such as a rank
   /// that comes back up. Also adds the rules for the order in which a rank handles the map's
   /// changes.
-  private static RuleListBuilder cases(RuleListBuilder table) {
-    return table
-        .section("3.8")
-        .step(
-            "map.joined.replay",
-            "A rank that was not up appears in replay: this is handled as a failure, for the"
-                + " second time.",
-            HandleMdsMap.class,
-            step -> replacedIn(step, State.REPLAY, false))
-        .step(
-            "map.joined.resolve",
-            "A rank that was not up appears in resolve: this is handled as a failure, for the"
-                + " second time.",
-            HandleMdsMap.class,
-            step -> replacedIn(step, State.RESOLVE, false))
-        .step(
-            "map.joined.active",
-            "A rank that was stopped appears as starting or active: the other ranks do nothing.",
-            HandleMdsMap.class,
-            step ->
-                step.map()
-                    .state()
-                    .exists(q ->
-                        (q._2 == State.STARTING || q._2 == State.ACTIVE)
-                            && step.before().map().stateOf(q._1) == State.STOPPED))
-        .assertion(
-            "map.replaced.other",
-            "An assertion fails if a rank that was up has a new incarnation in a state other than"
-                + " replay, resolve, starting or active.",
-            Assertion.HandleMdsMapIncarnation)
-        .assertion(
-            "map.joined.other",
-            "An assertion fails if a rank that was not up appears in a state other than replay,"
-                + " resolve, starting or active.",
-            Assertion.HandleMdsMapJoined)
-        .none(
-            "map.order",
-            "A rank handles a new MDS map in this order: failures, its own state, resolves,"
-                + " rejoins, discovers, stops.")
-        .step(
-            "map.order.own-resolve",
-            "One MDS map first moves a rank to resolve, then makes it send its resolve messages.",
-            HandleMdsMap.class,
-            step ->
-                step.state() == State.REPLAY
-                    && step.map().isResolving()
-                    && !step.recipients(Message.MMDSResolve.class, _ -> true).isEmpty())
-        .step(
-            "map.discovers",
-            "A discover that was sent to a lost rank is sent again once that rank can answer.",
-            HandleMdsMap.class,
-            step -> !step.sent(Message.MDiscover.class).isEmpty() && !addsDiscover(step))
-        .step(
-            "map.root",
-            "A recovered rank that owns no subtree discovers the root when it becomes active.",
-            HandleMdsMap.class,
-            step -> step.state() == State.REJOIN && addsDiscover(step))
-        .step(
-            "map.waiters.active",
-            "When a rank becomes active, the operations that waited for that resume.",
-            HandleMdsMap.class,
-            step ->
-                step.before().waiting().exists(w -> w.on() == Waiter.On.Active)
-                    && !step.after().waiting().exists(w -> w.on() == Waiter.On.Active))
-        .step(
-            "map.waiters",
-            "Operations that waited for a new MDS map are queued after the map has been handled.",
-            HandleMdsMap.class,
-            step ->
-                step.before().waiting().exists(w -> w.on() == Waiter.On.Map)
-                    && !step.after().waiting().exists(w -> w.on() == Waiter.On.Map));
+  private void cases() {
+    section("3.8");
+    onNewMap.rule(
+        "map.joined.replay",
+        "A rank that was not up appears in replay: this is handled as a failure, for the"
+            + " second time.",
+        step -> replacedIn(step, State.REPLAY, false));
+    onNewMap.rule(
+        "map.joined.resolve",
+        "A rank that was not up appears in resolve: this is handled as a failure, for the"
+            + " second time.",
+        step -> replacedIn(step, State.RESOLVE, false));
+    onNewMap.rule(
+        "map.joined.active",
+        "A rank that was stopped appears as starting or active: the other ranks do nothing.",
+        step ->
+            step.map()
+                .state()
+                .exists(q ->
+                    (q._2 == State.STARTING || q._2 == State.ACTIVE)
+                        && step.before().map().stateOf(q._1) == State.STOPPED));
+    assertion(
+        "map.replaced.other",
+        "An assertion fails if a rank that was up has a new incarnation in a state other than"
+            + " replay, resolve, starting or active.",
+        Assertion.HandleMdsMapIncarnation);
+    assertion(
+        "map.joined.other",
+        "An assertion fails if a rank that was not up appears in a state other than replay,"
+            + " resolve, starting or active.",
+        Assertion.HandleMdsMapJoined);
+    none(
+        "map.order",
+        "A rank handles a new MDS map in this order: failures, its own state, resolves,"
+            + " rejoins, discovers, stops.");
+    onNewMap.rule(
+        "map.order.own-resolve",
+        "One MDS map first moves a rank to resolve, then makes it send its resolve messages.",
+        step ->
+            step.state() == State.REPLAY
+                && step.map().isResolving()
+                && step.sends(Message.MMDSResolve.class));
+    onNewMap.rule(
+        "map.discovers",
+        "A discover that was sent to a lost rank is sent again once that rank can answer.",
+        step -> step.sends(Message.MDiscover.class) && !addsDiscover(step));
+    onNewMap.rule(
+        "map.root",
+        "A recovered rank that owns no subtree discovers the root when it becomes active.",
+        step -> step.state() == State.REJOIN && addsDiscover(step));
+    onNewMap.rule(
+        "map.waiters.active",
+        "When a rank becomes active, the operations that waited for that resume.",
+        step ->
+            step.before().waiting().exists(w -> w.on() == Waiter.On.Active)
+                && !step.after().waiting().exists(w -> w.on() == Waiter.On.Active));
+    onNewMap.rule(
+        "map.waiters",
+        "Operations that waited for a new MDS map are queued after the map has been handled.",
+        step ->
+            step.before().waiting().exists(w -> w.on() == Waiter.On.Map)
+                && !step.after().waiting().exists(w -> w.on() == Waiter.On.Map));
   }
 
   private static boolean addsDiscover(RankStep step) {
@@ -343,30 +313,26 @@ final class MapRules {
   }
 
   /// Adds the coverage rules for the ways in which a rank can fail.
-  private static RuleListBuilder environment(RuleListBuilder table) {
-    return table
-        .section("3.1")
-        .step(
+  private void environment() {
+    section("3.1");
+    on(Halt.class)
+        .rule(
             "failure.halts-first",
             "A rank crashes while the monitor's map still shows it as up.",
-            Halt.class,
             step -> step.input() instanceof Input.Standing(var state) && state != State.FAILED)
-        .step(
+        .rule(
             "failure.map-first",
             "A rank crashes after the monitor has already marked it as failed.",
-            Halt.class,
-            step -> step.input() instanceof Input.Standing(var state) && state == State.FAILED)
-        .cluster(
-            "failure.runs-on",
-            "A rank keeps running for a while after the monitor has marked it as failed.",
-            AtRank.class,
-            step ->
-                step.event() instanceof AtRank at && !(at instanceof Halt) && step.runsOn(at.r()))
+            step -> step.input() instanceof Input.Standing(var state) && state == State.FAILED);
+    onAnyStep.cluster(
+        "failure.runs-on",
+        "A rank keeps running for a while after the monitor has marked it as failed.",
+        step -> step.event() instanceof AtRank at && !(at instanceof Halt) && step.runsOn(at.r()));
+    on(Delivery.class)
         .cluster(
             "failure.is-heard",
             "A rank that is marked as failed but still runs has its message accepted by a rank"
                 + " with an older MDS map.",
-            Delivery.class,
             step ->
                 step.event() instanceof Delivery d
                     && !(d instanceof DropStale)
@@ -374,40 +340,39 @@ final class MapRules {
         .cluster(
             "failure.last-words",
             "A message is delivered after its sender has crashed.",
-            Delivery.class,
             step ->
                 step.event() instanceof Delivery d
                     && !(d instanceof DropStale)
-                    && step.rank(d.p()).halted())
+                    && step.rank(d.p()).halted());
+    on(DropStale.class)
         .cluster(
             "failure.lost-words",
             "A message from a crashed rank is dropped by a receiver that knows of the failure.",
-            DropStale.class,
-            step -> step.event() instanceof Delivery d && step.rank(d.p()).halted())
+            step -> step.event() instanceof Delivery d && step.rank(d.p()).halted());
+    on(Halt.class)
         .cluster(
             "failure.lost-mail",
             "Messages in flight to a rank are lost when that rank crashes.",
-            Halt.class,
-            step -> step.event() instanceof Halt(var r) && hasMessagesInFlight(step, r))
-        .step(
+            step -> step.event() instanceof Halt(var r) && hasMessagesInFlight(step, r));
+    on(BootStart.class)
+        .rule(
             "restart",
             "A rank that had stopped starts again, with an empty cache and no journal to replay.",
-            BootStart.class,
-            step -> step.map().stateOf(step.rank()) == State.STARTING)
-        .step(
+            step -> step.stateAfter() == State.STARTING);
+    on(HandleExportDiscover.class)
+        .rule(
             "degraded.late-discover",
             "An MExportDirDiscover sent before a failure starts an import at a rank that already"
                 + " knows of the failure.",
-            HandleExportDiscover.class,
             step ->
                 step.map().isDegraded()
-                    && step.after().imports().size() > step.before().imports().size())
-        .none(
-            "degraded.no-export",
-            "A rank starts no export while its MDS map shows the cluster as degraded.")
-        .none(
-            "failure.fence",
-            "No journal entry that a rank submits after it is marked as failed becomes durable.");
+                    && step.after().imports().size() > step.before().imports().size());
+    none(
+        "degraded.no-export",
+        "A rank starts no export while its MDS map shows the cluster as degraded.");
+    none(
+        "failure.fence",
+        "No journal entry that a rank submits after it is marked as failed becomes durable.");
   }
 
   private static boolean hasMessagesInFlight(ClusterStep step, Rank r) {

@@ -44,9 +44,20 @@ sealed interface MigrationStep<P> permits ExportStep, ImportStep {
     return step().losesOnly(peer());
   }
 
-  /// Whether, before the step, the rank was holding back cache expire messages for the migrating
-  /// subtree.
-  default boolean hasDeferredExpires() {
-    return step().before().delayedExpires().containsKey(dir());
+  /// Whether the rank holds back cache expire messages for the subtree before the step, but not
+  /// after it.
+  default boolean releasesExpires() {
+    return step().before().delayedExpires().containsKey(dir())
+        && !step().after().delayedExpires().containsKey(dir());
+  }
+
+  /// Whether the migrating directory is a subtree root before the step.
+  default boolean wasRoot() {
+    return Dirfrags.isRoot(step().before(), dir());
+  }
+
+  /// Whether the migrating directory is a subtree root after the step.
+  default boolean isRoot() {
+    return Dirfrags.isRoot(step().after(), dir());
   }
 }

@@ -1,14 +1,12 @@
 package tern.checker.tools.rules;
 
-import io.vavr.collection.Vector;
-import java.util.List;
 import java.util.Set;
 import tern.kernel.Dir;
 import tern.kernel.Event.Halt;
 import tern.kernel.Event.SurviveJournal;
-import tern.kernel.Mds;
 import tern.kernel.Message.MExportDirFinish;
 import tern.kernel.Rank;
+import tern.kernel.cluster.Network;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
@@ -17,115 +15,102 @@ import tern.kernel.journal.Entry;
 /// Each [CoverageRule] is one rule that the models should exercise. A rule's description states the
 /// required outcome, but its predicate checks only that the crash occurs. `tern killpoints` checks
 /// the outcome.
-final class OutcomeRules {
-  private OutcomeRules() {}
-
-  static List<CoverageRule> rows() {
-    return both(importer(exporter(new RuleListBuilder().section("1.9")))).rows();
+final class OutcomeRules extends RuleTable {
+  OutcomeRules() {
+    section("1.9");
+    exporter();
+    importer();
+    both();
   }
 
-  private static RuleListBuilder exporter(RuleListBuilder table) {
+  private void exporter() {
     exporterHalts(
-        table,
         "early",
         "before the importer is in PREPPED: the exporter keeps the subtree.",
         Set.of(Export.Discovering.class, Export.Freezing.class, Export.Prepping.class),
         Set.of(Import.Discovering.class, Import.Discovered.class, Import.Prepping.class));
     exporterHalts(
-        table,
         "prepping-prepped",
         "in PREPPING, with the importer in PREPPED: the exporter keeps the subtree, and the"
             + " importer notifies the bystanders.",
         Set.of(Export.Prepping.class),
         Set.of(Import.Prepped.class));
     exporterHalts(
-        table,
         "warning-prepped",
         "in WARNING, with the importer in PREPPED: the exporter keeps the subtree, and the"
             + " importer notifies the bystanders.",
         Set.of(Export.Warning.class),
         Set.of(Import.Prepped.class));
     exporterHalts(
-        table,
         "exporting-prepped",
         "in EXPORTING, with the importer in PREPPED: the exporter keeps the subtree, and the"
             + " importer notifies the bystanders.",
         Set.of(Export.Exporting.class),
         Set.of(Import.Prepped.class));
     exporterHalts(
-        table,
         "exporting-logging-start",
         "in EXPORTING, with the importer in LOGGINGSTART: the exporter keeps the subtree, and"
             + " the importer journals the failure.",
         Set.of(Export.Exporting.class),
         Set.of(Import.LoggingStart.class));
     exporterHalts(
-        table,
         "exporting-acking",
         "in EXPORTING, with the importer in ACKING: the exporter keeps the subtree, and claims"
             + " it in its resolve message.",
         Set.of(Export.Exporting.class),
         Set.of(Import.Acking.class));
     exporterHalts(
-        table,
         "logging-finish-acking",
         "in LOGGINGFINISH, with the importer in ACKING: the exporter keeps the subtree unless"
             + " its EExport turns out to be durable.",
         Set.of(Export.LoggingFinish.class),
         Set.of(Import.Acking.class));
-    table.cluster(
-        "outcome.exporter.durable-acking",
-        "The exporter has crashed, and its EExport turns out to be durable: the importer gets"
-            + " the subtree.",
-        SurviveJournal.class,
-        OutcomeRules::survivesExport);
+    on(SurviveJournal.class)
+        .cluster(
+            "outcome.exporter.durable-acking",
+            "The exporter has crashed, and its EExport turns out to be durable: the importer gets"
+                + " the subtree.",
+            OutcomeRules::survivesExport);
     exporterHalts(
-        table,
         "notifying-acking",
         "in NOTIFYING, with the importer in ACKING: the importer gets the subtree, and"
             + " notifies the bystanders.",
         Set.of(Export.Notifying.class),
         Set.of(Import.Acking.class));
     exporterHalts(
-        table,
         "notifying-finishing",
         "in NOTIFYING, with the importer in FINISHING: the importer gets the subtree, and ends"
             + " the import immediately.",
         Set.of(Export.Notifying.class),
         Set.of(Import.Finishing.class));
-    return table
-        .section("3.8")
+    section("3.8");
+    on(Halt.class)
         .cluster(
             "outcome.exporter.done-acking",
             "The exporter crashes while its last MExportDirFinish is in flight to an importer in"
                 + " ACKING: the importer gets the subtree.",
-            Halt.class,
             step -> haltsDone(step, Import.Acking.class))
         .cluster(
             "outcome.exporter.done-finishing",
             "The exporter crashes while its last MExportDirFinish is in flight to an importer in"
                 + " FINISHING: the importer gets the subtree.",
-            Halt.class,
-            step -> haltsDone(step, Import.Finishing.class))
-        .section("1.9");
+            step -> haltsDone(step, Import.Finishing.class));
+    section("1.9");
   }
 
-  private static void exporterHalts(
-      RuleListBuilder table,
-      String id,
-      String words,
-      Set<Class<?>> exports,
-      Set<Class<?>> imports) {
-    table.cluster(
-        "outcome.exporter." + id,
-        "The exporter crashes " + words,
-        Halt.class,
-        step ->
-            step.event() instanceof Halt(var r)
-                && step.rank(r)
-                    .exports()
-                    .exists(e ->
-                        exports.contains(e._2.getClass()) && isAt(step, r, e._1, e._2, imports)));
+  private void exporterHalts(
+      String id, String words, Set<Class<?>> exports, Set<Class<?>> imports) {
+    on(Halt.class)
+        .cluster(
+            "outcome.exporter." + id,
+            "The exporter crashes " + words,
+            step ->
+                step.event() instanceof Halt(var r)
+                    && step.rank(r)
+                        .exports()
+                        .exists(e ->
+                            exports.contains(e._2.getClass())
+                                && isAt(step, r, e._1, e._2, imports)));
   }
 
   /// Whether the import that corresponds to `export` is in one of the phases listed in `imports`.
@@ -140,7 +125,9 @@ final class OutcomeRules {
   private static boolean survivesExport(ClusterStep step) {
     return step.event() instanceof SurviveJournal(var r)
         && step.rank(r).journal().head() instanceof Entry.EExport gone
-        && ranks(step)
+        && step.before()
+            .mds()
+            .values()
             .exists(b ->
                 b.imports()
                     .get(gone.dir())
@@ -149,7 +136,9 @@ final class OutcomeRules {
 
   private static boolean haltsDone(ClusterStep step, Class<? extends Import> phase) {
     return step.event() instanceof Halt(var r)
-        && ranks(step)
+        && step.before()
+            .mds()
+            .values()
             .exists(b ->
                 b.imports()
                     .exists(i ->
@@ -160,22 +149,12 @@ final class OutcomeRules {
   }
 
   private static boolean hasLastFinishInFlight(ClusterStep step, Rank from, Rank to, Dir d) {
-    return step.before()
-        .net()
-        .get(from)
-        .get()
-        .get(to)
-        .get()
+    return Network.channel(step.before().net(), from, to)
         .exists(m -> m instanceof MExportDirFinish f && f.last() && f.dir().equals(d));
   }
 
-  private static Vector<Mds> ranks(ClusterStep step) {
-    return step.before().mds().values().toVector();
-  }
-
-  private static RuleListBuilder importer(RuleListBuilder table) {
+  private void importer() {
     importerHalts(
-        table,
         "early",
         "before the exporter is in WARNING: the exporter keeps the subtree.",
         Set.of(
@@ -185,94 +164,81 @@ final class OutcomeRules {
             Import.Prepped.class),
         Set.of(Export.Discovering.class, Export.Freezing.class, Export.Prepping.class));
     importerHalts(
-        table,
         "prepped-warning",
         "in PREPPED, with the exporter in WARNING: the exporter keeps the subtree, and"
             + " notifies the warned bystanders.",
         Set.of(Import.Prepped.class),
         Set.of(Export.Warning.class));
     importerHalts(
-        table,
         "logging-start-exporting",
         "in LOGGINGSTART, with the exporter in EXPORTING: the exporter takes the subtree back,"
             + " and claims it in its resolve message.",
         Set.of(Import.LoggingStart.class),
         Set.of(Export.Exporting.class));
     importerHalts(
-        table,
         "acking-exporting",
         "in ACKING, with the exporter in EXPORTING: the exporter takes the subtree back, and"
             + " claims it in its resolve message.",
         Set.of(Import.Acking.class),
         Set.of(Export.Exporting.class));
     importerHalts(
-        table,
         "acking-logging-finish",
         "in ACKING, with the exporter in LOGGINGFINISH: the importer gets the subtree, because"
             + " no other rank claims it.",
         Set.of(Import.Acking.class),
         Set.of(Export.LoggingFinish.class));
     importerHalts(
-        table,
         "acking-notifying",
         "in ACKING, with the exporter in NOTIFYING: the importer gets the subtree, because no"
             + " other rank claims it.",
         Set.of(Import.Acking.class),
         Set.of(Export.Notifying.class));
     importerHalts(
-        table,
         "finishing-notifying",
         "in FINISHING, with the exporter in NOTIFYING: the importer gets the subtree, because"
             + " no other rank claims it.",
         Set.of(Import.Finishing.class),
         Set.of(Export.Notifying.class));
-    table.section("3.8");
+    section("3.8");
     importerHalts(
-        table,
         "prepped-exporting",
         "in PREPPED, while the subtree is in flight to it: the exporter takes the subtree"
             + " back.",
         Set.of(Import.Prepped.class),
         Set.of(Export.Exporting.class));
-    return table.section("1.9");
+    section("1.9");
   }
 
-  private static void importerHalts(
-      RuleListBuilder table,
-      String id,
-      String words,
-      Set<Class<?>> imports,
-      Set<Class<?>> exports) {
-    table.cluster(
-        "outcome.importer." + id,
-        "The importer crashes " + words,
-        Halt.class,
-        step ->
-            step.event() instanceof Halt(var r)
-                && step.rank(r)
-                    .imports()
-                    .exists(i ->
-                        imports.contains(i._2.getClass())
-                            && step.rank(i._2.peer())
-                                .exports()
-                                .get(i._1)
-                                .exists(
-                                    e -> e.peer().equals(r) && exports.contains(e.getClass()))));
+  private void importerHalts(
+      String id, String words, Set<Class<?>> imports, Set<Class<?>> exports) {
+    on(Halt.class)
+        .cluster(
+            "outcome.importer." + id,
+            "The importer crashes " + words,
+            step ->
+                step.event() instanceof Halt(var r)
+                    && step.rank(r)
+                        .imports()
+                        .exists(i ->
+                            imports.contains(i._2.getClass())
+                                && step.rank(i._2.peer())
+                                    .exports()
+                                    .get(i._1)
+                                    .exists(e ->
+                                        e.peer().equals(r) && exports.contains(e.getClass()))));
   }
 
-  private static RuleListBuilder both(RuleListBuilder table) {
-    return table
+  private void both() {
+    on(Halt.class)
         .cluster(
             "outcome.both.durable",
             "Exporter and importer have both crashed, and EExport is durable: the importer gets"
                 + " the subtree.",
-            Halt.class,
             step -> haltsToo(step, false))
         .cluster(
             "outcome.both.not-durable",
             "Exporter and importer have both crashed, and EExport is not durable: the exporter"
                 + " keeps the subtree.",
-            Halt.class,
             step -> haltsToo(step, true));
   }
 

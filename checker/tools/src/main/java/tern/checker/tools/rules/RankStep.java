@@ -3,6 +3,7 @@ package tern.checker.tools.rules;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import java.util.function.Predicate;
+import tern.kernel.Dir;
 import tern.kernel.Effect;
 import tern.kernel.Event;
 import tern.kernel.Input;
@@ -12,6 +13,8 @@ import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Rules;
+import tern.kernel.cache.Authority;
+import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Tree;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
@@ -57,13 +60,13 @@ public record RankStep(
 
   /// Whether the step's effect on some export satisfies the predicate `is`. Only exports that were
   /// in `phase` before the step are considered.
-  <E extends Export> boolean anExport(Class<E> phase, Predicate<ExportStep> is) {
+  boolean anExport(Class<? extends Export> phase, Predicate<ExportStep> is) {
     return exports().exists(e -> phase.isInstance(e.before()) && is.test(e));
   }
 
   /// Whether the step's effect on some import satisfies the predicate `is`. Only imports that were
   /// in `phase` before the step are considered.
-  <I extends Import> boolean anImport(Class<I> phase, Predicate<ImportStep> is) {
+  boolean anImport(Class<? extends Import> phase, Predicate<ImportStep> is) {
     return imports().exists(e -> phase.isInstance(e.before()) && is.test(e));
   }
 
@@ -92,9 +95,24 @@ public record RankStep(
                 : Vector.<Rank>empty()));
   }
 
+  /// Whether the step sends a message of this type.
+  boolean sends(Class<? extends Message> type) {
+    return !sent(type).isEmpty();
+  }
+
+  /// Whether the step sends a message of this type that matches the predicate.
+  <M extends Message> boolean sends(Class<M> type, Predicate<M> is) {
+    return sent(type).exists(is);
+  }
+
   /// Whether the step submits journal entries, the last of which matches the predicate.
   boolean submits(Predicate<Entry> is) {
-    return after.journal().size() > before.journal().size() && is.test(after.journal().last());
+    return submitted().lastOption().exists(is);
+  }
+
+  /// Returns the entries by which the step lengthens the journal.
+  Vector<Entry> submitted() {
+    return after.journal().drop(before.journal().size());
   }
 
   /// Returns the rank's recovery state before the step.
@@ -180,6 +198,31 @@ public record RankStep(
   /// Returns the rank's state in its own MDS map before the step.
   State state() {
     return before.state();
+  }
+
+  /// Returns the rank's state in its own MDS map after the step.
+  State stateAfter() {
+    return map().stateOf(rank());
+  }
+
+  /// Whether the rank's cache has fewer dirfrags after the step.
+  boolean shrinksCache() {
+    return after.cache().size() < before.cache().size();
+  }
+
+  /// Whether the step takes rank `who` out of the replica map of dirfrag `d`.
+  boolean dropsReplica(Dir d, Rank who) {
+    return Dirfrags.isReplicaOf(before, d, who) && !Dirfrags.isReplicaOf(after, d, who);
+  }
+
+  /// Returns the authority of dirfrag `d` in the rank's cache before the step.
+  DirAuth authorityBefore(Dir d) {
+    return Authority.authorityOf(tree(), before, d);
+  }
+
+  /// Returns the authority of dirfrag `d` in the rank's cache after the step.
+  DirAuth authorityAfter(Dir d) {
+    return Authority.authorityOf(tree(), after, d);
   }
 
   /// Whether the rank is active or stopping after the step.

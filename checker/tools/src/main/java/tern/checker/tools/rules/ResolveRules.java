@@ -3,58 +3,50 @@ package tern.checker.tools.rules;
 import io.vavr.collection.Set;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
-import java.util.List;
 import java.util.function.Function;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
-import tern.kernel.Event.AtRank;
 import tern.kernel.Event.Delivery;
-import tern.kernel.Event.HandleMdsMap;
 import tern.kernel.Event.HandleResolve;
 import tern.kernel.Input;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message.MMDSResolve;
 import tern.kernel.Rank;
-import tern.kernel.cache.Authority;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.importing.Import;
 import tern.kernel.recovery.Recovery;
 
 /// The rules for handling a resolve message, in which another rank lists the subtrees that it owns.
 /// Each [CoverageRule] is one rule that the models should exercise.
-final class ResolveRules {
-  private ResolveRules() {}
-
-  static List<CoverageRule> rows() {
-    return corrections(received(new RuleListBuilder().section("1.12"))).rows();
+final class ResolveRules extends RuleTable {
+  ResolveRules() {
+    section("1.12");
+    received();
+    corrections();
   }
 
-  private static RuleListBuilder received(RuleListBuilder table) {
-    return table
-        .step(
+  private void received() {
+    on(HandleResolve.class)
+        .rule(
             "resolve.heard.early",
             "A rank in replay drops a resolve message.",
-            HandleResolve.class,
-            step -> step.state() == State.REPLAY && step.before().equals(step.after()))
-        .none(
-            "resolve.heard.slaves",
-            "A resolve message about requests that span ranks is only acked.")
-        .none(
-            "resolve.heard.delayed",
-            "A resolve message is deferred until the requests that span ranks are settled.")
+            step -> step.state() == State.REPLAY && step.before().equals(step.after()));
+    none("resolve.heard.slaves", "A resolve message about requests that span ranks is only acked.");
+    none(
+        "resolve.heard.delayed",
+        "A resolve message is deferred until the requests that span ranks are settled.");
+    on(HandleResolve.class)
         .imported(
             "resolve.claimed",
             "A surviving importer reverts an ambiguous import if the exporter's resolve message"
                 + " claims the subtree.",
             Import.Acking.class,
-            HandleResolve.class,
             i -> isFrom(i) && isSettled(i) && i.logsEnd(false))
         .imported(
             "resolve.unclaimed",
             "A surviving importer finishes an ambiguous import and notifies the bystanders if the"
                 + " exporter's resolve message does not claim the subtree.",
             Import.Acking.class,
-            HandleResolve.class,
             i ->
                 isFrom(i)
                     && isSettled(i)
@@ -65,7 +57,6 @@ final class ResolveRules {
             "A surviving importer reverts an ambiguous import if the exporter claims an enclosing"
                 + " subtree.",
             Import.Acking.class,
-            HandleResolve.class,
             i ->
                 isFrom(i)
                     && isSettled(i)
@@ -76,24 +67,23 @@ final class ResolveRules {
             "The exporter's claim of an enclosing subtree does not include an ambiguous import at"
                 + " or below one of that subtree's bounds.",
             Import.Acking.class,
-            HandleResolve.class,
             i ->
                 isFrom(i)
                     && i.logsEnd(true)
                     && subtrees(i.step())
                         .exists(s ->
                             i.step().before().holds(s._1)
-                                && i.step().tree().isWithin(i.dir(), s._1)))
-        .assertion(
-            "resolve.judged.state",
-            "An assertion fails if a resolve message settles an ambiguous import that is not in"
-                + " ACKING.",
-            Assertion.HandleResolveState)
-        .step(
+                                && i.step().tree().isWithin(i.dir(), s._1)));
+    assertion(
+        "resolve.judged.state",
+        "An assertion fails if a resolve message settles an ambiguous import that is not in"
+            + " ACKING.",
+        Assertion.HandleResolveState);
+    on(HandleResolve.class)
+        .rule(
             "resolve.believed",
             "A rank records the sender of a resolve message as the authority of each claimed"
                 + " subtree in its cache.",
-            HandleResolve.class,
             step ->
                 step.event() instanceof Delivery d
                     && subtrees(step)
@@ -101,13 +91,12 @@ final class ResolveRules {
                         .exists(base ->
                             step.before().holds(base)
                                 && step.after().holds(base)
-                                && !isAuthority(step, base, d.p(), true)
-                                && isAuthority(step, base, d.p(), false)))
-        .step(
+                                && !step.authorityBefore(base).equals(DirAuth.sole(d.p()))
+                                && step.authorityAfter(base).equals(DirAuth.sole(d.p()))))
+        .rule(
             "resolve.believed.merges",
             "A subtree that a resolve message claims merges into an enclosing subtree of the same"
                 + " authority.",
-            HandleResolve.class,
             step ->
                 subtrees(step)
                     .keySet()
@@ -115,31 +104,27 @@ final class ResolveRules {
                         Dirfrags.isRoot(step.before(), base)
                             && step.after().holds(base)
                             && !Dirfrags.isRoot(step.after(), base)))
-        .step(
+        .rule(
             "resolve.believed.unknown",
             "A rank ignores a resolve message's claim of a subtree that is not in its cache.",
-            HandleResolve.class,
             step -> subtrees(step).keySet().exists(base -> !step.before().holds(base)))
-        .step(
+        .rule(
             "resolve.noted",
             "A rank records the ambiguous imports that a resolve message lists.",
-            HandleResolve.class,
             step ->
                 step.receives(MMDSResolve.class, m -> !m.ambiguousImports().isEmpty())
                     && step.state() != State.REPLAY)
-        .step(
+        .rule(
             "resolve.gathered",
             "A resolve message arrives, and the rank keeps waiting for the other ranks' resolve"
                 + " messages.",
-            HandleResolve.class,
             step ->
                 step.recovery().resolveGather().size() > 1
                     && step.recoveryAfter().resolveGather().size()
                         < step.recovery().resolveGather().size())
-        .step(
+        .rule(
             "resolve.gathered.last",
             "The last resolve message that a rank waits for arrives.",
-            HandleResolve.class,
             step ->
                 step.recovery().resolveGather().size() == 1
                     && step.recoveryAfter().resolveGather().isEmpty());
@@ -154,11 +139,6 @@ final class ResolveRules {
         && !i.step().after().ambiguousImports().containsKey(i.dir());
   }
 
-  static boolean isAuthority(RankStep step, Dir d, Rank who, boolean before) {
-    var m = before ? step.before() : step.after();
-    return Authority.authorityOf(step.tree(), m, d).equals(DirAuth.sole(who));
-  }
-
   /// Whether one of `ranks` belongs to a given set of ranks both before and after the step.
   ///
   /// @param some extracts that set from the recovery state; an example is the set of ranks whose
@@ -169,77 +149,66 @@ final class ResolveRules {
         some.apply(step.recovery()).contains(q) && some.apply(step.recoveryAfter()).contains(q));
   }
 
-  private static TreeMap<Dir, TreeSet<Dir>> subtrees(RankStep step) {
+  static TreeMap<Dir, TreeSet<Dir>> subtrees(RankStep step) {
     return step.input() instanceof Input.Mail(MMDSResolve m) ? m.subtrees() : TreeMap.empty();
   }
 
-  private static RuleListBuilder corrections(RuleListBuilder table) {
-    return table
-        .section("3.9")
-        .step(
+  private void corrections() {
+    section("3.9");
+    on(HandleResolve.class)
+        .rule(
             "resolve.theirs.trim",
             "At the end of resolve, a recovering rank trims its cache to its own subtrees and"
                 + " their ancestors.",
-            HandleResolve.class,
-            step ->
-                step.state() == State.RESOLVE
-                    && step.after().cache().size() < step.before().cache().size())
-        .step(
-            "gather.stop.resolve",
-            "A rank keeps waiting for the resolve message of a rank that has stopped, and that"
-                + " will never send one.",
-            HandleMdsMap.class,
-            step -> keeps(step, step.stopped(), Recovery::resolveGather))
-        .step(
-            "gather.stop.rejoin",
-            "A rank keeps waiting for the rejoin of a rank that has stopped, and that will never"
-                + " send one.",
-            HandleMdsMap.class,
-            step -> keeps(step, step.stopped(), Recovery::rejoinGather))
-        .step(
-            "survivor.rejoin.sends",
-            "A rank in rejoin sends its resolve message only to the ranks in resolve.",
-            AtRank.class,
-            step ->
-                step.map().stateOf(step.rank()) == State.REJOIN
-                    && !ResolveSentRules.receivers(step).isEmpty())
-        .step(
+            step -> step.state() == State.RESOLVE && step.shrinksCache());
+    onNewMap.rule(
+        "gather.stop.resolve",
+        "A rank keeps waiting for the resolve message of a rank that has stopped, and that"
+            + " will never send one.",
+        step -> keeps(step, step.stopped(), Recovery::resolveGather));
+    onNewMap.rule(
+        "gather.stop.rejoin",
+        "A rank keeps waiting for the rejoin of a rank that has stopped, and that will never"
+            + " send one.",
+        step -> keeps(step, step.stopped(), Recovery::rejoinGather));
+    onAnyStep.rule(
+        "survivor.rejoin.sends",
+        "A rank in rejoin sends its resolve message only to the ranks in resolve.",
+        step -> step.stateAfter() == State.REJOIN && step.sends(MMDSResolve.class));
+    on(HandleResolve.class)
+        .rule(
             "survivor.rejoin.keeps",
             "A rank in rejoin records other ranks' ambiguous imports, and never settles them.",
-            HandleResolve.class,
             step ->
                 step.state() == State.REJOIN
                     && step.recoveryAfter().resolveGather().isEmpty()
                     && !step.recoveryAfter().otherAmbiguousImports().isEmpty())
-        .step(
+        .rule(
             "others.added",
             "A second resolve message from a rank adds to the ambiguous imports recorded for that"
                 + " rank.",
-            HandleResolve.class,
             step ->
                 step.event() instanceof Delivery d
                     && step.recovery().otherAmbiguousImports().containsKey(d.p())
-                    && step.receives(MMDSResolve.class, m -> !m.ambiguousImports().isEmpty()))
-        .step(
-            "others.kept",
-            "The ambiguous imports recorded for a rank are kept when that rank fails again.",
-            HandleMdsMap.class,
-            step -> keeps(step, step.failed(), all -> all.otherAmbiguousImports().keySet()))
-        .step(
-            "resolve.sent.again",
-            "A surviving rank may send its resolve message twice.",
-            HandleMdsMap.class,
-            step ->
-                step.serves()
-                    && step.before().map().isResolving()
-                    && step.map().isResolving()
-                    && !ResolveSentRules.receivers(step).isEmpty())
+                    && step.receives(MMDSResolve.class, m -> !m.ambiguousImports().isEmpty()));
+    onNewMap.rule(
+        "others.kept",
+        "The ambiguous imports recorded for a rank are kept when that rank fails again.",
+        step -> keeps(step, step.failed(), all -> all.otherAmbiguousImports().keySet()));
+    onNewMap.rule(
+        "resolve.sent.again",
+        "A surviving rank may send its resolve message twice.",
+        step ->
+            step.serves()
+                && step.before().map().isResolving()
+                && step.map().isResolving()
+                && step.sends(MMDSResolve.class));
+    on(HandleResolve.class)
         .imported(
             "resolve.unclaimed.unknown",
             "An importer ignores the exporter's claim of an enclosing subtree if that subtree's"
                 + " root is not in its cache.",
             Import.Acking.class,
-            HandleResolve.class,
             i ->
                 isFrom(i)
                     && i.logsEnd(true)
@@ -252,14 +221,12 @@ final class ResolveRules {
             "resolve.claimed.swallowed",
             "A reverted import merges, still frozen, into the enclosing claimed subtree.",
             Import.Acking.class,
-            HandleResolve.class,
-            i -> i.endsUpIn(Import.Aborting.class) && !Dirfrags.isRoot(i.step().after(), i.dir()))
-        .imported(
-            "abort.swallowed",
-            "When an aborted import ends, nothing merges if the directory is no longer a subtree"
-                + " root.",
-            Import.Aborting.class,
-            AtRank.class,
-            i -> i.ends() && !Dirfrags.isRoot(i.step().before(), i.dir()));
+            i -> i.endsUpIn(Import.Aborting.class) && !i.isRoot());
+    onAnyStep.imported(
+        "abort.swallowed",
+        "When an aborted import ends, nothing merges if the directory is no longer a subtree"
+            + " root.",
+        Import.Aborting.class,
+        i -> i.ends() && !i.wasRoot());
   }
 }

@@ -47,15 +47,14 @@ public final class RuleCounter {
         count(row);
       }
     }
-    return !(event instanceof Event.AtRank at)
-        || see(before.mds().get(at.r()).get(), at, before.input(at));
-  }
-
-  private boolean see(Mds before, Event.AtRank event, Input input) {
-    if (!seen.add(new Seen(before, event, payload(input)))) {
-      return false;
+    if (event instanceof Event.AtRank at) {
+      var mds = whole.rank(at.r());
+      var input = before.input(at);
+      if (!seen.add(new Seen(mds, at, payload(input)))) {
+        return false;
+      }
+      countRows(mds, at, input);
     }
-    countRows(before, event, input);
     return true;
   }
 

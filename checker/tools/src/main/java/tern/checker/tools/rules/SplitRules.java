@@ -4,44 +4,39 @@ import static tern.checker.tools.rules.QueueRules.after;
 import static tern.checker.tools.rules.QueueRules.before;
 import static tern.checker.tools.rules.QueueRules.begun;
 
-import java.util.List;
 import java.util.function.Predicate;
 import tern.kernel.Dir;
-import tern.kernel.Event.AtRank;
 import tern.kernel.Event.ReleaseLock;
 import tern.kernel.queue.ExportBase;
 
 /// The rules for splitting a large export: the choice of parts, the end of each part, and the
 /// export of the remaining subtree. Each [CoverageRule] is one rule that the models should
 /// exercise.
-final class SplitRules {
-  private SplitRules() {}
-
-  static List<CoverageRule> rows() {
-    return ends(parts(new RuleListBuilder().section("5.2")).section("5.3")).rows();
+final class SplitRules extends RuleTable {
+  SplitRules() {
+    section("5.2");
+    parts();
+    section("5.3");
+    ends();
   }
 
-  private static RuleListBuilder parts(RuleListBuilder table) {
-    return table
-        .step(
-            "split.whole",
-            "A subtree within the size limit is exported whole.",
-            AtRank.class,
-            s -> s.after().exports().exists(e -> isWhole(s, e._1)))
-        .step(
-            "split.large",
-            "A subtree above the size limit is split, and its parts are exported.",
-            AtRank.class,
-            s -> begins(s) && s.before().exports().isEmpty())
-        .step(
-            "split.busy",
-            "If part of a subtree is already being exported, the subtree is split and the other"
-                + " parts are exported, however small.",
-            AtRank.class,
-            s ->
-                begins(s)
-                    && newParts(s, d -> true)
-                    && s.before().exports().keySet().exists(d -> isInside(s, d)));
+  private void parts() {
+    onAnyStep.rule(
+        "split.whole",
+        "A subtree within the size limit is exported whole.",
+        s -> s.after().exports().exists(e -> isWhole(s, e._1)));
+    onAnyStep.rule(
+        "split.large",
+        "A subtree above the size limit is split, and its parts are exported.",
+        s -> begins(s) && s.before().exports().isEmpty());
+    onAnyStep.rule(
+        "split.busy",
+        "If part of a subtree is already being exported, the subtree is split and the other"
+            + " parts are exported, however small.",
+        s ->
+            begins(s)
+                && newParts(s, d -> true)
+                && s.before().exports().keySet().exists(d -> isInside(s, d)));
   }
 
   private static boolean isWhole(RankStep s, Dir d) {
@@ -68,72 +63,64 @@ final class SplitRules {
     return after(s).parents().keySet().exists(d -> begun(s).contains(d) && are.test(d));
   }
 
-  private static RuleListBuilder ends(RuleListBuilder table) {
-    return table
-        .step(
-            "split.parts",
-            "A split starts the exports of its parts in the same step, and cancels the export of"
-                + " the whole subtree.",
-            AtRank.class,
-            s ->
-                begins(s)
-                    && newParts(s, d -> true)
-                    && after(s).splits().values().forAll(b -> !isExported(s, b.dir())))
-        .step(
-            "split.waits",
-            "A part of a split may have to wait for its locks.",
-            AtRank.class,
-            s -> begins(s) && after(s).locking() > before(s).locking())
-        .step(
+  private void ends() {
+    onAnyStep.rule(
+        "split.parts",
+        "A split starts the exports of its parts in the same step, and cancels the export of"
+            + " the whole subtree.",
+        s ->
+            begins(s)
+                && newParts(s, d -> true)
+                && after(s).splits().values().forAll(b -> !isExported(s, b.dir())));
+    onAnyStep.rule(
+        "split.waits",
+        "A part of a split may have to wait for its locks.",
+        s -> begins(s) && after(s).locking() > before(s).locking());
+    on(ReleaseLock.class)
+        .rule(
             "split.again",
             "A part that is too large once it has its locks is split again. Its parts belong to"
                 + " the original split.",
-            ReleaseLock.class,
             s ->
                 before(s).parents().keySet().exists(d -> !isExported(s, d))
                     && before(s).splits().keySet().equals(after(s).splits().keySet())
                     && newParts(s, d -> true))
-        .step(
+        .rule(
             "split.nothing",
             "A part of a split ends if everything exportable in it is already being exported. The"
                 + " whole subtree is then retried.",
-            ReleaseLock.class,
             s ->
                 before(s).parents().keySet().exists(d -> !isExported(s, d))
                     && begun(s).forAll(d -> !before(s).parents().containsKey(d))
-                    && (requestsRestart(s) || requeuesSplitTree(s)))
-        .step(
-            "split.counted",
-            "When a part of a split ends, the split's count of pending parts decreases.",
-            AtRank.class,
-            s ->
-                before(s)
-                    .splits()
-                    .exists(
-                        e -> after(s).splits().get(e._1).exists(b -> b.pending() < e._2.pending())))
-        .step(
-            "split.over",
-            "After the last part of a split, the rest of the subtree is exported.",
-            AtRank.class,
-            s -> requeuesSplitTree(s))
-        .step(
-            "split.over.failed",
-            "If no part of a split has succeeded, the rest of the subtree is not exported.",
-            AtRank.class,
-            s ->
-                over(
-                    s,
-                    b ->
-                        !b.restart()
-                            && b.gen() == after(s).gen()
-                            && s.after().exports().isEmpty()
-                            && s.after().dirfrag(b.dir()).auth()))
-        .step(
-            "split.over.cleared",
-            "If the export queue was cleared during a split, the rest of the subtree is not"
-                + " exported.",
-            AtRank.class,
-            s -> over(s, b -> b.gen() != after(s).gen() && s.after().exports().isEmpty()));
+                    && (requestsRestart(s) || requeuesSplitTree(s)));
+    onAnyStep.rule(
+        "split.counted",
+        "When a part of a split ends, the split's count of pending parts decreases.",
+        s ->
+            before(s)
+                .splits()
+                .exists(
+                    e -> after(s).splits().get(e._1).exists(b -> b.pending() < e._2.pending())));
+    onAnyStep.rule(
+        "split.over",
+        "After the last part of a split, the rest of the subtree is exported.",
+        s -> requeuesSplitTree(s));
+    onAnyStep.rule(
+        "split.over.failed",
+        "If no part of a split has succeeded, the rest of the subtree is not exported.",
+        s ->
+            over(
+                s,
+                b ->
+                    !b.restart()
+                        && b.gen() == after(s).gen()
+                        && s.after().exports().isEmpty()
+                        && s.after().dirfrag(b.dir()).auth()));
+    onAnyStep.rule(
+        "split.over.cleared",
+        "If the export queue was cleared during a split, the rest of the subtree is not"
+            + " exported.",
+        s -> over(s, b -> b.gen() != after(s).gen() && s.after().exports().isEmpty()));
   }
 
   private static boolean isExported(RankStep s, Dir d) {

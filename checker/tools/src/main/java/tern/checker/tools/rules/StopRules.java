@@ -1,6 +1,5 @@
 package tern.checker.tools.rules;
 
-import java.util.List;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
 import tern.kernel.Event.HandleExportDiscover;
@@ -16,58 +15,53 @@ import tern.kernel.cache.DirAuth;
 
 /// The rules for the periodic shutdown pass of a stopping rank. Each [CoverageRule] is one rule
 /// that the models should exercise.
-final class StopRules {
-  private StopRules() {}
-
-  static List<CoverageRule> rows() {
-    return ends(queues(new RuleListBuilder().section("7"))).rows();
+final class StopRules extends RuleTable {
+  StopRules() {
+    section("7");
+    queues();
+    ends();
   }
 
-  private static RuleListBuilder queues(RuleListBuilder table) {
-    return table
-        .step(
+  private void queues() {
+    on(HandleExportDiscover.class)
+        .rule(
             "stop.declines",
             "A stopping rank declines every import.",
-            HandleExportDiscover.class,
             s ->
                 s.state() == State.STOPPING
-                    && !s.recipients(Message.MExportDirDiscoverAck.class, ack -> !ack.success())
-                        .isEmpty())
-        .none(
-            "pass.strays",
-            "A stopping rank moves its strays (inodes that are unlinked but still open) to rank 0.")
-        .step(
+                    && s.sends(Message.MExportDirDiscoverAck.class, ack -> !ack.success()));
+    none(
+        "pass.strays",
+        "A stopping rank moves its strays (inodes that are unlinked but still open) to rank 0.");
+    on(ShutdownTrimDirfrag.class)
+        .rule(
             "pass.trim.dirfrag",
             "A stopping rank trims its unused dirfrag replicas, and sends cache expires to their"
                 + " authorities.",
-            ShutdownTrimDirfrag.class,
-            s -> !s.recipients(Message.MCacheExpire.class, _ -> true).isEmpty())
-        .step(
+            s -> s.sends(Message.MCacheExpire.class));
+    on(ShutdownTrimInode.class)
+        .rule(
             "pass.trim.inode",
             "A stopping rank trims its unused inode replicas, with their dirfrags.",
-            ShutdownTrimInode.class,
-            _ -> true)
-        .step(
+            _ -> true);
+    on(ShutdownExport.class)
+        .rule(
             "pass.queue",
             "A stopping rank queues its subtrees for export.",
-            ShutdownExport.class,
             s -> QueueRules.begun(s).size() == 1)
-        .step(
+        .rule(
             "pass.queue.anew",
             "Each shutdown pass clears the export queue before it queues the rank's subtrees"
                 + " again.",
-            ShutdownExport.class,
             s -> !QueueRules.before(s).entries().isEmpty())
-        .step(
+        .rule(
             "pass.queue.split",
             "At a stopping rank, the rest of a split subtree does not follow its parts: the next"
                 + " shutdown pass queues it.",
-            ShutdownExport.class,
             s -> !QueueRules.before(s).splits().isEmpty())
-        .step(
+        .rule(
             "pass.queue.busy",
             "A shutdown pass skips subtrees that are frozen or already being migrated.",
-            ShutdownExport.class,
             s -> s.before().cache().keySet().exists(d -> isBusy(s, d)));
   }
 
@@ -84,35 +78,31 @@ final class StopRules {
     return s.before().exports().containsKey(d);
   }
 
-  private static RuleListBuilder ends(RuleListBuilder table) {
-    return table
-        .step(
-            "pass.sessions",
-            "A stopping rank closes its client sessions.",
-            ShutdownSessions.class,
-            _ -> true)
-        .step(
+  private void ends() {
+    on(ShutdownSessions.class)
+        .rule("pass.sessions", "A stopping rank closes its client sessions.", _ -> true);
+    on(StartSegment.class)
+        .rule(
             "pass.segment",
             "A stopping rank starts a journal segment with an empty subtree map.",
-            StartSegment.class,
-            s -> s.state() == State.STOPPING && s.before().cache().forAll(d -> !d._2.auth()))
-        .assertion(
-            "pass.migration",
-            "An assertion fails if a stopping rank has emptied its cache but still has a migration"
-                + " in progress.",
-            Assertion.ShutdownPassMigration)
-        .none(
-            "pass.mdsdir",
-            "A stopping rank drops its private MDS directory once that has no replicas and no auth"
-                + " pins.")
-        .step(
+            s -> s.state() == State.STOPPING && s.before().cache().forAll(d -> !d._2.auth()));
+    assertion(
+        "pass.migration",
+        "An assertion fails if a stopping rank has emptied its cache but still has a migration"
+            + " in progress.",
+        Assertion.ShutdownPassMigration);
+    none(
+        "pass.mdsdir",
+        "A stopping rank drops its private MDS directory once that has no replicas and no auth"
+            + " pins.");
+    on(ShutdownPass.class)
+        .rule(
             "pass.over",
             "A stopping rank with an empty cache and journal asks the monitor for the state"
                 + " stopped.",
-            ShutdownPass.class,
-            s -> s.asksFor(State.STOPPED))
-        .none(
-            "pass.again",
-            "After a rank has asked for the state stopped, further shutdown passes do nothing.");
+            s -> s.asksFor(State.STOPPED));
+    none(
+        "pass.again",
+        "After a rank has asked for the state stopped, further shutdown passes do nothing.");
   }
 }
