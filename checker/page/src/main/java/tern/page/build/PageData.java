@@ -16,9 +16,10 @@ import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.Manifest.Entry;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
+import tern.checker.ceph.model.SpecActions;
 import tern.checker.cli.ModelOptions;
 import tern.checker.cli.lesson.Course;
-import tern.checker.tools.docs.ActionSources;
+import tern.checker.tools.docs.KernelMethods;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -30,26 +31,19 @@ public final class PageData {
   static final String LESSONS = "checker/page/src/main/lessons";
 
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-  private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
-  private final Path home;
-  private final Manifest manifest;
-
-  private PageData(Path home) {
-    this.home = home;
-    this.manifest = Manifest.read(home.resolve("spec/models/manifest.json"));
-  }
+  private PageData() {}
 
   /// Returns all of the page's static data as one JSON object.
   ///
   /// @param home the root of the repository
   static ObjectNode of(Path home) {
-    var data = new PageData(home);
+
     return course(home)
         .data()
-        .set("models", data.models())
-        .set("findings", MAPPER.valueToTree(Exercise.all(home)))
-        .set("actions", data.actions())
+        .set("models", models(home.resolve("spec/models")))
+        .set("findings", JsonMapper.shared().valueToTree(Exercise.all(home)))
+        .set("actions", actions(home))
         .set("glossary", Glossary.read(home.resolve("docs/glossary.md")));
   }
 
@@ -78,10 +72,10 @@ public final class PageData {
     }
   }
 
-  private ArrayNode models() {
+  private static ArrayNode models(Path directory) {
     var models = JSON.arrayNode();
-    for (var entry : manifest.models()) {
-      var file = ModelFile.find(home.resolve("spec/models"), entry.name());
+    for (var entry : Manifest.read(directory.resolve("manifest.json")).models()) {
+      var file = ModelFile.find(directory, entry.name());
       var repairs = JSON.objectNode();
       violations(entry).forEach(it -> repairs.put(it.property(), it.repair()));
       models
@@ -100,19 +94,20 @@ public final class PageData {
   }
 
   /// Returns the location of each action in the spec, in the kernel and in Ceph.
-  private ArrayNode actions() {
-    var sources = ActionSources.read(home);
+  private static ArrayNode actions(Path home) {
+    var spec = SpecActions.read(home.resolve("spec"));
+    var kernel = KernelMethods.read(home);
     var actions = JSON.arrayNode();
-    Actions.all()
-        .forEach(action -> {
-          var source = sources.of(action.name());
-          actions
-              .addObject()
-              .put("name", action.name())
-              .put("module", source.module())
-              .put("method", source.method())
-              .put("ceph", String.join(", ", source.ceph()));
-        });
+    for (var action : Actions.all()) {
+      var inSpec = spec.get(action.name());
+      var inKernel = kernel.get(action.name());
+      actions
+          .addObject()
+          .put("name", action.name())
+          .put("module", inSpec == null ? "" : inSpec.module())
+          .put("method", inKernel == null ? "" : inKernel.type() + "." + inKernel.name())
+          .put("ceph", inSpec == null ? "" : String.join(", ", inSpec.ceph()));
+    }
     return actions;
   }
 }

@@ -15,17 +15,20 @@ import tern.checker.cli.KnownModels;
 import tern.checker.cli.Main;
 import tern.checker.cli.ModelOptions;
 import tern.checker.cli.ToolCommand;
+import tern.checker.engine.Text;
 import tern.checker.tools.corruption.DetectedCorruptions;
 import tern.checker.tools.corruption.Detector;
 import tern.checker.tools.corruption.StateReport;
 import tern.checker.tools.corruption.Structure;
 import tern.checker.tools.corruption.UndetectedCorruptions;
+import tern.checker.tools.coverage.Coverage;
 import tern.checker.tools.coverage.CoverageReport;
 import tern.checker.tools.coverage.Matrix;
 import tern.checker.tools.coverage.RuleReport;
 import tern.checker.tools.coverage.Unreached;
 import tern.checker.tools.rules.Reasons;
 import tern.tla.UserError;
+import tern.tla.support.StatusLine;
 
 /// The command `tern coverage`, which reports which parts of the protocol the models cover.
 @Command(
@@ -99,14 +102,14 @@ public final class CoverageCommand implements ToolCommand {
 
   private int showCells(List<ModelFile> models) {
     var unreached = Unreached.read(Installation.home().resolve("spec/coverage/unreached.json"));
-    var coverage = Coverages.explore(models);
+    var coverage = explore(models);
     var report = new CoverageReport(coverage, Matrix.of(coverage, unreached));
     return show(json ? report.json() : report.text(), report.problems());
   }
 
   private int showRows(List<ModelFile> models) {
     var reasons = Reasons.read(Installation.home().resolve("spec/coverage/rows.json"));
-    var coverage = Coverages.explore(models);
+    var coverage = explore(models);
     var report =
         names.isEmpty() ? RuleReport.of(coverage, reasons) : RuleReport.ofSome(coverage, reasons);
     return show(json ? report.json() : report.text(), report.problems());
@@ -134,5 +137,22 @@ public final class CoverageCommand implements ToolCommand {
     }
     problems.forEach(problem -> spec.commandLine().getErr().println("tern: " + problem));
     return Main.VIOLATED;
+  }
+
+  /// Explores these models under both the unrepaired and the repaired protocol, and returns their
+  /// coverage. Shows a progress line meanwhile.
+  static Coverage explore(List<ModelFile> models) {
+    int threads = Runtime.getRuntime().availableProcessors();
+    try (var progress = new StatusLine()) {
+      return Coverage.of(
+          models,
+          threads,
+          (protocol, model) ->
+              (states, waiting, _, depth) ->
+                  progress.show(() ->
+                      Text.format(
+                          "%s %s: %,d states, %,d queued, depth %d",
+                          model, protocol, states, waiting, depth)));
+    }
   }
 }

@@ -8,6 +8,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tern.checker.binding.Installation;
+import tern.checker.ceph.model.Manifest.Size;
+import tern.checker.ceph.model.ModelFile;
 import tern.checker.cli.Main;
 import tern.checker.cli.ToolCommand;
 import tern.checker.tools.docs.CoverageReports;
@@ -41,7 +43,7 @@ public final class ReadmeCommand implements ToolCommand {
   @Override
   public Integer call() {
     var report = Optional.ofNullable(reports).map(CoverageReports::prepare);
-    var coverage = Coverages.exploreAll();
+    var coverage = CoverageCommand.explore(ModelFile.upTo(Installation.models(), Size.ALL));
     boolean holds = true;
     for (var document : Documents.of(Installation.home(), coverage)) {
       holds &= reportOrWrite(document);

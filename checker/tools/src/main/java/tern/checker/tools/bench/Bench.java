@@ -8,15 +8,24 @@ import java.util.Map;
 import java.util.function.Consumer;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.engine.Text;
+import tern.checker.tlc.Progress;
 import tern.checker.tlc.TlcPool;
+import tern.checker.tlc.TlcSpec;
+import tern.checker.tlc.Verdict;
 import tern.checker.value.Value;
 import tern.kernel.Repair;
+import tern.kernel.invariant.Invariants;
+import tern.kernel.invariant.Property;
+import tern.kernel.invariant.Property.Kind;
 import tern.tla.UserError;
 import tern.tla.config.Config;
 
 /// The benchmark that compares the TLC model checker with Tern's state-space explorer. It runs its
 /// measurements in sequence, and needs an otherwise idle machine.
-public final class Bench {
+///
+/// @param spec the directory of the TLA+ spec
+/// @param progress receives a description of the current measurement
+public record Bench(Path spec, TlcPool tlc, Consumer<String> progress) {
   /// The workload on which TLC and the explorer are compared: more than a million states.
   private static final BenchModel SHARED_WITH_TLC =
       new BenchModel(
@@ -44,20 +53,6 @@ public final class Bench {
   private static final int HIGHEST = 6;
 
   private static final int THREADS = 2;
-
-  private final Path spec;
-  private final TlcPool tlc;
-  private final Consumer<String> progress;
-
-  /// Creates a benchmark.
-  ///
-  /// @param spec the directory of the TLA+ spec
-  /// @param progress receives a description of the current measurement
-  public Bench(Path spec, TlcPool tlc, Consumer<String> progress) {
-    this.spec = spec;
-    this.tlc = tlc;
-    this.progress = progress;
-  }
 
   /// Runs all measurements and returns their results.
   public Results run() {
@@ -89,10 +84,7 @@ public final class Bench {
   }
 
   private static TernProcess start(BenchModel workload, int threads) {
-    var arguments = new ArrayList<>(List.of("explore"));
-    arguments.addAll(workload.arguments());
-    arguments.addAll(List.of("--threads", Integer.toString(threads), "--json"));
-    return TernProcess.start(arguments);
+    return TernProcess.start(workload.command("explore", "--threads", "" + threads, "--json"));
   }
 
   /// Explores a workload in two concurrent single-threaded processes, and returns both
@@ -119,10 +111,7 @@ public final class Bench {
 
   private Sample compare(BenchModel workload) {
     progress.accept("comparing %s with the spec".formatted(workload));
-    var arguments = new ArrayList<>(List.of("conform"));
-    arguments.addAll(workload.arguments());
-    arguments.add("--json");
-    var json = TernProcess.start(arguments).await();
+    var json = TernProcess.start(workload.command("conform", "--json")).await();
     if (!json.path("equal").asBoolean()) {
       throw new UserError(
           "spec and kernel differ on " + workload + "; run tern conform on it to see where");
@@ -136,18 +125,30 @@ public final class Bench {
         0);
   }
 
+  /// Measures how fast TLC alone checks all invariants and action properties of a model. The Java
+  /// implementation of the protocol (the kernel) is not run.
   private Sample runTlc(BenchModel workload) {
     progress.accept("running TLC on %s (workers: %s)".formatted(workload, THREADS));
-    return Tlc.run(
-        tlc,
-        spec.resolve("Reachability.tla"),
-        config(workload),
-        THREADS,
+    var config = config(workload).checking(names(Kind.INV), names(Kind.PROP));
+    Consumer<Progress> show =
         at ->
             progress.accept(
                 Text.format(
                     "running TLC on %s: %,d states, %,d queued",
-                    workload, at.distinct(), at.queue())));
+                    workload, at.distinct(), at.queue()));
+    try (var run =
+        tlc.start(new TlcSpec(spec.resolve("Reachability.tla"), config.text()), THREADS, show)) {
+      var result = run.await();
+      if (!(result.verdict() instanceof Verdict.Holds)) {
+        throw new UserError(
+            "TLC should find that all properties hold, but reports: " + result.verdict());
+      }
+      return new Sample(result.distinct(), result.transitions(), result.seconds(), 0, 0, 0);
+    }
+  }
+
+  private static List<String> names(Kind kind) {
+    return Invariants.mustHold().filter(it -> it.kind() == kind).map(Property::name).asJava();
   }
 
   private Config config(BenchModel workload) {

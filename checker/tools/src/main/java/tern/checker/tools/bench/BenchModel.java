@@ -22,10 +22,11 @@ record BenchModel(String model, Map<String, Integer> set) {
     return new BenchModel(model, changed);
   }
 
-  /// Returns the command-line arguments that select this workload.
-  List<String> arguments() {
-    var arguments = new ArrayList<>(List.of(model, "--protocol", "sound"));
+  /// Returns the command-line arguments that run a command on this workload.
+  List<String> command(String command, String... options) {
+    var arguments = new ArrayList<>(List.of(command, model, "--protocol", "sound"));
     set.forEach((name, value) -> arguments.addAll(List.of("--set", name + "=" + value)));
+    arguments.addAll(List.of(options));
     return arguments;
   }
 

@@ -36,7 +36,8 @@ public final class FuzzBench {
   private static final int LOG = 200_000;
 
   private final Path spec;
-  private final Consumer<Figure> report;
+  private final Consumer<String> print;
+  private final List<Figure> figures = new ArrayList<>();
 
   /// One measurement: a number of events and the seconds they took. If `events` is 0, only the
   /// duration is reported.
@@ -62,55 +63,46 @@ public final class FuzzBench {
     }
   }
 
-  private FuzzBench(Path spec, Consumer<Figure> report) {
+  private FuzzBench(Path spec, Consumer<String> print) {
     this.spec = spec;
-    this.report = report;
+    this.print = print;
   }
 
   /// Runs all measurements, prints each as it finishes, and returns them all as JSON.
   public static String run(Path spec, TlcJar tlc, Consumer<String> print) {
     var machine = Hardware.here();
     print.accept("On " + machine);
-    var figures = new ArrayList<Figure>();
-    var bench =
-        new FuzzBench(
-            spec,
-            figure -> {
-              figures.add(figure);
-              print.accept(figure.toString());
-            });
+    var bench = new FuzzBench(spec, print);
     bench.large();
     bench.validate();
     bench.walks("cancel", List.of(), 2_000_000);
     bench.walks("recovers-large", List.of(), 2_000_000);
     bench.walks(
         "bystander-recovers", List.of("MaxExports=3", "MaxFailures=3", "MaxStandbys=3"), 200_000);
-    figures.addAll(new CommitBench(print).fuzz(spec, tlc));
+    bench.figures.addAll(new CommitBench(print).fuzz(spec, tlc));
     return JsonMapper.shared()
-        .writeValueAsString(new TreeMap<>(Map.of("machine", machine, "figures", figures)));
+        .writeValueAsString(new TreeMap<>(Map.of("machine", machine, "figures", bench.figures)));
   }
 
-  private Model model(String name, List<String> changes) {
-    var file = ModelFile.find(spec.resolve("models"), name);
-    return file.model(file.changed(changes, List.of()));
+  private void report(Figure figure) {
+    figures.add(figure);
+    print.accept(figure.toString());
   }
 
   private void walks(String name, List<String> changes, long events) {
-    var model = model(name, changes);
+    var file = ModelFile.find(spec.resolve("models"), name);
+    var model = file.model(file.changed(changes, List.of()));
     for (var strategy : List.of(Strategy.GUIDED, Strategy.UNIFORM)) {
-      report.accept(
-          Figure.warm(
-              name + (changes.isEmpty() ? ", " : ", budgets of 3, ") + strategy,
-              () -> {
-                var campaign =
-                    new Campaign(
-                        new ClusterTarget(model, ClusterTarget.properties(model), null).subject(),
-                        CampaignSettings.of(1, events, strategy),
-                        null);
-                campaign.run(_ -> false);
-                return campaign.events();
-              }));
+      var what = name + (changes.isEmpty() ? ", " : ", budgets of 3, ") + strategy;
+      report(Figure.warm(what, () -> fuzz(model, CampaignSettings.of(1, events, strategy))));
     }
+  }
+
+  private static long fuzz(Model model, CampaignSettings settings) {
+    var target = new ClusterTarget(model, ClusterTarget.properties(model), null);
+    var campaign = new Campaign(target.subject(), settings, null);
+    campaign.run(_ -> false);
+    return campaign.events();
   }
 
   private static Model generated(ClusterSize size) {
@@ -130,7 +122,7 @@ public final class FuzzBench {
   }
 
   private void duration(String what, Runnable work) {
-    report.accept(
+    report(
         Figure.of(
             what,
             () -> {
@@ -148,7 +140,7 @@ public final class FuzzBench {
     var initial = clusters.getFirst();
     var warm = walk(model, initial, 1_000_000, LargeFuzz.CHECK_EVERY);
     for (int every : List.of(0, LargeFuzz.CHECK_EVERY, 1)) {
-      report.accept(
+      report(
           Figure.of(
               LARGE + ", --check-every " + every,
               () -> walk(model, initial, every == 1 ? 10_000 : 500_000, every).events()));
@@ -157,8 +149,7 @@ public final class FuzzBench {
     var alone = new ClusterSize(LARGE.ranks(), LARGE.directories(), 0);
     var plain = generated(alone);
     var start = Cluster.initial(plain);
-    report.accept(
-        Figure.of(alone + ", --check-every 0", () -> walk(plain, start, 500_000, 0).events()));
+    report(Figure.of(alone + ", --check-every 0", () -> walk(plain, start, 500_000, 0).events()));
   }
 
   private void validate() {
@@ -167,7 +158,7 @@ public final class FuzzBench {
     var text =
         EventLog.text(TraceHeader.UNKNOWN, walk(model, Cluster.initial(model), LOG, 0).longest())
             .getBytes(StandardCharsets.UTF_8);
-    report.accept(
+    report(
         Figure.warm(
             "validate with parsing, " + size,
             () -> {

@@ -9,7 +9,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Formats benchmark results as text, and converts them to and from JSON.
 public final class ResultsText {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
 
   private ResultsText() {}
 
@@ -106,11 +105,11 @@ public final class ResultsText {
 
   /// Returns the results as one line of JSON.
   public static String json(Results results) {
-    return JSON.writeValueAsString(results);
+    return JsonMapper.shared().writeValueAsString(results);
   }
 
   /// Parses results that [#json] wrote.
   public static Results read(String json) {
-    return JSON.readValue(json, Results.class);
+    return JsonMapper.shared().readValue(json, Results.class);
   }
 }

@@ -13,21 +13,12 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// A Tern command that runs in a separate process, started through the launcher as a user would
 /// start it.
-final class TernProcess {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
+///
+/// @param begin the value of [System#nanoTime] at the start
+record TernProcess(List<String> arguments, long begin, Process process) {
 
   /// The heap limit, low enough for two of these processes to run at the same time.
   private static final String HEAP = "-XX:MaxRAMPercentage=45";
-
-  private final List<String> arguments;
-  private final long begin;
-  private final Process process;
-
-  private TernProcess(List<String> arguments, long begin, Process process) {
-    this.arguments = arguments;
-    this.begin = begin;
-    this.process = process;
-  }
 
   /// Starts a command that prints one JSON object.
   static TernProcess start(List<String> arguments) {
@@ -68,7 +59,7 @@ final class TernProcess {
         throw new UserError(
             "tern " + String.join(" ", arguments) + " failed with exit code " + code);
       }
-      return JSON.readTree(text);
+      return JsonMapper.shared().readTree(text);
     } catch (IOException e) {
       throw new UserError("tern " + String.join(" ", arguments) + ": " + e.getMessage(), e);
     } catch (InterruptedException e) {

@@ -31,10 +31,13 @@ record ComponentOccurrence(
   /// Calls `found` for every field in the state of the ranks, the clients and the monitor,
   /// including the fields of nested records.
   @SuppressWarnings("unchecked")
-  static void in(Cluster cluster, Consumer<ComponentOccurrence> found) {
-    in(cluster.mds(), x -> with(cluster, (TreeMap<Rank, Mds>) x), found);
-    in(cluster.monitor(), x -> with(cluster, (Monitor) x), found);
-    in(cluster.clients(), x -> withClients(cluster, (TreeMap<Client, ClientState>) x), found);
+  static void in(Cluster it, Consumer<ComponentOccurrence> found) {
+    in(it.mds(), x -> with(it, (TreeMap<Rank, Mds>) x, it.monitor(), it.clients()), found);
+    in(it.monitor(), x -> with(it, it.mds(), (Monitor) x, it.clients()), found);
+    in(
+        it.clients(),
+        x -> with(it, it.mds(), it.monitor(), (TreeMap<Client, ClientState>) x),
+        found);
   }
 
   private static void in(
@@ -82,18 +85,8 @@ record ComponentOccurrence(
         entry -> in(entry._2, value -> whole.apply(entries.put(entry._1, value)), found));
   }
 
-  private static Cluster with(Cluster it, TreeMap<Rank, Mds> mds) {
-    return new Cluster(
-        mds, it.net(), it.maps(), it.monitor(), it.clients(), it.calls(), it.budget());
-  }
-
-  private static Cluster with(Cluster it, Monitor monitor) {
-    return new Cluster(
-        it.mds(), it.net(), it.maps(), monitor, it.clients(), it.calls(), it.budget());
-  }
-
-  private static Cluster withClients(Cluster it, TreeMap<Client, ClientState> clients) {
-    return new Cluster(
-        it.mds(), it.net(), it.maps(), it.monitor(), clients, it.calls(), it.budget());
+  private static Cluster with(
+      Cluster it, TreeMap<Rank, Mds> mds, Monitor monitor, TreeMap<Client, ClientState> clients) {
+    return new Cluster(mds, it.net(), it.maps(), monitor, clients, it.calls(), it.budget());
   }
 }

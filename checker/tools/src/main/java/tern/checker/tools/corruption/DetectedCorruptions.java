@@ -15,7 +15,6 @@ import tools.jackson.databind.json.JsonMapper;
 /// detect a wrong value in each state component. `tern coverage --state --write` saves this result,
 /// because computing it takes longer than any other generated part of the manual.
 public final class DetectedCorruptions {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
 
   private DetectedCorruptions() {}
 
@@ -38,7 +37,7 @@ public final class DetectedCorruptions {
     var lines =
         noticed.entrySet().stream()
             .map(entry -> {
-              var object = JSON.createObjectNode().put("component", entry.getKey());
+              var object = JsonMapper.shared().createObjectNode().put("component", entry.getKey());
               var by = object.putArray("noticedBy");
               entry.getValue().forEach(by::add);
               return "    " + object;

@@ -8,6 +8,7 @@ import java.util.Random;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.ceph.reduce.KernelViolation;
@@ -23,7 +24,7 @@ import tern.kernel.invariant.Property;
 ///
 /// The models run with all repairs, under which every property holds, so any violation is caused by
 /// the wrong value.
-public final class Detector {
+public record Detector(List<StateSamples> samples) {
   /// The names of small models, chosen so that every state component occurs in at least one of
   /// them.
   public static final List<String> MODELS =
@@ -68,12 +69,6 @@ public final class Detector {
   private static final int LOW_ENVIRONMENT_PERCENT = 5;
   private static final int HIGH_ENVIRONMENT_PERCENT = 25;
   private static final int LENGTH = 150;
-
-  private final List<StateSamples> samples;
-
-  private Detector(List<StateSamples> samples) {
-    this.samples = samples;
-  }
 
   /// Returns a detector that mutates states sampled from these models. The sampling is
   /// deterministic.
@@ -124,7 +119,7 @@ public final class Detector {
         if (!wrong.isEmpty()) {
           return wrong;
         }
-        var step = RandomWalk.step(random, environmentPercent, model, cluster);
+        var step = randomStep(random, environmentPercent, model, cluster);
         if (step == null) {
           return List.of();
         }
@@ -145,5 +140,18 @@ public final class Detector {
       return violated(model, cluster);
     }
     return KernelViolation.deaths(cluster).stream().map(Assertion::toString).toList();
+  }
+
+  /// Returns a random enabled step, or null if no step is enabled.
+  ///
+  /// @param environmentPercent the probability, in percent, of choosing an environment step, such
+  ///   as a failure, when a protocol step is also enabled
+  private static Cluster.@Nullable Step randomStep(
+      Random random, int environmentPercent, Model model, Cluster cluster) {
+    var steps = cluster.steps(model);
+    var parts = steps.partition(step -> cluster.isOwed(step.event()));
+    boolean isEnvironment = !parts._2.isEmpty() && random.nextInt(100) < environmentPercent;
+    var from = parts._1.isEmpty() || isEnvironment ? parts._2 : parts._1;
+    return from.isEmpty() ? null : from.get(random.nextInt(from.size()));
   }
 }

@@ -42,13 +42,8 @@ final class Mutants {
     }
     var origin = origins.get(random.nextInt(origins.size()));
     var places = new ArrayList<ComponentOccurrence>();
-    ComponentOccurrence.in(
-        origin.cluster(),
-        place -> {
-          if (place.component().equals(component)) {
-            places.add(place);
-          }
-        });
+    ComponentOccurrence.in(origin.cluster(), places::add);
+    places.removeIf(it -> !it.component().equals(component));
     var place = places.get(random.nextInt(places.size()));
     var others = others(place, origin.samples().values(place.type()));
     if (others.isEmpty()) {
@@ -68,17 +63,13 @@ final class Mutants {
   private static List<Optional<Object>> others(
       ComponentOccurrence place, List<Optional<Object>> known) {
     var others = new ArrayList<>(known);
-    place
-        .value()
-        .ifPresent(value -> {
-          switch (value) {
-            case Boolean flag -> others.add(Optional.of(!flag));
-            case Integer number -> others.add(Optional.of(number + 1));
-            case TreeMap<?, ?> map -> others.add(Optional.of(map.filterKeys(_ -> false)));
-            case TreeSet<?> set -> others.add(Optional.of(set.filter(_ -> false)));
-            default -> {}
-          }
-        });
+    switch (place.value().orElse(null)) {
+      case Boolean flag -> others.add(Optional.of(!flag));
+      case Integer number -> others.add(Optional.of(number + 1));
+      case TreeMap<?, ?> map -> others.add(Optional.of(map.filterKeys(_ -> false)));
+      case TreeSet<?> set -> others.add(Optional.of(set.filter(_ -> false)));
+      case null, default -> {}
+    }
     others.removeIf(place.value()::equals);
     return others;
   }

@@ -56,13 +56,12 @@ public record Coverage(Map<Protocol, Map<String, Reached>> reached) {
     try {
       var pending = new EnumMap<Protocol, Map<String, Future<Reached>>>(Protocol.class);
       for (var protocol : Protocol.USUAL) {
-        var each = new LinkedHashMap<String, Future<Reached>>();
+        var each = pending.computeIfAbsent(protocol, _ -> new LinkedHashMap<>());
         for (var file : models) {
           var model = file.model(protocol);
           var progress = watch.watch(protocol, file.name());
           each.put(file.name(), workers.submit(() -> reached(model, progress)));
         }
-        pending.put(protocol, each);
       }
       return await(pending);
     } finally {

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.phases.CoverageCell;
 import tern.checker.ceph.phases.Edge;
 import tools.jackson.databind.json.JsonMapper;
@@ -16,7 +15,6 @@ import tools.jackson.databind.node.ObjectNode;
 /// The output of `tern coverage`, as text or JSON: the phase transitions and the cells (pairs of
 /// phase and message) that the models reach.
 public record CoverageReport(Coverage coverage, Matrix matrix) {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
 
   /// Returns the error messages of this report. First come the disagreements between the measured
   /// coverage and `unreached.json`, the file that explains gaps in coverage. They are followed by
@@ -67,16 +65,13 @@ public record CoverageReport(Coverage coverage, Matrix matrix) {
     text.append('\n');
     for (int i = 0; i < matrix.reasons().size(); i++) {
       var reason = matrix.reasons().get(i);
-      text.append(
-          "[%s] %s%s%n"
-              .formatted(
-                  i + 1,
-                  switch (reason.kind()) {
-                    case BEYOND -> "possible, but beyond the models: ";
-                    case LARGE -> "in a large model: ";
-                    case CANNOT, FORBIDDEN -> "";
-                  },
-                  reason.why()));
+      var label =
+          switch (reason.kind()) {
+            case BEYOND -> "possible, but beyond the models: ";
+            case LARGE -> "in a large model: ";
+            case CANNOT, FORBIDDEN -> "";
+          };
+      text.append("[%s] %s%s%n".formatted(i + 1, label, reason.why()));
     }
     return text.toString();
   }
@@ -86,7 +81,8 @@ public record CoverageReport(Coverage coverage, Matrix matrix) {
     var text = new StringBuilder();
     for (var edge : edges()) {
       var object =
-          JSON.createObjectNode()
+          JsonMapper.shared()
+              .createObjectNode()
               .put("kind", "edge")
               .put("role", edge.role().toString())
               .put("from", edge.from())
@@ -101,7 +97,8 @@ public record CoverageReport(Coverage coverage, Matrix matrix) {
 
   private ObjectNode object(CoverageCell cell, Matrix.Entry entry) {
     var object =
-        JSON.createObjectNode()
+        JsonMapper.shared()
+            .createObjectNode()
             .put("kind", "cell")
             .put("role", cell.machine().toString())
             .put("phase", cell.phase())
@@ -129,10 +126,8 @@ public record CoverageReport(Coverage coverage, Matrix matrix) {
   }
 
   private TreeSet<Edge> edges() {
-    var edges = new TreeSet<Edge>();
-    for (var protocol : Protocol.USUAL) {
-      edges.addAll(coverage.edges(protocol));
-    }
+    var edges = new TreeSet<>(coverage.edges(SEED));
+    edges.addAll(coverage.edges(SOUND));
     return edges;
   }
 

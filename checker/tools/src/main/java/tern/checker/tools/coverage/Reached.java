@@ -85,13 +85,10 @@ public record Reached(
       MessageKind.of(message)
           .ifPresent(named -> {
             for (var role : Role.values()) {
-              named
-                  .dir()
-                  .map(dir -> Set.of(role.phase(receiver, dir)))
-                  .orElseGet(() -> role.allPhases(receiver))
-                  .forEach(phase ->
-                      cells.add(
-                          new CoverageCell(role.machine(), phase, named.messageKind().toString())));
+              var phases = named.dir().map(dir -> Set.of(role.phase(receiver, dir)));
+              for (var phase : phases.orElseGet(() -> role.allPhases(receiver))) {
+                cells.add(new CoverageCell(role.machine(), phase, named.messageKind().toString()));
+              }
             }
           });
     } else if (event instanceof Event.Hearing hearing

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tern.checker.ceph.findings.Component;
 import tern.checker.ceph.findings.Evidence;
@@ -28,29 +29,27 @@ final class FindingsParts {
   /// Returns a table that counts the findings (defects found in the model) by how likely they are
   /// to occur.
   static String scale(Findings findings) {
-    return Tables.head(List.of("likelihood", "what the trace needs", "findings"))
-        + Arrays.stream(Likelihood.values())
-            .map(it -> Tables.row(List.of(it.toString(), it.sentence(), "" + count(findings, it))))
-            .collect(joining());
+    var table = new MarkdownTable("likelihood", "what the trace needs", "findings");
+    for (var level : Likelihood.values()) {
+      table.add(
+          level, level.sentence(), count(findings, it -> it.production().likelihood() == level));
+    }
+    return table.toString();
   }
 
-  private static long count(Findings findings, Likelihood likelihood) {
-    return findings.all().stream()
-        .filter(finding -> finding.production().likelihood() == likelihood)
-        .count();
+  private static long count(Findings findings, Predicate<Finding> test) {
+    return findings.all().stream().filter(test).count();
   }
 
   /// Returns a table that defines each kind of evidence, and counts its findings for each release.
   static String evidence(Findings findings) {
     var head = new ArrayList<>(List.of("evidence", "meaning"));
     head.addAll(byRelease(it -> it.title() + " " + it.version()));
-    var table = new StringBuilder(Tables.head(head));
+    var table = new MarkdownTable(head);
     for (var verdict : Evidence.Verdict.values()) {
       var row = new ArrayList<>(List.of(verdict.toString(), verdict.sentence()));
-      row.addAll(
-          byRelease(release ->
-              findings.all().stream().filter(it -> it.evidence().on(release) == verdict).count()));
-      table.append(Tables.row(row));
+      row.addAll(byRelease(release -> count(findings, it -> it.evidence().on(release) == verdict)));
+      table.addRow(row);
     }
     return table.toString();
   }
@@ -64,24 +63,18 @@ final class FindingsParts {
     var head = new ArrayList<>(List.of("finding"));
     head.addAll(byRelease(Release::title));
     head.addAll(List.of("what an operator sees", "component", "likelihood"));
-    return Tables.head(head)
-        + findings.all().stream()
-            .sorted(FindingsList.ORDER)
-            .map(FindingsParts::row)
-            .collect(joining());
+    var table = new MarkdownTable(head);
+    findings.all().stream().sorted(FindingsList.ORDER).forEach(it -> table.addRow(row(it)));
+    return table.toString();
   }
 
-  private static String row(Finding finding) {
-    var row = new ArrayList<>(List.of(link(finding.name())));
+  private static List<String> row(Finding finding) {
+    var row = new ArrayList<>(List.of("[%s](%s#%1$s)".formatted(finding.name(), PAGE)));
     row.addAll(byRelease(finding.evidence()::on));
     row.add(finding.summary().replaceFirst("^(abort|exception): (.*)", "$1: `$2`"));
     row.add(finding.source().component().toString());
     row.add(finding.production().likelihood().toString());
-    return Tables.row(row);
-  }
-
-  private static String link(String name) {
-    return "[%s](%s#%s)".formatted(name, PAGE, name);
+    return row;
   }
 
   /// Returns a section for each withdrawn finding, which says what became of it.

@@ -61,16 +61,13 @@ final class KernelCitations {
       throws IOException {
     var type = String.valueOf(file.getFileName()).replace(".java", "");
     var path = home.relativize(file).toString();
-    JAVADOC
-        .matcher(Files.readString(file))
-        .results()
-        .forEach(javadoc -> {
-          var text = javadoc.group("text").replaceAll("\\s*///\\s*", " ");
-          var citation =
-              new Citation(type, method(javadoc.group("declaration")), path, definitions(text));
-          functions(text)
-              .forEach(name -> cited.computeIfAbsent(name, _ -> new ArrayList<>()).add(citation));
-        });
+    for (var javadoc : JAVADOC.matcher(Files.readString(file)).results().toList()) {
+      var text = javadoc.group("text").replaceAll("\\s*///\\s*", " ");
+      var citation =
+          new Citation(type, method(javadoc.group("declaration")), path, definitions(text));
+      functions(text)
+          .forEach(name -> cited.computeIfAbsent(name, _ -> new ArrayList<>()).add(citation));
+    }
   }
 
   private static String method(String declaration) {
@@ -92,17 +89,15 @@ final class KernelCitations {
   /// functions, a name without a class inherits the class of the preceding name.
   private static List<String> functions(String text) {
     var functions = new ArrayList<String>();
-    CEPH.matcher(text)
-        .results()
-        .forEach(part -> {
-          var type = "";
-          for (var quoted : QUOTED.matcher(part.group("cited")).results().toList()) {
-            type = quoted.group("type") == null ? type : quoted.group("type");
-            if (type.equals(MIGRATOR)) {
-              functions.add(quoted.group("name"));
-            }
-          }
-        });
+    for (var part : CEPH.matcher(text).results().toList()) {
+      var type = "";
+      for (var quoted : QUOTED.matcher(part.group("cited")).results().toList()) {
+        type = quoted.group("type") == null ? type : quoted.group("type");
+        if (type.equals(MIGRATOR)) {
+          functions.add(quoted.group("name"));
+        }
+      }
+    }
     return functions;
   }
 }

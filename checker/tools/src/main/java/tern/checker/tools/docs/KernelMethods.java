@@ -12,7 +12,7 @@ import tern.tla.UserError;
 
 /// Finds the kernel method that handles each event, by parsing the source of the `switch`
 /// expressions that dispatch events.
-final class KernelMethods {
+public final class KernelMethods {
   private static final String ROOT = "kernel/src/main/java/tern/kernel/";
   private static final Pattern ARM =
       Pattern.compile("(?s)case Event\\.(?<event>\\w+)\\b[^;]*?->(?<body>[^;]*);");
@@ -24,10 +24,10 @@ final class KernelMethods {
   private KernelMethods() {}
 
   /// A kernel method. `file` is the path of its source relative to the repository's root.
-  record Method(String type, String name, String file) {}
+  public record Method(String type, String name, String file) {}
 
   /// Returns the method that handles each event, by the event's name.
-  static Map<String, Method> read(Path home) {
+  public static Map<String, Method> read(Path home) {
     var methods = new HashMap<String, Method>();
     read(home, "Kernel", methods);
     read(home, "cluster/Monitor", methods);

@@ -3,7 +3,6 @@ package tern.checker.tools.docs;
 import static tern.checker.ceph.model.Manifest.Protocol.SEED;
 
 import java.nio.file.Path;
-import java.util.List;
 import tern.checker.ceph.killpoints.ExpectedKillResults;
 import tern.checker.ceph.killpoints.KillMatrix;
 import tern.checker.ceph.killpoints.KillPointPair;
@@ -31,26 +30,22 @@ final class KillPointTables {
             (_, _, _) -> {});
     var pins = ExpectedKillResults.read(spec.resolve("killpoints.json"), SEED.toString());
     var rows = new MatrixText(MODEL, SEED.toString(), model, matrix, pins).rows();
-    var text = new StringBuilder(Tables.head(rows.getFirst()));
-    rows.stream().skip(1).forEach(row -> text.append(Tables.row(row)));
-    return text.toString();
+    var table = new MarkdownTable(rows.getFirst());
+    rows.stream().skip(1).forEach(table::addRow);
+    return table.toString();
   }
 
   /// Returns a table that locates each kill point (a place for an injected crash) in the spec and
   /// in Ceph.
   static String places() {
-    var text =
-        new StringBuilder(
-            Tables.head(List.of("kill point", "name", "Ceph function", "progress so far")));
+    var table = new MarkdownTable("kill point", "name", "Ceph function", "progress so far");
     for (var point : KillPoint.values()) {
-      text.append(
-          Tables.row(
-              List.of(
-                  point.role().word() + " " + point.number(),
-                  "`" + point + "`",
-                  "`" + point.ceph() + "`",
-                  point.sentence())));
+      table.add(
+          point.role().word() + " " + point.number(),
+          "`" + point + "`",
+          "`" + point.ceph() + "`",
+          point.sentence());
     }
-    return text.toString();
+    return table.toString();
   }
 }

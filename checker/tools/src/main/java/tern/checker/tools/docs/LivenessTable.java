@@ -32,15 +32,15 @@ final class LivenessTable {
     for (var property : LivenessProperties.Property.values()) {
       heads.add(property.toString());
     }
-    var text = new StringBuilder(Tables.head(heads));
-    models.forEach(model -> text.append(row(model)));
-    return text.toString();
+    var table = new MarkdownTable(heads);
+    models.forEach(model -> table.addRow(row(model)));
+    return table.toString();
   }
 
   /// Returns the table row with the liveness results of one model. Each cell shows the result for
   /// the unrepaired protocol (`seed`). If the repaired protocol (`sound`) has a different result,
   /// the cell shows that too, after an arrow.
-  private static String row(ModelFile file) {
+  private static List<String> row(ModelFile file) {
     var seed = answers(file, SEED);
     var sound = answers(file, SOUND);
     var cells = new ArrayList<>(List.of(file.name()));
@@ -48,7 +48,7 @@ final class LivenessTable {
       boolean same = seed.get(i).equals(sound.get(i));
       cells.add(same ? seed.get(i) : seed.get(i) + " → " + sound.get(i));
     }
-    return Tables.row(cells);
+    return cells;
   }
 
   private static List<String> answers(ModelFile file, Protocol protocol) {

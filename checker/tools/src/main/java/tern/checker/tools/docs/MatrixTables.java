@@ -1,6 +1,7 @@
 package tern.checker.tools.docs;
 
 import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import tern.checker.ceph.phases.CoverageCell;
 import tern.checker.ceph.phases.PhaseMachine;
@@ -17,27 +18,22 @@ final class MatrixTables {
   static String of(Matrix matrix) {
     var text = new StringBuilder();
     for (var machine : PhaseMachine.all()) {
-      text.append("<details>\n<summary>")
-          .append(machine.title())
-          .append("</summary>\n\n")
-          .append(table(matrix, machine))
-          .append("\n</details>\n\n");
+      text.append(MarkdownTable.folded(machine.title(), table(matrix, machine))).append('\n');
     }
-    return text.append(reasons(matrix)).toString();
+    return text + MarkdownTable.folded("Why no model reaches the numbered cells", reasons(matrix));
   }
 
-  private static String table(Matrix matrix, PhaseMachine machine) {
+  private static MarkdownTable table(Matrix matrix, PhaseMachine machine) {
     var titles = Stream.concat(Stream.of(""), machine.messageKinds().stream()).toList();
-    var text = new StringBuilder(Tables.head(titles));
+    var table = new MarkdownTable(titles);
     for (var phase : machine.phases()) {
-      var cells = new ArrayList<String>();
-      cells.add(phase);
+      var cells = new ArrayList<>(List.of(phase));
       for (var messageKind : machine.messageKinds()) {
         cells.add(cell(matrix.entry(new CoverageCell(machine, phase, messageKind))));
       }
-      text.append(Tables.row(cells));
+      table.addRow(cells);
     }
-    return text.toString();
+    return table;
   }
 
   private static String cell(Matrix.Entry entry) {
@@ -53,22 +49,17 @@ final class MatrixTables {
   }
 
   private static String reasons(Matrix matrix) {
-    var text =
-        new StringBuilder(
-            "<details>\n<summary>Why no model reaches the numbered cells</summary>\n\n");
+    var text = new StringBuilder();
     for (int i = 0; i < matrix.reasons().size(); i++) {
       var reason = matrix.reasons().get(i);
-      text.append(i + 1)
-          .append(". ")
-          .append(
-              switch (reason.kind()) {
-                case BEYOND -> "*Reachable beyond the bounds of the models:* ";
-                case LARGE -> "*Only in a large model:* ";
-                case CANNOT, FORBIDDEN -> "";
-              })
-          .append(reason.why())
-          .append('\n');
+      var label =
+          switch (reason.kind()) {
+            case BEYOND -> "*Reachable beyond the bounds of the models:* ";
+            case LARGE -> "*Only in a large model:* ";
+            case CANNOT, FORBIDDEN -> "";
+          };
+      text.append("%s. %s%s\n".formatted(i + 1, label, reason.why()));
     }
-    return text.append("\n</details>\n").toString();
+    return text.toString();
   }
 }

@@ -13,17 +13,11 @@ final class MigratorFunctions {
   /// to be modelled.
   enum Kind {
     /// The spec and the kernel model the function.
-    MODELLED(""),
+    MODELLED,
     /// The function does nothing that the model needs.
-    NONE("none"),
+    NONE,
     /// The function should be modelled, but is not yet.
-    OPEN("open");
-
-    private final String field;
-
-    Kind(String field) {
-      this.field = field;
-    }
+    OPEN
   }
 
   /// A function of `Migrator.cc`.
@@ -44,14 +38,10 @@ final class MigratorFunctions {
     var fields = json.object("name", "line", "none", "open");
     var name = fields.get("name").string();
     int line = fields.get("line").count();
-    if (fields.has(Kind.NONE.field) && fields.has(Kind.OPEN.field)) {
+    if (fields.has("none") && fields.has("open")) {
       throw json.error("expected one of none and open");
     }
-    for (var kind : List.of(Kind.NONE, Kind.OPEN)) {
-      if (fields.has(kind.field)) {
-        return new Function(name, line, kind, fields.get(kind.field).string());
-      }
-    }
-    return new Function(name, line, Kind.MODELLED, "");
+    var kind = fields.has("none") ? Kind.NONE : fields.has("open") ? Kind.OPEN : Kind.MODELLED;
+    return new Function(name, line, kind, fields.text(kind == Kind.NONE ? "none" : "open"));
   }
 }

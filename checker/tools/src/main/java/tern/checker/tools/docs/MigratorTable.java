@@ -14,25 +14,18 @@ import tern.tla.syntax.ParsedSpec;
 
 /// Generates the table in `spec/coverage/COVERAGE.md`: each function of Ceph's `Migrator.cc` with
 /// the TLA+ definitions and kernel methods that model it, or the reason why none does.
-final class MigratorTable {
-  private final Map<String, List<Citation>> kernel;
-  private final ParsedSpec spec;
-
-  private MigratorTable(Path home) {
-    this.kernel = KernelCitations.read(home);
-    this.spec = SpecModules.in(home.resolve("spec")).parsed();
-  }
+record MigratorTable(Map<String, List<Citation>> kernel, ParsedSpec spec) {
 
   /// Returns a Markdown table of the functions in Ceph's `Migrator.cc`, each with the TLA+
   /// definitions and kernel methods that model it. `home` is the root directory of the repository.
   static String of(Path home) {
-    var table = new MigratorTable(home);
-    var text =
-        new StringBuilder(
-            Tables.head(List.of("line", "function", "TLA+", "kernel", "why not modelled")));
+    var sources =
+        new MigratorTable(
+            KernelCitations.read(home), SpecModules.in(home.resolve("spec")).parsed());
+    var table = new MarkdownTable("line", "function", "TLA+", "kernel", "why not modelled");
     MigratorFunctions.read(home.resolve("spec/coverage/functions.json"))
-        .forEach(function -> text.append(Tables.row(table.row(function))));
-    return text.toString();
+        .forEach(function -> table.addRow(sources.row(function)));
+    return table.toString();
   }
 
   private List<String> row(Function function) {

@@ -28,44 +28,39 @@ final class ModelTables {
   /// without and with repairs, the violations in the unrepaired protocol, and the time that a check
   /// takes.
   static String models(Manifest manifest, RecordedTimes seconds) {
-    var text =
-        new StringBuilder(
-            Tables.head(
-                List.of(
-                    "model",
-                    "scenario",
-                    "set",
-                    "states",
-                    "states, repaired",
-                    "depth",
-                    "violations",
-                    "seconds")));
+    var table =
+        new MarkdownTable(
+            "model",
+            "scenario",
+            "set",
+            "states",
+            "states, repaired",
+            "depth",
+            "violations",
+            "seconds");
     for (var model : manifest.models().stream().sorted(BY_THEME).toList()) {
       var expected = Objects.requireNonNull(model.protocols().get(SEED), model.name());
       var repaired = model.protocols().get(SOUND);
-      text.append(
-          Tables.row(
-              List.of(
-                  "[%s](spec/models/%s.cfg)".formatted(model.name(), model.name()),
-                  model.purpose(),
-                  model.size().toString(),
-                  Units.number(expected.distinct()),
-                  repaired == null ? "" : Units.number(repaired.distinct()),
-                  "" + expected.depth(),
-                  violations(expected),
-                  Units.number(seconds.of(model.name())))));
+      table.add(
+          "[%s](spec/models/%s.cfg)".formatted(model.name(), model.name()),
+          model.purpose(),
+          model.size(),
+          Units.number(expected.distinct()),
+          repaired == null ? "" : Units.number(repaired.distinct()),
+          expected.depth(),
+          violations(expected),
+          Units.number(seconds.of(model.name())));
     }
-    return text.append('\n').append(seconds.how()).append('\n').toString();
+    return table + "\n" + seconds.how() + "\n";
   }
 
   /// Returns a table of the corrections of the model.
   static String corrections() {
-    var text =
-        new StringBuilder(Tables.head(List.of("correction", "revision", "the corrected model")));
+    var table = new MarkdownTable("correction", "revision", "the corrected model");
     for (var it : Correction.values()) {
-      text.append(Tables.row(List.of("`" + it + "`", "" + it.revision(), it.sentence())));
+      table.add("`" + it + "`", it.revision(), it.sentence());
     }
-    return text.toString();
+    return table.toString();
   }
 
   private static String violations(Expected expected) {
@@ -77,23 +72,18 @@ final class ModelTables {
   /// Returns a table of all repairs to the protocol. Each row gives the change, its location in
   /// Ceph, and the violation that reappears if only this repair is switched off.
   static String repairs(List<Need> needs) {
-    var text =
-        new StringBuilder(
-            Tables.head(
-                List.of("repair", "change", "place in Ceph", "violation without this repair")));
+    var table =
+        new MarkdownTable("repair", "change", "place in Ceph", "violation without this repair");
     for (var repair : Repair.values()) {
-      text.append(
-          Tables.row(
-              List.of(
-                  "`" + repair + "`",
-                  repair.sentence(),
-                  "`" + repair.ceph() + "`",
-                  needs.stream()
-                      .filter(need -> need.repair() == repair)
-                      .map(ModelTables::violated)
-                      .collect(joining(", ")))));
+      var violations =
+          needs.stream().filter(it -> it.repair() == repair).map(ModelTables::violated);
+      table.add(
+          "`" + repair + "`",
+          repair.sentence(),
+          "`" + repair.ceph() + "`",
+          violations.collect(joining(", ")));
     }
-    return text.toString();
+    return table.toString();
   }
 
   private static String violated(Need need) {

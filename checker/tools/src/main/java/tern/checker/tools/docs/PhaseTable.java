@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
@@ -20,33 +19,23 @@ import tern.checker.ceph.phases.Role;
 /// Generates the manual's table that maps each action to its TLA+ module, kernel method and Ceph
 /// function. Actions are grouped by the phase that they lead to; actions that change no phase come
 /// last.
-final class PhaseTable {
+record PhaseTable(Map<String, SpecActions.Action> spec, Map<String, KernelMethods.Method> kernel) {
   private static final String OTHERS = "no change of phase";
-
-  private final SequencedMap<String, SpecActions.Action> spec;
-  private final Map<String, KernelMethods.Method> kernel;
-
-  private PhaseTable(Path home) {
-    this.spec = SpecActions.read(home.resolve("spec"));
-    this.kernel = KernelMethods.read(home);
-  }
 
   /// Returns a Markdown table that gives the TLA+ module, the kernel method and the Ceph function
   /// of each action. Each action is listed under the phases that it leads to, according to the
   /// phase transitions in `edges`.
   static String of(Path home, SortedSet<Edge> edges) {
-    var table = new PhaseTable(home);
-    var text =
-        new StringBuilder(
-            Tables.head(List.of("leads to", "TLA+ action", "kernel method", "Ceph function")));
+    var sources = new PhaseTable(SpecActions.read(home.resolve("spec")), KernelMethods.read(home));
+    var table = new MarkdownTable("leads to", "TLA+ action", "kernel method", "Ceph function");
     var left = new LinkedHashSet<>(Actions.all().stream().map(Actions.Action::name).toList());
     actionsByPhase(edges)
         .forEach((phase, actions) -> {
-          table.addRows(text, phase, actions);
+          sources.addRows(table, phase, actions);
           left.removeAll(actions);
         });
-    table.addRows(text, OTHERS, left);
-    return text.toString();
+    sources.addRows(table, OTHERS, left);
+    return table.toString();
   }
 
   /// Returns a map from the title of each phase to the actions that lead to that phase. The end of
@@ -76,10 +65,10 @@ final class PhaseTable {
     };
   }
 
-  private void addRows(StringBuilder text, String phase, SequencedSet<String> actions) {
+  private void addRows(MarkdownTable table, String phase, SequencedSet<String> actions) {
     var title = phase;
     for (var action : actions) {
-      text.append(Tables.row(List.of(title, specCell(action), javaCell(action), ceph(action))));
+      table.add(title, specCell(action), javaCell(action), ceph(action));
       title = "";
     }
   }

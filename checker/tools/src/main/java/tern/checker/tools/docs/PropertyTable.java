@@ -2,7 +2,6 @@ package tern.checker.tools.docs;
 
 import static java.util.stream.Collectors.joining;
 
-import java.util.List;
 import tern.checker.ceph.liveness.LivenessProperties;
 import tern.checker.ceph.model.PropertySentence;
 import tern.kernel.invariant.Guarantee;
@@ -15,25 +14,15 @@ final class PropertyTable {
   /// Returns a table of the invariants and action properties in the spec's order, followed by the
   /// liveness properties.
   static String mustHold() {
-    var text =
-        new StringBuilder(
-            Tables.head(List.of("property", "checks", "meaning", "consequence of a violation")));
+    var table = new MarkdownTable("property", "checks", "meaning", "consequence of a violation");
     for (var it : Invariants.mustHold()) {
-      text.append(row(it.name(), Guarantee.describe(it.name()), it.sentence(), it.withoutIt()));
+      table.add(
+          "`" + it.name() + "`", Guarantee.describe(it.name()), it.sentence(), it.withoutIt());
     }
-    for (var property : LivenessProperties.Property.values()) {
-      text.append(
-          row(
-              property.toString(),
-              Guarantee.NO_HANG.toString(),
-              property.sentence(),
-              property.withoutIt()));
+    for (var it : LivenessProperties.Property.values()) {
+      table.add("`" + it + "`", Guarantee.NO_HANG, it.sentence(), it.withoutIt());
     }
-    return text.toString();
-  }
-
-  private static String row(String name, String checks, String sentence, String withoutIt) {
-    return Tables.row(List.of("`" + name + "`", checks, sentence, withoutIt));
+    return table.toString();
   }
 
   /// Returns a list of the reachability goals. Each goal is a condition that at least one model

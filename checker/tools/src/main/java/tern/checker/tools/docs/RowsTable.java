@@ -44,11 +44,9 @@ final class RowsTable {
     for (var kind : Reasons.Kind.values()) {
       heads.add(kind.toString());
     }
-    var text = new StringBuilder(Tables.head(heads));
-    for (var section : report.sections()) {
-      text.append(Tables.row(counts(section, report.of(section))));
-    }
-    return text.toString();
+    var table = new MarkdownTable(heads);
+    report.sections().forEach(section -> table.addRow(counts(section, report.of(section))));
+    return table.toString();
   }
 
   private static List<String> counts(String section, List<Line> lines) {
@@ -56,44 +54,28 @@ final class RowsTable {
         new ArrayList<>(List.of(section, ABOUT.getOrDefault(section, ""), "" + lines.size()));
     cells.add("" + lines.stream().filter(line -> line.coveredBy().isPresent()).count());
     for (var kind : Reasons.Kind.values()) {
-      long count =
-          lines.stream()
-              .filter(line -> line.reason().filter(reason -> reason.kind() == kind).isPresent())
-              .count();
+      var reasons = lines.stream().flatMap(line -> line.reason().stream());
+      long count = reasons.filter(reason -> reason.kind() == kind).count();
       cells.add(count == 0 ? "" : "" + count);
     }
     return cells;
   }
 
   private static String rows(RuleReport report) {
-    var text =
-        new StringBuilder(
-            "<details>\n<summary>Every row, with the smallest model that exercises it</summary>\n\n");
-    text.append(Tables.head(List.of("section", "row", "rule", "model")));
+    var table = new MarkdownTable("section", "row", "rule", "model");
     for (var line : report.lines()) {
+      var row = line.row();
       line.coveredBy()
-          .ifPresent(model ->
-              text.append(
-                  Tables.row(
-                      List.of(
-                          line.row().section(),
-                          "`" + line.row().id() + "`",
-                          line.row().words(),
-                          model.where()))));
+          .ifPresent(it -> table.add(row.section(), "`" + row.id() + "`", row.words(), it.where()));
     }
-    return text.append("\n</details>\n").toString();
+    return MarkdownTable.folded("Every row, with the smallest model that exercises it", table);
   }
 
   private static String reasons(RuleReport report) {
     var text = new StringBuilder("Rows that no model exercises, and why:\n\n");
     for (var reason : report.reasons()) {
-      text.append("- *")
-          .append(reason.kind())
-          .append(":* ")
-          .append(reason.rows().stream().map("`%s`"::formatted).collect(joining(", ")))
-          .append(". ")
-          .append(reason.why())
-          .append('\n');
+      var rows = reason.rows().stream().map("`%s`"::formatted).collect(joining(", "));
+      text.append("- *%s:* %s. %s\n".formatted(reason.kind(), rows, reason.why()));
     }
     return text.toString();
   }

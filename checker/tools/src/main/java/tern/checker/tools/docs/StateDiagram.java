@@ -18,30 +18,24 @@ final class StateDiagram {
   /// Returns the state diagram of `role` as a Markdown code block. The phase transitions in `edges`
   /// become its arrows; those of other roles are ignored.
   static String of(Role role, Collection<Edge> edges) {
+    // An arrow is an edge without its action. Arrows sort in the order of the phases.
     var arrows =
         edges.stream()
             .filter(edge -> edge.role() == role)
             .sorted()
             .collect(
                 groupingBy(
-                    edge -> new Arrow(role, edge.from(), edge.to()),
+                    edge -> new Edge(role, edge.from(), edge.to(), ""),
                     TreeMap::new,
                     mapping(Edge::action, joining("<br/>"))));
     var text = new StringBuilder("```mermaid\nstateDiagram-v2\n");
     arrows.forEach((arrow, actions) ->
-        text.append("    %s --> %s: %s\n".formatted(name(arrow.from), name(arrow.to), actions)));
+        text.append(
+            "    %s --> %s: %s\n".formatted(name(arrow.from()), name(arrow.to()), actions)));
     return text.append("```\n").toString();
   }
 
   private static String name(String phase) {
     return phase.equals(PhaseMachine.NONE) ? "[*]" : phase;
-  }
-
-  /// An arrow of the diagram, from one phase to another. Arrows sort in the order of the phases.
-  private record Arrow(Role role, String from, String to) implements Comparable<Arrow> {
-    @Override
-    public int compareTo(Arrow other) {
-      return new Edge(role, from, to, "").compareTo(new Edge(other.role, other.from, other.to, ""));
-    }
   }
 }

@@ -1,8 +1,7 @@
 package tern.checker.tools.docs;
 
 import java.nio.file.Path;
-import java.util.List;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import tern.checker.tools.corruption.DetectedCorruptions;
 import tern.checker.tools.corruption.StateReport;
 import tern.checker.tools.corruption.UndetectedCorruptions;
@@ -20,30 +19,22 @@ final class StateTable {
     var reasons = UndetectedCorruptions.read(spec.resolve("coverage/unnoticed.json"));
     var report =
         StateReport.of(DetectedCorruptions.read(spec.resolve("coverage/noticed.json")), reasons);
-    var text =
-        new StringBuilder(
-            "<details>\n<summary>Every component, with the properties that detect a wrong value</summary>\n\n");
-    text.append(Tables.head(List.of("component", "detected by")));
+    var table = new MarkdownTable("component", "detected by");
     for (var line : report.lines()) {
       if (!line.noticedBy().isEmpty()) {
-        text.append(
-            Tables.row(List.of("`" + line.component() + "`", String.join(", ", line.noticedBy()))));
+        table.add("`" + line.component() + "`", String.join(", ", line.noticedBy()));
       }
     }
-    return text.append("\n</details>\n\n").append(reasons(reasons)).toString();
+    var summary = "Every component, with the properties that detect a wrong value";
+    return MarkdownTable.folded(summary, table) + "\n" + reasons(reasons);
   }
 
   private static String reasons(UndetectedCorruptions reasons) {
     var text =
         new StringBuilder("Components in which no property detects a wrong value, and why:\n\n");
-    for (var why : new TreeSet<>(reasons.why().values())) {
-      var components =
-          reasons.why().entrySet().stream()
-              .filter(entry -> entry.getValue().equals(why))
-              .map(entry -> "`" + entry.getKey() + "`")
-              .toList();
-      text.append("- ").append(String.join(", ", components)).append(": ").append(why).append('\n');
-    }
+    var byReason = new TreeMap<String, String>();
+    reasons.why().forEach((it, why) -> byReason.merge(why, "`" + it + "`", "%s, %s"::formatted));
+    byReason.forEach((why, components) -> text.append("- %s: %s\n".formatted(components, why)));
     return text.toString();
   }
 }

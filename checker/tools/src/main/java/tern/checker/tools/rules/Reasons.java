@@ -1,10 +1,10 @@
 package tern.checker.tools.rules;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import tern.checker.ceph.model.LocatedJson;
 
 /// The hand-written reasons why no model exercises certain protocol rules ([CoverageRule]), from
@@ -61,21 +61,13 @@ public record Reasons(List<Reason> reasons) {
   /// the file is malformed, names an unknown rule, or gives a rule two reasons.
   public static Reasons read(Path file) {
     var named = new TreeSet<String>();
-    var reasons = new ArrayList<Reason>();
-    for (var json : LocatedJson.read(file).object("reasons").get("reasons").array()) {
-      reasons.add(reason(json, named));
-    }
-    return new Reasons(reasons);
+    var reasons = LocatedJson.read(file).object("reasons").get("reasons").array();
+    return new Reasons(reasons.stream().map(json -> reason(json, named)).toList());
   }
 
   private static Reason reason(LocatedJson json, TreeSet<String> named) {
     var fields = json.object("rows", "leftOut", "always", "cannot", "beyond", "elsewhere");
-    var kinds = new ArrayList<Kind>();
-    for (var kind : Kind.values()) {
-      if (fields.has(kind.field)) {
-        kinds.add(kind);
-      }
-    }
+    var kinds = Stream.of(Kind.values()).filter(kind -> fields.has(kind.field)).toList();
     if (kinds.size() != 1) {
       throw json.error(
           "expected exactly one of the fields leftOut, always, cannot, beyond and elsewhere");
