@@ -1,5 +1,6 @@
 package tern.checker.cli;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.binding.PageStart;
+import tern.checker.binding.TraceView;
 import tern.checker.binding.report.Units;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.cli.html.Browser;
@@ -21,6 +23,7 @@ import tern.checker.cli.html.PageServer;
 import tern.checker.cli.html.SavedTrace;
 import tern.checker.cli.lesson.Course;
 import tern.harness.Plain;
+import tern.tla.trace.TraceReader;
 
 /// The options that choose the content of the browser page, for `page` and `serve`.
 @Command(modelTransformer = AbstractPageCommand.WithoutJson.class)
@@ -31,8 +34,8 @@ abstract class AbstractPageCommand extends BindingCommand {
       completionCandidates = KnownModels.class,
       description =
           "Open the page on MODEL, so that you can choose each step yourself: a "
-              + "model name, a .cfg file, an example or a Java class. A .json file that a "
-              + "failed test has written opens as a trace (default: start with the "
+              + "model name, a .cfg file, an example or a Java class. A trace of TLC, Apalache or Quint, or a .json file that a "
+              + "failed test has written, opens as a trace (default: start with the "
               + "lessons).")
   private @Nullable String name;
 
@@ -83,14 +86,29 @@ abstract class AbstractPageCommand extends BindingCommand {
     if (!lessons.isEmpty()) {
       return course().page();
     }
-    if (name == null || name.endsWith(".json")) {
+    var foreign = name == null ? null : foreignTrace(Path.of(name));
+    if (name == null || foreign != null || name.endsWith(".json")) {
       refuse(
           option -> !option.matches("--output|--serve|--port"),
           "%1$s requires a model or a class, as in tern " + spec.name() + " MODEL %1$s ...");
+      if (foreign != null) {
+        return PageFile.of(foreign);
+      }
       return name == null ? null : PageFile.of(SavedTrace.read(Path.of(name)));
     }
     var titles = Stream.of(steps.split(";", -1)).filter(it -> !it.isBlank()).toList();
     return PageFile.of(bind(models, name).page(new PageStart(titles, goal)));
+  }
+
+  /// Returns the trace in `file` if it is a trace of an unknown spec, and otherwise null.
+  private @Nullable TraceView foreignTrace(Path file) {
+    if (!Files.isRegularFile(file) || !file.toString().matches(".*[./].*(?<!\\.cfg|\\.tla)")) {
+      return null;
+    }
+    var text = TraceReader.text(file);
+    return isForeign(text) && TraceReader.looksLikeTrace(text)
+        ? open(models, file, null).foreign()
+        : null;
   }
 
   private Course course() {

@@ -16,6 +16,7 @@ import tern.checker.binding.TraceView;
 import tern.checker.binding.report.TraceConclusion;
 import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.binding.userclass.ClassPath;
+import tern.checker.binding.userclass.ForeignTrace;
 import tern.checker.binding.userclass.UserCodeErrors;
 import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.format.TraceFormat;
@@ -62,7 +63,8 @@ abstract class BindingCommand extends Subcommand {
   /// A trace that was read from a file, with the model or class that it belongs to.
   ///
   /// @param binding the model or class; null if neither the file nor the user names one
-  record OpenTrace(Trace trace, @Nullable Binding<?, ?, ?> binding) {}
+  /// @param foreign the trace as it is recorded, if it belongs to an unknown spec; otherwise null
+  record OpenTrace(Trace trace, @Nullable Binding<?, ?, ?> binding, @Nullable TraceView foreign) {}
 
   @Override
   public Integer call() {
@@ -97,13 +99,17 @@ abstract class BindingCommand extends Subcommand {
   OpenTrace open(ModelOptions models, Path file, @Nullable String model) {
     var text = TraceReader.text(file);
     StepsFile.refuseAsTrace(file, text);
+    if (model == null && isForeign(text)) {
+      var trace = TraceReader.parse(file.toString(), text, new TraceSpec(Map.of(), _ -> true));
+      return new OpenTrace(trace, null, ForeignTrace.view(trace, text));
+    }
     var header = MODEL.matcher(text);
     var name = model != null ? model : header.lookingAt() ? header.group(1) : "";
     if (isClass(name)) {
       var head =
           TraceReader.parse(file.toString(), text, new TraceSpec(Map.of(), _ -> false)).head();
       var binding = load(name, models.set.over(head.set()));
-      return new OpenTrace(binding.parse(file.toString(), text), binding);
+      return new OpenTrace(binding.parse(file.toString(), text), binding, null);
     }
     refuseClassOptions();
     if (ClusterSize.named(name).isPresent()) {
@@ -111,7 +117,12 @@ abstract class BindingCommand extends Subcommand {
     }
     var trace = TraceFile.parse(file.toString(), text);
     name = model != null ? model : trace.head().model();
-    return new OpenTrace(trace, name == null ? null : models.chooseCompatible(name, trace));
+    return new OpenTrace(trace, name == null ? null : models.chooseCompatible(name, trace), null);
+  }
+
+  /// Whether a trace has neither Tern's header nor the main variables of Ceph's protocol.
+  static boolean isForeign(String text) {
+    return !text.matches("(?s).*\"tern(Page)?\"\\s*:.*|(?=.*\\bmds\\b).*\\bnet\\b.*");
   }
 
   /// Replays a trace, and names on stderr any fields of the state that an older trace lacks.

@@ -32,7 +32,7 @@ import tern.tla.trace.ValuePath;
       "Shows a trace as a sequence diagram, reduces it, or converts it.",
       "The diagram shows each step with its changes, and explains any violation. Reads "
           + "traces in Tern's NDJSON format, in Apalache's ITF format, and in TLC's text or "
-          + "JSON output.",
+          + "JSON output. A trace of any other spec is shown as it is recorded.",
       "Exit code: 0 the trace was shown or written; 1 only its beginning could be checked, because it predates a correction of the model; 2 bad input.",
     },
     footer = {
@@ -95,6 +95,15 @@ final class ExplainCommand extends BindingCommand {
           "--fewest-faults cannot be combined with --waiting; remove one of the two options");
     }
     var opened = open(models, file, model);
+    if (opened.foreign() != null) {
+      var needs = " needs the trace's model, which the file does not name; add --model MODEL";
+      refuse(option -> !option.matches("--format|--output|--width"), "%s" + needs);
+      if (!formats.format().toString().matches("terminal|mermaid|html")) {
+        throw new UserError("--format " + formats.format() + needs);
+      }
+      formats.print(opened.foreign(), out());
+      return true;
+    }
     try {
       return explain(opened.trace(), opened.binding());
     } catch (TraceFormatException e) {

@@ -84,6 +84,15 @@ final class PageCommandTest {
   }
 
   @Test
+  void aTraceOfAnotherSpecOpensWithoutItsModel() throws IOException {
+    Files.writeString(
+        directory.resolve("a.itf.json"), "{\"states\":[{\"x\":1},{\"x\":2}],\"loop\":0}");
+    Files.writeString(directory.resolve("b.out"), "State 1: <Initial predicate>\nx = 1\n\n");
+    assertEquals(2, data(0, "page TMP/a.itf.json").at("/graphs/0/trace/loop").asInt());
+    assertEquals("b", data(0, "page TMP/b.out").get("title").asString());
+  }
+
+  @Test
   void aModelTakesAGoalToo() {
     var goal = "r0 exporting /a is FREEZING";
     var steps = " --steps 'ExportDir(r0, /a, r1)'";

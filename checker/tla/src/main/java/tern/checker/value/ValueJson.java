@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import tern.checker.engine.Internal;
 import tern.tla.json.JacksonTokens;
@@ -27,7 +28,13 @@ public final class ValueJson {
   /// The maximum number of characters of an invalid value that an error message quotes.
   private static final int EXCERPT_LENGTH = 60;
 
-  private ValueJson() {}
+  /// Receives the error for each value that is valid in ITF but not in TLC. If it returns, the
+  /// value is read as a string.
+  private final Consumer<String> unsupported;
+
+  private ValueJson(Consumer<String> unsupported) {
+    this.unsupported = unsupported;
+  }
 
   /// Converts a value to JSON.
   public static JsonNode toJson(Value value) {
@@ -63,6 +70,20 @@ public final class ValueJson {
   /// Reads the value that begins at the current token of any JSON parser.
   @Internal
   public static Value fromTokens(JsonTokens json) {
+    return new ValueJson(
+            error -> {
+              throw new IllegalArgumentException(error);
+            })
+        .read(json);
+  }
+
+  /// Like [#fromTokens], but reads a large integer or an `#unserializable` value as its text.
+  @Internal
+  public static Value lenient(JsonTokens json) {
+    return new ValueJson(unused -> {}).read(json);
+  }
+
+  private Value read(JsonTokens json) {
     return switch (json.currentToken()) {
       case VALUE_TRUE -> Value.of(true);
       case VALUE_FALSE -> Value.of(false);
@@ -74,7 +95,7 @@ public final class ValueJson {
     };
   }
 
-  private static Value fromObject(JsonTokens json) {
+  private Value fromObject(JsonTokens json) {
     Map<Value, Value> fields = new TreeMap<>();
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = json.text();
@@ -85,13 +106,13 @@ public final class ValueJson {
         return special(name, json);
       }
       json.nextToken();
-      fields.put(new Str(name), fromTokens(json));
+      fields.put(new Str(name), read(json));
     }
     return Fn.of(fields);
   }
 
   /// Reads one of ITF's tagged objects, such as `{"#set": [...]}`, whose only key is `name`.
-  private static Value special(String name, JsonTokens json) {
+  private Value special(String name, JsonTokens json) {
     json.nextToken();
     Value value =
         switch (name) {
@@ -100,8 +121,7 @@ public final class ValueJson {
           case "#map" -> function(json);
           case "#bigint" -> integer(string(name, json));
           case "#unserializable" ->
-              throw new IllegalArgumentException(
-                  "the trace marks a value as #unserializable: " + brief(string(name, json)));
+              asText("the trace marks a value as #unserializable", string(name, json));
           default -> throw new IllegalArgumentException("not a TLA+ value: {" + brief(name) + "}");
         };
     if (json.nextToken() != JsonToken.END_OBJECT) {
@@ -111,7 +131,7 @@ public final class ValueJson {
     return value;
   }
 
-  private static Value function(JsonTokens json) {
+  private Value function(JsonTokens json) {
     Map<Value, Value> mappings = new TreeMap<>();
     requireArray(json);
     while (json.nextToken() != JsonToken.END_ARRAY) {
@@ -127,11 +147,11 @@ public final class ValueJson {
     return Fn.of(mappings);
   }
 
-  private static List<Value> elements(JsonTokens json) {
+  private List<Value> elements(JsonTokens json) {
     requireArray(json);
     List<Value> elements = new ArrayList<>();
     while (json.nextToken() != JsonToken.END_ARRAY) {
-      elements.add(fromTokens(json));
+      elements.add(read(json));
     }
     return elements;
   }
@@ -150,16 +170,20 @@ public final class ValueJson {
     return json.text();
   }
 
-  private static Value integer(String digits) {
+  private Value integer(String digits) {
     if (!INTEGER.matcher(digits).matches()) {
       throw new IllegalArgumentException("not an integer: " + brief(digits));
     }
     try {
       return Int.of(Integer.parseInt(digits));
-    } catch (NumberFormatException e) {
-      throw new IllegalArgumentException(
-          "an integer does not fit in TLC's 32 bits: " + brief(digits), e);
+    } catch (NumberFormatException ignored) {
+      return asText("an integer does not fit in TLC's 32 bits", digits);
     }
+  }
+
+  private Value asText(String error, String text) {
+    unsupported.accept(error + ": " + brief(text));
+    return new Str(text);
   }
 
   /// Describes the current token briefly, for an error message.

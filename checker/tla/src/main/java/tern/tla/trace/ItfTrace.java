@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -104,6 +105,7 @@ public final class ItfTrace {
           file, 1, "this JSON is not a trace: expected an object with \"states\" (ITF)");
     }
     if (head.equals(TraceHeader.UNKNOWN)) {
+      steps.replaceAll(ToolVariables::withAction);
       steps.replaceAll(it ->
           it.call() == null || spec.isAction(it.call().action())
               ? it
@@ -111,7 +113,7 @@ public final class ItfTrace {
     }
     Trace trace = new Trace(file, line, head, steps);
     return loop == null || loop.value().isNull() || steps.isEmpty()
-        ? trace
+        ? ToolVariables.withLoop(trace)
         : LoopClosing.close(trace, loop.number(steps.size() - 1), loop.line(), null);
   }
 
@@ -197,14 +199,23 @@ public final class ItfTrace {
       } else if (name.startsWith("#") || others.contains(name) || name.equals(TraceSpec.COUNTER)) {
         json.skipChildren();
       } else {
-        variables.put(name, ValueCoercion.fit(spec.form(name), ValueJson.fromTokens(json)));
+        ValueSchema form = spec.form(name);
+        Value value =
+            form instanceof ValueSchema.Atom ? ValueJson.lenient(json) : ValueJson.fromTokens(json);
+        variables.put(name, ValueCoercion.fit(form, value));
       }
     }
     return Value.record(variables);
   }
 
   /// Returns a behaviour as ITF text, with one line for each state.
-  public static String write(TraceHeader head, ValuePath behaviour, Map<String, ValueSchema> spec) {
+  ///
+  /// @param text formats the action of a step
+  public static String write(
+      TraceHeader head,
+      ValuePath behaviour,
+      Map<String, ValueSchema> spec,
+      Function<NamedCall, String> text) {
     ObjectNode meta = HeadJson.write(head);
     meta.put("format", "ITF").put("format-description", DESCRIPTION);
     ArrayNode variables = JsonNodeFactory.instance.arrayNode();
@@ -213,7 +224,8 @@ public final class ItfTrace {
     List<String> states = new ArrayList<>();
     states.add(state(0, NamedCall.INIT, behaviour.initial(), sorted).toString());
     for (ValuePath.Move move : behaviour.moves()) {
-      states.add(state(states.size(), String.valueOf(move.call()), move.next(), sorted).toString());
+      String action = move.call() == null ? "null" : text.apply(move.call());
+      states.add(state(states.size(), action, move.next(), sorted).toString());
     }
     OptionalInt loop = loop(behaviour);
     if (loop.isPresent() && loop.getAsInt() < behaviour.moves().size()) {

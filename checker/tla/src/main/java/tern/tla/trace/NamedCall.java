@@ -47,8 +47,7 @@ public record NamedCall(String action, Map<String, Value> parameters) {
       return true;
     }
     return parameters.containsKey("_1")
-        && (toString().equals(other.toString())
-            || toString().equals(other.named(List.of()).toString()));
+        && (toString().equals(other.toString()) || toString().equals(other.plain()));
   }
 
   /// Returns this call with other names for its parameters, as in [#of].
@@ -66,6 +65,11 @@ public record NamedCall(String action, Map<String, Value> parameters) {
         : parameters.entrySet().stream()
             .map(parameter -> show(parameter.getKey(), parameter.getValue()))
             .collect(Collectors.joining(", ", action + "(", ")"));
+  }
+
+  /// Like [#toString], but takes no parameter for a rank.
+  public String plain() {
+    return named(List.of()).toString();
   }
 
   /// Formats the value of the parameter `name` for a reader. The parameters `r` and `p` hold ranks,

@@ -38,6 +38,11 @@ public interface ReplayTarget {
     return Optional.empty();
   }
 
+  /// Returns the text of a call in a message.
+  default String text(NamedCall call) {
+    return call.toString();
+  }
+
   /// Receives each step that a replay has accepted, with the action that the trace records for it.
   /// A machine needs this only if its steps depend on more than the state that the trace shows.
   default void follow(@Nullable NamedCall call, Value next) {}

@@ -75,6 +75,11 @@ public final class TraceReader {
                         + " {\"tern\": 1), ITF, or TLC's text (State 1: ...)"));
   }
 
+  /// Whether `text` appears to be a trace in JSON, or to have the headings of TLC's states.
+  public static boolean looksLikeTrace(String text) {
+    return JsonSource.looksLikeTrace(text) || !TlcLines.of(text).places().isEmpty();
+  }
+
   private static void checkForm(Trace trace) {
     if (trace.steps().isEmpty()) {
       throw new TraceFormatException(trace.file(), 1, "the trace has no steps");

@@ -138,14 +138,15 @@ public final class TraceReplay {
           call == null
               ? ""
               : machine.whyDisabled(state, call).map(it -> ", because " + it).orElse("");
-      return differs(step, call + " is not enabled" + why + "; enabled: " + enabled, List.of());
+      return differs(
+          step, text(call) + " is not enabled" + why + "; enabled: " + enabled, List.of());
     }
     if (expected == null) {
       String why =
-          calls(named).equals(String.valueOf(step.call()))
+          calls(named).equals(text(call))
               ? " has several outcomes, and the trace has no states to tell them apart"
               : " is ambiguous; it matches " + calls(named);
-      return differs(step, step.call() + why, List.of());
+      return differs(step, text(call) + why, List.of());
     }
     ValuePath.Move nearest =
         named.stream()
@@ -153,8 +154,8 @@ public final class TraceReplay {
             .orElseThrow();
     String what =
         step.call() == null
-            ? "no action leads to this state; the closest is " + nearest.call()
-            : nearest.call() + " leads to a different state";
+            ? "no action leads to this state; the closest is " + text(nearest.call())
+            : text(nearest.call()) + " leads to a different state";
     return differs(step, what, differences(expected, nearest.next()));
   }
 
@@ -170,11 +171,15 @@ public final class TraceReplay {
     return new Divergence(behaviour(), step.line(), done.size() + 1, what, differences);
   }
 
-  private static String calls(List<ValuePath.Move> moves) {
+  private String text(@Nullable NamedCall call) {
+    return call == null ? "a step" : machine.text(call);
+  }
+
+  private String calls(List<ValuePath.Move> moves) {
     return moves.isEmpty()
         ? "nothing"
         : moves.stream()
-            .map(move -> String.valueOf(move.call()))
+            .map(move -> text(move.call()))
             .distinct()
             .collect(Collectors.joining(", "));
   }

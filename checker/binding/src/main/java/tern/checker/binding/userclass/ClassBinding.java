@@ -291,7 +291,7 @@ public record ClassBinding(
       violated(state).findAny().ifPresent(_ -> marks.add(Mark.RED));
       dot.box(from, List.of(ClassSteps.state(state).toString()), marks);
       graph.forEachStep(
-          from, (event, to) -> dot.arrow(from, to, ClassSteps.call(event).toString(), List.of()));
+          from, (event, to) -> dot.arrow(from, to, ClassSteps.call(event).plain(), List.of()));
     }
     return Optional.of(dot.text(name));
   }

@@ -97,6 +97,11 @@ final class ClassMachine implements ReplayTarget {
     return named.stream().map(Candidate::move).distinct().toList();
   }
 
+  @Override
+  public String text(NamedCall call) {
+    return call.plain();
+  }
+
   /// Only a model checker's trace of a spec may have steps without effect that the class lacks.
   @Override
   public boolean mayStutter(Value state, NamedCall call) {
@@ -125,6 +130,12 @@ final class ClassMachine implements ReplayTarget {
         || !call.action().equals(own.action())
         || !(step.step.event() instanceof Record event)) {
       return false;
+    }
+    if (ofModelChecker && !call.parameters().containsKey("_1")) {
+      // Quint also records the values that a step has picked for other actions.
+      var used = new LinkedHashMap<>(call.parameters());
+      used.keySet().retainAll(own.parameters().keySet());
+      return new NamedCall(call.action(), used).matches(own);
     }
     var given = Value.record(call.named(List.copyOf(own.parameters().keySet())).parameters());
     return call.parameters().containsKey("_1")

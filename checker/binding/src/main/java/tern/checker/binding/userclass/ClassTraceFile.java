@@ -80,7 +80,8 @@ record ClassTraceFile(ClassBinding binding) {
         hasVariables(path)
             ? ClassSchemas.ofVariables(path.initial())
             : Map.<String, ValueSchema>of(ClassSteps.WHOLE, ValueSchema.Atom.OTHER);
-    return visible(ItfTrace.write(binding.head(), behaviour(path, end), variables));
+    return visible(
+        ItfTrace.write(binding.head(), behaviour(path, end), variables, NamedCall::plain));
   }
 
   private static ValuePath behaviour(Path<Object, Object> path, TraceEnd end) {

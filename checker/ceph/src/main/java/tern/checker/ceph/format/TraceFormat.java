@@ -4,6 +4,7 @@ import java.util.Locale;
 import tern.checker.ceph.describe.TraceDescription;
 import tern.harness.Paper;
 import tern.tla.trace.ItfTrace;
+import tern.tla.trace.NamedCall;
 import tern.tla.trace.NdjsonTrace;
 
 /// The output formats for a trace.
@@ -54,7 +55,8 @@ public enum TraceFormat {
   }
 
   static String itf(ExplainedTrace account) {
-    return ItfTrace.write(account.head(), account.behaviour(), TraceFile.SPEC.variables());
+    return ItfTrace.write(
+        account.head(), account.behaviour(), TraceFile.SPEC.variables(), NamedCall::toString);
   }
 
   @Override

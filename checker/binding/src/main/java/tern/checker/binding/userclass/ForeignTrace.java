@@ -1,0 +1,81 @@
+package tern.checker.binding.userclass;
+
+import static java.util.stream.Collectors.joining;
+
+import java.io.File;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tern.checker.binding.TraceView;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Path;
+import tern.checker.engine.Step;
+import tern.checker.value.SpecState;
+import tern.harness.StateMachine;
+import tern.harness.TraceEnd;
+import tern.tla.trace.NamedCall;
+import tern.tla.trace.Trace;
+import tern.tla.trace.ValuePath;
+
+/// Shows a trace without its spec, as a protocol whose only steps are those of the trace.
+public final class ForeignTrace {
+  private static final Pattern VERDICT =
+      Pattern.compile(
+          "(?m)(?<=^|Error: )((Invariant|(Action p|Temporal p|P)ropert).{0,200}? violated|Deadlock reached)");
+
+  private ForeignTrace() {}
+
+  private record Recording(
+      String title, Object initial, Map<Object, List<Step<Object, Object>>> exits)
+      implements StateMachine<Object, Object> {
+    @Override
+    public List<Step<Object, Object>> steps(Object state) {
+      return exits.getOrDefault(state, List.of()).stream().distinct().toList();
+    }
+
+    @Override
+    public String name(int node) {
+      return title;
+    }
+  }
+
+  /// Returns the view of a trace, which ends with any verdict of TLC in `text`, the trace's file.
+  public static TraceView view(Trace trace, String text) {
+    var behaviour = ValuePath.of(trace);
+    var steps = new ArrayList<Step<Object, Object>>();
+    var exits = new HashMap<Object, List<Step<Object, Object>>>();
+    for (var move : behaviour.moves()) {
+      var from = new SpecState(behaviour.state(steps.size()));
+      steps.add(new Step<>(label(move.call()), new SpecState(move.next())));
+      exits.computeIfAbsent(from, _ -> new ArrayList<>()).add(steps.getLast());
+    }
+    var name = new File(trace.file()).getName().replaceFirst("(?<=.)\\..*", "");
+    var protocol = new Recording(name, new SpecState(behaviour.initial()), exits);
+    @SuppressWarnings("unchecked") // a state machine has no messages
+    var system = (NodeSystem<Object, Object, Object, Object>) (NodeSystem<?, ?, ?, ?>) protocol;
+    var verdict =
+        VERDICT.matcher(text).results().limit(1).map(it -> "✗ TLC reports: " + it.group()).toList();
+    return new ClassTrace(
+        new ClassBinding(name, ClassPath.parse("."), new TreeMap<>(), system, false, List::of),
+        new Path<>(protocol.initial, steps),
+        trace.repeated().isEmpty()
+            ? new TraceEnd.Finite()
+            : TraceEnd.forever(trace.repeated().getAsInt()),
+        !verdict.isEmpty(),
+        verdict);
+  }
+
+  /// Returns the title of a step, with the names of its parameters if the trace records them.
+  private static String label(@Nullable NamedCall call) {
+    if (call == null || call.parameters().isEmpty() || call.parameters().containsKey("_1")) {
+      return call == null ? "(unnamed step)" : call.plain();
+    }
+    return call.parameters().entrySet().stream()
+        .map(it -> it.getKey() + "=" + NamedCall.show("", it.getValue()))
+        .collect(joining(", ", call.action() + "(", ")"));
+  }
+}
