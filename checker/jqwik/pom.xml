@@ -11,7 +11,7 @@
   </parent>
   <artifactId>jqwik</artifactId>
   <name>Tern for jqwik</name>
-  <description>Random schedules of a protocol as a jqwik Arbitrary; the only artifact with a compile dependency on jqwik</description>
+  <description>Random schedules of a protocol, and random behaviours of a spec, as a jqwik Arbitrary; the only artifact with a compile dependency on jqwik</description>
 
   <properties>
     <!-- A user's project may still be on Java 21. -->
@@ -25,6 +25,13 @@
       <groupId>${project.groupId}</groupId>
       <artifactId>engine</artifactId>
       <version>${project.version}</version>
+    </dependency>
+    <!-- Draws the behaviours of a spec. Optional, so that a user of Schedules needs no TLC. -->
+    <dependency>
+      <groupId>${project.groupId}</groupId>
+      <artifactId>tla</artifactId>
+      <version>${project.version}</version>
+      <optional>true</optional>
     </dependency>
     <!-- Compile scope: this artifact's API returns jqwik's Arbitrary, and jqwik runs the user's properties. -->
     <dependency>

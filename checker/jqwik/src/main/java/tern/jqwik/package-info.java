@@ -1,4 +1,5 @@
-/// Generates random schedules of a protocol as parameters of jqwik properties.
+/// Generates random schedules of a protocol, and random behaviours of a TLA+ spec, as parameters of
+/// jqwik properties.
 ///
 /// Stable: programs may rely on this package.
 @NullMarked

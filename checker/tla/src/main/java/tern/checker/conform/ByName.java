@@ -88,6 +88,12 @@ public final class ByName<S, E> implements Translation<S, E> {
     return new ByName<>(Mode.STRICT_INFERRING);
   }
 
+  /// Returns a translation that accepts every value, and adds the layouts that it infers to
+  /// `layouts`.
+  static ByName<Object, Object> inferring(Map<Class<?>, RecordLayout> layouts) {
+    return new ByName<>(Mode.TOTAL_INFERRING, layouts, unused -> {});
+  }
+
   /// Returns a translation that accepts every value, for traces. An optional value becomes a set of
   /// at most one element, and null becomes `[null |-> TRUE]`. Any other value that TLA+ does not
   /// have, such as a `double` or a large `long`, becomes its text.
@@ -200,7 +206,7 @@ public final class ByName<S, E> implements Translation<S, E> {
     return value(object, SpecSamples.NONE);
   }
 
-  private Value value(@Nullable Object object, SpecSamples samples) {
+  Value value(@Nullable Object object, SpecSamples samples) {
     if (object instanceof String || object instanceof Enum) {
       observer.accept(object);
     }

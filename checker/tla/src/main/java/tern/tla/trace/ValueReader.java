@@ -212,7 +212,7 @@ public final class ValueReader {
   }
 
   /// Reads values that are separated by commas, and then the token `end`.
-  List<Value> list(String end) {
+  public List<Value> list(String end) {
     List<Value> values = new ArrayList<>();
     if (!accept(end)) {
       do {

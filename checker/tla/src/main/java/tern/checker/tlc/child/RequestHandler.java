@@ -35,6 +35,7 @@ final class RequestHandler {
       case RequestKind.EXPAND -> expand(request, false, out);
       case RequestKind.EXPAND_DETAILED -> expand(request, true, out);
       case RequestKind.EVALUATE -> evaluate(request, out);
+      case RequestKind.OUTLINE -> spec.writeOutline(out);
       default -> throw new IllegalArgumentException("unknown kind of request: " + kind);
     }
   }

@@ -26,5 +26,8 @@ public final class RequestKind {
   /// constraints admit it.
   public static final int EXPAND_DETAILED = 6;
 
+  /// Requests the spec's operators and actions. Contains the request's number.
+  public static final int OUTLINE = 7;
+
   private RequestKind() {}
 }

@@ -1,0 +1,145 @@
+package tern.checker.conform;
+
+import java.lang.invoke.MethodType;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Internal;
+import tern.checker.engine.reflect.RecordType;
+import tern.checker.value.Bool;
+import tern.checker.value.Int;
+import tern.checker.value.SetOf;
+import tern.checker.value.Str;
+import tern.checker.value.Tuple;
+import tern.checker.value.Value;
+import tern.tla.support.Excerpt;
+import tern.tla.trace.Fields;
+
+/// Converts values in both directions between a spec and the methods of a driver, as [ByName]
+/// describes. A [Value] stays as it is.
+@Internal
+public final class JavaValues {
+  private static final List<Function<List<Object>, Object>> SEQUENCES =
+      List.of(ArrayList::new, io.vavr.collection.Vector::ofAll, io.vavr.collection.List::ofAll);
+  private static final List<Function<List<Object>, Object>> SETS =
+      List.of(LinkedHashSet::new, io.vavr.collection.HashSet::ofAll);
+
+  private final Map<Class<?>, RecordLayout> layouts = new ConcurrentHashMap<>();
+  private final ByName<Object, Object> names = ByName.inferring(layouts);
+
+  /// Returns the TLA+ value of an object.
+  ///
+  /// @param sample a value of the spec, which shows how the spec writes records
+  public Value toSpec(@Nullable Object object, Value sample) {
+    return object instanceof Value value ? value : names.value(object, () -> Stream.of(sample));
+  }
+
+  /// Returns a new object of this type whose TLA+ value is `value`. A record may leave out fields.
+  ///
+  /// @throws IllegalArgumentException if there is none
+  public Object toJava(Type type, Value value) {
+    if (type instanceof WildcardType wildcard) {
+      return toJava(wildcard.getUpperBounds()[0], value);
+    }
+    var generic = type instanceof ParameterizedType it ? it : null;
+    var raw =
+        (generic == null ? type : generic.getRawType()) instanceof Class<?> it ? it : Object.class;
+    var boxed = MethodType.methodType(raw).wrap().returnType();
+    if (Value.class.isAssignableFrom(raw) && raw.isInstance(value)) {
+      return value;
+    }
+    IntFunction<Type> argument =
+        i -> generic == null ? Object.class : generic.getActualTypeArguments()[i];
+    return candidates(raw, argument, value)
+        .filter(boxed::isInstance)
+        .findFirst()
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                Excerpt.of(value.toString()) + " is no " + raw.getSimpleName()));
+  }
+
+  private Stream<Object> candidates(Class<?> raw, IntFunction<Type> argument, Value value) {
+    if (raw.isRecord()) {
+      return Stream.of(record(raw, value));
+    } else if (raw.isEnum() || (raw.isSealed() && raw.isInterface())) {
+      return alternatives(raw, value).filter(it -> toSpec(it, value).equals(value));
+    }
+    boolean isMap =
+        Map.class.isAssignableFrom(raw) || io.vavr.collection.Map.class.isAssignableFrom(raw);
+    return switch (value) {
+      case Bool it -> Stream.of(it.truth());
+      case Str it -> Stream.of(it.text());
+      case Int it -> numbers(it.number());
+      case SetOf it -> collections(SETS, argument.apply(0), it.elements());
+      case Tuple it when !isMap -> collections(SEQUENCES, argument.apply(0), it.elements());
+      default -> isMap || raw == Object.class ? maps(argument, value) : Stream.empty();
+    };
+  }
+
+  private static Stream<Object> numbers(int number) {
+    return Stream.<Number>of(
+            number, (long) number, (short) number, (byte) number, BigInteger.valueOf(number))
+        .filter(it -> it.intValue() == number)
+        .map(Object.class::cast);
+  }
+
+  private Stream<Object> collections(
+      List<Function<List<Object>, Object>> kinds, Type type, List<Value> values) {
+    var elements = values.stream().map(it -> toJava(type, it)).toList();
+    return kinds.stream().map(kind -> kind.apply(elements));
+  }
+
+  private Stream<Object> maps(IntFunction<Type> argument, Value function) {
+    var map = new LinkedHashMap<>();
+    Fields.mappings(function)
+        .forEach((key, value) ->
+            map.put(toJava(argument.apply(0), key), toJava(argument.apply(1), value)));
+    return Stream.of(map, io.vavr.collection.HashMap.ofAll(map));
+  }
+
+  /// Returns the constants of an enum or sealed type, and each of its records that `value` can
+  /// fill.
+  private Stream<Object> alternatives(Class<?> type, Value value) {
+    if (type.isEnum()) {
+      return Arrays.stream(type.getEnumConstants());
+    } else if (type.isSealed()) {
+      return Stream.of(type.getPermittedSubclasses()).flatMap(it -> alternatives(it, value));
+    }
+    try {
+      return Stream.of(toJava(type, value));
+    } catch (IllegalArgumentException ignored) {
+      return Stream.empty();
+    }
+  }
+
+  private Object record(Class<?> type, Value value) {
+    var layout = RecordLayout.infer(type, () -> Stream.of(value), layouts);
+    var parts = new ArrayList<>();
+    for (var component : type.getRecordComponents()) {
+      var part =
+          layout
+              .component(value, component.getName(), parts.size())
+              .orElseThrow(() ->
+                  new IllegalArgumentException(
+                      "%s has no field %s for %s"
+                          .formatted(
+                              Excerpt.of(value.toString()),
+                              component.getName(),
+                              type.getSimpleName())));
+      parts.add(toJava(component.getGenericType(), part));
+    }
+    return RecordType.of(type).rebuild(parts);
+  }
+}

@@ -1,0 +1,135 @@
+package tern.spec;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.fuzz.Cut;
+import tern.checker.tlc.ActionCall;
+import tern.spec.LazyGraph.Edge;
+import tern.spec.LazyGraph.Node;
+
+/// Shrinks behaviours. Every candidate is itself a behaviour of the spec.
+final class Shortening {
+  /// The length up to which every pair of steps is tried.
+  private static final int MAX_FOR_PAIRS = 60;
+
+  private static final Duration MAX_TIME = Duration.ofSeconds(30);
+
+  private final Behaviour whole;
+  private final List<Edge> edges;
+
+  /// For each state that cached edges reach, the last edge of a shortest path to it.
+  private final Map<Node, Edge> shortest = new HashMap<>();
+
+  private Shortening(Behaviour whole) {
+    this.whole = whole;
+    this.edges = whole.edges;
+  }
+
+  /// Returns the failure of the shortest behaviour found, or a note if the failure does not recur.
+  static Divergence minimise(Divergence first, Supplier<?> drivers) {
+    if (first.behaviour == null) {
+      return first;
+    }
+    var best = failure(first.behaviour, drivers);
+    if (best == null) {
+      return first.withNote(
+          "The same steps passed on a second try. The driver is nondeterministic, or keeps state between traces, so the trace is not shrunk.");
+    }
+    long deadline = System.nanoTime() + MAX_TIME.toNanos();
+    for (var next = best; next != null && next.behaviour != null; ) {
+      best = next;
+      next =
+          candidates(next.behaviour)
+              .takeWhile(it -> System.nanoTime() < deadline)
+              .map(it -> failure(it, drivers))
+              .filter(Objects::nonNull)
+              .findFirst()
+              .orElse(null);
+    }
+    return best;
+  }
+
+  private static @Nullable Divergence failure(Behaviour behaviour, Supplier<?> drivers) {
+    try {
+      behaviour.replayOn(drivers.get());
+      return null;
+    } catch (Divergence failure) {
+      return failure;
+    }
+  }
+
+  /// Returns prefixes, shortcuts through the graph, and what is left without a run of steps or
+  /// without two steps. The stream is lazy.
+  static Stream<Behaviour> candidates(Behaviour behaviour) {
+    var it = new Shortening(behaviour);
+    int n = behaviour.size();
+    var cuts = new ArrayList<Cut>();
+    Cut.offer(n, () -> n, cuts::add);
+    var prefixes = Stream.iterate(n, k -> k > 0, k -> k / 2).map(k -> it.edges.subList(0, n - k));
+    var shortcuts = Stream.iterate(n - 1, k -> k > 1, k -> k - 1).map(it::shortcut);
+    var runs = cuts.stream().map(cut -> it.retake(cut.apply(it.edges)));
+    var pairs =
+        IntStream.range(0, n > MAX_FOR_PAIRS ? 0 : n * n)
+            .filter(k -> k / n < k % n)
+            .mapToObj(k ->
+                it.retake(
+                    new Cut(k / n, k / n + 1).apply(new Cut(k % n, k % n + 1).apply(it.edges))));
+    return Stream.concat(Stream.concat(prefixes, shortcuts), Stream.concat(runs, pairs))
+        .filter(path -> path.size() < n)
+        .distinct()
+        .map(path -> new Behaviour(behaviour.series, behaviour.start, path));
+  }
+
+  /// Replaces the first `count` steps by a shortest known path to the same state.
+  private List<Edge> shortcut(int count) {
+    for (var queue = new ArrayDeque<>(shortest.isEmpty() ? List.of(whole.start) : List.of());
+        !queue.isEmpty(); ) {
+      for (var edge : queue.remove().cachedEdges()) {
+        if (edge.inside && shortest.putIfAbsent(edge.to, edge) == null) {
+          queue.add(edge.to);
+        }
+      }
+    }
+    var path = new ArrayDeque<>(edges.subList(count, edges.size()));
+    while (!path.getFirst().from.equals(whole.start)) {
+      var edge = shortest.get(path.getFirst().from);
+      if (edge == null) {
+        return edges;
+      }
+      path.addFirst(edge);
+    }
+    return List.copyOf(path);
+  }
+
+  /// Takes these steps again. Another call of the same action replaces one that is disabled.
+  private List<Edge> retake(List<Edge> steps) {
+    var path = new ArrayList<Edge>();
+    for (var step : steps) {
+      (path.isEmpty() ? whole.start : path.getLast().to)
+          .edges().stream()
+              .filter(it -> it.inside && it.call().name().equals(step.call().name()))
+              .max(
+                  Comparator.comparing((Edge it) -> commonParameters(it.call(), step.call()))
+                      .thenComparing(it -> it.to.equals(step.to)))
+              .ifPresent(path::add);
+    }
+    return path;
+  }
+
+  /// Returns the number of leading parameters in which two calls agree.
+  private static long commonParameters(ActionCall one, ActionCall other) {
+    return IntStream.range(0, Math.min(one.parameters().size(), other.parameters().size()))
+        .takeWhile(i -> one.parameters().get(i).equals(other.parameters().get(i)))
+        .count();
+  }
+}

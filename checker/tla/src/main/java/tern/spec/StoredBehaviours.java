@@ -1,0 +1,201 @@
+package tern.spec;
+
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.TraceStep;
+import tern.checker.value.Value;
+import tern.spec.LazyGraph.Edge;
+import tern.spec.LazyGraph.Node;
+import tern.tla.UserError;
+import tern.tla.support.Excerpt;
+import tern.tla.trace.Fields;
+import tern.tla.trace.NamedCall;
+import tern.tla.trace.Trace;
+import tern.tla.trace.TraceFormatException;
+import tern.tla.trace.TraceReader;
+import tern.tla.trace.TraceSpec;
+import tern.tla.trace.ValueReader;
+
+/// Finds the behaviour that a replay line or a trace file describes.
+final class StoredBehaviours {
+  private static final Pattern ACTION = Pattern.compile("[\\s,]*([\\w!]+)\\s*(\\(?)");
+  private static final Pattern PICKS = Pattern.compile("nondet(Picks|_picks)\"");
+
+  /// What is known about one step.
+  ///
+  /// @param place the step's position, for an error message
+  /// @param call the action with some leading parameters; null if it is unknown
+  /// @param state some variables of the next state, or none
+  private record Step(String place, @Nullable ActionCall call, Value state) {
+    boolean reaches(Node node) {
+      return Fields.mappings(node.state).entrySet().containsAll(Fields.mappings(state).entrySet());
+    }
+
+    boolean is(Edge edge) {
+      return reaches(edge.to)
+          && (call == null
+              || edge.calls.stream()
+                  .anyMatch(it ->
+                      it.name().equals(call.name())
+                          && Collections.indexOfSubList(it.parameters(), call.parameters()) == 0));
+    }
+  }
+
+  private StoredBehaviours() {}
+
+  /// Parses text such as `[size |-> 2], Acquire, Finish("error")`.
+  static Behaviour parse(Spec spec, String text) {
+    try {
+      var reader = new ValueReader(text, 0);
+      var settings = text.stripLeading().startsWith("[") ? reader.read() : Value.tuple();
+      var steps = new ArrayList<>(List.of(new Step("the start", null, settings)));
+      while (reader.position() < text.length()) {
+        var action = ACTION.matcher(text).region(reader.position(), text.length());
+        if (!action.lookingAt()) {
+          throw new UserError(
+              "expected an action at: " + Excerpt.of(text.substring(reader.position())));
+        }
+        reader.moveTo(action.end());
+        var call =
+            new ActionCall(
+                action.group(1), action.group(2).isEmpty() ? List.of() : reader.list(")"));
+        steps.add(new Step("step " + steps.size() + ", " + call + ",", call, Value.tuple()));
+      }
+      return find(spec, steps);
+    } catch (ValueReader.BadText e) {
+      throw new UserError(
+          "in the steps, at character " + (e.position() + 1) + ": " + e.getMessage(), e);
+    }
+  }
+
+  /// Follows a trace through a spec. An action that the spec does not have, such as one of Quint's,
+  /// is ignored.
+  static Behaviour follow(Spec spec, Path file) {
+    var trace = trace(file, TraceReader.text(file));
+    try (var series = spec.series()) {
+      var actions = series.spec.graph.outline().actions();
+      var steps =
+          new ArrayList<>(
+              trace.hasStates()
+                  ? List.<Step>of()
+                  : List.of(new Step(trace.place(), null, Value.tuple())));
+      for (var step : trace.steps()) {
+        var call = step.call();
+        boolean named = call != null && (step.state() == null || actions.contains(call.action()));
+        steps.add(
+            new Step(
+                file + ":" + step.line() + ": this step",
+                named ? inOrder(call) : null,
+                Objects.requireNonNullElse(step.state(), Value.tuple())));
+      }
+      return find(spec, steps);
+    }
+  }
+
+  /// Reads a trace as a spec of its own, which has only the recorded steps.
+  static Behaviour read(Path file) {
+    var text = TraceReader.text(file);
+    var parameters =
+        PICKS.matcher(text).find()
+            ? DriverClass.Parameters.PICKED
+            : DriverClass.Parameters.IN_ORDER;
+    var graph = new HashMap<Value, List<TraceStep>>();
+    var steps = new ArrayList<Step>();
+    for (var step : trace(file, text).steps()) {
+      var place = file + ":" + step.line() + ": this step";
+      var state = step.state();
+      var named = step.call();
+      if (state == null || (named == null && !steps.isEmpty())) {
+        throw new UserError(
+            place
+                + " has no "
+                + (state == null ? "state" : "action")
+                + ": use the spec's behaviour(file), or record the trace with Quint's --mbt");
+      }
+      if (named == null || steps.isEmpty()) {
+        steps.add(new Step(place, null, state));
+        continue;
+      }
+      var call =
+          parameters == DriverClass.Parameters.PICKED
+              ? new ActionCall(named.action(), List.of(Value.record(named.parameters())))
+              : inOrder(named);
+      graph
+          .computeIfAbsent(steps.getLast().state(), it -> new ArrayList<>())
+          .add(new TraceStep(call, state));
+      steps.add(new Step(place, call, state));
+    }
+    var recorded =
+        new LazyGraph(
+            String.valueOf(file.getFileName()),
+            List.of(steps.getFirst().state()),
+            it -> graph.getOrDefault(it, List.of()));
+    return find(new Spec(recorded, parameters), steps);
+  }
+
+  private static Trace trace(Path file, String text) {
+    try {
+      return TraceReader.parse(file.toString(), text, new TraceSpec(Map.of(), name -> true));
+    } catch (TraceFormatException e) {
+      throw new UserError(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private static ActionCall inOrder(NamedCall call) {
+    return new ActionCall(call.action(), List.copyOf(call.parameters().values()));
+  }
+
+  /// Finds a path with these steps, of which the first gives the initial state. A stuttering step
+  /// is left out.
+  private static Behaviour find(Spec spec, List<Step> steps) {
+    try (var series = spec.series()) {
+      var reached = spec.graph.starts().stream().filter(steps.getFirst()::reaches).toList();
+      if (reached.isEmpty()) {
+        throw new UserError(
+            "%s is not an initial state of %s"
+                .formatted(steps.getFirst().place(), spec.graph.name()));
+      }
+      var layers = new ArrayDeque<Map<Node, Edge>>();
+      for (var step : steps.subList(1, steps.size())) {
+        var edges = reached.stream().flatMap(it -> it.edges().stream()).toList();
+        var layer = new LinkedHashMap<Node, Edge>();
+        edges.stream().filter(step::is).forEach(it -> layer.putIfAbsent(it.to, it));
+        boolean stutters = step.call() == null && reached.stream().allMatch(step::reaches);
+        if (!layer.isEmpty()) {
+          layers.push(layer);
+          reached = List.copyOf(layer.keySet());
+        } else if (!stutters) {
+          var enabled =
+              edges.stream()
+                  .map(it -> it.call().toString())
+                  .distinct()
+                  .collect(Collectors.joining(", "));
+          throw new UserError(
+              "%s is not a step of %s; enabled there: %s"
+                  .formatted(
+                      step.place(),
+                      spec.graph.name(),
+                      enabled.isEmpty() ? "nothing" : Excerpt.of(enabled, 200)));
+        }
+      }
+      var path = new ArrayDeque<Edge>();
+      var at = reached.getFirst();
+      for (var layer : layers) {
+        path.addFirst(Objects.requireNonNull(layer.get(at)));
+        at = path.getFirst().from;
+      }
+      return new Behaviour(series, at, List.copyOf(path));
+    }
+  }
+}
