@@ -47,5 +47,12 @@
       <version>0.7</version>
       <scope>test</scope>
     </dependency>
+    <!-- A real object pool, which one example tests against a TLA+ spec. -->
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-pool2</artifactId>
+      <version>2.13.1</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

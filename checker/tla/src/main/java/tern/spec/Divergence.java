@@ -101,9 +101,4 @@ final class Divergence extends AssertionError {
   Divergence withoutShrinking() {
     return new Divergence(Objects.requireNonNull(getMessage()), null, getCause());
   }
-
-  @Override
-  public String toString() {
-    return AssertionError.class.getName() + ": " + getMessage();
-  }
 }

@@ -119,7 +119,7 @@ final class Shortening {
           .edges().stream()
               .filter(it -> it.inside && it.call().name().equals(step.call().name()))
               .max(
-                  Comparator.comparing((Edge it) -> commonParameters(it.call(), step.call()))
+                  Comparator.comparingLong((Edge it) -> commonParameters(it.call(), step.call()))
                       .thenComparing(it -> it.to.equals(step.to)))
               .ifPresent(path::add);
     }

@@ -92,11 +92,11 @@ final class StoredBehaviours {
                   : List.of(new Step(trace.place(), null, Value.tuple())));
       for (var step : trace.steps()) {
         var call = step.call();
-        boolean named = call != null && (step.state() == null || actions.contains(call.action()));
+        boolean known = call != null && (step.state() == null || actions.contains(call.action()));
         steps.add(
             new Step(
                 file + ":" + step.line() + ": this step",
-                named ? inOrder(call) : null,
+                known ? inOrder(Objects.requireNonNull(call)) : null,
                 Objects.requireNonNullElse(step.state(), Value.tuple())));
       }
       return find(spec, steps);
