@@ -255,7 +255,7 @@ final class SpecTest {
       return new MailboxDriver();
     });
     assertEquals(1, during.get());
-    assertEquals(before, ProcessHandle.current().children().collect(Collectors.toSet()));
+    assertTrue(ProcessHandle.current().children().allMatch(before::contains));
   }
 
   @Test

@@ -13,7 +13,7 @@ import tern.jqwik.Behaviours;
 import tern.spec.Behaviour;
 import tern.spec.Spec;
 
-class PoolProperties {
+class PoolTest {
   static final Spec SPEC = Spec.of(Path.of("src/test/tla/Pool.tla"));
 
   @Example
