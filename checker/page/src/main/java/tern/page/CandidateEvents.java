@@ -3,6 +3,7 @@ package tern.page;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tern.checker.ceph.codec.CodecException;
 import tern.checker.ceph.codec.EventCodec;
 import tern.checker.ceph.codec.ModelIdentifiers;
@@ -28,29 +29,26 @@ final class CandidateEvents {
     for (var name : EVENTS.names().keySet()) {
       var parameters = EVENTS.parameters(name);
       if (!parameters.isEmpty() && parameters.getFirst().equals("r")) {
-        var first = List.of(List.<Value>of(Value.of(rank)));
-        for (var values : combinations(first, parameters.subList(1, parameters.size()))) {
-          decode(new ActionCall(name, values), events);
-        }
+        addAll(name, List.of(Value.of(rank)), events);
       }
     }
     return events;
   }
 
-  private List<List<Value>> combinations(List<List<Value>> known, List<String> parameters) {
-    var rows = known;
-    for (var parameter : parameters) {
-      var longer = new ArrayList<List<Value>>();
-      for (var row : rows) {
-        for (var value : domain(parameter)) {
-          var next = new ArrayList<>(row);
-          next.add(value);
-          longer.add(next);
-        }
+  /// Adds to `events` the events of an action whose first parameters have the values `chosen`.
+  private void addAll(String action, List<Value> chosen, List<Event> events) {
+    var parameters = EVENTS.parameters(action);
+    if (chosen.size() < parameters.size()) {
+      for (var value : domain(parameters.get(chosen.size()))) {
+        addAll(action, Stream.concat(chosen.stream(), Stream.of(value)).toList(), events);
       }
-      rows = longer;
+      return;
     }
-    return rows;
+    try {
+      events.add(EVENTS.decode(new ActionCall(action, chosen)));
+    } catch (CodecException _) {
+      // The parameters are invalid, for example if a rank would send a message to itself.
+    }
   }
 
   private List<Value> domain(String parameter) {
@@ -60,15 +58,5 @@ final class CandidateEvents {
       case "c" -> names.clients().stream().map(Value::of).toList();
       default -> List.of(Value.of(1));
     };
-  }
-
-  /// Converts the action `call` to an event and adds it to `events`. Adds nothing if the action's
-  /// parameters are invalid, for example if a rank would send a message to itself.
-  private static void decode(ActionCall call, List<Event> events) {
-    try {
-      events.add(EVENTS.decode(call));
-    } catch (CodecException _) {
-      return;
-    }
   }
 }

@@ -1,5 +1,6 @@
 package tern.page;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,6 @@ import tern.checker.value.Value;
 
 /// A minimal JSON writer. A JSON library would be larger than all the rest of the page's code.
 final class Json {
-  private final StringBuilder out = new StringBuilder();
 
   private Json() {}
 
@@ -32,39 +32,21 @@ final class Json {
   /// Returns the JSON text of a map, list, string, number, boolean or TLA+ value. A TLA+ function
   /// becomes an object, and a set or sequence an array.
   static String text(Object value) {
-    var json = new Json();
-    json.write(value);
-    return json.out.toString();
-  }
-
-  private void write(Object value) {
-    switch (value) {
-      case String text -> string(text);
+    return switch (value) {
+      case String text -> quoted(text);
       case Map<?, ?> map -> {
-        out.append('{');
-        var comma = "";
-        for (var entry : map.entrySet()) {
-          out.append(comma);
-          string(String.valueOf(entry.getKey()));
-          out.append(':');
-          write(entry.getValue());
-          comma = ",";
-        }
-        out.append('}');
+        var members = new ArrayList<String>();
+        map.forEach((key, member) -> members.add(quoted(String.valueOf(key)) + ":" + text(member)));
+        yield "{" + String.join(",", members) + "}";
       }
       case Iterable<?> list -> {
-        out.append('[');
-        var comma = "";
-        for (var element : list) {
-          out.append(comma);
-          write(element);
-          comma = ",";
-        }
-        out.append(']');
+        var elements = new ArrayList<String>();
+        list.forEach(element -> elements.add(text(element)));
+        yield "[" + String.join(",", elements) + "]";
       }
-      case Value tla -> write(plain(tla));
-      default -> out.append(value);
-    }
+      case Value tla -> text(plain(tla));
+      default -> value.toString();
+    };
   }
 
   private static Object plain(Value value) {
@@ -86,8 +68,8 @@ final class Json {
     };
   }
 
-  private void string(String text) {
-    out.append('"');
+  private static String quoted(String text) {
+    var out = new StringBuilder("\"");
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if (c == '"' || c == '\\') {
@@ -98,6 +80,6 @@ final class Json {
         out.append(c);
       }
     }
-    out.append('"');
+    return out.append('"').toString();
   }
 }

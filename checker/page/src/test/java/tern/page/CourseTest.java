@@ -124,13 +124,16 @@ final class CourseTest {
   }
 
   private static boolean hasHintsOnCeph(Task task) {
-    return task.steps() != Task.NEVER && !Examples.NAMES.contains(task.model());
+    return task.steps() != Task.NEVER && !Examples.NAMES.contains(task.setup().model());
   }
 
   /// Returns the run of a student who follows every hint.
   private static PlaySession hinted(Task task) {
     var setting =
-        PlayRules.of(Clone.config(task.model()) + "\n" + task.set(), task.repairs(), task.rules());
+        PlayRules.of(
+            Clone.config(task.setup().model()) + "\n" + task.setup().set(),
+            task.setup().repairs(),
+            task.setup().rules());
     var run = new PlaySession(setting);
     task.begin().forEach(step -> assertTrue(run.take(step), step));
     HintSearch.find(
@@ -148,7 +151,7 @@ final class CourseTest {
   /// Returns the finding whose assertion is the goal of a task, in the same model.
   private static Finding finding(Task task) {
     return Findings.of(Clone.HOME.resolve("spec")).all().stream()
-        .filter(it -> it.model().equals(task.model()))
+        .filter(it -> it.model().equals(task.setup().model()))
         .filter(it -> task.goal().endsWith(" aborted on " + it.property()))
         .findFirst()
         .orElseThrow();

@@ -44,13 +44,15 @@ final class LessonsTest {
   }
 
   private static boolean isOnCeph(Task task) {
-    return !Examples.NAMES.contains(task.model());
+    return !Examples.NAMES.contains(task.setup().model());
   }
 
   private static PageSession begun(Task task, String repairs, String rules) {
     var session =
         new PageSession(
-            PlayRules.of(Clone.config(task.model()) + "\n" + task.set(), repairs, rules), Map.of());
+            PlayRules.of(
+                Clone.config(task.setup().model()) + "\n" + task.setup().set(), repairs, rules),
+            Map.of());
     task.begin().forEach(step -> assertTrue(session.take(step), step));
     return session;
   }
@@ -69,7 +71,7 @@ final class LessonsTest {
             built("findings", Exercise.class).stream().map(Exercise::task))
         .filter(task -> isOnCeph(task) && task.steps() != Task.NEVER)
         .forEach(task -> {
-          var session = begun(task, task.repairs(), task.rules());
+          var session = begun(task, task.setup().repairs(), task.setup().rules());
           var way = search(session, task.goal()).path();
           assertEquals(task.steps(), way.size(), task.goal());
           for (var move : way) {
@@ -92,9 +94,13 @@ final class LessonsTest {
                 it.getKey(),
                 () -> {
                   var task = it.getValue();
-                  var kept = begun(task, task.rules().isEmpty() ? "all" : task.repairs(), "");
+                  var kept =
+                      begun(
+                          task,
+                          task.setup().rules().isEmpty() ? "all" : task.setup().repairs(),
+                          "");
                   assertTrue(search(kept, task.goal()).complete());
-                  var broken = begun(task, task.repairs(), task.rules());
+                  var broken = begun(task, task.setup().repairs(), task.setup().rules());
                   assertTrue(search(broken, "r0 owns / and not r0 owns /").complete());
                 }));
   }

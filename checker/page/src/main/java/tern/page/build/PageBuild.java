@@ -1,7 +1,6 @@
 package tern.page.build;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,17 +140,9 @@ public final class PageBuild {
     Files.writeString(out.resolve("live.html"), read("live.html"));
     Files.writeString(out.resolve("lit-html.js"), lit());
     try (var files = Files.list(web)) {
-      files
-          .filter(file -> file.toString().matches(".*\\.(js|css)"))
-          .forEach(file -> copy(file, out.resolve(String.valueOf(file.getFileName()))));
-    }
-  }
-
-  private static void copy(Path from, Path to) {
-    try {
-      Files.writeString(to, Files.readString(from));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      for (var file : files.filter(it -> it.toString().matches(".*\\.(js|css)")).toList()) {
+        Files.writeString(out.resolve(file.getFileName()), Files.readString(file));
+      }
     }
   }
 }

@@ -5,15 +5,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.IntFunction;
-import java.util.stream.Stream;
 import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.binding.userclass.ClassPath;
 import tern.checker.binding.userclass.Examples;
 import tern.checker.ceph.describe.Actions;
+import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.model.Manifest;
-import tern.checker.ceph.model.Manifest.Entry;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.ceph.model.SpecActions;
@@ -28,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// Collects the page's static data: lessons, models, findings, the source locations of actions, and
 /// the glossary.
 public final class PageData {
-  static final String LESSONS = "checker/page/src/main/lessons";
+  private static final String LESSONS = "checker/page/src/main/lessons";
 
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
@@ -39,10 +37,14 @@ public final class PageData {
   /// @param home the root of the repository
   static ObjectNode of(Path home) {
 
+    var spec = home.resolve("spec");
+    var exercises =
+        new ExerciseBuilder(spec, Findings.of(spec))
+            .build(home.resolve(LESSONS + "/exercises.json"));
     return course(home)
         .data()
-        .set("models", models(home.resolve("spec/models")))
-        .set("findings", JsonMapper.shared().valueToTree(Exercise.all(home)))
+        .set("models", models(spec.resolve("models")))
+        .set("findings", JsonMapper.shared().valueToTree(exercises))
         .set("actions", actions(home))
         .set("glossary", Glossary.read(home.resolve("docs/glossary.md")));
   }
@@ -76,21 +78,14 @@ public final class PageData {
     var models = JSON.arrayNode();
     for (var entry : Manifest.read(directory.resolve("manifest.json")).models()) {
       var file = ModelFile.find(directory, entry.name());
-      var repairs = JSON.objectNode();
-      violations(entry).forEach(it -> repairs.put(it.property(), it.repair()));
-      models
-          .addObject()
-          .put("name", entry.name())
-          .put("purpose", entry.purpose())
-          .put("config", Course.constants(file))
-          .set("repairs", repairs);
+      var model = models.addObject().put("name", entry.name()).put("purpose", entry.purpose());
+      var repairs = model.put("config", Course.constants(file)).putObject("repairs");
+      var expected = entry.protocols().get(Protocol.SEED);
+      if (expected != null) {
+        expected.violations().forEach(it -> repairs.put(it.property(), it.repair()));
+      }
     }
     return models;
-  }
-
-  private static Stream<Manifest.Violation> violations(Entry entry) {
-    return Optional.ofNullable(entry.protocols().get(Protocol.SEED)).stream()
-        .flatMap(expected -> expected.violations().stream());
   }
 
   /// Returns the location of each action in the spec, in the kernel and in Ceph.

@@ -19,7 +19,7 @@ import tern.checker.engine.Text;
 import tern.tla.support.Suggestions;
 
 /// The referee for one task on a model of Ceph. It runs the same search as the browser.
-record CephTaskSolver(Setup setup, PlaySession run) implements TaskSolver {
+record CephTaskSolver(Task.Setup setup, PlaySession run) implements TaskSolver {
   /// Returns the referee of a task.
   ///
   /// @param changed the constants that differ from the model's, in the order of the lesson
@@ -28,16 +28,12 @@ record CephTaskSolver(Setup setup, PlaySession run) implements TaskSolver {
       CephBinding binding, Collection<String> changed, String usual, UncheckedTask task) {
     var set =
         changed.stream().map(it -> it + "=" + binding.config().constant(it)).collect(joining("\n"));
+    var signed = Repairs.NAMES.stream().flatMap(it -> Stream.of(it, "-" + it));
+    var known = Stream.concat(Stream.of("all"), signed).toList();
     var repairs =
         task.entry("repairs").isEmpty()
             ? usual
-            : names(
-                task.get("repairs"),
-                Stream.concat(
-                        Stream.of("all"),
-                        Repairs.NAMES.stream().flatMap(it -> Stream.of(it, "-" + it)))
-                    .toList(),
-                "tern repairs lists");
+            : names(task.get("repairs"), known, "tern repairs lists");
     var rules =
         names(
             task.get("rules"),
@@ -45,7 +41,7 @@ record CephTaskSolver(Setup setup, PlaySession run) implements TaskSolver {
             "docs/reference/lessons.md lists");
     var setting = PlayRules.of(Course.constants(binding.file()) + "\n" + set, repairs, rules);
     return new CephTaskSolver(
-        new Setup(binding.name(), set, repairs, rules), new PlaySession(setting));
+        new Task.Setup(binding.name(), set, repairs, rules), new PlaySession(setting));
   }
 
   /// Returns the words of a setting, spelt as in `known` and separated by spaces.

@@ -15,8 +15,8 @@ import tern.tla.UserError;
 record ClassTaskSolver(ClassBinding binding, PageGraph<Object, ?, ?, ?> graph, String place)
     implements TaskSolver {
   @Override
-  public Setup setup() {
-    return new Setup(binding.name(), binding.settings(), "", "");
+  public Task.Setup setup() {
+    return new Task.Setup(binding.name(), binding.settings(), "", "");
   }
 
   @Override

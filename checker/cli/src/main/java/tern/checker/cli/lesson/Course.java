@@ -133,7 +133,9 @@ public final class Course {
   public String page() {
     var data = data();
     var first =
-        own == null ? lessons.getFirst().parts().values().iterator().next().model() : own.name();
+        own == null
+            ? lessons.getFirst().parts().values().iterator().next().setup().model()
+            : own.name();
     data.put("title", models.containsKey(first) ? first : first.replaceFirst(".*[.$]", ""));
     if (models.isEmpty()) {
       return PageFile.of(data);

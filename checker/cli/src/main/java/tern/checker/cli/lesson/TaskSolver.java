@@ -6,14 +6,12 @@ import java.util.Optional;
 /// Searches the protocol of a task in the way that the page will. A failure is a
 /// [tern.tla.UserError] with the `FILE:LINE` of the setting that caused it.
 interface TaskSolver {
-  /// Returns the protocol in the terms of [Task].
-  Setup setup();
+  /// Returns the protocol of the task.
+  Task.Setup setup();
 
   /// Takes the task's steps `begin`, and returns their exact titles.
   List<String> begin(UncheckedTask task);
 
   /// Returns a shortest way from the end of [#begin] to the task's goal, if there is one.
   Optional<List<String>> way(UncheckedTask task, List<String> begin);
-
-  record Setup(String model, String set, String repairs, String rules) {}
 }

@@ -150,17 +150,6 @@ record UncheckedTask(String place, List<Entry> entries, List<Object> text, List<
     }
     var rule = entry("rule").stream().flatMap(it -> MarkdownTree.blocks(it.value()).stream());
     var sentence = MarkdownTree.of(rule.flatMap(it -> MarkdownTree.children(it).stream()).toList());
-    var on = referee.setup();
-    return new Task(
-        on.model(),
-        on.set(),
-        on.repairs(),
-        on.rules(),
-        sentence,
-        begin,
-        get("goal").value(),
-        length,
-        text,
-        done);
+    return new Task(referee.setup(), sentence, begin, get("goal").value(), length, text, done);
   }
 }

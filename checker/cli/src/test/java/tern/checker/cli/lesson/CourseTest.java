@@ -339,7 +339,7 @@ final class CourseTest {
     var task = part(lesson(CEPH), "break");
     assertEquals(
         List.of("MaxStops=0\nMaxLocks=0", "order", List.of("ExportDir(r0, /a, r1)"), 3),
-        List.of(task.set(), task.rules(), task.begin(), task.steps()));
+        List.of(task.setup().set(), task.setup().rules(), task.begin(), task.steps()));
   }
 
   @ParameterizedTest

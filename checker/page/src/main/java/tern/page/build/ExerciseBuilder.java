@@ -1,0 +1,163 @@
+package tern.page.build;
+
+import static java.util.Comparator.comparingDouble;
+import static java.util.Comparator.comparingInt;
+import static java.util.stream.Collectors.averagingInt;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import tern.checker.ceph.findings.Finding;
+import tern.checker.ceph.findings.Findings;
+import tern.checker.ceph.findings.ReplayedFinding;
+import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.ceph.model.ModelFile;
+import tern.checker.ceph.play.HintSearch;
+import tern.checker.ceph.play.PlayRules;
+import tern.checker.ceph.play.PlaySession;
+import tern.checker.cli.lesson.Course;
+import tern.checker.cli.lesson.MarkdownTree;
+import tern.checker.cli.lesson.Task;
+import tern.checker.engine.Text;
+import tern.tla.UserError;
+import tern.tla.support.TextFiles;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Builds the [Exercise]s from the findings' counterexamples and from `exercises.json`. That file
+/// maps the name of each group to the titles of its exercises, by repair.
+record ExerciseBuilder(Path spec, Findings findings) {
+  /// The maximum number of a counterexample's final steps that an exercise leaves to the user.
+  private static final int STEPS_LEFT = 5;
+
+  /// The numbers of states below which an exercise has the level 1 and the level 2.
+  private static final int EASY = 30;
+
+  private static final int MODERATE = 100;
+
+  /// A task with its difficulty: the number of states that a search meets before the goal.
+  private record RatedTask(Finding finding, Task task, int states) {
+    int level() {
+      return states < EASY ? 1 : states < MODERATE ? 2 : 3;
+    }
+  }
+
+  /// Returns one exercise for each repair. The groups are sorted by their mean level, and their
+  /// exercises by difficulty. If a repair fixes several findings, the exercise uses the first.
+  List<Exercise> build(Path file) {
+    var unlisted = new HashMap<String, ReplayedFinding>();
+    ReplayedFinding.all(spec, findings)
+        .forEach(it -> unlisted.putIfAbsent(it.finding().repair().toString(), it));
+    var groups = new ArrayList<List<Exercise>>();
+    for (var group : JsonMapper.shared().readTree(TextFiles.read(file)).properties()) {
+      var tasks = new ArrayList<RatedTask>();
+      for (var repair : group.getValue().propertyNames()) {
+        var counterexample = unlisted.remove(repair);
+        if (counterexample == null) {
+          throw new UserError(file + ": " + repair + " is no repair, or is listed twice");
+        }
+        tasks.add(task(counterexample));
+      }
+      tasks.sort(comparingInt(RatedTask::states));
+      groups.add(tasks.stream().map(it -> exercise(it, group.getKey(), group.getValue())).toList());
+    }
+    if (!unlisted.isEmpty()) {
+      throw new UserError(file + ": add a title for " + String.join(", ", unlisted.keySet()));
+    }
+    groups.sort(comparingDouble(it -> it.stream().collect(averagingInt(Exercise::level))));
+    return groups.stream().flatMap(List::stream).toList();
+  }
+
+  /// Returns the task of finding the last steps of a counterexample, solved by the page's search.
+  private RatedTask task(ReplayedFinding counterexample) {
+    var finding = counterexample.finding();
+    var begin =
+        counterexample.behaviour().moves().stream()
+            .limit(Math.max(0, counterexample.length() - STEPS_LEFT))
+            .map(move -> String.valueOf(move.call()))
+            .toList();
+    var set = String.join("\n", finding.changes());
+    var repairs = finding.protocol() == Protocol.SEED ? "" : "all -" + finding.repair();
+    var constants = Course.constants(ModelFile.find(spec.resolve("models"), finding.model()));
+    var rules = PlayRules.of(constants + "\n" + set, repairs, "");
+
+    var run = new PlaySession(rules);
+    boolean begun = begin.stream().allMatch(run::take);
+    var goal = finding.situation();
+    var search =
+        HintSearch.find(rules, run.last(), rules.situation(goal), HintSearch.LIMIT, (_, _) -> {});
+    int steps = search.path().size();
+    if (!begun || steps == 0) {
+      throw new UserError("the page cannot solve the exercise for " + finding.name());
+    }
+
+    var setup = new Task.Setup(finding.model(), set, repairs, "");
+    var text = "%s. The shortest way has %s.".formatted(aim(goal), Text.count(steps, "step"));
+    var done = "The repair `" + finding.repair() + "`: " + finding.repair().sentence();
+    var task =
+        new Task(
+            setup, List.of(), begin, goal, steps, MarkdownTree.of(text), MarkdownTree.of(done));
+    return new RatedTask(finding, task, search.states());
+  }
+
+  /// Returns the goal of a finding's exercise as an instruction.
+  private static String aim(String goal) {
+    if (goal.contains("aborted")) {
+      return "Make a server crash in the way that this finding describes";
+    }
+    return goal.equals("RestInv fails")
+        ? "Get the servers stuck forever"
+        : "Reach a state in which `" + goal + "`";
+  }
+
+  private Exercise exercise(RatedTask rated, String group, JsonNode titles) {
+    var finding = rated.finding();
+    var repair = finding.repair().toString();
+    return new Exercise(
+        repair,
+        titles.path(repair).asString(),
+        consequence(finding),
+        group,
+        rated.level(),
+        finding.seen(),
+        finding.evidence().summary(),
+        finding.name(),
+        aliases(finding),
+        rated.task());
+  }
+
+  /// Returns the description of a finding (a known defect). The page does not list the names of
+  /// findings, so a reference to another finding is replaced by that finding's description.
+  private String consequence(Finding finding) {
+    var text = finding.consequence();
+    for (var other : findings.all()) {
+      text =
+          text.replace(
+              "As " + other.name() + ",", other.consequence() + " This finding is the same,");
+    }
+    return text;
+  }
+
+  /// Returns the names of all findings, withdrawn ones included, that have the same repair.
+  private Map<String, String> aliases(Finding shown) {
+    var aliases = new TreeMap<String, String>();
+    for (var it : findings.all()) {
+      if (it.repair() == shown.repair()) {
+        var notice =
+            "%s has no exercise of its own. This is %s, which has the same repair."
+                .formatted(it.name(), shown.name());
+        aliases.put(it.name(), it.equals(shown) ? "" : notice);
+      }
+    }
+    for (var it : findings.withdrawn()) {
+      var notice = aliases.get(it.successor());
+      if (notice != null) {
+        aliases.put(it.name(), (it.notice() + " " + notice).strip());
+      }
+    }
+    return aliases;
+  }
+}
