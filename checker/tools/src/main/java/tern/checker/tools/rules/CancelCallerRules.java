@@ -34,16 +34,7 @@ final class CancelCallerRules extends RuleTable {
             "A freeze that makes no progress cancels an export in DISCOVERING.",
             Discovering.class,
             ExportStep::ends);
-    onNewMap.export(
-        "cancel.by.any-failure.discovering",
-        "The failure of a third rank cancels an export in DISCOVERING.",
-        Discovering.class,
-        e -> fails(e) && e.ends());
-    onNewMap.export(
-        "cancel.by.any-stop.discovering",
-        "The stop of a third rank cancels an export in DISCOVERING.",
-        Discovering.class,
-        e -> stops(e) && e.ends());
+    thirdRankCancels("discovering", "DISCOVERING", Discovering.class);
     on(FindStaleExportFreeze.class)
         .export(
             "cancel.by.stale-freeze.freezing",
@@ -57,26 +48,8 @@ final class CancelCallerRules extends RuleTable {
                 + " frozen.",
             Freezing.class,
             ExportStep::ends);
-    onNewMap.export(
-        "cancel.by.any-failure.freezing",
-        "The failure of a third rank cancels an export in FREEZING.",
-        Freezing.class,
-        e -> fails(e) && e.ends());
-    onNewMap.export(
-        "cancel.by.any-stop.freezing",
-        "The stop of a third rank cancels an export in FREEZING.",
-        Freezing.class,
-        e -> stops(e) && e.ends());
-    onNewMap.export(
-        "cancel.by.any-failure.prepping",
-        "The failure of a third rank cancels an export in PREPPING.",
-        Prepping.class,
-        e -> fails(e) && e.ends());
-    onNewMap.export(
-        "cancel.by.any-stop.prepping",
-        "The stop of a third rank cancels an export in PREPPING.",
-        Prepping.class,
-        e -> stops(e) && e.ends());
+    thirdRankCancels("freezing", "FREEZING", Freezing.class);
+    thirdRankCancels("prepping", "PREPPING", Prepping.class);
     onNewMap.export(
         "cancel.by.peer-failure.warning",
         "The failure of the importer cancels an export in WARNING.",
@@ -104,30 +77,10 @@ final class CancelCallerRules extends RuleTable {
             "A queued dispatch_export_dir that runs after the export was cancelled finds no"
                 + " export.",
             CancelCallerRules::findsNoEntry);
-    onNewMap.export(
-        "cancel.told.restarted.discovering",
-        "If the importer has stopped and restarted, an exporter in DISCOVERING sends the"
-            + " cancel to the new incarnation.",
-        Discovering.class,
-        CancelCallerRules::sendsCancelToRestarted);
-    onNewMap.export(
-        "cancel.told.restarted.freezing",
-        "If the importer has stopped and restarted, an exporter in FREEZING sends the cancel"
-            + " to the new incarnation.",
-        Freezing.class,
-        CancelCallerRules::sendsCancelToRestarted);
-    onNewMap.export(
-        "cancel.told.restarted.prepping",
-        "If the importer has stopped and restarted, an exporter in PREPPING sends the cancel"
-            + " to the new incarnation.",
-        Prepping.class,
-        CancelCallerRules::sendsCancelToRestarted);
-    onNewMap.export(
-        "cancel.told.restarted.warning",
-        "If the importer has stopped and restarted, an exporter in WARNING sends the cancel to"
-            + " the new incarnation.",
-        Warning.class,
-        CancelCallerRules::sendsCancelToRestarted);
+    tellsRestarted("discovering", "DISCOVERING", Discovering.class);
+    tellsRestarted("freezing", "FREEZING", Freezing.class);
+    tellsRestarted("prepping", "PREPPING", Prepping.class);
+    tellsRestarted("warning", "WARNING", Warning.class);
     onAnyStep.rule(
         "cancel.aborted-request",
         "If a cancelled export's request waits for a remote auth pin, the request is marked as"
@@ -146,16 +99,27 @@ final class CancelCallerRules extends RuleTable {
                 && !QueueRules.begun(s).isEmpty());
   }
 
-  private static boolean fails(ExportStep e) {
-    return e.losesAnother() && !e.step().failures().isEmpty();
+  private void thirdRankCancels(String id, String phase, Class<? extends Export> type) {
+    onNewMap.export(
+        "cancel.by.any-failure." + id,
+        "The failure of a third rank cancels an export in " + phase + ".",
+        type,
+        e -> e.losesAnother() && !e.step().failures().isEmpty() && e.ends());
+    onNewMap.export(
+        "cancel.by.any-stop." + id,
+        "The stop of a third rank cancels an export in " + phase + ".",
+        type,
+        e -> e.losesAnother() && !e.step().stopped().isEmpty() && e.ends());
   }
 
-  private static boolean stops(ExportStep e) {
-    return e.losesAnother() && !e.step().stopped().isEmpty();
-  }
-
-  private static boolean sendsCancelToRestarted(ExportStep e) {
-    return e.step().restarted().contains(e.peer()) && e.isCancelled() && e.sendsCancel();
+  private void tellsRestarted(String id, String phase, Class<? extends Export> type) {
+    onNewMap.export(
+        "cancel.told.restarted." + id,
+        "If the importer has stopped and restarted, an exporter in "
+            + phase
+            + " sends the cancel to the new incarnation.",
+        type,
+        e -> e.step().restarted().contains(e.peer()) && e.isCancelled() && e.sendsCancel());
   }
 
   private static boolean findsNoEntry(RankStep step) {

@@ -13,13 +13,8 @@ public record ClusterStep(Cluster before, Event event) {
     return before.mds().get(r).get();
   }
 
-  /// Returns the state of a rank in the monitor's MDS map.
-  State monitorState(Rank r) {
-    return before.monitor().map().stateOf(r);
-  }
-
   /// Whether a rank is still running although the monitor has marked it as failed.
   boolean runsOn(Rank r) {
-    return monitorState(r) == State.FAILED && !rank(r).halted();
+    return before.monitor().map().stateOf(r) == State.FAILED && !rank(r).halted();
   }
 }
