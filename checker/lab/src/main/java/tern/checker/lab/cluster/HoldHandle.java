@@ -4,16 +4,7 @@ import tern.checker.lab.relay.Hold;
 import tern.checker.lab.relay.Relay;
 
 /// A hold in the relay, as a plan controls it.
-public final class HoldHandle {
-  private final Hold hold;
-  private final Relay relay;
-  private final Poller poller;
-
-  HoldHandle(Hold hold, Relay relay, Poller poller) {
-    this.hold = hold;
-    this.relay = relay;
-    this.poller = poller;
-  }
+public record HoldHandle(Hold hold, Relay relay, Poller poller) {
 
   /// Waits until the first message is held.
   public void await() {

@@ -227,14 +227,8 @@ public final class LabCluster {
   public void fail(int rank) {
     step("fail rank " + rank);
     monitor().holders();
-    monitor()
-        .command(
-            "mds fail",
-            Map.of(
-                "role_or_gid",
-                MonitorDaemon.FILE_SYSTEM + ":" + rank,
-                "yes_i_really_mean_it",
-                true));
+    var role = MonitorDaemon.FILE_SYSTEM + ":" + rank;
+    monitor().command("mds fail", Map.of("role_or_gid", role, "yes_i_really_mean_it", true));
   }
 
   /// Kills the daemon of a rank, fails the rank, and starts a standby for it.

@@ -9,20 +9,8 @@ import tern.tla.support.TextFiles;
 import tools.jackson.databind.JsonNode;
 
 /// A metadata server, as an operator sees it: through its admin socket and its log.
-public final class MdsDaemon {
+public record MdsDaemon(String name, LabCluster cluster) {
   private static final int EXPORT_ATTEMPTS = 10;
-
-  private final String name;
-  private final LabCluster cluster;
-
-  MdsDaemon(String name, LabCluster cluster) {
-    this.name = name;
-    this.cluster = cluster;
-  }
-
-  public String name() {
-    return name;
-  }
 
   /// Begins an export of a directory.
   public void export(String path, int rank) {

@@ -6,16 +6,8 @@ import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 
 /// A request to a client or an admin socket, which may still be in progress.
-public final class PendingRequest {
-  private final String description;
-  private final CompletableFuture<JsonNode> answer;
-  private final Poller waiter;
-
-  PendingRequest(String description, CompletableFuture<JsonNode> answer, Poller waiter) {
-    this.description = description;
-    this.answer = answer;
-    this.waiter = waiter;
-  }
+public record PendingRequest(
+    String description, CompletableFuture<JsonNode> answer, Poller waiter) {
 
   public boolean isDone() {
     return answer.isDone();

@@ -210,12 +210,10 @@ public record LogReport(
             .put("seconds", side.waited() / 1e6)
             .put("stuck", isStuck(side));
         var findings = object.putArray("candidates");
-        candidates(side)
-            .forEach(finding ->
-                findings
-                    .addObject()
-                    .put("finding", finding.name())
-                    .put("confirmation", finding.production().confirmation()));
+        for (var bug : candidates(side)) {
+          var confirmation = bug.production().confirmation();
+          findings.addObject().put("finding", bug.name()).put("confirmation", confirmation);
+        }
       }
     }
     return JsonMapper.shared()

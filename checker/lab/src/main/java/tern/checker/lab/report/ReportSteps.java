@@ -24,7 +24,11 @@ import tern.kernel.cluster.Cluster;
 
 /// The steps of a finding's trace for a [BugReport]: each with Ceph's function and Ceph's names,
 /// and without the model's bookkeeping.
-final class ReportSteps {
+record ReportSteps(
+    ReplayedFinding witness,
+    Map<String, SpecActions.Action> actions,
+    List<Cluster> states,
+    TraceDescription story) {
   /// Ceph's names for the messages and journal entries that the model names differently.
   private static final Map<String, String> NAMES =
       Map.ofEntries(
@@ -56,21 +60,10 @@ final class ReportSteps {
 
   private static final Pattern WORD = Pattern.compile("\\b[A-Z]\\w+");
 
-  private final ReplayedFinding witness;
-  private final Map<String, SpecActions.Action> actions;
-  private final List<Cluster> states;
-  private final TraceDescription story;
-
-  private ReportSteps(ReplayedFinding witness, Map<String, SpecActions.Action> actions) {
-    this.witness = witness;
-    this.actions = actions;
-    this.states = KernelMachine.states(witness.behaviour());
-    this.story = TraceDescription.of(witness.behaviour());
-  }
-
   /// Returns the paragraphs that describe the initial state, the steps and the outcome.
   static List<String> of(ReplayedFinding witness, Map<String, SpecActions.Action> actions) {
-    var steps = new ReportSteps(witness, actions);
+    var states = KernelMachine.states(witness.behaviour());
+    var steps = new ReportSteps(witness, actions, states, TraceDescription.of(witness.behaviour()));
     return Stream.of(steps.start(), steps.list(), steps.outcome())
         .map(ReportSteps::inCephTerms)
         .toList();

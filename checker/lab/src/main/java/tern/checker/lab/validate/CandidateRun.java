@@ -153,6 +153,11 @@ record CandidateRun(
         written);
   }
 
+  /// Notes a departure, and edits the state of a rank without any effects.
+  CandidateRun edit(AllowedDeviation kind, LogEntry at, Rank r, UnaryOperator<Mds> change) {
+    return correct(kind, at, r, t -> t.with(change));
+  }
+
   /// Moves a message to the head of its channel.
   CandidateRun overtake(Mail mail, LogEntry at) {
     var row = cluster.net().get(mail.from()).get();

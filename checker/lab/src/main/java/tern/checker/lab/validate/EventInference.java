@@ -76,11 +76,11 @@ record EventInference(Recording recording, Span span, Set<AllowedDeviation> allo
       for (var refusal : span.pinned.entrySet()) {
         var queue = withoutRest(c.mds(r()).exportQueue(), recording.dir(refusal.getKey()));
         c =
-            c.correct(
+            c.edit(
                 AllowedDeviation.CHANGED_PIN,
                 refusal.getValue(),
                 r(),
-                t -> t.with(m -> m.withExportQueue(queue)));
+                m -> m.withExportQueue(queue));
       }
     }
     return c;
@@ -165,11 +165,11 @@ record EventInference(Recording recording, Span span, Set<AllowedDeviation> allo
           at, "the kernel must first complete an earlier entry or sync of the journal");
     } else if (i > 0) {
       c =
-          c.correct(
+          c.edit(
               AllowedDeviation.JOURNAL_ORDER,
               at,
               r(),
-              t -> t.with(m -> m.withJournal(journal.removeAt(i).prepend(journal.get(i)))));
+              m -> m.withJournal(journal.removeAt(i).prepend(journal.get(i))));
     }
     return c.take(event, true, at);
   }
@@ -192,12 +192,7 @@ record EventInference(Recording recording, Span span, Set<AllowedDeviation> allo
       // A reply can overtake the map that its sender has seen.
       c = ready(see(c, r(), message.epoch()), event);
       if (c.mds(r()).draining() && allowed.contains(AllowedDeviation.STEP_ORDER)) {
-        c =
-            c.correct(
-                AllowedDeviation.STEP_ORDER,
-                logged.at,
-                r(),
-                t -> t.with(m -> m.withDraining(false)));
+        c = c.edit(AllowedDeviation.STEP_ORDER, logged.at, r(), m -> m.withDraining(false));
       }
       while (!Network.channel(c.cluster().net(), from, r()).headOption().forAll(message::equals)) {
         var drop = new Event.DropStale(r(), from);

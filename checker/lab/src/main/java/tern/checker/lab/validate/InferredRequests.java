@@ -49,11 +49,7 @@ record InferredRequests(Recording recording, Rank r, boolean shares) {
   private CandidateRun lockReplica(CandidateRun start, Dir d, LogEntry at) {
     var c = lock(start, Vector.of(d));
     return shares && c.mds(r).inodes().containsKey(d) && !c.mds(r).locked().containsKey(d)
-        ? c.correct(
-            AllowedDeviation.SHARED_LOCK,
-            at,
-            r,
-            t -> t.with(m -> m.withLocked(m.locked().put(d, false))))
+        ? c.edit(AllowedDeviation.SHARED_LOCK, at, r, m -> m.withLocked(m.locked().put(d, false)))
         : c;
   }
 

@@ -66,12 +66,7 @@ final class LateDirs {
       var line = it.getValue();
       if (!c.departures().exists(found -> found.at().equals(line))) {
         if (span.has(Kind.START)) {
-          c =
-              c.correct(
-                  AllowedDeviation.LATE_DIRECTORY,
-                  line,
-                  Rank.ROOT,
-                  t -> t.with(m -> without(m, d)));
+          c = c.edit(AllowedDeviation.LATE_DIRECTORY, line, Rank.ROOT, m -> without(m, d));
         }
       } else if (c.cluster().mds().values().forAll(m -> !m.holds(d))) {
         var m = c.mds(span.rank());

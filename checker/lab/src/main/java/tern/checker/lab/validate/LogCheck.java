@@ -1,5 +1,6 @@
 package tern.checker.lab.validate;
 
+import io.vavr.collection.Seq;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
@@ -19,6 +20,7 @@ import tern.checker.lab.validate.CandidateRun.Found;
 import tern.checker.lab.validate.CandidateRun.Taken;
 import tern.kernel.Dir;
 import tern.kernel.Event;
+import tern.kernel.Mds;
 import tern.kernel.Rank;
 import tern.kernel.Rules.Wish;
 import tern.kernel.cluster.Budget;
@@ -149,6 +151,11 @@ public final class LogCheck {
         run.departures().reverse().indexOf(departure), departure.kind().meaning);
   }
 
+  /// Returns the ranks at which the kernel has failed an assertion.
+  private Seq<Mds> aborted() {
+    return run.cluster().mds().values().filter(m -> m.assertion() != null);
+  }
+
   private String protocol() {
     return recording.isReef() ? "reef" : "seed";
   }
@@ -201,10 +208,7 @@ public final class LogCheck {
                 .formatted(it.rank, it.crash.place()));
       }
     }
-    run.cluster()
-        .mds()
-        .values()
-        .filter(m -> m.assertion() != null)
+    aborted()
         .forEach(m ->
             lines.add(
                 "Rank %s crashes in the step in which the kernel fails %s; later lines are not checked."
@@ -227,25 +231,17 @@ public final class LogCheck {
         .put("shown", run.taken().count(Taken::shown))
         .put("accepted", accepted().size());
     var departures = json.putArray("departures");
-    run.departures()
-        .reverse()
-        .forEach(it ->
-            departures
-                .addObject()
-                .put("name", it.kind().toString())
-                .put("file", it.at().file())
-                .put("line", it.at().line()));
+    for (var it : run.departures().reverse()) {
+      var departure = departures.addObject().put("name", it.kind().toString());
+      departure.put("file", it.at().file()).put("line", it.at().line());
+    }
     if (lost != null) {
       json.putObject("lost")
           .put("file", lost.at.file())
           .put("line", lost.at.line())
           .put("reason", lost.getMessage());
     }
-    run.cluster()
-        .mds()
-        .values()
-        .filter(m -> m.assertion() != null)
-        .forEach(m -> json.put("assertion", String.valueOf(m.assertion())));
+    aborted().forEach(m -> json.put("assertion", String.valueOf(m.assertion())));
     if (!recording.isOfKnownRelease()) {
       json.put("warning", UNKNOWN_RELEASE);
     }
