@@ -141,16 +141,13 @@ final class CephReproduceCommand extends Subcommand {
     if (!json && results.size() > 1) {
       long confirmed = results.stream().filter(Reproduction::isConfirmed).count();
       print("%s of %s plans confirmed".formatted(confirmed, results.size()));
-      results.stream()
-          .filter(result -> !result.isConfirmed() || !result.isMatched(findings))
-          .forEach(it ->
-              print(
-                  "  "
-                      + it.plan().finding()
-                      + ": "
-                      + it.verdict()
-                      + (it.run().health() == null ? "" : "; " + it.run().health())
-                      + (it.isMatched(findings) ? "" : ", but its crash is not matched")));
+      for (var it : results) {
+        var health = it.run().health() == null ? "" : "; " + it.run().health();
+        var unmatched = it.isMatched(findings) ? "" : ", but its crash is not matched";
+        if (!it.isConfirmed() || !unmatched.isEmpty()) {
+          print("  " + it.plan().finding() + ": " + it.verdict() + health + unmatched);
+        }
+      }
     }
     if (all) {
       reportMissingPlans(findings);

@@ -234,12 +234,8 @@ final class CheckCommand extends BindingCommand {
     var reports = check(cases, deadline, report -> print(table.next(report)), _ -> {});
     print(ReportText.of(reports));
     var model = models.size() == 1 ? " " + TraceHeader.quoted(models.getFirst()) : "";
-    print(
-        Plain.of(
-            "To check that migrations and recoveries end: "
-                + Installation.COMMAND
-                + " liveness"
-                + model));
+    var liveness = Installation.COMMAND + " liveness" + model;
+    print(Plain.of("To check that migrations and recoveries end: " + liveness));
     reports.stream()
         .filter(report -> !report.violations().isEmpty())
         .findFirst()

@@ -2,7 +2,6 @@ package tern.checker.cli;
 
 import io.vavr.collection.TreeSet;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -21,7 +20,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /// @param repairs the repairs to switch on in addition to those in each finding's trace
 /// @param reef whether the processes behave as in Ceph Reef, which need not reach a finding
 /// @param json whether to print each outcome as a JSON object
-record FindingsRun(TreeSet<Repair> repairs, boolean reef, boolean json, PrintWriter out) {
+/// @param print receives each line of the report
+record FindingsRun(TreeSet<Repair> repairs, boolean reef, boolean json, Consumer<String> print) {
   /// Returns the named finding, or every finding if `name` is `all`.
   static List<Finding> chosen(String name, Consumer<String> notice) {
     var findings = Findings.of(ModelOptions.spec());
@@ -48,22 +48,16 @@ record FindingsRun(TreeSet<Repair> repairs, boolean reef, boolean json, PrintWri
               events,
               home.resolve(finding.name()),
               jvm,
-              findings.size() == 1 && !json ? this::print : _ -> {});
+              findings.size() == 1 && !json ? print : _ -> {});
       boolean reproduced = ending.violated().contains(finding.property());
       reproducedCount += reproduced ? 1 : 0;
       expected &= ending.faithful() && (reproduced ? mayOccur(finding) : !mustOccur(finding));
-      print(
-          json
-              ? JsonNodeFactory.instance
-                  .objectNode()
-                  .put("finding", finding.name())
-                  .put("cameTrue", reproduced)
-                  .put("ending", ending.words())
-                  .toString()
-              : finding.name() + ": " + ending.words());
+      var object = JsonNodeFactory.instance.objectNode().put("finding", finding.name());
+      object.put("cameTrue", reproduced).put("ending", ending.words());
+      print.accept(json ? object.toString() : finding.name() + ": " + ending.words());
     }
     if (!json) {
-      print(
+      print.accept(
           "Violations reached by Tern's processes: %s of %s, %s."
               .formatted(
                   reproducedCount, findings.size(), expected ? "as expected" : "NOT AS EXPECTED"));
@@ -77,10 +71,5 @@ record FindingsRun(TreeSet<Repair> repairs, boolean reef, boolean json, PrintWri
 
   private boolean mustOccur(Finding finding) {
     return mayOccur(finding) && !reef;
-  }
-
-  private void print(String line) {
-    out.println(line);
-    out.flush();
   }
 }

@@ -219,12 +219,8 @@ final class FuzzOptions {
       }
       return path;
     } catch (IOException e) {
-      throw new UserError(
-          "cannot write to "
-              + path
-              + ": "
-              + (Files.exists(path) ? "it is not a directory" : TextFiles.reason(e)),
-          e);
+      var reason = Files.exists(path) ? "it is not a directory" : TextFiles.reason(e);
+      throw new UserError("cannot write to " + path + ": " + reason, e);
     }
   }
 }

@@ -56,11 +56,7 @@ record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command
             .filter(it -> reported.add(it.getKey()))
             .toList();
     found.forEach(it -> report.keep(it.getKey(), words(it.getKey()), text(it.getValue())));
-    found.forEach(it ->
-        add(
-            it.getKey(),
-            new LargeTrace(ceph.model(), initial, it.getKey(), it.getValue()),
-            report));
+    found.forEach(it -> add(it.getKey(), it.getValue(), initial, report));
   }
 
   private String words(String name) {
@@ -71,7 +67,8 @@ record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command
     return new ViolationFiles.TraceText(".ndjson", _ -> EventLog.text(ceph.head(), events));
   }
 
-  private void add(String name, LargeTrace trace, FuzzReport report) {
+  private void add(String name, List<Event> walk, Cluster initial, FuzzReport report) {
+    var trace = new LargeTrace(ceph.model(), initial, name, walk);
     var walked = Text.format("(shrunk from %,d)", trace.events().size());
     trace.reduce();
     var events = trace.events();

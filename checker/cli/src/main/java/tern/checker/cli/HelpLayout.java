@@ -85,11 +85,8 @@ final class HelpLayout {
 
   private static String row(CommandLine command) {
     var usage = command.getCommandSpec().usageMessage();
-    var line =
-        "  %-10s  %s"
-            .formatted(
-                command.getCommandName(),
-                String.join("", Stream.of(usage.description()).limit(1).toList()));
+    var summary = Stream.of(usage.description()).findFirst().orElse("");
+    var line = "  %-10s  %s".formatted(command.getCommandName(), summary);
     return CommandResult.text(Paper.wrap(line, usage.width(), 14));
   }
 

@@ -40,22 +40,15 @@ record NamedProtocol(EnumSet<Repair> repairs, boolean reef) {
       } else if (first && name.equalsIgnoreCase(Protocol.REEF.toString())) {
         reef = true;
       } else if (!first || !name.equalsIgnoreCase(Protocol.SEED.toString())) {
-        change(
-            repairs,
-            text,
-            Repairs.find(name).orElseThrow(() -> unknown(text, name)),
-            matcher.group("sign").equals("-"));
+        var repair = Repairs.find(name).orElseThrow(() -> unknown(text, name));
+        boolean off = matcher.group("sign").equals("-");
+        if (off ? !repairs.remove(repair) : !repairs.add(repair)) {
+          throw new UserError(
+              "%s: %s is already switched %s".formatted(text, repair, off ? "off" : "on"));
+        }
       }
     }
     return new NamedProtocol(repairs, reef);
-  }
-
-  private static void change(EnumSet<Repair> repairs, String text, Repair repair, boolean out) {
-    if (out ? !repairs.remove(repair) : !repairs.add(repair)) {
-      throw new UserError(
-          "%s: %s is %s"
-              .formatted(text, repair, out ? "already switched off" : "already switched on"));
-    }
   }
 
   private static UserError unknown(String text, String name) {

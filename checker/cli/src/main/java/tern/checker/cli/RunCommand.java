@@ -129,7 +129,7 @@ final class RunCommand extends Subcommand {
     if (name != null) {
       throw new UserError("--lead uses the model of the finding; remove " + name);
     }
-    return new FindingsRun(repairs(Protocol.SEED), protocol == Protocol.REEF, json, out())
+    return new FindingsRun(repairs(Protocol.SEED), protocol == Protocol.REEF, json, this::print)
         .run(FindingsRun.chosen(finding, this::note), home());
   }
 

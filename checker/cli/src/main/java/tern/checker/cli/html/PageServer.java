@@ -141,11 +141,8 @@ public final class PageServer implements AutoCloseable {
       } else if (file == null) {
         refuse(exchange, 404, "File not found: the page is at /");
       } else {
-        send(
-            exchange,
-            200,
-            TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "text/plain"),
-            file);
+        var extension = name.substring(name.lastIndexOf('.') + 1);
+        send(exchange, 200, TYPES.getOrDefault(extension, "text/plain"), file);
       }
     }
   }
