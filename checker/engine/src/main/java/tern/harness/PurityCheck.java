@@ -32,6 +32,9 @@ final class PurityCheck {
 
   /// Runs the test, and returns a source of warnings about the protocol's later behaviour.
   static <S, N, M, E> Supplier<List<String>> require(NodeSystem<S, N, M, E> protocol) {
+    if (!Guard.runsUserCode(protocol)) {
+      return List::of;
+    }
     var own = renew(protocol);
     var doubts = new AtomicReference<Supplier<List<String>>>(List::of);
     Runnable trial =

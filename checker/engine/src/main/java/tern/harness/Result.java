@@ -120,7 +120,10 @@ public record Result<S, E>(
     }
     var scope = cuts() == 0 ? "" : " within the bound";
     return switch (properties) {
-      case 0 -> "no property was checked: implement Promises, or pass properties to Check.of";
+      case 0 ->
+          graph.state(StateGraph.INITIAL) instanceof SelfDescribing
+              ? "no property was checked: name an INVARIANT in the .cfg file"
+              : "no property was checked: implement Promises, or pass properties to Check.of";
       case 1 -> "the property holds" + scope;
       default -> "all " + properties + " properties hold" + scope;
     };

@@ -71,6 +71,7 @@ public record PropertyVerdicts<S, E>(
     return violations.filter(it -> !printed.contains(it)).collect(joining())
         + result.summary()
         + (others.isEmpty() ? "" : "; not checked: " + others)
+        + (binding.leftOut().isEmpty() ? "" : "; left out: " + String.join(", ", binding.leftOut()))
         + "\n";
   }
 
@@ -127,6 +128,7 @@ public record PropertyVerdicts<S, E>(
     }
     ResultJson.addIfAny(json, "warnings", result.warnings());
     ResultJson.addIfAny(json, "notChecked", unchecked());
+    ResultJson.addIfAny(json, "leftOut", binding.leftOut());
     var violations = json.putArray("violations");
     for (var it : result.violations()) {
       var object = violations.addObject().put("property", it.property());

@@ -27,14 +27,14 @@ import tern.tla.trace.TraceReader;
 
 /// The options that choose the content of the browser page, for `page` and `serve`.
 @Command(modelTransformer = AbstractPageCommand.WithoutJson.class)
-abstract class AbstractPageCommand extends BindingCommand {
+abstract class AbstractPageCommand extends ProtocolCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "MODEL",
       completionCandidates = KnownModels.class,
       description =
           "Open the page on MODEL, so that you can choose each step yourself: a "
-              + "model name, a .cfg file, an example or a Java class. A trace of TLC, Apalache or Quint, or a .json file that a "
+              + "model name, a .cfg file, a TLA+ spec FILE.tla, an example or a Java class. A trace of TLC, Apalache or Quint, or a .json file that a "
               + "failed test has written, opens as a trace (default: start with the "
               + "lessons).")
   private @Nullable String name;

@@ -148,10 +148,15 @@ abstract class BindingCommand extends Subcommand {
 
   /// Loads a protocol that the user has written as a Java class.
   ClassBinding load(String name, SortedMap<String, String> components) {
-    requireCapabilities(Capabilities.NONE, name + " is a class"); // before loading can fail
-    loaded = name;
+    prepareToLoad(name, "a class");
     var path = classPath != null ? classPath : System.getenv().getOrDefault(VARIABLE, ".");
     return ClassBinding.load(name, ClassPath.parse(path), components);
+  }
+
+  /// Refuses the options for Ceph's models, and blames later failures on the protocol `name`.
+  void prepareToLoad(String name, String kind) {
+    requireCapabilities(Capabilities.NONE, name + " is " + kind);
+    loaded = name;
   }
 
   /// Throws a [UserError] if an option needs a part that a binding lacks. The code for an option

@@ -43,7 +43,7 @@ import tern.tla.trace.ValuePath;
       "  tern explain stuck.ndjson --waiting --at 12 --json",
       "  tern explain cancel.ndjson --format tla --output Cancel.tla",
     })
-final class ExplainCommand extends BindingCommand {
+final class ExplainCommand extends ProtocolCommand {
   private static final String CUT_SHORT = "a correction of the model cuts the trace short";
 
   @Parameters(paramLabel = "FILE", description = "The trace file.")
@@ -52,7 +52,8 @@ final class ExplainCommand extends BindingCommand {
   @Option(
       names = "--model",
       paramLabel = "MODEL",
-      description = "Read the file as a trace of MODEL (default: the model that the trace names).")
+      description =
+          "Read the file as a trace of MODEL, which may be a Java class or a TLA+ spec FILE.tla (default: the model that the trace names).")
   private @Nullable String model;
 
   @Option(

@@ -28,21 +28,23 @@ import tern.tla.support.StatusLine;
       "Visits every reachable state of a model without TLC, and checks the invariants, "
           + "action properties and assertions. It does not check the liveness of a Ceph model: "
           + "see tern liveness. If a limit stops the search, prints the limit and a command to "
-          + "continue. For your own Java class, also checks liveness if the search is complete.",
+          + "continue. For your own Java class, also checks liveness if the search is complete. For "
+          + "FILE.tla, TLC evaluates each state, and the result names what was left out.",
       "Exit code: 0 no violation found, even if a limit cut the search of a Ceph model "
           + "short; 1 a violation found; 2 bad input, interrupted, or a limit cut the search of"
-          + " your own Java class short, or any search with --require-complete.",
+          + " your own Java class or FILE.tla short, or any search with --require-complete.",
     },
     footer = {
       "  tern explore attempts --protocol sound",
       "  tern explore paxos --set skipsFirstPhase=true",
+      "  tern explore Lock.tla --config Small.cfg --set Clients=3",
       "  tern explore cancel --set MaxStops=0 --dot cancel.dot",
       "  tern explore handover --set MaxPins=4 --max-states 1000000 --time 5m",
       "  tern explore bound-all --set MaxExports=3 --max-memory 8g --checkpoint b.ckpt",
       "  tern explore --resume b.ckpt",
       "  tern explore late-large --spark spark://head:7077 --work-dir hdfs:///tern/late",
     })
-final class ExploreCommand extends BindingCommand {
+final class ExploreCommand extends ProtocolCommand {
   /// The upper limit for `--threads`, chosen to exceed any useful value.
   private static final int MAX_THREADS = 1024;
 
@@ -51,7 +53,7 @@ final class ExploreCommand extends BindingCommand {
       completionCandidates = KnownModels.class,
       arity = "0..1",
       description =
-          "A model name that 'tern models' lists, a .cfg file, an example such as paxos, or the "
+          "A model name that 'tern models' lists, a .cfg file, an example such as paxos, a TLA+ spec FILE.tla, or the "
               + "name of a Java class that implements your own protocol. Optional with --resume.")
   private String name = "";
 
@@ -74,7 +76,7 @@ final class ExploreCommand extends BindingCommand {
       names = "--require-complete",
       description =
           "Exit with 2 if a limit stops the search before it has found a violation (default: only "
-              + "for your own Java class).")
+              + "for your own Java class or FILE.tla).")
   private boolean requireComplete;
 
   @Mixin private SymmetryOption symmetry = new SymmetryOption();

@@ -34,15 +34,16 @@ import tools.jackson.databind.node.JsonNodeFactory;
       "  tern find cancel \"any aborted on HandleExportCancelUnknown\" --trace k1.ndjson",
       "  tern find cancel \"any aborted on ShutdownPassMigration\" --fewest-faults",
       "  tern find bystander \"r0 exporting /a is WARNING\" --waiting",
+      "  tern find Lock.tla \"Contended and queue[1] = 2\"",
     })
-final class FindCommand extends BindingCommand {
+final class FindCommand extends ProtocolCommand {
 
   @Parameters(
       index = "0",
       paramLabel = "MODEL",
       completionCandidates = KnownModels.class,
       description =
-          "A model name that 'tern models' lists, a .cfg file, or the name of a Java class "
+          "A model name that 'tern models' lists, a .cfg file, a TLA+ spec FILE.tla, or the name of a Java class "
               + "that implements your own protocol.")
   private String name = "";
 
@@ -50,7 +51,9 @@ final class FindCommand extends BindingCommand {
       index = "1..*",
       arity = "1..*",
       paramLabel = "PREDICATE",
-      description = "The condition that the state must satisfy, written in the grammar below.")
+      description =
+          "The condition that the state must satisfy, written in the grammar below. For "
+              + "FILE.tla: a state predicate of the spec, or comparisons of its variables and operators.")
   private List<String> predicate = List.of();
 
   @Option(

@@ -44,7 +44,7 @@ import tern.tla.trace.TraceHeader;
       "  tern fuzz --swarm --protocol sound --time 10m --output found",
       "  tern fuzz --findings",
     })
-final class FuzzCommand extends BindingCommand {
+final class FuzzCommand extends ProtocolCommand {
   private static final int MAX_SCALE = 1_000_000;
 
   @Parameters(
@@ -52,7 +52,7 @@ final class FuzzCommand extends BindingCommand {
       completionCandidates = KnownModels.class,
       description =
           "The models to fuzz: names that 'tern models' lists, or .cfg files. Alternatively, "
-              + "the name of one Java class that implements your own protocol. If a predicate on "
+              + "one TLA+ spec FILE.tla, or the name of one Java class that implements your own protocol. If a predicate on "
               + "states follows the models, the fuzzer searches for a state that satisfies it "
               + "instead of for violations; 'tern help find' has the grammar.")
   private List<String> words = List.of();
@@ -228,7 +228,9 @@ final class FuzzCommand extends BindingCommand {
 
   /// Replays a list of steps with the settings in its header, which the command line overrides.
   private boolean replay(Path file) {
-    allowOnly("--replay", "--protocol --repair --set --scale --network --class-path");
+    allowOnly(
+        "--replay",
+        "--protocol --repair --set --scale --network --class-path --config --library --tlc");
     var saved = StepsFile.read(file);
     if (words.isEmpty() && !saved.hasHeader()) {
       throw new UserError(

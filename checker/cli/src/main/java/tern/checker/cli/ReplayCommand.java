@@ -36,9 +36,10 @@ import tools.jackson.databind.node.ObjectNode;
     footer = {
       "  tern replay cancel.ndjson",
       "  tern replay --model cancel --protocol sound tlc.out",
+      "  tern replay --model Lock.tla tlc.out",
       "  tern replay cancel.ndjson --as-test src/test/java/org/example/CancelTest.java",
     })
-final class ReplayCommand extends BindingCommand {
+final class ReplayCommand extends ProtocolCommand {
   private static final int MAX_DIFFERENCES = 20;
 
   @Parameters(arity = "1..*", paramLabel = "FILE", description = "The trace files.")
@@ -47,7 +48,8 @@ final class ReplayCommand extends BindingCommand {
   @Option(
       names = "--model",
       paramLabel = "MODEL",
-      description = "Read the files as traces of MODEL (default: the model that each trace names).")
+      description =
+          "Read the files as traces of MODEL, which may be a Java class or a TLA+ spec FILE.tla (default: the model that each trace names).")
   private @Nullable String model;
 
   @Option(

@@ -102,7 +102,8 @@ final class TransitionCache<S, N, M, E> {
   private TransitionCache(NodeSystem<S, N, M, E> protocol, boolean catching, Storage storage) {
     this.system = Guard.withForeignSends(protocol);
     this.runsUserCode = Guard.runsUserCode(system);
-    this.catching = catching && runsUserCode;
+    this.catching =
+        catching && (runsUserCode || (system instanceof Trusted it && it.throwsViolations()));
     this.bounds = Bounded.of(system);
     var all = Channels.starts(system);
     this.starts = storage == Storage.TWINS_APART ? all : merge(all);

@@ -8,4 +8,9 @@ public interface Trusted {
   default boolean runsUserCode() {
     return false;
   }
+
+  /// Whether an exception from the system is a violation, although it runs no user's Java code.
+  default boolean throwsViolations() {
+    return false;
+  }
 }

@@ -28,7 +28,7 @@ record ScopeFinder(
   private static final int TEMPORAL = 3;
 
   /// The operators of the standard modules whose results TLC draws at random.
-  private static final List<String> RANDOM =
+  static final List<String> RANDOM =
       List.of("RandomElement", "RandomSubset", "RandomSetOfSubsets", "RandomSubsetSet");
 
   /// Whether the spec defines a property's name as a formula that can be evaluated in one state,

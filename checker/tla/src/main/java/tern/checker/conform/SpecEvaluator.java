@@ -2,17 +2,25 @@ package tern.checker.conform;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.tlc.SpecService;
 import tern.checker.tlc.SpecStep;
+import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcSpec;
 import tern.checker.value.Value;
 import tern.tla.UserError;
 import tern.tla.config.ConfigFile;
+import tern.tla.syntax.Declaration;
+import tern.tla.syntax.Declaration.Kind;
+import tern.tla.syntax.ParsedSpec;
 
 /// A user's spec with its configuration, evaluated state by state. TLC starts with the first
 /// question, and again with the first one after [#close].
@@ -56,6 +64,15 @@ public final class SpecEvaluator implements AutoCloseable {
     return new SpecEvaluator(spec.module(), config, spec.library(), tlc);
   }
 
+  /// Returns this spec with other values for some constants of its configuration.
+  public SpecEvaluator with(Map<String, String> constants) {
+    var changed = config;
+    for (var it : constants.entrySet()) {
+      changed = changed.with(it.getKey(), it.getValue());
+    }
+    return new SpecEvaluator(module, changed, library, tlc);
+  }
+
   public Path module() {
     return module;
   }
@@ -69,9 +86,53 @@ public final class SpecEvaluator implements AutoCloseable {
     return config.names(Set.of("INVARIANT", "INVARIANTS"));
   }
 
+  /// Returns the names of the configuration's state constraints.
+  public List<String> constraints() {
+    return config.names(Set.of("CONSTRAINT", "CONSTRAINTS"));
+  }
+
+  /// Returns the names of the spec's constants, and of its operators without parameters.
+  public List<String> parameterless() {
+    var parsed = new ParsedSpec(module, library);
+    return Stream.of(Kind.CONSTANT, Kind.OPERATOR)
+        .flatMap(kind -> parsed.visible(kind).stream())
+        .filter(it -> !it.parameters())
+        .map(Declaration::name)
+        .toList();
+  }
+
+  /// Returns the parts of the spec and of its configuration that a check of single states misses.
+  public List<String> leftOut() {
+    var parts = new ArrayList<String>();
+    config.entries().stream()
+        .filter(it -> !it.tokens().isEmpty())
+        .filter(it ->
+            it.keyword().text().startsWith("PROPERT")
+                || ConfigFile.IGNORED.contains(it.keyword().text()))
+        .forEach(it -> parts.add(it.toString()));
+    var parsed = new ParsedSpec(module, library);
+    var used = new HashSet<String>();
+    config
+        .names(Set.of("SPECIFICATION", "INIT", "NEXT"))
+        .forEach(it -> used.addAll(parsed.usedBy(it)));
+    if (used.stream().anyMatch(it -> it.matches("[WS]F_.*"))) {
+      parts.add("fairness");
+    }
+    ScopeFinder.RANDOM.stream()
+        .filter(it -> used.contains(it) && parsed.declarations(it).isEmpty())
+        .forEach(it -> parts.add("the other results of " + it));
+    config
+        .names(Set.of("ACTION_CONSTRAINT", "ACTION_CONSTRAINTS"))
+        .forEach(it -> parts.add("the steps that violate " + it));
+    if (config.entries(Set.of("CHECK_DEADLOCK")).isEmpty()) {
+      parts.add("deadlock (add CHECK_DEADLOCK TRUE)");
+    }
+    return parts;
+  }
+
   /// Returns the distinct initial states that satisfy each `CONSTRAINT`.
   public List<Value> starts() {
-    var constraints = config.names(Set.of("CONSTRAINT", "CONSTRAINTS"));
+    var constraints = constraints();
     return service().initialStates().stream()
         .distinct()
         .filter(state ->
@@ -92,7 +153,11 @@ public final class SpecEvaluator implements AutoCloseable {
       var modules = SpecLibrary.of(module, library, tlc);
       var text = config.without(ConfigFile.IGNORED).text();
       var spec = new TlcSpec(apart.module(), text, modules.places());
-      running = new Running(apart, modules, SpecService.open(tlc, spec, 1));
+      try {
+        running = new Running(apart, modules, SpecService.open(tlc, spec, 1));
+      } catch (TlcException e) {
+        throw MismatchHints.explained(e);
+      }
     }
     return running.service();
   }

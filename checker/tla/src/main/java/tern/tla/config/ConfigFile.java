@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import tern.checker.value.Value;
 import tern.tla.UserError;
 import tern.tla.config.ConfigToken.Kind;
+import tern.tla.support.Suggestions;
 import tern.tla.trace.ValueReader;
 
 /// A TLC configuration, split into its entries. It may use all of TLC's language; [Config] admits
@@ -120,6 +121,23 @@ public final class ConfigFile {
         .flatMap(entry -> Stream.concat(Stream.of(entry.keyword()), entry.tokens().stream()))
         .forEach(it -> rest.replace(it.start(), it.start() + it.text().length(), it.text()));
     return new ConfigFile(place, rest.toString());
+  }
+
+  /// Returns a copy in which the constant `name` has another value. Each entry keeps its line.
+  public ConfigFile with(String name, String value) {
+    for (var it : assignments) {
+      if (it.name().is(name) && (it.sign().is("=") || it.isSubstitution())) {
+        int start = it.sign().start();
+        int end = it.value().getLast().start() + it.value().getLast().text().length();
+        var breaks = text.substring(start, end).replaceAll("[^\r\n]", "");
+        return new ConfigFile(
+            line -> place(line) + " with " + name + "=" + value,
+            text.substring(0, start) + "= " + value + " " + breaks + text.substring(end));
+      }
+    }
+    var names = assignments.stream().map(it -> it.name().text()).toList();
+    throw new UserError(
+        place(0) + " sets no constant " + name + Suggestions.suggestion(name, names));
   }
 
   public String text() {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -24,6 +25,7 @@ import tern.checker.binding.report.DotGraph;
 import tern.checker.binding.report.DotGraph.Mark;
 import tern.checker.binding.report.TraceConclusion;
 import tern.checker.conform.ComparisonOptions;
+import tern.checker.conform.SpecEvaluator;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
@@ -52,9 +54,9 @@ import tern.tla.trace.TraceReplay;
 import tern.tla.trace.ValuePath;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The [Binding] for a protocol that a user has written as a Java class.
+/// The [Binding] for a protocol that a user has written as a Java class, or as a TLA+ spec.
 ///
-/// @param name the class name as given on the command line
+/// @param name the class name or the spec's file, as given on the command line
 /// @param set the values of the class's record components, from `--set`
 /// @param system the instance of the class; its type arguments are unknown, so they appear as
 ///   `Object`
@@ -86,6 +88,27 @@ public record ClassBinding(
     return new ClassBinding(name, classPath, set, protocol, false, doubts);
   }
 
+  /// Starts TLC on a spec, which the caller must close.
+  ///
+  /// @param options the command-line options that have configured `spec`, each after a space
+  @SuppressWarnings("unchecked") // values are only passed between the machine's own methods
+  public static ClassBinding ofSpec(
+      String name, SpecEvaluator spec, SortedMap<String, String> set, String options) {
+    NodeSystem<?, ?, ?, ?> machine = new SpecMachine(spec, options);
+    var protocol = (NodeSystem<Object, Object, Object, Object>) machine;
+    return new ClassBinding(name, ClassPath.parse("."), set, protocol, false, List::of);
+  }
+
+  /// Returns the spec, if this is the binding of one.
+  Optional<SpecMachine> machine() {
+    return (Object) system instanceof SpecMachine it ? Optional.of(it) : Optional.empty();
+  }
+
+  @Override
+  public List<String> leftOut() {
+    return machine().map(it -> it.spec().leftOut()).orElse(List.of());
+  }
+
   /// Returns this binding with symmetry reduction.
   public ClassBinding withSymmetry() {
     return new ClassBinding(name, classPath, set, system, true, doubts);
@@ -109,12 +132,12 @@ public record ClassBinding(
 
   /// Returns the class name without its package.
   String simpleName() {
-    return system.getClass().getSimpleName();
+    return machine().map(it -> it.name(0)).orElse(system.getClass().getSimpleName());
   }
 
   /// Returns the protocol's name on the browser page: the name as given, without its package.
   public String heading() {
-    return name.replaceFirst(".*[.$]", "");
+    return machine().isPresent() ? simpleName() : name.replaceFirst(".*[.$]", "");
   }
 
   /// Returns the values from `--set` as the browser page has them, one on each line.
@@ -125,8 +148,9 @@ public record ClassBinding(
   /// Returns the error for a protocol that does not fit the page, with ways to make it smaller.
   public UserError tooLarge(PageGraph.TooLarge cause) {
     return new UserError(
-        "%s, start later with --steps, or show only a counterexample with tern check %s --format html"
-            .formatted(tooLarge(cause, "--set"), arguments()),
+        "%s, start later with --steps, or show only a counterexample with tern %s %s --format html"
+            .formatted(
+                tooLarge(cause, "--set"), machine().isPresent() ? "explore" : "check", arguments()),
         cause);
   }
 
@@ -165,7 +189,7 @@ public record ClassBinding(
 
   @Override
   public String implementation() {
-    return "protocol";
+    return machine().isPresent() ? "spec" : "protocol";
   }
 
   @Override
@@ -176,6 +200,7 @@ public record ClassBinding(
   @Override
   public String arguments() {
     var words = new StringBuilder(TraceHeader.quoted(name));
+    machine().ifPresent(it -> words.append(it.options()));
     if (!classPath.text().equals(".")) {
       words.append(" --class-path ").append(TraceHeader.quoted(classPath.text()));
     }
@@ -199,12 +224,17 @@ public record ClassBinding(
   @Override
   public Predicate<Object> situation(String text) {
     var tests = new HashMap<String, Predicate<Object>>();
+    var spec = machine().orElse(null);
+    var names = new HashSet<>(ClassSchemas.ofVariables(initial()).keySet());
+    for (var it : spec == null ? List.<String>of() : spec.spec().parameterless()) {
+      names.add(it);
+      tests.put(it, state -> Relations.truth(new StateVariables(state, spec).variable(it)));
+    }
     properties().stream()
         .filter(it -> it.kind() != Kind.LEADS_TO && it.kind() != Kind.NO_DEADLOCK)
         .forEach(it -> tests.put(it.name(), it.test()));
-    var predicate =
-        PredicateParser.parse(text, ClassSchemas.ofVariables(initial()).keySet(), tests);
-    return state -> predicate.test(new StateVariables(state));
+    var predicate = PredicateParser.parse(text, names, tests);
+    return state -> predicate.test(new StateVariables(state, spec));
   }
 
   /// Returns the verdicts on the class's properties, including liveness if the graph has every

@@ -120,8 +120,11 @@ final class ClassFuzzTarget implements FuzzTarget {
       json.put("bounded", true);
     }
     ResultJson.addIfAny(json, "notChecked", liveness);
+    ResultJson.addIfAny(json, "leftOut", plain.leftOut());
+    var bound = plain.machine().isPresent() ? "the spec's constraints" : "the class's bound";
     return Stream.of(
-            "Not searched: " + (bounded ? "states beyond the class's bound" : ""),
+            "Not searched: " + (bounded ? "states beyond " + bound : ""),
+            "Left out: " + String.join(", ", plain.leftOut()),
             "Not reached: " + String.join(", ", unreached),
             "Liveness is not checked: " + String.join(", ", liveness))
         .filter(line -> !line.endsWith(": "))
@@ -147,6 +150,9 @@ final class ClassFuzzTarget implements FuzzTarget {
   public void requireTests(java.nio.file.Path directory) {
     if (!situation.isEmpty()) {
       throw new UserError("a test checks the properties of the class, not a predicate");
+    }
+    if (plain.machine().isPresent()) {
+      throw new UserError("a test needs a Java class, not a TLA+ spec");
     }
     test.require(directory);
   }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.conform.ByName;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
+import tern.checker.value.SpecState;
 import tern.checker.value.Value;
 import tern.harness.Walk;
 import tern.tla.trace.NamedCall;
@@ -27,6 +28,7 @@ import tern.tla.trace.ValuePath;
 final class ClassMachine implements ReplayTarget {
   private final BiFunction<Object, Integer, Value> translation;
   private final Value initial;
+  private final @Nullable SpecMachine spec;
   private ByName<Object, Object> names = ClassSteps.NAMES;
   private boolean ofSpec;
   private boolean ofModelChecker;
@@ -66,6 +68,7 @@ final class ClassMachine implements ReplayTarget {
       BiFunction<Object, Integer, Value> translation) {
     var starts = Walk.all(protocol.system());
     this.translation = translation;
+    this.spec = protocol.machine().orElse(null);
     var values = starts.stream().map(walk -> translation.apply(walk.state(), 0)).toList();
     this.initial = begin != null && values.contains(begin) ? begin : values.getFirst();
     this.current = initial;
@@ -115,6 +118,10 @@ final class ClassMachine implements ReplayTarget {
     }
     if (call == null) {
       return successors;
+    }
+    if (spec != null && ofModelChecker) { // TLC may name an action that calls the step's own
+      var reached = spec.successors(new SpecState(current), call);
+      return successors.stream().filter(it -> reached.contains(it.step.next())).toList();
     }
     var equal = successors.stream().filter(it -> call.equals(it.move.call())).toList();
     return equal.isEmpty() ? successors.stream().filter(it -> matches(call, it)).toList() : equal;

@@ -11,8 +11,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import tern.checker.conform.ByName;
+import tern.checker.value.SetOf;
+import tern.checker.value.SpecState;
+import tern.checker.value.Str;
 import tern.harness.Address;
 import tern.harness.World;
+import tern.tla.trace.Fields;
 import tern.tla.trace.ValueSchema;
 
 /// Describes the structure ([ValueSchema]) that the values of a Java type have in TLA+, as
@@ -48,14 +52,17 @@ final class ClassSchemas {
     if (variables instanceof World<?> world) {
       return ofVariables(world.variables());
     }
+    if (variables instanceof SpecState(var record)) {
+      return ofVariables(Fields.mappings(record));
+    }
     if (!(variables instanceof Map<?, ?> map)) {
       return of(variables.getClass());
     }
     var forms = new HashMap<String, ValueSchema>();
     map.forEach((name, value) ->
         forms.put(
-            String.valueOf(name),
-            value instanceof Set
+            name instanceof Str(var text) ? text : String.valueOf(name),
+            value instanceof Set || value instanceof SetOf
                 ? new ValueSchema.SetOf(ValueSchema.Atom.OTHER)
                 : ValueSchema.Atom.OTHER));
     return forms;

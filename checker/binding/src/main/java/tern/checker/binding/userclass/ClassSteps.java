@@ -122,7 +122,7 @@ final class ClassSteps {
     var begin = steps.getFirst().state();
     boolean hasVariables =
         protocol.initial() instanceof Record || protocol.system() instanceof SpecMapping;
-    if (begin == null || !isOfSpec(trace) || !hasVariables) {
+    if (begin == null || !isOfSpec(trace) || !hasVariables || protocol.machine().isPresent()) {
       var own = translation(protocol, begin);
       return (state, _) -> own.apply(state);
     }
@@ -154,7 +154,7 @@ final class ClassSteps {
   /// are the actions of the events enabled in the initial state. If such an event belongs to an
   /// enum or a sealed interface, all other members of that type count too.
   static Set<String> actions(ClassBinding protocol) {
-    var names = new LinkedHashSet<String>();
+    var names = new LinkedHashSet<>(protocol.machine().map(SpecMachine::actions).orElse(Set.of()));
     for (var step : new Walk<>(protocol.system()).steps()) {
       names.add(call(step.event()).action());
       names.addAll(alternatives(step.event().getClass()));

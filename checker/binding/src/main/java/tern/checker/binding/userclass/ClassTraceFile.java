@@ -174,10 +174,11 @@ record ClassTraceFile(ClassBinding binding) {
       throw new TraceFormatException(
           file,
           line,
-          "not a state of %s: the trace has the variables %s, but the class has %s"
+          "not a state of %s: the trace has the variables %s, but the %s has %s"
               .formatted(
                   binding.name(),
                   String.join(", ", given),
+                  binding.machine().isPresent() ? "spec" : "class",
                   String.join(", ", expected.getFirst())));
     }
   }

@@ -88,13 +88,16 @@ final class PredicateParser {
       return predicate;
     }
     int start = skipWhitespace();
-    var property = properties.get(name());
+    var name = name();
+    var property = properties.get(name);
     if (property != null) {
       boolean fails = acceptWord("fails");
-      if (!fails && !acceptWord("holds")) {
+      if (fails || acceptWord("holds")) {
+        return view -> property.test(view.state()) != fails;
+      }
+      if (!variables.contains(name)) {
         throw expected("'fails' or 'holds'");
       }
-      return view -> property.test(view.state()) != fails;
     }
     position = start;
     return comparison();

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.ByName;
 import tern.checker.value.Fn;
+import tern.checker.value.SpecState;
 import tern.checker.value.Value;
 import tern.tla.UserError;
 
@@ -15,6 +16,7 @@ final class StateVariables {
   private static final ByName<Object, Object> NAMES = ByName.ofPredicates();
 
   private final Object state;
+  private final @Nullable SpecMachine spec;
   private final List<Object> stringsAndConstants = new ArrayList<>();
   private @Nullable Value value;
 
@@ -24,7 +26,9 @@ final class StateVariables {
     Value of(StateVariables view);
   }
 
-  StateVariables(Object state) {
+  /// Creates a view of a state of `spec`, or of a class if that is null.
+  StateVariables(Object state, @Nullable SpecMachine spec) {
+    this.spec = spec;
     this.state = state;
   }
 
@@ -33,6 +37,9 @@ final class StateVariables {
   }
 
   Value variable(String name) {
+    if (spec != null) {
+      return spec.value(name, (SpecState) state);
+    }
     if (value == null) {
       value = NAMES.observedBy(stringsAndConstants::add).state(state);
     }

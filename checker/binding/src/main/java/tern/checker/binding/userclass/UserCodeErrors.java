@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import tern.checker.engine.ExplorationException;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.guard.HangException;
+import tern.checker.tlc.TlcException;
 import tern.harness.UnboundedException;
 import tern.tla.UserError;
 
@@ -31,7 +32,9 @@ public final class UserCodeErrors {
       if (name.isEmpty() || e instanceof OutOfMemoryError) {
         throw e;
       }
-      if (e instanceof InvalidProtocolException || e instanceof HangException) {
+      if (e instanceof InvalidProtocolException
+          || e instanceof HangException
+          || e instanceof TlcException) {
         throw new UserError(name + ": " + e.getMessage(), e);
       }
       if (e instanceof ExplorationException

@@ -29,7 +29,7 @@ class PredicateParserTest {
             text,
             Set.of("phase", "granted", "client", "queue"),
             Map.of("Small", state -> ((State) state).granted().size() < 2))
-        .test(new StateVariables(STATE));
+        .test(new StateVariables(STATE, null));
   }
 
   @ParameterizedTest
@@ -85,7 +85,7 @@ class PredicateParserTest {
             new Idle(),
             List.of(1));
     return PredicateParser.parse(text, ClassSchemas.ofVariables(state).keySet(), Map.of())
-        .test(new StateVariables(state));
+        .test(new StateVariables(state, null));
   }
 
   @ParameterizedTest
@@ -166,7 +166,7 @@ class PredicateParserTest {
 
   private static boolean testUpgrade(String text) {
     return PredicateParser.parse(text, Set.of("from", "to", "role"), Map.of())
-        .test(new StateVariables(new Upgrade("1.1", "1.10", new Holding(Mode.READ))));
+        .test(new StateVariables(new Upgrade("1.1", "1.10", new Holding(Mode.READ)), null));
   }
 
   @Test

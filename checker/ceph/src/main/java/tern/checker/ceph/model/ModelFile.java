@@ -204,6 +204,10 @@ public record ModelFile(
 
   /// Reads the model that `name` denotes: a model in `directory`, or a file path.
   public static ModelFile find(Path directory, String name) {
+    if (name.endsWith(".tla")) {
+      throw new UserError(
+          name + " is a TLA+ spec, which this command does not accept; use tern explore");
+    }
     return read(
         locate(directory, name).orElseThrow(() -> missing(directory, name)), spec(directory));
   }

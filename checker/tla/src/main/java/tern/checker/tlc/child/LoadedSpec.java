@@ -131,6 +131,10 @@ final class LoadedSpec {
             .filter(constant -> constant.getName().toString().equals(name))
             .findFirst()
             .orElseGet(() -> operator(name));
+    if (symbol.getLevel() > LevelConstants.VariableLevel) {
+      var message = name + " is an action or a temporal formula, so it has no value in one state";
+      throw new FaultException(new Fault(Kind.CONFIG, message, List.of()));
+    }
     Object found = tool.lookup(symbol, Context.Empty, false);
     return found instanceof IValue value
         ? value

@@ -64,6 +64,8 @@ final class TlcErrors {
     try {
       Object unused = failing.apply(recorder);
       return List.of();
+    } catch (FingerprintException failure) { // knows only where the misused value comes from
+      return spots(failure.getTrace());
     } catch (TLCRuntimeException | EvalException | StackOverflowError ignored) {
       // The failure is expected; the recorded call stack is the result.
     }

@@ -1,0 +1,124 @@
+package tern.checker.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Tests the commands that take a TLA+ spec without a Java class.
+final class SpecAsProtocolTest {
+  private static final String SPEC =
+      """
+      ---- MODULE Sum ----
+      EXTENDS Naturals, TLC
+      CONSTANT Most
+      VARIABLE x
+      Init == x = 0
+      Add(n) == x' = x + n
+      Grow == \\E n \\in {m \\in {1, 2} : x + m < 9} : Add(n)
+      Next == Grow
+      Spec == Init /\\ [][Next]_x /\\ WF_x(Next)
+      Small == x <= Most
+      Slowly == x' = x + 1
+      Ends == <>(x = 8)
+      Twice == 2 * x
+      Broken == x < 3 \\/ <<1>>[x] = 1
+      Asserting == Assert(x < 3, "too large") /\\ Next
+      ====
+      """;
+
+  private final Path directory;
+  private final String spec;
+
+  SpecAsProtocolTest(@TempDir Path directory) throws IOException {
+    this.directory = directory;
+    this.spec = Files.writeString(directory.resolve("Sum.tla"), SPEC).toString();
+    configure("SPECIFICATION Spec");
+  }
+
+  private void configure(String entries) throws IOException {
+    Files.writeString(directory.resolve("Sum.cfg"), "CONSTANT Most = 3\n" + entries);
+  }
+
+  private static void assertPrints(int status, String pattern, String... words) {
+    var outcome = MainTest.tern(words);
+    assertEquals(status, outcome.status(), outcome.toString());
+    assertTrue(
+        (outcome.out() + outcome.err()).matches("(?s).*" + pattern + ".*"), outcome.toString());
+    var children = ProcessHandle.current().children().map(it -> it.info().commandLine().orElse(""));
+    assertEquals(0, children.filter(it -> it.contains("Sum")).count());
+  }
+
+  @Test
+  void anInvariantIsCheckedInAStateThatAConstraintCutsOff() throws IOException {
+    configure("SPECIFICATION Spec CONSTRAINT Small INVARIANT Small PROPERTY Ends VIEW Twice");
+    assertPrints(
+        1,
+        "Small does not hold after 3 steps.*\n5 states.*left out: PROPERTY Ends, VIEW Twice, fairness, deadlock",
+        "explore",
+        spec,
+        "--set",
+        "Most=4");
+  }
+
+  @Test
+  void aTraceOfTlcMayNameAnOuterActionButNoWrongOne() throws IOException {
+    var text =
+        """
+        State 1: <Initial predicate>
+        x = 0
+
+        State 2: <Grow line 7, col 9 to line 7, col 40 of module Sum>
+        x = 2
+
+        State 3: <Add(1) line 6, col 11 to line 6, col 20 of module Sum>
+        x = 4
+
+        """;
+    var trace = Files.writeString(directory.resolve("tlc.out"), text).toString();
+    assertPrints(
+        1, "step 2: Add\\(1\\) leads to a different state", "replay", "--model", spec, trace);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void findTakesOperatorsAndWritesATraceThatExplainReads() {
+    var trace = directory.resolve("found.ndjson").toString();
+    assertPrints(0, "Found, 3 steps", "find", spec, "~Small and Twice = 12", "--trace", trace);
+    assertPrints(0, "Add\\(2\\).*x: 4 → 6", "explain", trace);
+    assertPrints(2, "Next is an action", "find", spec, "Next");
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aStepThatAnActionConstraintCutsOffIsNotTakenButIsNoDeadlock() throws IOException {
+    configure("INIT Init NEXT Next ACTION_CONSTRAINT Slowly CHECK_DEADLOCK TRUE");
+    assertPrints(1, "NoDeadlock does not hold after 8 steps.*9 states, 8 steps", "explore", spec);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aFalseAssertIsAViolationAndAnErrorIsBadInput() throws IOException {
+    configure("INIT Init NEXT Asserting");
+    assertPrints(1, "after 2 steps.*Sum.tla:15:.*too large", "explore", spec);
+    assertPrints(1, "Sum.tla:15:.*too large", "fuzz", spec, "--events", "1000");
+    configure("INIT Init NEXT Next INVARIANT Broken");
+    assertPrints(2, "Sum.tla:14:\\d+: .*, after Add", "explore", spec);
+    assertPrints(2, "Sum.tla:14:\\d+: ", "fuzz", spec, "--events", "1000");
+  }
+
+  @Test
+  void optionsAndCommandsThatDoNotApplyAreRefused() {
+    assertPrints(2, "sets no constant most, did you mean Most", "explore", spec, "--set", "most=1");
+    assertPrints(2, "--symmetry does not apply", "explore", spec, "--symmetry");
+    assertPrints(
+        2, "--config applies only to a TLA\\+ spec", "explore", "cancel", "--config", spec);
+    Stream.of("check", "liveness").forEach(it -> assertPrints(2, "is a TLA\\+ spec", it, spec));
+  }
+}
