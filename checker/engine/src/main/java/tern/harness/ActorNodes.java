@@ -4,6 +4,7 @@ import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Function;
@@ -173,7 +174,10 @@ final class ActorNodes<M> {
           new ActorEvent.Timeout(self, timer),
           new ActorState(value.state(), timers, Status.UP, value.pending()),
           true,
-          me -> actor.timeout(value.state(), timer, me));
+          me -> {
+            Optional.ofNullable(actors.timerBudgets.get(timer)).ifPresent(me::spend);
+            return actor.timeout(value.state(), timer, me);
+          });
     }
     for (var crashes : actors.crashes) {
       if (crashes.strike(self) && budget(crashes.budget()) != Move.FREE) {
@@ -229,12 +233,18 @@ final class ActorNodes<M> {
           event instanceof ActorEvent.Receive
               ? actors.network != Link.Kind.SET
               : !(event instanceof ActorEvent.Own);
+      boolean metered =
+          event instanceof ActorEvent.Timeout it && actors.timerBudgets.containsKey(it.timer());
       var moves =
           outcomes(event, before, handler).stream()
               .filter(it -> consumes || !it.ignored())
               .map(it ->
                   new Move<>(
-                      event, it.next(), it.effects(), it.cost(), fair && it.cost() == Move.FREE));
+                      event,
+                      it.next(),
+                      it.effects(),
+                      it.cost(),
+                      fair && (metered || it.cost() == Move.FREE)));
       all.addAll(Details.distinct(moves));
       requireSameFields(self());
     }

@@ -41,6 +41,7 @@ public final class Actors<M> {
   final Map<String, Address> names = new HashMap<>();
   final List<Actor<Object, M>> behaviours = new ArrayList<>();
   final Map<String, Integer> budgets = new LinkedHashMap<>();
+  final Map<String, String> timerBudgets = new HashMap<>();
   final List<Crashes> crashes = new ArrayList<>();
   final List<Property<World<M>>> properties = new ArrayList<>();
   final List<Predicate<World<M>>> bounds = new ArrayList<>();
@@ -156,6 +157,14 @@ public final class Actors<M> {
     var name = further ? kind + " of " + groups.getFirst().name() : kind;
     crashes.add(new Crashes(name, status, groups));
     return budget(name, times);
+  }
+
+  /// Lets the timers with this name expire up to `times` times in all. Unlike a step that
+  /// [spends][Actor.Context#spend], such a timeout stays fair while the budget lasts. The budget is
+  /// named like `retry timeouts`.
+  public Actors<M> timeouts(String timer, int times) {
+    timerBudgets.put(timer, timer + " timeouts");
+    return budget(timer + " timeouts", times);
   }
 
   /// Declares a budget that all actors share, and [spend][Actor.Context#spend] one unit at a time.

@@ -116,8 +116,13 @@ public final class Walk<S, N, M, E> {
   /// Returns a walk that has taken all steps of `path` from the path's initial state.
   public static <S, N, M, E> Walk<S, N, M, E> along(
       NodeSystem<S, N, M, E> system, Path<S, E> path) {
+    return along(all(system), path);
+  }
+
+  /// Returns one of `starts` if `path` is empty, or else a copy of one that has taken its steps.
+  static <S, N, M, E> Walk<S, N, M, E> along(List<Walk<S, N, M, E>> starts, Path<S, E> path) {
     // A state may leave out the channels, so several walks can fit the first steps of a path.
-    var walks = in(path.initial(), all(system).stream()).toList();
+    var walks = in(path.initial(), starts.stream()).toList();
     if (walks.isEmpty()) {
       throw new IllegalArgumentException(
           "the path does not begin in an initial state: " + path.initial());

@@ -32,6 +32,20 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   /// The initial state in place of the protocol's own, or null.
   private final Channels.@Nullable Start<N, M> later;
 
+  /// The filter on the events of moves, or null if all are allowed.
+  private final @Nullable Predicate<? super E> allowed;
+
+  private Guard(Guard<S, N, M, E> other, Predicate<? super E> allowed) {
+    this.system = other.system;
+    this.name = other.name;
+    this.links = other.links;
+    this.purse = other.purse;
+    this.bounds = other.bounds;
+    this.rules = other.rules;
+    this.later = other.later;
+    this.allowed = allowed;
+  }
+
   private Guard(NodeSystem<S, N, M, E> system, boolean foreignSends) {
     this(system, foreignSends, List.of(), null, null);
   }
@@ -44,6 +58,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
       @Nullable List<Integer> left) {
     this.system = system;
     this.later = later;
+    this.allowed = null;
     this.name = name(system);
     int nodes = starts().getFirst().size();
     this.links = List.copyOf(complete(system.links(), "links()"));
@@ -75,6 +90,14 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
       NodeSystem<S, N, M, E> system, List<N> nodes, List<List<M>> links, List<Integer> purse) {
     var start = new Channels.Start<>(nodes, links);
     return new Guard<>(system, system instanceof Trusted, List.of(), start, purse);
+  }
+
+  /// Returns `system` with a guard around it, and with only the moves whose events are `allowed`.
+  public static <S, N, M, E> NodeSystem<S, N, M, E> only(
+      NodeSystem<S, N, M, E> system, Predicate<? super E> allowed) {
+    return system instanceof Guard<S, N, M, E> it && it.allowed == null
+        ? new Guard<>(it, allowed)
+        : new Guard<>(new Guard<>(system, system instanceof Trusted), allowed);
   }
 
   /// Like [#of], but lets a node send on any link, as a direct user of the `Explorer` may.
@@ -186,7 +209,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   public List<Move<N, M, E>> moves(int node, N value) {
     var moves = watched("moves()", () -> system.moves(node, value), value, null);
     moves.forEach(move -> rules.check(node, move, null));
-    return moves;
+    return filtered(moves);
   }
 
   @Override
@@ -195,7 +218,11 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
         watched("receive()", () -> system.receive(link, value, message, place), value, message);
     var received = new MoveRules.Received(link, message);
     moves.forEach(move -> rules.check(links.get(link).to(), move, received));
-    return moves;
+    return filtered(moves);
+  }
+
+  private List<Move<N, M, E>> filtered(List<Move<N, M, E>> moves) {
+    return allowed == null ? moves : moves.stream().filter(it -> allowed.test(it.event())).toList();
   }
 
   private List<Move<N, M, E>> watched(

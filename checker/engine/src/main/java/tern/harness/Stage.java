@@ -1,0 +1,209 @@
+package tern.harness;
+
+import static java.util.stream.Collectors.joining;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tern.checker.engine.EarlyStop;
+import tern.checker.engine.ExploreProgress;
+import tern.checker.engine.Explorer;
+import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.Limits;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Path;
+import tern.checker.engine.StateGraph;
+import tern.checker.engine.Text;
+import tern.checker.engine.guard.Guard;
+import tern.harness.StageResult.Outcome;
+import tern.harness.page.PageTrace;
+
+/// A state from which a staged search goes on, with the trace that leads to it. Each search allows
+/// only some events, and so gets deeper than a [Check] of the whole protocol.
+///
+/// ```java
+/// Stage.of(new Raft(3))
+///     .reach("s1 leads", among(s1, s2), world -> leads(world, s1))
+///     .reach("s3 leads", among(s2, s3), world -> leads(world, s3))
+///     .explore("the partition heals", event -> true)
+///     .requireNoViolation();
+/// ```
+///
+/// A search checks the invariants, but no properties of deadlock, reachability or liveness, which a
+/// filter would falsify. A handler runs before its event is filtered, so its exception is a
+/// violation under any filter. A stage is immutable, so several searches can branch off from it.
+///
+/// @param <S> a state
+/// @param <E> an event
+public final class Stage<S, E> {
+  private final Position<S, ?, ?, E> position;
+  private final Limits limits;
+
+  /// A search, by its name and the numbers of its first and last steps in the whole trace.
+  private record Leg(String name, int first, int last) {
+    @Override
+    public String toString() {
+      return (first == last ? "Step " + first : "Steps " + first + " to " + last) + ": " + name;
+    }
+  }
+
+  /// A trace and the walk that has taken it. This record hides the types of nodes and messages.
+  private record Position<S, N, M, E>(
+      NodeSystem<S, N, M, E> protocol,
+      List<Property<S>> invariants,
+      Walk<S, N, M, E> walk,
+      Path<S, E> path,
+      List<Leg> legs) {
+
+    /// Searches until an invariant or `goal` is false. The goal is the graph's last question.
+    StateGraph<S, E> explore(Predicate<? super E> allowed, Property<S> goal, Limits limits) {
+      return new Explorer(1)
+          .catching()
+          .stopping(new EarlyStop(Integer.MAX_VALUE, 0))
+          .explore(
+              Guard.only(legs.isEmpty() ? protocol : walk.ahead(), allowed),
+              Check.questions(Copy.with(invariants, goal)),
+              limits,
+              ExploreProgress.NONE);
+    }
+
+    Position<S, N, M, E> after(String name, Path<S, E> more) {
+      var steps = Stream.concat(path.steps().stream(), more.steps().stream()).toList();
+      var all = new ArrayList<>(legs);
+      boolean continues = !legs.isEmpty() && legs.getLast().name.equals(name);
+      all.add(new Leg(name, continues ? all.removeLast().first : path.length() + 1, steps.size()));
+      return new Position<>(
+          protocol,
+          invariants,
+          Walk.along(legs.isEmpty() ? Walk.all(protocol) : List.of(walk), more),
+          new Path<>(legs.isEmpty() ? more.initial() : path.initial(), steps),
+          all);
+    }
+  }
+
+  private Stage(Position<S, ?, ?, E> position, Limits limits) {
+    this.position = position;
+    this.limits = limits;
+  }
+
+  /// Returns the stage whose searches begin in the protocol's initial states. They check the
+  /// invariants that the protocol declares, and those among `properties`.
+  ///
+  /// @throws InvalidProtocolException as [Check#of] does
+  @SafeVarargs
+  @SuppressWarnings("varargs") // the array is only read
+  public static <S, N, M, E> Stage<S, E> of(
+      NodeSystem<S, N, M, E> protocol, Property<S>... properties) {
+    var unused = PurityCheck.require(protocol);
+    var invariants =
+        Check.all(protocol, List.of(properties)).stream()
+            .filter(it -> !it.kind().isLiveness())
+            .filter(it -> it.kind() != Property.Kind.SOMETIMES)
+            .filter(it -> it.kind() != Property.Kind.NO_DEADLOCK)
+            .toList();
+    var walk = new Walk<>(protocol);
+    return new Stage<>(
+        new Position<>(protocol, invariants, walk, new Path<>(walk.state(), List.of()), List.of()),
+        new Limits(100_000, Duration.ofMinutes(1), Runtime.getRuntime().maxMemory()));
+  }
+
+  /// Returns this stage with another number of states at which each search from here on gives up
+  /// (default: 100,000).
+  public Stage<S, E> maxStates(int states) {
+    return new Stage<>(position, new Limits(states, limits.time(), limits.heap()));
+  }
+
+  /// Returns this stage with another time after which each search from here on gives up (default:
+  /// one minute); see [Check#maxTime].
+  public Stage<S, E> maxTime(Duration time) {
+    return new Stage<>(position, new Limits(limits.states(), time, limits.heap()));
+  }
+
+  /// Returns the state in which this stage's trace ends.
+  public S state() {
+    return position.path.last();
+  }
+
+  /// Returns the trace from an initial state, across all searches so far.
+  public Path<S, E> path() {
+    return position.path;
+  }
+
+  /// Like [#search], but returns the stage at the goal. Intended for tests.
+  ///
+  /// @throws AssertionError with the whole trace, if the search has any other outcome
+  public Stage<S, E> reach(String name, Predicate<? super E> allowed, Predicate<S> goal) {
+    return search(name, allowed, goal).requireReached();
+  }
+
+  /// Like [#search], but only looks for a violation.
+  public StageResult<S, E> explore(String name, Predicate<? super E> allowed) {
+    return search(name, allowed, state -> false);
+  }
+
+  /// Searches for the nearest state that satisfies `goal`, by steps whose events are `allowed`, and
+  /// stops at the first violation.
+  ///
+  /// @param name the name of these steps in a failure. Successive searches may share a name.
+  public StageResult<S, E> search(String name, Predicate<? super E> allowed, Predicate<S> goal) {
+    var quoted = "\"" + name + "\"";
+    var graph = position.explore(allowed, Property.always(quoted, goal.negate()), limits);
+    for (var it : graph.caught()) {
+      var end = after(name, graph.path(it.state()));
+      var who = it.thrown().isOfProtocol() ? "the protocol" : it.thrown().property();
+      var what = "%s throws%s: %s".formatted(who, end.when(), it.thrown().description());
+      return StageResult.violated(end, it.thrown().name(), what, it.thrown().exception());
+    }
+    for (var it : graph.failures().entrySet()) {
+      var end = after(name, graph.path(it.getValue()));
+      return StageResult.violated(end, it.getKey(), it.getKey(), null);
+    }
+    for (int i = 0; i < graph.questions().size(); i++) {
+      var found = graph.witness(i).map(it -> after(name, it));
+      if (found.isPresent()) {
+        var end = found.get();
+        var property = graph.questions().get(i).name();
+        return i == graph.questions().size() - 1
+            ? StageResult.of(Outcome.REACHED, end, quoted + " is reached" + end.when())
+            : StageResult.violated(end, property, property + " does not hold" + end.when(), null);
+      }
+    }
+    var checked = quoted + ": no violation in " + Text.count(graph.expanded(), "state");
+    return graph.complete()
+        ? StageResult.of(Outcome.EXHAUSTED, this, checked + "; the allowed events lead to no more")
+        : StageResult.of(Outcome.LIMIT, this, checked + ", but the search stopped at its limit");
+  }
+
+  private Stage<S, E> after(String name, Path<S, E> more) {
+    return new Stage<>(position.after(name, more), limits);
+  }
+
+  private String when() {
+    return " after " + Text.count(path().length(), "step");
+  }
+
+  /// Returns an error for a test to throw if this stage is not as it should be. Its message has
+  /// `explanation`, the names of the searches, the diagram and the command that opens the trace.
+  public AssertionError failure(String explanation) {
+    return failure(explanation, Optional.empty());
+  }
+
+  /// Like [#failure(String)], with the verdict of a search if `explanation` does not repeat it.
+  AssertionError failure(String explanation, Optional<String> verdict) {
+    var headline = "✗ " + Plain.of(explanation);
+    var legs = position.legs.stream().filter(it -> it.first <= it.last);
+    var end = new TraceEnd.Finite();
+    var lines = Stream.concat(Stream.of(headline), verdict.map(Plain::of).stream()).toList();
+    return new AssertionError(
+        ("\n"
+                + legs.map(it -> Plain.of(it.toString()) + "\n").collect(joining())
+                + position.walk.upToException(verdict.orElse(explanation)).diagram(end, Paper.PLAIN)
+                + String.join("\n", lines)
+                + "\n"
+                + PageTrace.save(position.protocol, position.invariants, path(), end, lines))
+            .stripTrailing());
+  }
+}
