@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
@@ -17,6 +18,7 @@ import tern.checker.tlc.TlcSpec;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Value;
 import tern.tla.UserError;
+import tern.tla.support.TextFiles;
 
 /// A TLA+ spec against which ordinary Java code is tested.
 ///
@@ -177,6 +179,24 @@ public final class Spec {
   /// @throws UserError if the trace is not a behaviour of the spec
   public Behaviour behaviour(Path trace) {
     return StoredBehaviours.follow(this, trace);
+  }
+
+  /// Checks a log of actions and partial states, as `tern validate --spec` does.
+  ///
+  /// @param ignoredKeys the keys to skip, such as that of a timestamp
+  /// @throws tern.tla.trace.TraceFormatException if a line is malformed, or has an unknown name
+  public LogResult validate(Path log, String... ignoredKeys) {
+    var tlc = graph.tlc();
+    if (tlc == null) {
+      throw new UserError(graph.name() + " is written in Java, but a log needs a TLA+ module");
+    }
+    var ignored = Set.copyOf(List.of(ignoredKeys));
+    graph.hold();
+    try {
+      return TextFiles.read(log, in -> LogResult.of(tlc, log.toString(), in, ignored));
+    } finally {
+      graph.release();
+    }
   }
 
   /// Begins a series of traces whose coverage is counted together.

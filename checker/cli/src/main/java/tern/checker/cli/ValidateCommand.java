@@ -19,11 +19,13 @@ import tern.checker.ceph.validate.SpecValidator;
 import tern.checker.ceph.validate.Validation;
 import tern.checker.ceph.validate.Validator;
 import tern.checker.ceph.validate.Validator.Mode;
+import tern.checker.conform.SpecEvaluator;
 import tern.checker.engine.Text;
 import tern.checker.tlc.SpecService;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
 import tern.harness.Plain;
+import tern.spec.LogResult;
 import tern.tla.UserError;
 import tern.tla.log.LogReport;
 import tern.tla.log.RejectedLine;
@@ -43,11 +45,15 @@ import tern.tla.trace.LogReader;
           + "that no more than "
           + Validator.MOST_CANDIDATES
           + " states of the model are consistent with the log.",
-      "Exit code: 0 every step is allowed, even if a property is violated; 1 a step is not allowed; 2 bad input.",
+      "With --spec, checks the log against that TLA+ spec and its invariants instead.",
+      "Exit code: 0 every step is allowed, even if a property of Ceph's model is violated; 1 a "
+          + "step is not allowed, or an invariant of --spec is violated; 2 bad input, or undecided "
+          + "because too many states are consistent with the log.",
     },
     footer = {
       "  tern validate mds.ndjson",
-      "  tern validate long.ndjson --kernel-only --ignore-key time"
+      "  tern validate long.ndjson --kernel-only --ignore-key time",
+      "  tern validate commit.ndjson --spec Commit.tla"
     })
 final class ValidateCommand extends Subcommand {
   @Parameters(paramLabel = "FILE", description = "The log, or - for standard input.")
@@ -58,6 +64,27 @@ final class ValidateCommand extends Subcommand {
       paramLabel = "MODEL",
       description = "Read the log as a trace of MODEL (default: the model that the log names).")
   private @Nullable String model;
+
+  @Option(
+      names = "--spec",
+      paramLabel = "FILE.tla",
+      description = "Check the log against the TLA+ module FILE.tla (default: Ceph's protocol).")
+  private @Nullable Path module;
+
+  @Option(
+      names = "--config",
+      paramLabel = "FILE.cfg",
+      description =
+          "With --spec: use the configuration FILE.cfg (default: the .cfg file beside the module).")
+  private @Nullable Path config;
+
+  @Option(
+      names = "--library",
+      paramLabel = "PATH",
+      description =
+          "With --spec: also look for TLA+ modules in PATH, a directory or a jar; may be "
+              + "repeated (default: only beside the module).")
+  private List<Path> library = List.of();
 
   @Option(
       names = "--kernel-only",
@@ -94,6 +121,32 @@ final class ValidateCommand extends Subcommand {
   }
 
   private boolean validate(String logName, InputStream in, TlcJar jar) {
+    try {
+      return module == null ? onCeph(logName, in, jar) : onModule(module, logName, in, jar);
+    } catch (TlcException e) {
+      throw new UserError("TLC: " + e.getMessage(), e);
+    }
+  }
+
+  private boolean onModule(Path root, String logName, InputStream in, TlcJar jar) {
+    allowOnly("--spec", "--config --library --ignore-key --json --tlc");
+    try (var evaluator = SpecEvaluator.of(root, config, library, jar)) {
+      var result = LogResult.of(evaluator, logName, in, Set.copyOf(ignored));
+      if (json) {
+        print(result.json());
+      }
+      if (result.verdict() == LogResult.Verdict.UNDECIDED) {
+        throw new UserError(result.toString());
+      }
+      if (!json) {
+        print(result.toString().lines().map(Plain::of).toList());
+      }
+      return result.verdict() == LogResult.Verdict.ACCEPTED;
+    }
+  }
+
+  private boolean onCeph(String logName, InputStream in, TlcJar jar) {
+    refuse(Set.of("--config", "--library")::contains, "%s needs --spec FILE.tla");
     var log = TraceFile.log(logName, in, Set.copyOf(ignored));
     var header = log.header();
     var name = model != null ? model : header.head().model();
@@ -151,8 +204,6 @@ final class ValidateCommand extends Subcommand {
       var warnings = service.warnings().stream().map(Object::toString).toList();
       var mismatch = SpecValidator.run(service, chosen.model(), validator.explanation());
       return new LogReport(file, validator, mismatch, new LogReport.Tlc(jar.version(), warnings));
-    } catch (TlcException e) {
-      throw new UserError("TLC: " + e.getMessage(), e);
     }
   }
 }

@@ -77,6 +77,15 @@ public final class SpecEvaluator implements AutoCloseable {
     return module;
   }
 
+  public TlcJar tlc() {
+    return tlc;
+  }
+
+  /// Reads the declarations of the spec's modules.
+  public ParsedSpec parsed() {
+    return new ParsedSpec(module, library);
+  }
+
   public ConfigFile config() {
     return config;
   }
@@ -93,7 +102,7 @@ public final class SpecEvaluator implements AutoCloseable {
 
   /// Returns the names of the spec's constants, and of its operators without parameters.
   public List<String> parameterless() {
-    var parsed = new ParsedSpec(module, library);
+    var parsed = parsed();
     return Stream.of(Kind.CONSTANT, Kind.OPERATOR)
         .flatMap(kind -> parsed.visible(kind).stream())
         .filter(it -> !it.parameters())
@@ -110,7 +119,7 @@ public final class SpecEvaluator implements AutoCloseable {
             it.keyword().text().startsWith("PROPERT")
                 || ConfigFile.IGNORED.contains(it.keyword().text()))
         .forEach(it -> parts.add(it.toString()));
-    var parsed = new ParsedSpec(module, library);
+    var parsed = parsed();
     var used = new HashSet<String>();
     config
         .names(Set.of("SPECIFICATION", "INIT", "NEXT"))

@@ -27,7 +27,7 @@ public abstract class LogSearch<L extends LogSearch.Line<S>, S, P> {
   protected final Trace header;
   protected List<Candidate<S, P>> candidates = List.of();
   protected int lastChecked;
-  private final int width;
+  protected final int width;
   private int steps;
   private int blank;
 

@@ -6,6 +6,7 @@ import java.util.List;
 /// A constant, a variable or an operator of a TLA+ module.
 ///
 /// @param parameters whether the operator has parameters
+/// @param parameterNames their names, in order; empty for an infix, prefix or postfix operator
 /// @param body the defining expression, without comments and with whitespace collapsed, followed by
 ///   the substitutions of each `INSTANCE` through which it is imported
 /// @param conjuncts the conjuncts of the body, apart from `WF_` and `SF_` formulas
@@ -14,6 +15,7 @@ public record Declaration(
     String name,
     Kind kind,
     boolean parameters,
+    List<String> parameterNames,
     String body,
     List<String> conjuncts,
     Path file,
@@ -32,6 +34,7 @@ public record Declaration(
   /// Returns this operator as an instance with these substitutions imports it.
   Declaration with(String substitutions) {
     var whole = body + " WITH " + substitutions;
-    return new Declaration(name, kind, parameters, whole, List.of(whole), file, line);
+    return new Declaration(
+        name, kind, parameters, parameterNames, whole, List.of(whole), file, line);
   }
 }

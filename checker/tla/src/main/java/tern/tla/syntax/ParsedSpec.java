@@ -61,6 +61,11 @@ public final class ParsedSpec {
     return visible.values().stream().filter(it -> it.kind() == kind).toList();
   }
 
+  /// Returns the declarations of every module, even those that the root cannot see.
+  public List<Declaration> declarations() {
+    return List.copyOf(declarations);
+  }
+
   /// Returns the declarations of a name in every module, even those that the root cannot see.
   public List<Declaration> declarations(String name) {
     return declarations.stream().filter(it -> it.name().equals(name)).toList();
@@ -174,17 +179,25 @@ public final class ParsedSpec {
             statement.getImage().equals("N_ParamDeclaration") ? Kind.CONSTANT : Kind.VARIABLE;
         yield parts.stream()
             .skip(1)
-            .map(it -> new Declaration(name(it), kind, false, "", List.of(), file, line))
+            .map(it -> new Declaration(name(it), kind, false, List.of(), "", List.of(), file, line))
             .toList();
       }
       case "N_OperatorDefinition", "N_FunctionDefinition" -> {
         var left = parts.getFirst();
         var body = left.heirs().length == 0 ? statement : parts.getLast(); // f[x \in S] == ...
         boolean parameters = left.heirs().length > 1;
+        var names = children(left, "N_IdentDecl").stream().map(ParsedSpec::name).toList();
         var conjuncts = Trees.conjuncts(body).map(Trees::text).toList();
         yield List.of(
             new Declaration(
-                name(left), Kind.OPERATOR, parameters, Trees.text(body), conjuncts, file, line));
+                name(left),
+                Kind.OPERATOR,
+                parameters,
+                names,
+                Trees.text(body),
+                conjuncts,
+                file,
+                line));
       }
       case "N_Instance" -> instance(last(statement));
       case "N_ModuleDefinition" -> {
@@ -192,7 +205,14 @@ public final class ParsedSpec {
         var text = Trees.text(last(statement));
         declarations.add(
             new Declaration(
-                name(parts.getFirst()), Kind.OPERATOR, false, text, List.of(), file, line));
+                name(parts.getFirst()),
+                Kind.OPERATOR,
+                false,
+                List.of(),
+                text,
+                List.of(),
+                file,
+                line));
         yield List.of();
       }
       case "N_Module" -> {

@@ -25,6 +25,15 @@ final class JsonTrace {
     UNKNOWN
   }
 
+  /// Thrown if the first object of a trace does not identify a format.
+  static final class NoHeader extends TraceFormatException {
+    private static final long serialVersionUID = 1;
+
+    NoHeader(String file, int line, String message) {
+      super(file, line, message);
+    }
+  }
+
   private JsonTrace() {}
 
   static Trace parse(String file, String text, TraceSpec spec) {
@@ -60,7 +69,7 @@ final class JsonTrace {
       names.add(name);
       json.skipChildren();
     }
-    throw new TraceFormatException(file, line, problem(names, headless));
+    throw new NoHeader(file, line, problem(names, headless));
   }
 
   private static Format format(String name, boolean isArray) {

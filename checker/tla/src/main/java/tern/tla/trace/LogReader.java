@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.tla.json.JacksonTokens;
@@ -33,6 +34,12 @@ public final class LogReader {
   /// @param state the state after the step, as the log has it
   public record Line(int number, @Nullable NamedCall call, @Nullable JsonNode state) {}
 
+  /// Whether a log in NDJSON must begin with a header.
+  public enum Header {
+    REQUIRED,
+    OPTIONAL
+  }
+
   /// The header of the log, and the source of its remaining steps.
   private record Contents(Trace header, boolean loops, Supplier<@Nullable Line> lines) {}
 
@@ -42,11 +49,17 @@ public final class LogReader {
   /// @param ignored the keys to skip in the header, in a step and among its parameters, unless the
   ///   format or the action has them
   public LogReader(String file, InputStream in, TraceSpec spec, Set<String> ignored) {
+    this(file, in, spec, ignored, Header.REQUIRED);
+  }
+
+  /// Reads the header of a log, if it has one.
+  public LogReader(
+      String file, InputStream in, TraceSpec spec, Set<String> ignored, Header header) {
     this.file = file;
     this.in = new BufferedInputStream(in);
     this.spec = spec;
     this.ignored = Set.copyOf(ignored);
-    this.contents = begin();
+    this.contents = begin(header);
   }
 
   /// Returns the log's name and header, as a trace without steps.
@@ -69,7 +82,7 @@ public final class LogReader {
     return contents.lines.get();
   }
 
-  private Contents begin() {
+  private Contents begin(Header header) {
     in.mark(LOOKAHEAD);
     TraceFormatException problem = null;
     boolean ndjson = false;
@@ -85,14 +98,17 @@ public final class LogReader {
       throw new TraceFormatException(file, 1, "the file is empty");
     }
     in.mark(0); // lets the stream drop what it has read
-    return ndjson ? streamed() : whole(problem);
+    if (header == Header.OPTIONAL && problem instanceof JsonTrace.NoHeader) {
+      return streamed(trace -> new Trace(file, 1, TraceHeader.UNKNOWN, List.of()));
+    }
+    return ndjson ? streamed(NdjsonTrace::header) : whole(problem);
   }
 
-  private Contents streamed() {
+  private Contents streamed(Function<NdjsonTrace, Trace> header) {
     var json = new Tokens();
     var trace = new NdjsonTrace(file, json.tokens, spec, ignored);
     return new Contents(
-        json.read(trace::header),
+        json.read(() -> header.apply(trace)),
         trace.loops(),
         () -> json.<@Nullable Line>read(() -> trace.next(json.parser::readValueAsTree, Line::new)));
   }

@@ -1,0 +1,123 @@
+package tern.spec;
+
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import tern.checker.conform.SpecEvaluator;
+import tern.checker.engine.Internal;
+import tern.checker.engine.Text;
+import tern.tla.log.LogReport;
+import tern.tla.log.LogSearch;
+import tern.tla.log.SpecSearch;
+import tern.tla.support.TextFiles;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/// The result of checking a log against a spec. Its `toString` is the report of `tern validate`.
+public final class LogResult {
+  /// One behaviour is enough to accept a log, so cheap searches that drop states come first.
+  private static final List<Integer> WIDTHS = List.of(1, 16, 256, LogSearch.MOST_CANDIDATES);
+
+  private final Verdict verdict;
+  private final List<String> lines;
+  private final ObjectNode json;
+
+  /// The answer to whether a spec allows a log.
+  public enum Verdict {
+    /// A behaviour of the spec matches the log, and satisfies the invariants.
+    ACCEPTED,
+    /// No behaviour of the spec matches the log.
+    REJECTED,
+    /// Each behaviour that matches the log violates an invariant.
+    VIOLATED,
+    /// Too many states match the log.
+    UNDECIDED
+  }
+
+  private LogResult(String file, Verdict verdict, List<String> lines) {
+    this.verdict = verdict;
+    this.lines = lines;
+    json =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("file", file)
+            .put("verdict", verdict.name().toLowerCase(Locale.ROOT));
+  }
+
+  /// Checks the log that `in` holds, and whose name is `file`.
+  ///
+  /// @param ignored the keys to skip wherever the log has them and the spec does not
+  @Internal
+  public static LogResult of(SpecEvaluator spec, String file, InputStream in, Set<String> ignored) {
+    var log = TextFiles.readAtMost(file, in, Integer.MAX_VALUE);
+    var suspicion = "";
+    for (int pass = 0; ; pass++) {
+      var search = SpecSearch.of(spec, file, log, ignored, WIDTHS.get(pass));
+      try {
+        var mismatch = search.run(steps -> {});
+        var verdict =
+            mismatch.isPresent()
+                ? Verdict.REJECTED
+                : search.violations().isEmpty() ? Verdict.ACCEPTED : Verdict.VIOLATED;
+        if (verdict == Verdict.ACCEPTED || search.isExhaustive()) {
+          var warnings = spec.service().warnings().stream().map(Object::toString).toList();
+          return of(
+              spec,
+              verdict,
+              new LogReport(
+                  file, search, mismatch, new LogReport.Tlc(spec.tlc().version(), warnings)));
+        }
+        suspicion =
+            mismatch
+                .map(it -> "; the behaviours that were tried end before line " + it.line())
+                .orElse("; each matching behaviour that was found violates an invariant");
+      } catch (SpecSearch.Undecided e) {
+        var result = new LogResult(file, Verdict.UNDECIDED, List.of(e.getMessage() + suspicion));
+        result.json.put("steps", search.steps()).put("what", result.toString());
+        return result;
+      }
+    }
+  }
+
+  private static LogResult of(SpecEvaluator spec, Verdict verdict, LogReport report) {
+    var summary =
+        "%s, all allowed by %s (TLC %s)"
+            .formatted(
+                Text.count(report.search().steps(), "step"),
+                spec.module().getFileName(),
+                spec.tlc().version());
+    var notes = new ArrayList<String>();
+    if (verdict == Verdict.ACCEPTED && !spec.invariants().isEmpty()) {
+      notes.add("invariants that hold: " + String.join(", ", spec.invariants()));
+    }
+    var properties = spec.config().names(Set.of("PROPERTY", "PROPERTIES"));
+    properties.forEach(it -> notes.add("not checked: PROPERTY " + it));
+    var result = new LogResult(report.file(), verdict, report.lines(summary, notes));
+    report.addCounts(result.json.put("agrees", report.mismatch().isEmpty()));
+    properties.forEach(report.addFindings(result.json).putArray("notChecked")::add);
+    return result;
+  }
+
+  public Verdict verdict() {
+    return verdict;
+  }
+
+  /// Throws an [AssertionError] with the report unless the verdict is [Verdict#ACCEPTED].
+  public void requireAccepted() {
+    if (verdict != Verdict.ACCEPTED) {
+      throw new AssertionError(toString());
+    }
+  }
+
+  /// Returns the output of `tern validate --json`.
+  public String json() {
+    return json.toString();
+  }
+
+  @Override
+  public String toString() {
+    return String.join("\n", lines);
+  }
+}

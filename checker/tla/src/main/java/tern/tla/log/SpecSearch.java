@@ -1,0 +1,150 @@
+package tern.tla.log;
+
+import java.io.ByteArrayInputStream;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.conform.SpecEvaluator;
+import tern.checker.tlc.ActionCall;
+import tern.checker.value.Value;
+import tern.tla.UserError;
+import tern.tla.trace.TraceFormatException;
+
+/// Checks a log against any spec and the invariants of its configuration. Constraints are not
+/// applied, because they bound a model and not an implementation.
+public final class SpecSearch extends LogSearch<SpecLine, Value, ActionCall> {
+  private final SpecEvaluator spec;
+  private final SpecLines lines;
+  private final List<String> invariants;
+
+  /// The invariants that each state of the current line violates.
+  private final Map<Value, List<String>> violated = new HashMap<>();
+
+  private boolean exhaustive = true;
+
+  /// Thrown if more than [#MOST_CANDIDATES] states match a log.
+  public static final class Undecided extends TraceFormatException {
+    private static final long serialVersionUID = 1;
+
+    Undecided(String file, int line) {
+      super(file, line, "undecided: the log is too ambiguous: " + ambiguity());
+    }
+  }
+
+  /// Creates a search that tracks at most `width` states, and drops others unless that is the
+  /// maximum.
+  public static SpecSearch of(
+      SpecEvaluator spec, String file, byte[] log, Set<String> ignored, int width) {
+    return new SpecSearch(
+        spec, new SpecLines(spec, file, new ByteArrayInputStream(log), ignored), width);
+  }
+
+  private SpecSearch(SpecEvaluator spec, SpecLines lines, int width) {
+    super(lines.log.header(), width);
+    this.spec = spec;
+    this.lines = lines;
+    this.invariants = spec.invariants();
+    candidates =
+        spec.service().initialStates().stream()
+            .map(it -> checked(new Candidate<>(it, ActionCall.INIT), header.line(), 0))
+            .toList();
+    if (candidates.isEmpty()) {
+      throw new UserError(spec.module() + " has no initial state");
+    }
+  }
+
+  /// Whether the search has dropped no state.
+  public boolean isExhaustive() {
+    return exhaustive;
+  }
+
+  @Override
+  protected void overflow(int line) {
+    if (width == MOST_CANDIDATES) {
+      throw new Undecided(header.file(), line);
+    }
+    exhaustive = false;
+  }
+
+  @Override
+  protected @Nullable SpecLine next() {
+    return lines.next();
+  }
+
+  @Override
+  protected SpecLine blank(int line) {
+    return lines.blank(line);
+  }
+
+  /// Puts the likeliest successors of each state first: no step if the line has no action, and then
+  /// the steps that change the state.
+  @Override
+  protected List<Candidate<Value, ActionCall>> successors(SpecLine line) {
+    var next = new ArrayList<Candidate<Value, ActionCall>>();
+    var steps =
+        spec.service()
+            .submitDetailed(candidates.stream().map(Candidate::state).toList())
+            .await()
+            .iterator();
+    violated.clear();
+    for (var from : candidates) {
+      if (line.call() == null) {
+        next.add(from);
+      }
+      steps.next().stream()
+          .sorted(Comparator.comparing(it -> it.step().state().equals(from.state())))
+          .forEach(step ->
+              step.chains().stream()
+                  .filter(chain -> chain.calls().stream().anyMatch(line::names))
+                  .findFirst()
+                  .ifPresent(chain -> next.add(from.after(chain.mainCall(), step.step().state()))));
+    }
+    return next;
+  }
+
+  @Override
+  protected Candidate<Value, ActionCall> checked(
+      Candidate<Value, ActionCall> candidate, int line, int step) {
+    var found = violated.computeIfAbsent(candidate.state(), this::violatedIn).stream();
+    return candidate.violating(
+        found.filter(it -> !candidate.violated().contains(it)).toList(), line, step);
+  }
+
+  private List<String> violatedIn(Value state) {
+    var values = invariants.isEmpty() ? List.of() : spec.service().values(invariants, state);
+    return IntStream.range(0, invariants.size())
+        .filter(i -> !values.get(i).equals(Value.of(true)))
+        .mapToObj(invariants::get)
+        .toList();
+  }
+
+  /// Keeps the violations of one way if both have some, but none in common.
+  @Override
+  protected Candidate<Value, ActionCall> merge(
+      Candidate<Value, ActionCall> one, Candidate<Value, ActionCall> other) {
+    var both = one.or(other);
+    return both.violations().isEmpty()
+            && !one.violations().isEmpty()
+            && !other.violations().isEmpty()
+        ? one
+        : both;
+  }
+
+  @Override
+  protected Stream<String> enabled(Value state) {
+    return spec.steps(state).stream()
+        .flatMap(it -> it.chains().stream())
+        .map(it -> it.mainCall().toString());
+  }
+
+  @Override
+  protected String lastAction(ActionCall past) {
+    return past.toString();
+  }
+}
