@@ -219,9 +219,7 @@ final class ResultBuilder<S, E> {
 
   private void violated(
       String name, String what, Path<S, E> path, List<Step<S, E>> cycle, TraceEnd end) {
-    var steps = new ArrayList<>(path.steps());
-    steps.addAll(cycle);
-    var whole = new Path<>(path.initial(), steps);
+    var whole = path.then(cycle);
     var diagram = Walk.along(system, whole).upToException(what).diagram(end, paper);
     traces.add(shown -> PageTrace.save(system, shown, whole, end, List.of(line(what))));
     violations.add(new Violation<>(name, line(what), path, cycle, diagram + line(what) + "\n"));

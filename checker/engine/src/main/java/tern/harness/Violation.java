@@ -1,7 +1,6 @@
 package tern.harness;
 
 import java.util.List;
-import java.util.stream.Stream;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
@@ -23,8 +22,7 @@ public record Violation<S, E>(
   /// Returns the path followed by one round of the cycle.
   @Internal
   public Path<S, E> withCycle() {
-    return new Path<>(
-        path.initial(), Stream.concat(path.steps().stream(), cycle.stream()).toList());
+    return path.then(cycle);
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.vavr.Tuple;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
+import lombok.With;
 import org.jspecify.annotations.Nullable;
 import tern.kernel.Assertion;
 import tern.kernel.Effect;
@@ -35,13 +36,13 @@ import tern.kernel.session.Client;
 /// @param calls the messages in flight between clients and ranks
 /// @param budget how often each optional action may still happen
 public record Cluster(
-    TreeMap<Rank, Mds> mds,
-    TreeMap<Rank, TreeMap<Rank, Vector<Message>>> net,
-    TreeMap<Rank, Vector<MdsMap>> maps,
+    @With TreeMap<Rank, Mds> mds,
+    @With TreeMap<Rank, TreeMap<Rank, Vector<Message>>> net,
+    @With TreeMap<Rank, Vector<MdsMap>> maps,
     Monitor monitor,
-    TreeMap<Client, ClientState> clients,
-    TreeMap<Client, TreeMap<Rank, Calls.Line>> calls,
-    Budget budget) {
+    @With TreeMap<Client, ClientState> clients,
+    @With TreeMap<Client, TreeMap<Rank, Calls.Line>> calls,
+    @With Budget budget) {
 
   /// The outcome of an event in a cluster.
   public sealed interface Outcome {

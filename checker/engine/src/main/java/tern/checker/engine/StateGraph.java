@@ -442,16 +442,11 @@ public final class StateGraph<S, E> {
       return Optional.empty();
     }
     var path = path(witness.getAsInt());
-    return Optional.of(
-        questions.get(question).isOfStates()
-            ? path
-            : wrongStep(question, path, witness.getAsInt()));
-  }
-
-  private Path<S, E> wrongStep(int question, Path<S, E> path, int number) {
-    var steps = new ArrayList<>(path.steps());
-    worker.firstWrong(question, root(number)).ifPresent(steps::add);
-    return new Path<>(path.initial(), steps);
+    if (questions.get(question).isOfStates()) {
+      return Optional.of(path);
+    }
+    var wrongStep = worker.firstWrong(question, root(witness.getAsInt()));
+    return Optional.of(path.then(wrongStep.stream().toList()));
   }
 
   /// Returns the names of the fatal failures that were reached, each with the number of the first

@@ -161,15 +161,7 @@ public enum Correction {
     // The step trims an inode that only a discover pins.
     @Override
     boolean forbids(Model model, Cluster state, Event event) {
-      var unpinned =
-          new Cluster(
-              state.mds().mapValues(m -> m.withDiscovers(TreeMap.empty())),
-              state.net(),
-              state.maps(),
-              state.monitor(),
-              state.clients(),
-              state.calls(),
-              state.budget());
+      var unpinned = state.withMds(state.mds().mapValues(m -> m.withDiscovers(TreeMap.empty())));
       return unpinned.apply(model, event) instanceof Outcome.Happened;
     }
 

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.codec.ClusterCodec;
 import tern.checker.ceph.codec.CodecException;
@@ -75,19 +74,19 @@ public class KernelMachine implements ReplayTarget {
 
   /// Converts a finite path to a behaviour, whose states are TLA+ values.
   public ValuePath behaviour(Path<Cluster, Event> path) {
-    return new ValuePath(CLUSTERS.encode(path.initial()), moves(path.steps().stream()));
+    return new ValuePath(CLUSTERS.encode(path.initial()), moves(path));
   }
 
   /// Converts an infinite trace to a behaviour: first the steps of `path`, then the steps of
   /// `repeated` in an endless loop. If `repeated` is empty, the behaviour stays in its last state
   /// forever.
   public ValuePath behaviour(Path<Cluster, Event> path, List<Step<Cluster, Event>> repeated) {
-    var moves = moves(Stream.concat(path.steps().stream(), repeated.stream()));
+    var moves = moves(path.then(repeated));
     return new ValuePath(CLUSTERS.encode(path.initial()), moves, OptionalInt.of(repeated.size()));
   }
 
-  private static List<ValuePath.Move> moves(Stream<Step<Cluster, Event>> steps) {
-    return steps.map(step -> move(step.event(), step.next())).toList();
+  private static List<ValuePath.Move> moves(Path<Cluster, Event> path) {
+    return path.steps().stream().map(step -> move(step.event(), step.next())).toList();
   }
 
   private static ValuePath.Move move(Event event, Cluster next) {

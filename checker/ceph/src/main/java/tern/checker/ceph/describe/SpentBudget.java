@@ -37,7 +37,7 @@ public record SpentBudget(String constant, int bound, Cluster.Step step) {
     for (var kind : Budget.Kind.values()) {
       budget = budget.with(kind, Math.max(1, budget.left(kind)));
     }
-    return new Cluster(c.mds(), c.net(), c.maps(), c.monitor(), c.clients(), c.calls(), budget);
+    return c.withBudget(budget);
   }
 
   /// Returns the budget's description, such as `the budget MaxPins = 1`.

@@ -7,7 +7,6 @@ import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.describe.TraceDescription;
 import tern.checker.ceph.explain.TraceConclusions;
 import tern.checker.engine.Path;
-import tern.checker.engine.Step;
 import tern.checker.engine.diff.Change;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
@@ -70,11 +69,10 @@ public record DiffStory(Model left, Model right, String leftName, String rightNa
   /// Describes what the last step of a change's example trace does under the protocol after the
   /// change (`right`).
   private List<String> instead(Change<Cluster, Event> change) {
-    var steps = new ArrayList<Step<Cluster, Event>>(before(change).steps());
-    steps.add(change.instead().orElseThrow());
-    var behaviour = new KernelMachine(right).behaviour(new Path<>(change.way().initial(), steps));
+    var other = before(change).then(List.of(change.instead().orElseThrow()));
+    var behaviour = new KernelMachine(right).behaviour(other);
     var lines = new ArrayList<String>();
-    lines.add("Under %s, step %s instead:".formatted(rightName, steps.size()));
+    lines.add("Under %s, step %s instead:".formatted(rightName, other.length()));
     var scene = TraceDescription.of(behaviour).scenes().getLast();
     scene.changes().forEach(what -> lines.add("  " + (what.startsWith("✗") ? "" : "• ") + what));
     scene.sent().forEach(what -> lines.add("  ▶ " + what));

@@ -57,7 +57,7 @@ record TraceIndex(
 
   /// Returns the state after the given number of steps.
   Cluster state(int steps) {
-    return steps == 0 ? path.initial() : path.steps().get(steps - 1).next();
+    return path.state(steps);
   }
 
   /// Returns the last step that changed one detail of the cluster's state, or 0 if no step did. The

@@ -36,10 +36,10 @@ final class EndingWords {
   /// Describes the earliest safety violation on a path, ignoring the path's last step. Returns
   /// empty if there is none.
   Optional<TraceConclusion> before(Path<Cluster, Event> path) {
-    var before = path.initial();
+
     for (int step = 1; step < path.length(); step++) {
-      var next = path.steps().get(step - 1).next();
-      var breaches = KernelViolation.in(model, before, next);
+
+      var breaches = KernelViolation.in(model, path.state(step - 1), path.state(step));
       if (!breaches.isEmpty()) {
         var names = breaches.stream().map(KernelViolation::name).collect(Collectors.joining(", "));
         return Optional.of(
@@ -50,7 +50,6 @@ final class EndingWords {
                 List.of("Use --reduce to end the trace at that step."),
                 List.of()));
       }
-      before = next;
     }
     return Optional.empty();
   }

@@ -153,8 +153,7 @@ public final class TraceEnding {
   /// steps that lead to that occurrence. Returns -1 if the last state occurs only once.
   private static int earlier(Path<Cluster, Event> path) {
     for (int steps = path.length() - 1; steps >= 0; steps--) {
-      var state = steps == 0 ? path.initial() : path.steps().get(steps - 1).next();
-      if (state.equals(path.last())) {
+      if (path.state(steps).equals(path.last())) {
         return steps;
       }
     }

@@ -4,6 +4,7 @@ import io.vavr.collection.Vector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import tern.checker.ceph.play.BrokenAssumption.Kind;
 import tern.kernel.Event;
 import tern.kernel.Message;
 import tern.kernel.Rank;
@@ -35,14 +36,7 @@ record FaultyNetwork(Set<Assumption> broken) {
     /// Returns `cluster` with this channel's messages replaced by `others`.
     Cluster with(Cluster cluster, Vector<Message> others) {
       var row = cluster.net().get(from).get().put(to, others);
-      return new Cluster(
-          cluster.mds(),
-          cluster.net().put(from, row),
-          cluster.maps(),
-          cluster.monitor(),
-          cluster.clients(),
-          cluster.calls(),
-          cluster.budget());
+      return cluster.withNet(cluster.net().put(from, row));
     }
   }
 
@@ -52,13 +46,7 @@ record FaultyNetwork(Set<Assumption> broken) {
     for (int i = 1; i < messages.size() && broken.contains(Assumption.ORDER); i++) {
       var first = messages.get(i);
       var from = channel.with(cluster, messages.removeAt(i).prepend(first));
-      deliver(
-          model,
-          channel,
-          first,
-          new BrokenAssumption(BrokenAssumption.Kind.OVERTAKES, i + 1),
-          from,
-          moves);
+      deliver(model, channel, first, new BrokenAssumption(Kind.OVERTAKES, i + 1), from, moves);
     }
     if (messages.isEmpty()) {
       return;
@@ -67,13 +55,11 @@ record FaultyNetwork(Set<Assumption> broken) {
     if (broken.contains(Assumption.LOSS)) {
       var event = Enabled.deliveries(channel.to(), channel.from(), head).head();
       var next = channel.with(cluster, messages.tail());
-      moves.add(
-          new PlayStep(event, new BrokenAssumption(BrokenAssumption.Kind.LOST, 1), cluster, next));
+      moves.add(new PlayStep(event, new BrokenAssumption(Kind.LOST, 1), cluster, next));
     }
     if (broken.contains(Assumption.DUPLICATION)) {
       var from = channel.with(cluster, messages.prepend(head));
-      deliver(
-          model, channel, head, new BrokenAssumption(BrokenAssumption.Kind.AGAIN, 1), from, moves);
+      deliver(model, channel, head, new BrokenAssumption(Kind.AGAIN, 1), from, moves);
     }
   }
 

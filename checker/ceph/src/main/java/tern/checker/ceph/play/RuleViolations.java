@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tern.checker.ceph.play.BrokenAssumption.Kind;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.Input;
@@ -26,15 +27,13 @@ record RuleViolations(Set<Assumption> broken) {
       if (broken.contains(Assumption.WARNING)
           && move.event() instanceof Event.HandleExportNotify event
           && isWarning(cluster.input(event))) {
-        moves.add(changed(move, BrokenAssumption.Kind.IGNORED, rank(cluster, event.r())));
+        moves.add(changed(move, Kind.IGNORED, rank(cluster, event.r())));
       }
       if (broken.contains(Assumption.JOURNAL)
           && move.event() instanceof Event.ImportLoggedStart(var r)) {
         moves.add(
             changed(
-                move,
-                BrokenAssumption.Kind.UNSAVED,
-                rank(move.next(), r).withDurably(rank(cluster, r).durably())));
+                move, Kind.UNSAVED, rank(move.next(), r).withDurably(rank(cluster, r).durably())));
       }
     }
     if (broken.contains(Assumption.FREEZE)) {
@@ -68,14 +67,10 @@ record RuleViolations(Set<Assumption> broken) {
     var pinned =
         rank(next, mds.rank()).withDirfrag(dir, it -> it.withFreeze(frozen.freeze(), true));
     return Optional.of(
-        new PlayStep(
-            event,
-            new BrokenAssumption(BrokenAssumption.Kind.FROZEN, 1),
-            cluster,
-            with(next, pinned)));
+        new PlayStep(event, new BrokenAssumption(Kind.FROZEN, 1), cluster, with(next, pinned)));
   }
 
-  private static PlayStep changed(PlayStep move, BrokenAssumption.Kind kind, Mds after) {
+  private static PlayStep changed(PlayStep move, Kind kind, Mds after) {
     return new PlayStep(
         move.event(), new BrokenAssumption(kind, 1), move.from(), with(move.next(), after));
   }
@@ -85,13 +80,6 @@ record RuleViolations(Set<Assumption> broken) {
   }
 
   private static Cluster with(Cluster cluster, Mds mds) {
-    return new Cluster(
-        cluster.mds().put(mds.rank(), mds),
-        cluster.net(),
-        cluster.maps(),
-        cluster.monitor(),
-        cluster.clients(),
-        cluster.calls(),
-        cluster.budget());
+    return cluster.withMds(cluster.mds().put(mds.rank(), mds));
   }
 }

@@ -105,8 +105,6 @@ public sealed interface KernelViolation {
 
   /// Returns the violations of the last step and the last state of a path.
   static List<KernelViolation> at(Model model, Path<Cluster, ?> path) {
-    int last = path.length() - 1;
-    var before = last > 0 ? path.steps().get(last - 1).next() : path.initial();
-    return in(model, before, path.last());
+    return in(model, path.state(Math.max(0, path.length() - 1)), path.last());
   }
 }

@@ -46,23 +46,18 @@ public final class Reducer {
   /// is no violation at the end, the earliest violations in the trace are used instead. Returns
   /// empty if the trace has no violation at all.
   public static Optional<Reduced> reduce(Model model, Path<Cluster, Event> path) {
-    return wrong(model, path).map(breaches -> new Reducer(model, path, breaches).reduced());
+    var breaches = wrong(model, path);
+    return breaches.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Reducer(model, path, breaches).reduced());
   }
 
-  private static Optional<List<KernelViolation>> wrong(Model model, Path<Cluster, Event> path) {
-    var atEnd = KernelViolation.at(model, path);
-    if (!atEnd.isEmpty()) {
-      return Optional.of(atEnd);
+  private static List<KernelViolation> wrong(Model model, Path<Cluster, Event> path) {
+    var found = KernelViolation.at(model, path);
+    for (int step = 1; step <= path.length() && found.isEmpty(); step++) {
+      found = KernelViolation.in(model, path.state(step - 1), path.state(step));
     }
-    var before = path.initial();
-    for (var step : path.steps()) {
-      var here = KernelViolation.in(model, before, step.next());
-      if (!here.isEmpty()) {
-        return Optional.of(here);
-      }
-      before = step.next();
-    }
-    return Optional.empty();
+    return found;
   }
 
   private Reduced reduced() {

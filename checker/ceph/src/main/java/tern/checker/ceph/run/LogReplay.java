@@ -2,7 +2,6 @@ package tern.checker.ceph.run;
 
 import io.vavr.Tuple;
 import io.vavr.Tuple2;
-import io.vavr.collection.TreeMap;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -173,21 +172,10 @@ final class LogReplay {
       var change = next.change().get();
       treeVersion++;
       model = new Model(model.shape(), model.bounds(), change.apply(model.rules()));
-      cluster = with(cluster.mds().mapValues(change::apply), cluster.calls());
+      cluster = cluster.withMds(cluster.mds().mapValues(change::apply));
       logLine("", change.toString());
       check(cluster);
     }
-  }
-
-  private Cluster with(TreeMap<Rank, Mds> mds, TreeMap<Client, TreeMap<Rank, Calls.Line>> calls) {
-    return new Cluster(
-        mds,
-        cluster.net(),
-        cluster.maps(),
-        cluster.monitor(),
-        cluster.clients(),
-        calls,
-        cluster.budget());
   }
 
   private void halt(Rank r) {
@@ -228,14 +216,8 @@ final class LogReplay {
     line.down()
         .take(skipped)
         .forEach(lost -> logLine("", "not sent to " + event.c() + ": " + lost));
-    cluster =
-        with(
-            cluster.mds(),
-            cluster
-                .calls()
-                .put(
-                    event.c(),
-                    lines.put(event.r(), new Calls.Line(line.up(), line.down().drop(skipped)))));
+    var rest = new Calls.Line(line.up(), line.down().drop(skipped));
+    cluster = cluster.withCalls(cluster.calls().put(event.c(), lines.put(event.r(), rest)));
   }
 
   private void dropStale() {

@@ -58,14 +58,12 @@ final class Reporter {
     for (var m : cluster.mds().values()) {
       if (m.assertion() != null) {
         now =
-            new Cluster(
-                now.mds().put(m.rank(), m.withAssertion(null).blank(model.rules().firstMap())),
-                Network.post(now.net(), m.rank(), Vector.of(new Effect.LoseMail(TreeMap.empty()))),
-                now.maps().put(m.rank(), Vector.empty()),
-                now.monitor(),
-                now.clients(),
-                now.calls(),
-                now.budget());
+            now.withMds(
+                    now.mds().put(m.rank(), m.withAssertion(null).blank(model.rules().firstMap())))
+                .withNet(
+                    Network.post(
+                        now.net(), m.rank(), Vector.of(new Effect.LoseMail(TreeMap.empty()))))
+                .withMaps(now.maps().put(m.rank(), Vector.empty()));
       }
     }
     for (var client : cluster.clients()) {
@@ -78,14 +76,9 @@ final class Reporter {
 
   private Cluster without(Cluster cluster, Client c) {
     var living =
-        new Cluster(
-            cluster.mds(),
-            cluster.net(),
-            cluster.maps(),
-            cluster.monitor(),
-            cluster.clients().mapValues(ClientState::revived),
-            cluster.calls(),
-            cluster.budget().with(Budget.Kind.GONE, cluster.budget().gone() + 1));
+        cluster
+            .withClients(cluster.clients().mapValues(ClientState::revived))
+            .withBudget(cluster.budget().with(Budget.Kind.GONE, cluster.budget().gone() + 1));
     return ClusterView.of(model, living).after(new Event.ClientGone(c)).orElse(living);
   }
 

@@ -3,7 +3,6 @@ package tern.checker.ceph.waiting;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.describe.DeliveryLog;
 import tern.checker.ceph.describe.Participant;
@@ -36,8 +35,7 @@ final class TracePrefix {
 
   /// Returns this history followed by the steps of `more`.
   TracePrefix then(Path<Cluster, Event> more) {
-    var steps = Stream.concat(path.steps().stream(), more.steps().stream()).toList();
-    return new TracePrefix(new Path<>(path.initial(), steps));
+    return new TracePrefix(path.then(more.steps()));
   }
 
   /// Returns the number of steps.
@@ -47,7 +45,7 @@ final class TracePrefix {
 
   /// Returns the state after the given number of steps.
   Cluster state(int steps) {
-    return steps == 0 ? path.initial() : path.steps().get(steps - 1).next();
+    return path.state(steps);
   }
 
   /// Returns the log of the messages that were sent and delivered in this history.

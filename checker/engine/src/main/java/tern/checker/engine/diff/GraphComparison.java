@@ -12,7 +12,6 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import tern.checker.engine.Counterparts;
 import tern.checker.engine.Cursor;
-import tern.checker.engine.Path;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.checker.engine.diff.Change.Kind;
@@ -157,14 +156,12 @@ final class GraphComparison<S, E> {
     boolean isNew = difference.kind() == Kind.NEW;
     var graph = isNew ? right : left;
     var event = (isNew ? rightCursor : leftCursor).event(where.event());
-    var path = graph.path(where.state());
-    var steps = new ArrayList<>(path.steps());
-    steps.add(new Step<>(event, graph.state(where.successor())));
+
     return new Change<>(
         difference.action(),
         difference.kind(),
         where.times(),
-        new Path<>(path.initial(), steps),
+        graph.path(where.state()).then(List.of(new Step<>(event, graph.state(where.successor())))),
         where.instead() < 0
             ? Optional.empty()
             : Optional.of(new Step<>(event, right.state(where.instead()))));

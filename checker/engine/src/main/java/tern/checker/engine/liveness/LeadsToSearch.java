@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import tern.checker.engine.Cursor;
-import tern.checker.engine.Path;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.checker.engine.liveness.LivenessProblem.Response;
@@ -114,8 +113,7 @@ final class LeadsToSearch<S, E> {
       back.add(new Step<>(eventBetween(from[at], at), graph.state(at)));
     }
     var toPremise = graph.path(at);
-    var stem = new ArrayList<>(toPremise.steps());
-    stem.addAll(back.reversed());
+
     var cycle =
         cycles.stream()
             .filter(states -> Arrays.binarySearch(states, trap) >= 0)
@@ -123,8 +121,7 @@ final class LeadsToSearch<S, E> {
             .map(states -> Subgraph.of(states, cursor, sources, node -> {}))
             .map(part -> FairCycle.of(part, trap, graph, cursor))
             .orElse(List.of());
-    return new Lasso<>(
-        response.task(), new Path<>(toPremise.initial(), stem), cycle, toPremise.length());
+    return new Lasso<>(response.task(), toPremise.then(back.reversed()), cycle, toPremise.length());
   }
 
   private E eventBetween(int state, int successor) {
