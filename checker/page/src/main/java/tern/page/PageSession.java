@@ -9,13 +9,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.codec.ModelIdentifiers;
 import tern.checker.ceph.correction.Corrections;
+import tern.checker.ceph.describe.Actions;
 import tern.checker.ceph.describe.InFlight;
 import tern.checker.ceph.describe.RankView;
 import tern.checker.ceph.explain.TraceConclusions;
 import tern.checker.ceph.play.BrokenAssumption;
 import tern.checker.ceph.play.PlayRules;
 import tern.checker.ceph.play.PlaySession;
-import tern.checker.ceph.play.PlayStep;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.ceph.waiting.WaitingReport;
 import tern.checker.engine.Path;
@@ -225,7 +225,7 @@ final class PageSession {
     var all = new ArrayList<Map<String, Object>>();
     for (var event : new CandidateEvents(model).at(rank)) {
       if (run.state(at).apply(model, event) instanceof Outcome.Disabled(var guard)) {
-        var call = PlayStep.call(event);
+        var call = Actions.call(event);
         all.add(object("title", call.toString(), "guard", guard));
       }
     }

@@ -5,18 +5,7 @@ import java.util.Optional;
 import tern.checker.tlc.TlcSpec;
 
 /// Reads and writes the entry of one case in the [TlcCache].
-final class CacheSlot {
-  private final TlcUse.Cached use;
-  private final TlcInputs inputs;
-  private final List<TlcSpec> runs;
-  private final String key;
-
-  private CacheSlot(TlcUse.Cached use, TlcInputs inputs, List<TlcSpec> runs, String key) {
-    this.use = use;
-    this.inputs = inputs;
-    this.runs = runs;
-    this.key = key;
-  }
+record CacheSlot(TlcUse.Cached use, TlcInputs inputs, List<TlcSpec> runs, String key) {
 
   /// Returns an accessor for the cache entry of these TLC runs, or empty if the runs cannot be
   /// cached.

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import tern.checker.binding.report.Deadline;
 import tern.checker.ceph.codec.ClusterCodec;
-import tern.checker.ceph.codec.EventCodec;
+import tern.checker.ceph.describe.Actions;
 import tern.checker.conform.Certificate;
 import tern.checker.conform.ConformProgress;
 import tern.checker.conform.Conformance;
@@ -31,26 +31,12 @@ import tern.tla.support.FoundSoFar;
 /// Checks one [Case]: explores the kernel, then compares the kernel's state graph with the spec's.
 /// If a cached TLC result has the same graph hashes, TLC is not run. Otherwise the graphs are
 /// compared state by state while TLC runs.
-final class CaseJob {
-  private final Case work;
-  private final SpecJob spec;
-  private final int threads;
-  private final Deadline deadline;
-  private final ProgressLine progressLine;
-  private final EventCodec events = new EventCodec();
+record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, ProgressLine progressLine) {
 
   /// The results of the spec and of the kernel for one case.
   record Found(SpecResults spec, KernelResults kernel) {}
 
   private record Compared(TlcResult tlc, Outcome outcome, GraphDigest digest) {}
-
-  CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, ProgressLine progressLine) {
-    this.work = work;
-    this.spec = spec;
-    this.threads = threads;
-    this.deadline = deadline;
-    this.progressLine = progressLine;
-  }
 
   Found run(TlcUse use, TlcInputs inputs) {
     long begin = System.nanoTime();
@@ -70,7 +56,7 @@ final class CaseJob {
             counts,
             graph.actionCounts(),
             PropertyResults.properties(graph),
-            PropertyResults.violations(graph, events)));
+            PropertyResults.violations(graph)));
   }
 
   private SpecResults withoutTlc(StateGraph<Cluster, Event> graph, TlcOnlyResults named) {
@@ -119,7 +105,7 @@ final class CaseJob {
   }
 
   private Optional<GraphDigest> digest(StateGraph<Cluster, Event> graph) {
-    return GraphDigest.of(graph, new AsInSpec(events), progress("hashing"));
+    return GraphDigest.of(graph, new AsInSpec(), progress("hashing"));
   }
 
   /// Runs TLC, and passes the result to `cache` if the graphs of spec and kernel are equal and
@@ -168,7 +154,7 @@ final class CaseJob {
   }
 
   private Compared compare(StateGraph<Cluster, Event> graph, SpecJob job) {
-    var conformance = new Conformance<>(graph, new AsInSpec(events), progress("comparing"));
+    var conformance = new Conformance<>(graph, new AsInSpec(), progress("comparing"));
     var result = job.run(conformance, graph.size());
     return new Compared(result, conformance.outcome(result.verdict()), conformance.digest());
   }
@@ -211,11 +197,6 @@ final class CaseJob {
   /// Translates the kernel's states and events to the spec's values and actions.
   private static final class AsInSpec implements Translation<Cluster, Event> {
     private final ClusterCodec clusters = ClusterCodec.remembering();
-    private final EventCodec events;
-
-    AsInSpec(EventCodec events) {
-      this.events = events;
-    }
 
     @Override
     public Value state(Cluster cluster) {
@@ -224,7 +205,7 @@ final class CaseJob {
 
     @Override
     public ActionCall action(Event event) {
-      return events.encode(event);
+      return Actions.encode(event);
     }
   }
 }

@@ -17,20 +17,7 @@ import tern.checker.tlc.TlcWarning;
 import tern.tla.support.StatusLine;
 
 /// Checks several `Case`s in parallel. Each processor core runs one case at a time.
-public final class Checker {
-  private final TlcJar tlc;
-  private final TlcUse use;
-  private final int cores;
-  private final Deadline deadline;
-  private final StatusLine progress;
-
-  public Checker(TlcJar tlc, TlcUse use, int cores, Deadline deadline, StatusLine progress) {
-    this.tlc = tlc;
-    this.use = use;
-    this.cores = cores;
-    this.deadline = deadline;
-    this.progress = progress;
-  }
+public record Checker(TlcJar tlc, TlcUse use, int cores, Deadline deadline, StatusLine progress) {
 
   /// The results of a finished case.
   ///

@@ -15,7 +15,6 @@ import tern.checker.binding.report.PropertyReport;
 import tern.checker.binding.report.ResultJson;
 import tern.checker.binding.report.TextTable;
 import tern.checker.binding.report.Units;
-import tern.checker.ceph.codec.EventCodec;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
 import tern.harness.Paper;
@@ -49,13 +48,13 @@ public final class ExploreReport implements CommandResult {
     this.extent = graph.extent();
     this.seconds = seconds;
     this.properties = PropertyResults.properties(graph);
-    this.violations = PropertyResults.violations(graph, new EventCodec());
+    this.violations = PropertyResults.violations(graph);
     this.memory = new MemoryReport(graph);
   }
 
   /// Returns the text of one violation, unless the report has no violation of that name.
   public static Optional<String> violationText(String property, StateGraph<Cluster, Event> graph) {
-    return PropertyResults.violations(graph, new EventCodec()).stream()
+    return PropertyResults.violations(graph).stream()
         .filter(it -> it.property().equals(property))
         .findFirst()
         .map(ExploreReport::text);

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import tern.checker.binding.report.PropertyReport;
-import tern.checker.ceph.codec.EventCodec;
+import tern.checker.ceph.describe.Actions;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
@@ -52,12 +52,12 @@ final class PropertyResults {
   }
 
   /// Returns the violations, shortest trace first.
-  static List<Counterexample> violations(StateGraph<Cluster, Event> graph, EventCodec events) {
+  static List<Counterexample> violations(StateGraph<Cluster, Event> graph) {
     return paths(graph).entrySet().stream()
         .map(it ->
             new Counterexample(
                 it.getKey(),
-                it.getValue().steps().stream().map(Step::event).map(events::encode).toList()))
+                it.getValue().steps().stream().map(Step::event).map(Actions::encode).toList()))
         .sorted(Comparator.comparingInt(Counterexample::steps))
         .toList();
   }

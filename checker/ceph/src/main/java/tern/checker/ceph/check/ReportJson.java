@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.function.Function;
 import tern.checker.binding.report.PropertyReport;
 import tern.checker.binding.report.Units;
-import tern.checker.ceph.codec.EventCodec;
+import tern.checker.ceph.describe.Actions;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.ValueJson;
 import tools.jackson.databind.JsonNode;
@@ -14,7 +14,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Formats a [CaseReport] as one line of JSON.
 public final class ReportJson {
-  private static final EventCodec EVENTS = new EventCodec();
 
   private ReportJson() {}
 
@@ -87,7 +86,7 @@ public final class ReportJson {
   private static void step(ObjectNode step, ActionCall call) {
     step.put("action", call.name());
     var parameters = step.putObject("params");
-    var names = EVENTS.parameters(call.name());
+    var names = Actions.parameters(call.name());
     for (int i = 0; i < names.size(); i++) {
       parameters.set(names.get(i), ValueJson.toJson(call.parameters().get(i)));
     }

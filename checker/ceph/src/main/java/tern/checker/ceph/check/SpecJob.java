@@ -24,31 +24,15 @@ import tern.tla.config.Config.Behaviours.Specification;
 
 /// Runs TLC on the spec for one case. TLC counts the states, streams its graph to a listener, and
 /// checks the properties that are expected to hold.
-final class SpecJob {
+record SpecJob(
+    Case work,
+    TlcPool tlc,
+    Deadline deadline,
+    RootModule root,
+    Config config,
+    Set<TlcWarning> warned) {
   /// The specification with fairness, against which temporal properties are checked.
   private static final Specification FAIR = new Specification("FairSpec");
-
-  private final Case work;
-  private final TlcPool tlc;
-  private final Deadline deadline;
-  private final RootModule root;
-  private final Config config;
-  private final Set<TlcWarning> warnings;
-
-  private SpecJob(
-      Case work,
-      TlcPool tlc,
-      Deadline deadline,
-      RootModule root,
-      Config config,
-      Set<TlcWarning> warnings) {
-    this.work = work;
-    this.tlc = tlc;
-    this.deadline = deadline;
-    this.root = root;
-    this.config = config;
-    this.warnings = warnings;
-  }
 
   /// Creates the pool of TLC processes that will check `cases`.
   ///
@@ -68,7 +52,7 @@ final class SpecJob {
   /// Returns a copy of this job that checks no properties.
   SpecJob withoutProperties() {
     return new SpecJob(
-        work, tlc, deadline, root, work.config().checking(List.of(), List.of()), warnings);
+        work, tlc, deadline, root, work.config().checking(List.of(), List.of()), warned);
   }
 
   /// Returns the inputs of the TLC runs that this case needs, assuming that no property is
@@ -101,7 +85,7 @@ final class SpecJob {
 
   /// Returns the warnings of all runs so far, of this job and its copies.
   List<TlcWarning> warnings() {
-    return List.copyOf(warnings);
+    return List.copyOf(warned);
   }
 
   private TlcResult await(TlcRun started) {
@@ -109,7 +93,7 @@ final class SpecJob {
       var watch = deadline.watch(run::cancel);
       var result = run.await();
       watch.interrupt();
-      warnings.addAll(result.warnings());
+      warned.addAll(result.warnings());
       return result;
     }
   }

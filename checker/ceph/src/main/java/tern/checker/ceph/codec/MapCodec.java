@@ -14,22 +14,7 @@ import tern.tla.trace.ValueSchema;
 
 /// Encodes a map as a TLA+ function. An empty map, or one with the keys 1..n, is therefore a
 /// sequence.
-final class MapCodec implements Codec {
-  private final Codec keys;
-  private final Codec values;
-
-  MapCodec(Codec keys, Codec values) {
-    this.keys = keys;
-    this.values = values;
-  }
-
-  Codec keys() {
-    return keys;
-  }
-
-  Codec values() {
-    return values;
-  }
+record MapCodec(Codec keys, Codec values) implements Codec {
 
   @Override
   public Value encode(@Nullable Object object) {

@@ -10,16 +10,7 @@ import tern.checker.value.Value;
 import tern.tla.trace.ValueSchema;
 
 /// Encodes a vavr `Vector` as a TLA+ sequence.
-final class SequenceCodec implements Codec {
-  private final Codec elements;
-
-  SequenceCodec(Codec elements) {
-    this.elements = elements;
-  }
-
-  Codec elements() {
-    return elements;
-  }
+record SequenceCodec(Codec elements) implements Codec {
 
   @Override
   public Value encode(@Nullable Object object) {

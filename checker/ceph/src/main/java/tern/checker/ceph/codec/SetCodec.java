@@ -10,12 +10,7 @@ import tern.checker.value.Value;
 import tern.tla.trace.ValueSchema;
 
 /// Encodes a vavr `TreeSet` as a TLA+ set.
-final class SetCodec implements Codec {
-  private final Codec elements;
-
-  SetCodec(Codec elements) {
-    this.elements = elements;
-  }
+record SetCodec(Codec elements) implements Codec {
 
   @Override
   public Value encode(@Nullable Object object) {

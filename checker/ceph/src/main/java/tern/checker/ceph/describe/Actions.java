@@ -25,24 +25,17 @@ public final class Actions {
   /// An action of the spec, with the texts that describe it to a user.
   public static final class Action {
     private final String name;
-    private final List<String> parameters;
     private final ActionLabel texts;
 
     private Action(Class<?> type) {
       var parts = KernelReflection.parts(type);
       var blanks = parts.components().stream().map(it -> it.type().raw() == int.class ? 0 : null);
       name = type.getSimpleName();
-      parameters = EVENTS.parameters(name);
       texts = ActionLabel.of((Event) parts.constructor().apply(blanks.toArray()));
     }
 
     public String name() {
       return name;
-    }
-
-    /// Returns the names of the parameters, in the spec's order.
-    public List<String> parameters() {
-      return parameters;
     }
 
     /// Returns a sentence that says what this action does and why.
@@ -90,7 +83,13 @@ public final class Actions {
 
   /// Returns the action name and parameters with which a trace records `event`.
   public static NamedCall call(Event event) {
-    return KernelMachine.call(EVENTS, event);
+    var call = encode(event);
+    return call(call.name(), call.parameters());
+  }
+
+  /// Returns a kernel event as TLC reports it: its action, and its parameters by position.
+  public static ActionCall encode(Event event) {
+    return EVENTS.encode(event);
   }
 
   /// Converts an action name with its parameters to the kernel's event. The result is empty if a

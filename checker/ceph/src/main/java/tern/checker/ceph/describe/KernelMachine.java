@@ -10,10 +10,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.codec.ClusterCodec;
 import tern.checker.ceph.codec.CodecException;
-import tern.checker.ceph.codec.EventCodec;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
-import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
 import tern.kernel.Event;
 import tern.kernel.Mds;
@@ -142,11 +140,5 @@ public class KernelMachine implements ReplayTarget {
         && state.mds().forAll(it -> it._2.rank().equals(it._1))
         && state.clients().keySet().equals(clients)
         && state.calls().keySet().equals(clients);
-  }
-
-  /// Returns the action name and parameters with which a trace records `event`.
-  public static NamedCall call(EventCodec events, Event event) {
-    ActionCall call = events.encode(event);
-    return Actions.call(call.name(), call.parameters());
   }
 }

@@ -4,8 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import tern.checker.ceph.codec.EventCodec;
-import tern.checker.ceph.describe.KernelMachine;
+import tern.checker.ceph.describe.Actions;
 import tern.checker.engine.Outline;
 import tern.checker.explore.Member;
 import tern.kernel.Event;
@@ -15,7 +14,6 @@ import tern.tla.trace.NamedCall;
 /// The features by which the fuzzer decides that a cluster state is new: the state of each rank,
 /// the phase of each export and import, and the types of the messages in flight. Thread-safe.
 final class ClusterOutline {
-  private final EventCodec codec = new EventCodec();
   private final Map<String, Event> events = new ConcurrentHashMap<>();
 
   Outline<Member, Input, Event> outline() {
@@ -35,7 +33,7 @@ final class ClusterOutline {
   /// Converts an event to the action call that names it in the fuzzer's schedules. Also remembers
   /// the event, so that `events` can convert the name back.
   synchronized NamedCall call(Event event) {
-    var call = KernelMachine.call(codec, event);
+    var call = Actions.call(event);
     events.put(call.toString(), event);
     return call;
   }

@@ -2,8 +2,7 @@ package tern.checker.ceph.fuzz;
 
 import java.util.HashMap;
 import java.util.List;
-import tern.checker.ceph.codec.EventCodec;
-import tern.checker.ceph.describe.KernelMachine;
+import tern.checker.ceph.describe.Actions;
 import tern.checker.value.Value;
 import tern.kernel.Event;
 import tern.tla.trace.NamedCall;
@@ -22,14 +21,13 @@ public final class EventLog {
   /// Wraps `events` in a behaviour, so that they can be written as a trace without states. The
   /// behaviour's states are placeholders, and must not be used.
   public static ValuePath stateless(List<Event> events) {
-    var codec = new EventCodec();
+
     var calls = new HashMap<Event, NamedCall>();
     var unwritten = Value.set();
     var moves =
         events.stream()
-            .map(event ->
-                new ValuePath.Move(
-                    calls.computeIfAbsent(event, _ -> KernelMachine.call(codec, event)), unwritten))
+            .map(
+                event -> new ValuePath.Move(calls.computeIfAbsent(event, Actions::call), unwritten))
             .toList();
     return new ValuePath(unwritten, moves);
   }

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import tern.checker.binding.report.TraceConclusion;
-import tern.checker.ceph.codec.EventCodec;
 import tern.checker.ceph.describe.Actions;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.engine.Path;
@@ -18,20 +17,11 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 
 /// Builds the sentences of a [TraceEnding].
-final class EndingWords {
+record EndingWords(Model model, Set<FairSource> without) {
   static final String ALL_END = "no export, import, recovery or stop stays in progress forever.";
 
   private static final String FAIR =
       "The cycle is weakly fair: each fair source of steps either takes a step in it or is disabled in one of its states.";
-
-  private final Model model;
-  private final Set<FairSource> without;
-  private final EventCodec events = new EventCodec();
-
-  EndingWords(Model model, Set<FairSource> without) {
-    this.model = model;
-    this.without = without;
-  }
 
   /// Describes the earliest safety violation on a path, ignoring the path's last step. Returns
   /// empty if there is none.
@@ -139,8 +129,7 @@ final class EndingWords {
 
   private String calls(List<Event> some) {
     return some.stream()
-        .map(events::encode)
-        .map(call -> Actions.call(call.name(), call.parameters()).toString())
+        .map(event -> Actions.call(event).toString())
         .collect(Collectors.joining(", "));
   }
 

@@ -17,19 +17,9 @@ import tern.kernel.cluster.Model;
 import tern.tla.trace.ValuePath;
 
 /// Explains the counterexamples to liveness properties.
-public final class LivenessStory {
-  private final Model model;
-  private final KernelMachine machine;
-  private final Set<FairSource> without;
-
-  /// Creates an explainer for the counterexamples of `model`.
-  ///
-  /// @param without the kinds of step for which weak fairness was not assumed
-  public LivenessStory(Model model, Set<FairSource> without) {
-    this.model = model;
-    this.machine = new KernelMachine(model);
-    this.without = without;
-  }
+///
+/// @param without the kinds of step for which weak fairness was not assumed
+public record LivenessStory(Model model, Set<FairSource> without) {
 
   /// A behaviour with the explanation of its violation.
   public record Counterexample(ValuePath behaviour, TraceConclusion ending) {}
@@ -45,6 +35,7 @@ public final class LivenessStory {
   /// aborts are left out.
   List<Counterexample> counterexamples(
       Liveness<Cluster, Event> liveness, TraceConclusions.Repairs repairs) {
+    var machine = new KernelMachine(model);
     var endings = new TraceEnding(model, without, repairs);
     var counterexamples = new ArrayList<Counterexample>();
     liveness
@@ -63,11 +54,11 @@ public final class LivenessStory {
   }
 
   ValuePath behaviour(Path<Cluster, Event> path) {
-    return machine.behaviour(path);
+    return new KernelMachine(model).behaviour(path);
   }
 
   /// Returns the steps of a lasso that repeat forever.
   ValuePath cycle(Lasso<Cluster, Event> lasso) {
-    return machine.behaviour(new Path<>(lasso.stem().last(), lasso.cycle()));
+    return behaviour(new Path<>(lasso.stem().last(), lasso.cycle()));
   }
 }

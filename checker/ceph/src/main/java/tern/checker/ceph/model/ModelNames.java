@@ -134,14 +134,8 @@ final class ModelNames {
   /// Resolves a name in the model file to an operator, and returns the operator's name. Looks in
   /// the spec first, and then in the module next to the model file.
   private String operator(ConfigToken token) {
-    var operator = modules().operator(token.text());
-    if (operator != null && operator.parameters()) {
-      throw error(token, token.text() + " has parameters: name an operator without parameters");
-    }
-    if (operator != null) {
-      return token.text();
-    }
-    var definition = own.exists() ? own.modules().operator(token.text()) : null;
+    var ofSpec = modules().operator(token.text());
+    var definition = ofSpec == null && own.exists() ? own.modules().operator(token.text()) : ofSpec;
     if (definition == null) {
       var all = new TreeSet<>(modules().names());
       if (own.exists()) {
@@ -161,7 +155,7 @@ final class ModelNames {
     if (definition.parameters()) {
       throw error(token, token.text() + " has parameters: name an operator without parameters");
     }
-    return isOfSpec(definition.body()) ? definition.body() : token.text();
+    return ofSpec == null && isOfSpec(definition.body()) ? definition.body() : token.text();
   }
 
   /// Whether a name denotes an operator of the spec, wherever the model's own modules use it.

@@ -1,7 +1,6 @@
 package tern.checker.ceph.run;
 
-import tern.checker.ceph.codec.EventCodec;
-import tern.checker.ceph.describe.KernelMachine;
+import tern.checker.ceph.describe.Actions;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.runtime.Names;
@@ -10,12 +9,11 @@ import tern.runtime.wire.Wire;
 /// Helper methods for the events of a run. They give an event's name in a trace, the process that
 /// executes the event, and the expected digest of that process's state.
 final class RunEvents {
-  private static final EventCodec EVENTS = new EventCodec();
 
   private RunEvents() {}
 
   static String title(Event event) {
-    return KernelMachine.call(EVENTS, event).toString();
+    return Actions.call(event).toString();
   }
 
   /// Returns the name of the process that takes an event.

@@ -14,31 +14,14 @@ import tern.tla.trace.TraceHeader;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /// The verdict of a run.
-public final class RunResult {
-  private final RunSettings plan;
-  private final Load load;
-  private final Optional<String> failure;
-  private final Optional<String> tooSlow;
-  private final String owners;
-  private final LogReplay.Result replay;
-  private final FreezeStats freezes;
-
-  RunResult(
-      RunSettings plan,
-      Load load,
-      Optional<String> failure,
-      Optional<String> tooSlow,
-      String owners,
-      LogReplay.Result replay,
-      FreezeStats freezes) {
-    this.plan = plan;
-    this.load = load;
-    this.tooSlow = tooSlow;
-    this.failure = failure;
-    this.owners = owners;
-    this.replay = replay;
-    this.freezes = freezes;
-  }
+public record RunResult(
+    RunSettings plan,
+    Load load,
+    Optional<String> failure,
+    Optional<String> tooSlow,
+    String owners,
+    LogReplay.Result replay,
+    FreezeStats freezes) {
 
   /// Whether the run has tested the cluster, and every check has passed.
   public boolean isWell() {

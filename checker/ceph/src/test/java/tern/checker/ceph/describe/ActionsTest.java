@@ -30,7 +30,8 @@ final class ActionsTest {
   void everyActionOfTheSpecHasItsReasonAndNoOtherHas() throws Exception {
     List<String> told =
         Actions.all().stream()
-            .map(action -> action.name() + "(" + String.join(", ", action.parameters()) + ")")
+            .map(action ->
+                action.name() + "(" + String.join(", ", Actions.parameters(action.name())) + ")")
             .sorted()
             .toList();
     assertEquals(actionsOfTheSpec(), told);

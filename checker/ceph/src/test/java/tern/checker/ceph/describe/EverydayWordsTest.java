@@ -14,7 +14,9 @@ final class EverydayWordsTest {
   void everyActionHasACaptionThatNamesOnlyItsParameters() {
     for (var action : Actions.all()) {
       var call =
-          Actions.call(action.name(), Collections.nCopies(action.parameters().size(), Value.of(1)));
+          Actions.call(
+              action.name(),
+              Collections.nCopies(Actions.parameters(action.name()).size(), Value.of(1)));
       assertFalse(
           List.of(Actions.label(call), Actions.plainly(call, false), Actions.plainly(call, true))
               .contains(""),
