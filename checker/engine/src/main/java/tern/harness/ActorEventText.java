@@ -15,11 +15,8 @@ final class ActorEventText {
       case ActorEvent.Lose it ->
           it.actor() + " misses " + format.apply(it.message()) + " from " + it.from();
       case ActorEvent.Duplicate it ->
-          it.actor()
-              + " is sent a duplicate of "
-              + format.apply(it.message())
-              + " from "
-              + it.from();
+          "%s is sent a duplicate of %s from %s"
+              .formatted(it.actor(), format.apply(it.message()), it.from());
       default -> event.toString();
     };
   }

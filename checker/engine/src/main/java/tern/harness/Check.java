@@ -390,9 +390,8 @@ public final class Check<S, E> {
   private Result<S, E> evaluate(StateGraph<S, E> graph, Watchdog watchdog) {
     var system = protocol.system();
     var fair = new FairSteps<>(system, fairness == null ? FairSteps.declaredBy(system) : fairness);
-    var it =
-        ResultBuilder.of(
-            system, symmetric ? reduction() : null, properties, fair, graph, paper, watchdog);
+    var builder = new ResultBuilder<>(system, symmetric ? reduction() : null, graph, paper);
+    var it = builder.result(properties, fair, watchdog);
     var warnings = new ArrayList<>(it.warnings());
     warnings.addAll(Pitfalls.ofDeclarations(system, properties, this::misses));
     graph.twinWarning(!it.fairness().isEmpty()).ifPresent(warnings::add);

@@ -182,7 +182,7 @@ public final class Lanes {
   }
 
   private char[] lines() {
-    char[] row = blank(width());
+    char[] row = " ".repeat(width()).toCharArray();
     for (int node = 0; node < strokes.length; node++) {
       row[at(node)] = strokes[node];
     }
@@ -191,12 +191,6 @@ public final class Lanes {
         row[track] = FLYING;
       }
     }
-    return row;
-  }
-
-  private static char[] blank(int width) {
-    char[] row = new char[width];
-    Arrays.fill(row, ' ');
     return row;
   }
 

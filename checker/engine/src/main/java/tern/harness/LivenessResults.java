@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.StateGraph.Caught;
@@ -127,9 +128,7 @@ final class LivenessResults<S, E> {
     try {
       return Guard.test(property.name(), part, state);
     } catch (Throwable e) {
-      if (!Thrown.isViolation(e)) {
-        throw e;
-      }
+      CurrentViolations.requireViolation(e);
       throwing.add(property);
       return otherwise;
     } finally {
@@ -182,9 +181,7 @@ final class LivenessResults<S, E> {
         Guard.test(property.name(), property.premise(), state);
         Guard.test(property.name(), property.test(), state);
       } catch (Throwable e) {
-        if (!Thrown.isViolation(e)) {
-          throw e;
-        }
+        CurrentViolations.requireViolation(e);
         return new Caught(Thrown.of(property.name(), e), number);
       }
     }

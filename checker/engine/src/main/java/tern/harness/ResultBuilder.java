@@ -41,7 +41,11 @@ final class ResultBuilder<S, E> {
   /// The error for a call that has not returned during the test of the symmetry.
   private @Nullable HangException hang;
 
-  private ResultBuilder(
+  /// Creates a builder for the result of the search that found `graph`.
+  ///
+  /// @param reduced the reduction of `system` whose graph this is, or null if it is that of
+  ///   `system`
+  ResultBuilder(
       NodeSystem<S, ?, ?, E> system,
       @Nullable SymmetryReduction<S, E> reduced,
       StateGraph<S, E> graph,
@@ -53,21 +57,7 @@ final class ResultBuilder<S, E> {
   }
 
   /// Returns the result for `properties`, and for the further questions of `graph`.
-  ///
-  /// @param reduced the reduction of `system` whose graph this is, or null if it is that of
-  ///   `system`
-  static <S, E> Result<S, E> of(
-      NodeSystem<S, ?, ?, E> system,
-      @Nullable SymmetryReduction<S, E> reduced,
-      List<Property<S>> properties,
-      FairSteps<E> fair,
-      StateGraph<S, E> graph,
-      Paper paper,
-      Watchdog watchdog) {
-    return new ResultBuilder<>(system, reduced, graph, paper).result(properties, fair, watchdog);
-  }
-
-  private Result<S, E> result(List<Property<S>> properties, FairSteps<E> fair, Watchdog watchdog) {
+  Result<S, E> result(List<Property<S>> properties, FairSteps<E> fair, Watchdog watchdog) {
     int symmetrySample = reduced == null ? 0 : testSymmetry(reduced, watchdog);
     var eventually = new LivenessResults<>(properties, fair, graph, watchdog);
     warnings.addAll(eventually.warnings());

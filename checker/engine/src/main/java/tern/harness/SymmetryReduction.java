@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
+import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
@@ -167,9 +168,7 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
     try {
       return function.apply(state);
     } catch (Throwable e) {
-      if (!Thrown.isViolation(e)) {
-        throw e;
-      }
+      CurrentViolations.requireViolation(e);
       return e.getClass();
     }
   }

@@ -138,11 +138,8 @@ public final class CheckpointFile implements AutoCloseable {
     int format = head.getInt();
     if (format != FORMAT) {
       throw new CheckpointException(
-          path
-              + " has checkpoint format "
-              + format
-              + ", but this Tern reads only format "
-              + FORMAT);
+          "%s has checkpoint format %s, but this Tern reads only format %s"
+              .formatted(path, format, FORMAT));
     }
     var one = CheckpointSlot.read(head);
     var other = CheckpointSlot.read(head);

@@ -1,6 +1,7 @@
 package tern.harness.page;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -69,16 +70,13 @@ public final class NodeFields {
 
   private void add(String name, @Nullable Object value) {
     if (alone && ForeignCollections.toJdk(value) instanceof Map<?, ?> map && !map.isEmpty()) {
-      var entries = new TreeMap<String, String>(NodeFields::shorterFirst);
+      var shorterFirst = Comparator.comparingInt(String::length).thenComparing(it -> it);
+      var entries = new TreeMap<String, String>(shorterFirst);
       map.forEach((key, it) -> entries.merge(text(key), labelled(it), (a, b) -> a + ", " + b));
       entries.forEach((key, it) -> put(name + "[" + key + "]", it));
     } else {
       put(name, text(value));
     }
-  }
-
-  private static int shorterFirst(String a, String b) {
-    return a.length() == b.length() ? a.compareTo(b) : a.length() - b.length();
   }
 
   /// Adds a field for each operation. An operation precedes those that begin after it has ended.

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.Channels;
+import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Effect;
 import tern.checker.engine.Link;
 import tern.checker.engine.Mail;
@@ -21,7 +22,6 @@ import tern.checker.engine.Thrown;
 import tern.checker.engine.guard.Guard;
 import tern.harness.ActorEvent;
 import tern.harness.Fault;
-import tern.harness.HandlerContext;
 import tern.harness.Happening.Fate;
 import tern.harness.Plain;
 import tern.harness.Property;
@@ -184,9 +184,7 @@ final class PageStates<S, N, M, E> {
 
   /// Describes an exception of a user's code, or rethrows it if it is no violation.
   private static String sentence(String subject, Throwable e) {
-    if (!Thrown.isViolation(e)) {
-      throw new HandlerContext.Failure("", e).rethrow();
-    }
+    CurrentViolations.requireViolation(e);
     return subject + " throws " + Thrown.ofProtocol(e).description();
   }
 

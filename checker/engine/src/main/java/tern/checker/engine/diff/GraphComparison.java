@@ -35,17 +35,11 @@ final class GraphComparison<S, E> {
   private final SuccessorList rightSteps = new SuccessorList();
   private final Map<String, Long> leftAlone = new TreeMap<>();
   private final Map<String, Long> rightAlone = new TreeMap<>();
-  private final Map<Difference, Found> found = new TreeMap<>();
+  private final Map<Difference, Found> found =
+      new TreeMap<>(Comparator.comparing(Difference::action).thenComparing(Difference::kind));
 
   /// The key by which differences are grouped: the action and the kind of change.
-  private record Difference(String action, Kind kind) implements Comparable<Difference> {
-    @Override
-    public int compareTo(Difference other) {
-      return Comparator.comparing(Difference::action)
-          .thenComparing(Difference::kind)
-          .compare(this, other);
-    }
-  }
+  private record Difference(String action, Kind kind) {}
 
   /// The first step at which a difference between the graphs occurs, and the number of times that
   /// it occurs. If only the right graph has the step, the state and event numbers are those of the

@@ -13,9 +13,6 @@ import tern.checker.engine.StateGraph;
 /// @param ends the result for each liveness property
 public record Liveness<S, E>(
     int states, QuiescenceResult<S, E> rest, List<TerminationResult<S, E>> ends) {
-  public Liveness {
-    ends = List.copyOf(ends);
-  }
 
   /// Checks `demands` on a complete graph. Returns empty if `goOn` cancelled the check.
   ///
@@ -29,11 +26,8 @@ public record Liveness<S, E>(
     if (!sweep.run()) {
       return Optional.empty();
     }
-    var ends = new ArrayList<TerminationResult<S, E>>();
-    for (var property : demands.properties()) {
-      ends.add(sweep.lassos().ends(property));
-    }
-    return Optional.of(new Liveness<>(graph.size(), sweep.reach().rest(graph), ends));
+    var ends = demands.properties().stream().map(sweep.lassos::ends).toList();
+    return Optional.of(new Liveness<>(graph.size(), sweep.reach.rest(graph), ends));
   }
 
   /// Returns all results: first whether a quiescent state is always reachable ([#rest]), then the

@@ -15,8 +15,8 @@ final class LivenessPass<S, E>
   private final Cursor<S, E> cursor;
   private final IntPredicate goOn;
   private final FairnessConditions<E> sources;
-  private final Reachability reach = new Reachability();
-  private final LassoFinder<S, E> lassos;
+  final Reachability reach = new Reachability();
+  final LassoFinder<S, E> lassos;
   private int visited;
 
   /// The exception that ends the traversal when the caller cancels the liveness check.
@@ -39,24 +39,11 @@ final class LivenessPass<S, E>
   /// Visits all states. Returns false if the caller cancelled the liveness check.
   boolean run() {
     try {
-      StronglyConnectedComponents.find(this, this);
+      StronglyConnectedComponents.find(graph.size(), this, this);
       return true;
     } catch (Stopped ignored) {
       return false;
     }
-  }
-
-  Reachability reach() {
-    return reach;
-  }
-
-  LassoFinder<S, E> lassos() {
-    return lassos;
-  }
-
-  @Override
-  public int size() {
-    return graph.size();
   }
 
   @Override

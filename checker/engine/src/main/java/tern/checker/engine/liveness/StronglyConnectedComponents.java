@@ -11,8 +11,6 @@ final class StronglyConnectedComponents {
 
   /// A directed graph whose nodes are numbered from 0.
   interface Graph {
-    int size();
-
     /// Calls `visitor` with the target of each edge from `node`. Called once for each node.
     void forEachSuccessor(int node, IntConsumer visitor);
   }
@@ -45,15 +43,16 @@ final class StronglyConnectedComponents {
   private final IntConsumer follows = ahead::push;
   private int next = UNSEEN + 1;
 
-  private StronglyConnectedComponents(Graph graph, Listener listener) {
+  private StronglyConnectedComponents(int size, Graph graph, Listener listener) {
     this.graph = graph;
     this.listener = listener;
-    this.low = new int[graph.size()];
+    this.low = new int[size];
   }
 
-  static void find(Graph graph, Listener listener) {
-    var components = new StronglyConnectedComponents(graph, listener);
-    for (int node = 0; node < graph.size(); node++) {
+  /// Reports the components of `graph`, which has `size` nodes, to `listener`.
+  static void find(int size, Graph graph, Listener listener) {
+    var components = new StronglyConnectedComponents(size, graph, listener);
+    for (int node = 0; node < size; node++) {
       if (components.low[node] == UNSEEN) {
         components.follow(node);
       }

@@ -118,18 +118,11 @@ final class Subgraph {
   /// Components of a single node are omitted.
   void partsOf(BitSet among, Consumer<Subgraph> visitor) {
     StronglyConnectedComponents.find(
-        new StronglyConnectedComponents.Graph() {
-          @Override
-          public int size() {
-            return states.length;
-          }
-
-          @Override
-          public void forEachSuccessor(int node, IntConsumer successors) {
-            for (int edge = begins[node]; among.get(node) && edge < begins[node + 1]; edge++) {
-              if (among.get(target(edge))) {
-                successors.accept(target(edge));
-              }
+        size(),
+        (node, successors) -> {
+          for (int edge = begins[node]; among.get(node) && edge < begins[node + 1]; edge++) {
+            if (among.get(target(edge))) {
+              successors.accept(target(edge));
             }
           }
         },
