@@ -45,10 +45,6 @@ public record Case(
   /// faster than comparing the kernel with the spec.
   private static final long FASTER_ALONE = 300;
 
-  public Case {
-    reaches = List.copyOf(reaches);
-  }
-
   /// Estimates the work of checking this case. The unit is the work of comparing one state with
   /// TLC.
   public long cost() {

@@ -9,6 +9,7 @@ import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Inspects the kernel's records and sealed interfaces by reflection.
@@ -26,11 +27,7 @@ public final class KernelReflection {
   /// The components of a record in declaration order, and its canonical constructor. An exception
   /// from the record's constructor propagates unwrapped.
   public record Parts(
-      List<Component> components, Function<@Nullable Object[], Object> constructor) {
-    public Parts {
-      components = List.copyOf(components);
-    }
-  }
+      List<Component> components, Function<@Nullable Object[], Object> constructor) {}
 
   public static boolean isRecord(Class<?> type) {
     return type.isRecord();
@@ -51,9 +48,7 @@ public final class KernelReflection {
     return type.isSealed()
         ? Arrays.stream(type.getPermittedSubclasses())
             .flatMap(permitted ->
-                permitted.isSealed()
-                    ? alternatives(permitted).stream()
-                    : List.<Class<?>>of(permitted).stream())
+                permitted.isSealed() ? alternatives(permitted).stream() : Stream.of(permitted))
             .distinct()
             .toList()
         : List.of();

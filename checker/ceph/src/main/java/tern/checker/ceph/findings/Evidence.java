@@ -19,9 +19,6 @@ import tern.checker.ceph.model.LocatedJson;
 ///
 /// @param results one result for each [Release], the oldest first
 public record Evidence(List<Result> results) {
-  public Evidence {
-    results = List.copyOf(results);
-  }
 
   /// The kinds of evidence about one release.
   public enum Verdict {

@@ -45,9 +45,6 @@ public record Finding(
     Evidence evidence,
     Impact production)
     implements Bug {
-  public Finding {
-    changes = List.copyOf(changes);
-  }
 
   /// Returns a predicate with which `tern find` can search for this finding's violation.
   public String situation() {

@@ -22,9 +22,6 @@ import tern.tla.trace.ValuePath;
 /// A finding with its counterexample, replayed on the kernel.
 public record ReplayedFinding(
     Finding finding, ValuePath behaviour, List<Step<Cluster, Event>> steps) {
-  public ReplayedFinding {
-    steps = List.copyOf(steps);
-  }
 
   /// Reads and replays the trace of every finding.
   public static List<ReplayedFinding> all(Path spec, Findings findings) {

@@ -40,11 +40,6 @@ record TraceGoal(
     FREELY
   }
 
-  TraceGoal {
-    invariants = List.copyOf(invariants);
-    properties = List.copyOf(properties);
-  }
-
   /// Returns the check with which TLC confirms the violation at the end of a trace. If the trace
   /// has no violation, TLC only confirms that the end of the trace is reachable.
   static TraceGoal of(ExplainedTrace account) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tern.checker.ceph.liveness.FairSource.Source;
 import tern.checker.engine.Path;
 import tern.checker.engine.liveness.Obligation;
@@ -20,10 +21,6 @@ import tern.kernel.cluster.Model;
 /// @param states the states of the cycle; a single state if the behaviour stutters
 /// @param taken the steps of the cycle; empty if the behaviour stutters
 record TraceCycle(Model model, List<Cluster> states, List<Event> taken) {
-  TraceCycle {
-    states = List.copyOf(states);
-    taken = List.copyOf(taken);
-  }
 
   /// Returns the cycle formed by the last `steps` steps of `path`. Those steps must end in the
   /// state in which they began.
@@ -34,7 +31,7 @@ record TraceCycle(Model model, List<Cluster> states, List<Event> taken) {
       states.add(step.next());
       taken.add(step.event());
     }
-    return new TraceCycle(model, states.stream().distinct().toList(), taken);
+    return new TraceCycle(model, states.stream().distinct().toList(), List.copyOf(taken));
   }
 
   /// Returns the tasks that are in progress in every state of the cycle, and so never end.
@@ -50,9 +47,9 @@ record TraceCycle(Model model, List<Cluster> states, List<Event> taken) {
   ///
   /// @param without the kinds of sources for which fairness is not assumed
   List<Event> denied(Set<FairSource> without) {
-    var sources = new HashSet<Source>();
+
     var offers = states.stream().map(state -> offered(state, without)).toList();
-    sources.addAll(offers.getFirst().keySet());
+    var sources = new HashSet<>(offers.getFirst().keySet());
     offers.forEach(offer -> sources.retainAll(offer.keySet()));
     taken.forEach(event -> sources.remove(FairSource.of(event)));
     return offers.stream()
@@ -84,7 +81,7 @@ record TraceCycle(Model model, List<Cluster> states, List<Event> taken) {
   static String kinds(List<Event> events) {
     return events.stream()
         .map(FairSource::of)
-        .flatMap(java.util.stream.Stream::ofNullable)
+        .flatMap(Stream::ofNullable)
         .map(source -> source.kind().toString())
         .distinct()
         .collect(Collectors.joining(","));

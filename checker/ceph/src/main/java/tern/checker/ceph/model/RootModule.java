@@ -20,10 +20,6 @@ import tern.tla.support.TextFiles;
 public record RootModule(Path file, List<Path> library) {
   private static final String NAME = "TernModel";
 
-  public RootModule {
-    library = List.copyOf(library);
-  }
-
   /// Returns the root module of a model, generating it if necessary.
   ///
   /// @param spec the directory of the spec

@@ -25,11 +25,7 @@ public final class SpecActions {
   ///
   /// @param module the name of the TLA+ module that defines the action
   /// @param ceph the Ceph functions that the comment above the action names; may be empty
-  public record Action(String module, List<String> ceph) {
-    public Action {
-      ceph = List.copyOf(ceph);
-    }
-  }
+  public record Action(String module, List<String> ceph) {}
 
   /// Reads the TLA+ modules in the directory `spec`, and returns their actions by name. An action
   /// is recognised by the header comment above it.

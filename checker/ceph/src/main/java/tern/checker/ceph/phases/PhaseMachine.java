@@ -17,11 +17,6 @@ public record PhaseMachine(
   /// The phase in which the migration, session, file or request does not exist.
   public static final String NONE = "∅";
 
-  public PhaseMachine {
-    phases = List.copyOf(phases);
-    messageKinds = List.copyOf(messageKinds);
-  }
-
   /// Creates a machine whose phases are [#NONE] and the given ones.
   PhaseMachine(String name, String title, Stream<String> phases, Stream<String> messageKinds) {
     this(name, title, Stream.concat(Stream.of(NONE), phases).toList(), messageKinds.toList());

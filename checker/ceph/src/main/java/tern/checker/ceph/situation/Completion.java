@@ -7,9 +7,6 @@ import java.util.List;
 ///
 /// @param from the index in the text at which that word begins
 public record Completion(int from, List<String> words) {
-  public Completion {
-    words = List.copyOf(words);
-  }
 
   /// Returns the completions of the last word of `text`. A completion begins with that word, and is
   /// acceptable to the parser at that position.

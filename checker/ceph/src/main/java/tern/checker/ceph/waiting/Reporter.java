@@ -102,7 +102,7 @@ final class Reporter {
         died.add(new Death(client._1.name(), -1, assertion));
       }
     }
-    return died;
+    return List.copyOf(died);
   }
 
   private OfRank rank(Rank r) {
@@ -119,9 +119,7 @@ final class Reporter {
       case UNBOOTED -> "not running yet";
       case STOPPED -> "stopped";
       case RUNS ->
-          m.state()
-              + ", map "
-              + m.map().epoch()
+          "%s, map %s".formatted(m.state(), m.map().epoch())
               + (published == m.state() ? "" : ", " + published + " in the monitor's map");
     };
   }
@@ -153,11 +151,7 @@ final class Reporter {
                 .distinctBy(Event::getClass)
                 .tail();
         yield new OfWait(
-            wait.what(),
-            since(key),
-            chain.lines(),
-            step(next),
-            others.map(this::step).toJavaList());
+            wait.what(), since(key), chain.lines(), step(next), others.map(this::step).asJava());
       }
       case STUCK, ABORTS -> {
         var last = Chain.of(later(path, key));

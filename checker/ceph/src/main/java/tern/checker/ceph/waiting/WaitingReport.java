@@ -15,10 +15,6 @@ import tern.kernel.cluster.Model;
 ///   them as crashed
 /// @param ranks one entry for each rank, in ascending order
 public record WaitingReport(int step, String after, List<Death> died, List<OfRank> ranks) {
-  public WaitingReport {
-    died = List.copyOf(died);
-    ranks = List.copyOf(ranks);
-  }
 
   /// A rank or client that has failed an assertion.
   ///
@@ -30,11 +26,7 @@ public record WaitingReport(int step, String after, List<Death> died, List<OfRan
   ///
   /// @param rank the rank's number
   /// @param standing the rank's state in a few words, such as `active, map 3`
-  public record OfRank(int rank, String standing, List<OfTask> tasks) {
-    public OfRank {
-      tasks = List.copyOf(tasks);
-    }
-  }
+  public record OfRank(int rank, String standing, List<OfTask> tasks) {}
 
   /// An unfinished activity of a rank, with its waits.
   ///
@@ -53,11 +45,7 @@ public record WaitingReport(int step, String after, List<Death> died, List<OfRan
       int attempt,
       String phase,
       Since since,
-      List<OfWait> waits) {
-    public OfTask {
-      waits = List.copyOf(waits);
-    }
-  }
+      List<OfWait> waits) {}
 
   /// The step in which a phase or a wait began.
   ///
@@ -72,12 +60,7 @@ public record WaitingReport(int step, String after, List<Death> died, List<OfRan
   /// @param others further steps that would end the wait immediately, and are of a different kind
   ///   from the step in `ending`
   public record OfWait(
-      String what, Since since, List<String> chain, Ending ending, List<Ending> others) {
-    public OfWait {
-      chain = List.copyOf(chain);
-      others = List.copyOf(others);
-    }
-  }
+      String what, Since since, List<String> chain, Ending ending, List<Ending> others) {}
 
   /// The verdict on whether a wait can end. If it can, this record also names the next step toward
   /// its end.
@@ -90,9 +73,6 @@ public record WaitingReport(int step, String after, List<Death> died, List<OfRan
   ///   for the first. The list is empty for other verdicts
   public record Ending(
       Verdict verdict, String kind, String event, String text, List<String> circle) {
-    public Ending {
-      circle = List.copyOf(circle);
-    }
 
     /// Returns a verdict with its text, but without a next step or a deadlock cycle.
     static Ending without(Verdict verdict, String text) {
