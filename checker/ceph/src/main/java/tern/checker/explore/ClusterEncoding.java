@@ -84,19 +84,23 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
                   Value.tuple(
                       ranks.encode(m),
                       standings.encode(standing),
-                      names(gone),
-                      names(blacklisted),
-                      names(unaware)))
+                      ofSet(gone, names),
+                      ofSet(blacklisted, names),
+                      ofSet(unaware, names)))
               .toBytes();
       case Member.AtClient(var c, var k, var called, var down) ->
           new Tagged(
                   CLIENT,
                   Value.tuple(
-                      names.encode(c), clients.encode(k), byRank(called, counts), ranks(down)))
+                      names.encode(c),
+                      clients.encode(k),
+                      byRank(called, counts),
+                      ofSet(down, numbers)))
               .toBytes();
       case Member.AtMonitor(var m, var instances, var behind) ->
           new Tagged(
-                  MONITOR, Value.tuple(monitors.encode(m), byRank(instances, lives), ranks(behind)))
+                  MONITOR,
+                  Value.tuple(monitors.encode(m), byRank(instances, lives), ofSet(behind, numbers)))
               .toBytes();
     };
   }
@@ -109,38 +113,34 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
           new Member.AtRank(
               ranks.decode(tagged.at(1)),
               standings.decode(tagged.at(2)),
-              names(tagged.at(3)),
-              names(tagged.at(4)),
-              names(tagged.at(5)));
+              set(tagged.at(3), names),
+              set(tagged.at(4), names),
+              set(tagged.at(5), names));
       case CLIENT ->
           new Member.AtClient(
               names.decode(tagged.at(1)),
               clients.decode(tagged.at(2)),
               byRank(tagged.at(3), counts),
-              ranks(tagged.at(4)));
+              set(tagged.at(4), numbers));
       case MONITOR ->
           new Member.AtMonitor(
-              monitors.decode(tagged.at(1)), byRank(tagged.at(2), lives), ranks(tagged.at(3)));
+              monitors.decode(tagged.at(1)),
+              byRank(tagged.at(2), lives),
+              set(tagged.at(3), numbers));
       default -> throw tagged.unknown();
     };
   }
 
-  private Value names(TreeSet<Client> set) {
-    return Value.tuple(set.toVector().map(names::encode).asJava());
+  private static <T> Value ofSet(TreeSet<T> set, TypeCodec<T> codec) {
+    return Value.tuple(set.toVector().map(codec::encode).asJava());
   }
 
-  private TreeSet<Client> names(Value value) {
-    var parts = value instanceof Tuple tuple ? tuple.elements() : List.<Value>of();
-    return TreeSet.ofAll(parts.stream().map(names::decode).toList());
+  private static <T extends Comparable<T>> TreeSet<T> set(Value value, TypeCodec<T> codec) {
+    return TreeSet.ofAll(elements(value).stream().map(codec::decode).toList());
   }
 
-  private Value ranks(TreeSet<Rank> set) {
-    return Value.tuple(set.toVector().map(numbers::encode).asJava());
-  }
-
-  private TreeSet<Rank> ranks(Value value) {
-    var parts = value instanceof Tuple tuple ? tuple.elements() : List.<Value>of();
-    return TreeSet.ofAll(parts.stream().map(numbers::decode).toList());
+  private static List<Value> elements(Value value) {
+    return value instanceof Tuple tuple ? tuple.elements() : List.of();
   }
 
   private <V> Value byRank(TreeMap<Rank, V> map, TypeCodec<V> values) {
@@ -152,8 +152,7 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
 
   private <V> TreeMap<Rank, V> byRank(Value value, TypeCodec<V> values) {
     TreeMap<Rank, V> map = TreeMap.empty();
-    var parts = value instanceof Tuple tuple ? tuple.elements() : List.<Value>of();
-    for (var part : parts) {
+    for (var part : elements(value)) {
       if (part instanceof Tuple pair) {
         map = map.put(numbers.decode(pair.at(1)), values.decode(pair.at(2)));
       }
@@ -193,7 +192,6 @@ public final class ClusterEncoding implements Encoding<Member, Input, Event> {
   @Override
   public Event event(byte[] bytes) {
     var tagged = Tagged.of(bytes);
-    var parameters = tagged.value instanceof Tuple tuple ? tuple.elements() : List.<Value>of();
-    return events.decode(new ActionCall(tagged.tag, parameters));
+    return events.decode(new ActionCall(tagged.tag, elements(tagged.value)));
   }
 }

@@ -1,11 +1,8 @@
 package tern.checker.scenario;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
-import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +10,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import tern.checker.ceph.codec.KernelReflection;
+import tern.checker.ceph.describe.Participant;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.engine.Path;
 import tern.harness.Plain;
@@ -134,25 +133,21 @@ public final class TestSource {
 
   private String construction(Event event) {
     var type = event.getClass();
-    return Arrays.stream(type.getRecordComponents())
+    return KernelReflection.parts(type).components().stream()
         .map(component -> argument(event, component))
         .collect(
             joining(", ", "new %s.%s(".formatted(type(Event.class), type.getSimpleName()), ")"));
   }
 
-  private String argument(Event event, RecordComponent component) {
-    try {
-      return switch (component.getAccessor().invoke(event)) {
-        case Rank rank -> rank(rank);
-        case Dir dir -> dir(dir.path());
-        case Client client -> client(client);
-        case Integer number -> number.toString();
-        default ->
-            throw new IllegalStateException("unsupported type of event parameter: " + component);
-      };
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException(e);
-    }
+  private String argument(Event event, KernelReflection.Component component) {
+    return switch (component.accessor().apply(event)) {
+      case Rank rank -> rank(rank);
+      case Dir dir -> dir(dir.path());
+      case Client client -> client(client);
+      case Integer number -> number.toString();
+      case null, default ->
+          throw new IllegalStateException("unsupported type of event parameter: " + component);
+    };
   }
 
   private String rank(Rank rank) {
@@ -190,23 +185,14 @@ public final class TestSource {
   /// violated property.
   private List<String> expectations(Case it) {
     var expectations = new ArrayList<String>();
-    for (var mds : it.path().last().mds().values()) {
-      var assertion = mds.assertion();
+    for (var node : Participant.all(it.path().last())) {
+      var assertion = node.assertion(it.path().last());
       if (assertion != null) {
+        var who = node.isClient() ? client(new Client(node.client())) : rank(new Rank(node.rank()));
         expectations.add(
-            "thenDies(%s, %s.%s)"
-                .formatted(rank(mds.rank()), type(Assertion.class), assertion.name()));
+            "thenDies(%s, %s.%s)".formatted(who, type(Assertion.class), assertion.name()));
       }
     }
-    it.path()
-        .last()
-        .clients()
-        .filterValues(k -> k.assertion() != null)
-        .forEach((c, k) ->
-            expectations.add(
-                "thenDies(%s, %s.%s)"
-                    .formatted(
-                        client(c), type(Assertion.class), requireNonNull(k.assertion()).name())));
     for (var breach : KernelViolation.at(it.model(), it.path())) {
       if (!(breach instanceof KernelViolation.Death)) {
         expectations.add("thenViolates(\"" + breach.name() + "\")");
@@ -220,18 +206,13 @@ public final class TestSource {
   private String name(Case it) {
     var last = it.path().last();
     var death =
-        last.mds()
-            .values()
-            .filter(mds -> mds.assertion() != null)
-            .map(mds -> "r%sDiesOf%s".formatted(mds.rank(), mds.assertion()))
-            .appendAll(
-                last.clients()
-                    .filterValues(k -> k.assertion() != null)
-                    .map(k -> "%sDiesOf%s".formatted(k._1, k._2.assertion())))
-            .headOption();
+        Participant.all(last).stream()
+            .filter(node -> node.assertion(last) != null)
+            .map(node -> node + "DiesOf" + node.assertion(last))
+            .findFirst();
     var breaches = KernelViolation.at(it.model(), it.path());
     var name =
-        death.getOrElse(() ->
+        death.orElseGet(() ->
             breaches.isEmpty()
                 ? "nothingIsWrong"
                 : uncapitalized(breaches.getFirst().name()) + "IsViolated");

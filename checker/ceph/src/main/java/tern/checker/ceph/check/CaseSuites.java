@@ -2,6 +2,7 @@ package tern.checker.ceph.check;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import tern.checker.binding.report.CaseVerdict;
 import tern.checker.binding.report.JUnitXml;
 import tern.checker.binding.report.JUnitXml.Suite;
@@ -128,28 +129,20 @@ public final class CaseSuites {
     if (expected == null) {
       return List.of();
     }
+    var violated = report.violations().stream().map(Counterexample::property);
+    var undecided = report.properties().stream().filter(it -> !it.decided());
+    var reported = Stream.concat(violated, undecided.map(PropertyReport::name)).toList();
     return expected.violations().stream()
-        .filter(known -> report.violations().stream().noneMatch(it -> isOf(known, it.property())))
-        .filter(known ->
-            report.properties().stream().noneMatch(it -> !it.decided() && isOf(known, it.name())))
+        .filter(known -> !reported.contains(known.property()))
         .map(known -> missing(report, known))
         .toList();
   }
 
-  private static boolean isOf(Manifest.Violation known, String property) {
-    return known.property().equals(property);
-  }
-
   private static PropertyCase missing(CaseReport report, Manifest.Violation known) {
+    var but = ", but the manifest expects a violation in " + known.steps() + " steps";
     return report.verdict() == CaseVerdict.UNFINISHED
-        ? skipped(
-            known.property(),
-            "out of time; not violated so far, but the manifest expects a violation in %s steps"
-                .formatted(known.steps()))
-        : failure(
-            known.property(),
-            "not violated, but the manifest expects a violation in %s steps"
-                .formatted(known.steps()));
+        ? skipped(known.property(), "out of time; not violated so far" + but)
+        : failure(known.property(), "not violated" + but);
   }
 
   private static PropertyCase whole(CaseReport report) {

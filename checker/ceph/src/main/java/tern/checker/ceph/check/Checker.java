@@ -3,7 +3,6 @@ package tern.checker.ceph.check;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
@@ -71,13 +70,14 @@ public record Checker(TlcJar tlc, TlcUse use, int cores, Deadline deadline, Stat
       int number = i;
       var work = cases.get(i);
       var spec = SpecJob.checking(work, pool, deadline);
-      jobs.submit(
-          counted(
-              left,
-              () -> {
-                var job = new CaseJob(work, spec, threads(left.get()), deadline, progressLine);
-                return new Done(number, job.run(use, inputs), spec.warnings());
-              }));
+      jobs.submit(() -> {
+        try {
+          var job = new CaseJob(work, spec, threads(left.get()), deadline, progressLine);
+          return new Done(number, job.run(use, inputs), spec.warnings());
+        } finally {
+          left.decrementAndGet();
+        }
+      });
     }
     return jobs;
   }
@@ -85,15 +85,5 @@ public record Checker(TlcJar tlc, TlcUse use, int cores, Deadline deadline, Stat
   /// Returns the number of threads that a job may use when `jobs` jobs are unfinished.
   private int threads(int jobs) {
     return Math.max(1, cores / Math.max(1, Math.min(cores, jobs)));
-  }
-
-  private static <T> Callable<T> counted(AtomicInteger jobs, Callable<T> job) {
-    return () -> {
-      try {
-        return job.call();
-      } finally {
-        jobs.decrementAndGet();
-      }
-    };
   }
 }

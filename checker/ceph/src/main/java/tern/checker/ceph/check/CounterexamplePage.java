@@ -1,12 +1,11 @@
 package tern.checker.ceph.check;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import tern.checker.ceph.describe.Actions;
-import tern.kernel.Assertion;
-import tern.kernel.invariant.Invariants;
-import tern.kernel.invariant.Property;
+import tern.checker.ceph.reduce.KernelViolation;
+import tern.checker.ceph.reduce.KernelViolation.Death;
+import tern.checker.ceph.reduce.KernelViolation.Forbidden;
 import tern.tla.trace.TraceHeader;
 
 /// Builds the `tern` command that shows a [Counterexample] in a browser.
@@ -30,12 +29,8 @@ public final class CounterexamplePage {
   /// Returns a predicate with which `tern find` can search for a violation. Returns empty unless
   /// the violation is of an assertion or of one of the kernel's invariants.
   static Optional<String> situation(String property) {
-    if (Arrays.stream(Assertion.values()).anyMatch(it -> it.toString().equals(property))) {
-      return Optional.of("any aborted on " + property);
-    }
-    return Invariants.mustHold()
-            .exists(it -> it.kind() == Property.Kind.INV && it.name().equals(property))
-        ? Optional.of(property + " fails")
-        : Optional.empty();
+    return KernelViolation.named(property)
+        .filter(it -> !(it instanceof Forbidden))
+        .map(it -> it instanceof Death ? "any aborted on " + property : property + " fails");
   }
 }

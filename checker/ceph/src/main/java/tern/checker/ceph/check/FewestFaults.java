@@ -99,7 +99,7 @@ public record FewestFaults(
   ///
   /// @param bounds the model's bounds
   public String sentence(Budget bounds) {
-    var needs = least.stream().map(FewestFaults::needs).collect(Collectors.joining("; or "));
+    var needs = least.stream().map(it -> needs(it, KINDS)).collect(Collectors.joining("; or "));
     var spared =
         KINDS.stream()
             .filter(kind -> bounds.left(kind) > 0)
@@ -123,10 +123,6 @@ public record FewestFaults(
       spent = kind == null ? spent : spent.with(kind, spent.left(kind) + 1);
     }
     return needs(spent, List.of(Kind.values()));
-  }
-
-  private static String needs(Budget budget) {
-    return needs(budget, KINDS);
   }
 
   private static String needs(Budget budget, List<Kind> kinds) {

@@ -17,6 +17,7 @@ import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.TlcWarning;
+import tern.checker.tlc.Verdict;
 
 /// Builds the [CaseReport] of a case: combines the results of the spec and the kernel, and compares
 /// them with the expected results in `manifest.json`.
@@ -106,16 +107,14 @@ final class ManifestCheck {
   /// Adds the violations that only TLC found, and returns whether TLC finished before the deadline.
   private boolean addTlc(TlcResult tlc) {
     switch (tlc.verdict()) {
-      case tern.checker.tlc.Verdict.InvariantViolated(var name, var behaviour) ->
-          addSafety(name, behaviour);
-      case tern.checker.tlc.Verdict.StepPropertyViolated(var name, var behaviour) ->
-          addSafety(name, behaviour);
-      case tern.checker.tlc.Verdict.TemporalViolated(var names, var behaviour) ->
+      case Verdict.InvariantViolated(var name, var behaviour) -> addSafety(name, behaviour);
+      case Verdict.StepPropertyViolated(var name, var behaviour) -> addSafety(name, behaviour);
+      case Verdict.TemporalViolated(var names, var behaviour) ->
           violations.add(new Counterexample(String.join(", ", names), trace(behaviour)));
-      case tern.checker.tlc.Verdict.Deadlock(var behaviour) ->
+      case Verdict.Deadlock(var behaviour) ->
           violations.add(new Counterexample("Deadlock", trace(behaviour)));
-      case tern.checker.tlc.Verdict.Holds _, tern.checker.tlc.Verdict.Failed _ -> {}
-      case tern.checker.tlc.Verdict.Cancelled _ -> {
+      case Verdict.Holds _, Verdict.Failed _ -> {}
+      case Verdict.Cancelled _ -> {
         return false;
       }
     }
@@ -124,8 +123,8 @@ final class ManifestCheck {
 
   /// Whether TLC explored the whole graph instead of stopping at a violation.
   private static boolean counted(TlcResult tlc) {
-    return tlc.verdict() instanceof tern.checker.tlc.Verdict.Holds
-        || tlc.verdict() instanceof tern.checker.tlc.Verdict.TemporalViolated;
+    return tlc.verdict() instanceof Verdict.Holds
+        || tlc.verdict() instanceof Verdict.TemporalViolated;
   }
 
   private void addSafety(String name, Behaviour behaviour) {

@@ -58,18 +58,9 @@ public final class ReportTable {
         result(report) + (report.cached() ? " (cached)" : ""));
   }
 
-  private String line(
-      String name,
-      String distinct,
-      String transitions,
-      String depth,
-      String equal,
-      String seconds,
-      String result) {
+  private String line(Object... cells) {
     var format = "%%-%ss  %%%ds  %%%ds  %%5s  %%-5s  %%5s  %%s".formatted(model, states, steps);
-    return format
-        .formatted(name, distinct, transitions, depth, equal, seconds, result)
-        .stripTrailing();
+    return format.formatted(cells).stripTrailing();
   }
 
   private static String name(Case work) {

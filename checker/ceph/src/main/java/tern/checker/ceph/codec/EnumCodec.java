@@ -33,14 +33,11 @@ final class EnumCodec implements Codec {
     if (constant == null) {
       var valid = new TreeSet<String>();
       constants.keySet().forEach(name -> valid.add(name.toString()));
-      throw new CodecException(
-          "not a valid "
-              + type
-              + ": "
-              + value
-              + (valid.size() <= MOST_LISTED
-                  ? " (valid values: " + String.join(", ", valid) + ")"
-                  : Suggestions.suggestion(value.toString(), valid)));
+      var hint =
+          valid.size() <= MOST_LISTED
+              ? " (valid values: " + String.join(", ", valid) + ")"
+              : Suggestions.suggestion(value.toString(), valid);
+      throw new CodecException("not a valid " + type + ": " + value + hint);
     }
     return constant;
   }

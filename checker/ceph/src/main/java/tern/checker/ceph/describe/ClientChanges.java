@@ -29,14 +29,7 @@ final class ClientChanges extends Changes<ClientState> {
     sayIf(after.unmounting() && !before.unmounting(), "waits for its sessions to close");
     each(ClientState::sessions, this::session);
     each(ClientState::caps, (dir, old, now) -> each(old, now, (r, _, cap) -> cap(dir, r, cap)));
-    each(
-        ClientState::authCap,
-        (dir, _, rank) ->
-            say(
-                "auth cap for the file in "
-                    + dir
-                    + ": "
-                    + (rank == null ? "none" : "from r" + rank)));
+    each(ClientState::authCap, (dir, _, rank) -> authCap(dir, rank));
     for (var dir : added(ClientState::unheard)) {
       say(
           "✗ gives up its cap on the file in "
@@ -44,6 +37,10 @@ final class ClientChanges extends Changes<ClientState> {
               + ", because the rank that was to take it over has restarted");
     }
     return lines;
+  }
+
+  private void authCap(Dir dir, @Nullable Rank rank) {
+    say("auth cap for the file in " + dir + ": " + (rank == null ? "none" : "from r" + rank));
   }
 
   private void session(Rank rank, @Nullable Object was, @Nullable Object is) {

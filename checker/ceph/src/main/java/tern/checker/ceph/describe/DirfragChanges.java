@@ -7,23 +7,14 @@ import tern.kernel.cache.Dirfrag;
 /// Describes how one step has changed a dirfrag in a rank's cache.
 
 final class DirfragChanges extends Changes<Dirfrag> {
-  private DirfragChanges(Dirfrag before, Dirfrag after) {
+  DirfragChanges(Dirfrag before, Dirfrag after) {
     super(before, after);
   }
 
-  static List<String> between(Dir dir, Dirfrag before, Dirfrag after) {
-    return new DirfragChanges(before, after).describe(dir);
-  }
+  List<String> describe(Dir dir) {
 
-  private List<String> describe(Dir dir) {
-    sayIf(
-        differs(Dirfrag::dirAuth),
-        "authority of "
-            + dir
-            + ": "
-            + Phrases.auth(before.dirAuth())
-            + " → "
-            + Phrases.auth(after.dirAuth()));
+    var authority = Phrases.auth(before.dirAuth()) + " → " + Phrases.auth(after.dirAuth());
+    sayIf(differs(Dirfrag::dirAuth), "authority of " + dir + ": " + authority);
     sayIf(differs(Dirfrag::auth), (after.auth() ? "sets" : "clears") + " its auth bit for " + dir);
     var root =
         !after.inFreeze() || after.freeze().equals(dir) ? "" : " as part of " + after.freeze();

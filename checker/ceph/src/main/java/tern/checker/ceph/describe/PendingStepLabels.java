@@ -87,10 +87,7 @@ public final class PendingStepLabels {
   }
 
   private static String received(InFlight call) {
-    return call.to()
-        + " receives "
-        + call.message().getClass().getSimpleName()
-        + " from "
-        + call.from();
+    var name = call.message().getClass().getSimpleName();
+    return call.to() + " receives " + name + " from " + call.from();
   }
 }

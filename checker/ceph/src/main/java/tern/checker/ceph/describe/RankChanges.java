@@ -173,7 +173,7 @@ public final class RankChanges extends Changes<Mds> {
       var frozen = is.frozen() ? ", frozen" : "";
       say(dir + " enters the cache" + frozen + ", authority " + Phrases.auth(is.dirAuth()));
     } else {
-      lines.addAll(DirfragChanges.between(dir, was, is));
+      lines.addAll(new DirfragChanges(was, is).describe(dir));
     }
   }
 
@@ -183,10 +183,8 @@ public final class RankChanges extends Changes<Mds> {
     } else if (was == null) {
       say("caches the inode of " + dir);
     } else {
-      say(
-          "inode of "
-              + dir
-              + (is.isEmpty() ? " no longer pinned" : " pinned: " + is.mkString(", ")));
+      var pins = is.isEmpty() ? " no longer pinned" : " pinned: " + is.mkString(", ");
+      say("inode of " + dir + pins);
     }
   }
 
@@ -256,7 +254,7 @@ public final class RankChanges extends Changes<Mds> {
   /// An import marks sessions to keep them open, and the rank counts these marks. A change in the
   /// count is reported only if no other line reports a change in the marks.
   private void sessions() {
-    lines.addAll(SessionChanges.between(before.sessionMap(), after.sessionMap()));
+    lines.addAll(new SessionChanges(before.sessionMap(), after.sessionMap()).describe());
     if (differs(Mds::importing)
         && lines.stream().noneMatch(it -> it.startsWith(SessionChanges.MARKS))) {
       say(
@@ -330,15 +328,9 @@ public final class RankChanges extends Changes<Mds> {
                 .granted()
                 .toVector()
                 .sortBy(Grant::dir)
-                .map(it ->
-                    "an auth pin on "
-                        + it.dir()
-                        + " for export t"
-                        + it.tid()
-                        + " of r"
-                        + it.rank());
-    added(grants).forEach(pin -> say("grants " + pin));
-    removed(grants).forEach(pin -> say("drops " + pin));
+                .map(it -> it.dir() + " for export t" + it.tid() + " of r" + it.rank());
+    added(grants).forEach(pin -> say("grants an auth pin on " + pin));
+    removed(grants).forEach(pin -> say("drops an auth pin on " + pin));
     Function<Mds, Traversable<String>> answers =
         mds ->
             mds.remoteRequests()

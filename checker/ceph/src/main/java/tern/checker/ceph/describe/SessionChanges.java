@@ -16,15 +16,12 @@ final class SessionChanges extends Changes<SessionMap> {
   /// session to keep it from being closed.
   static final String MARKS = "import marks on the session of ";
 
-  private SessionChanges(SessionMap before, SessionMap after) {
+  SessionChanges(SessionMap before, SessionMap after) {
     super(before, after);
   }
 
-  static List<String> between(SessionMap before, SessionMap after) {
-    return new SessionChanges(before, after).describe();
-  }
+  List<String> describe() {
 
-  private List<String> describe() {
     added(SessionMap::blacklist)
         .forEach(client -> say("learns that " + client + " is blacklisted"));
     each(SessionMap::sessions, this::session);

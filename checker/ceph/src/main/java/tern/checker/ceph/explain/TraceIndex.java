@@ -104,15 +104,12 @@ record TraceIndex(
   /// (ClientHandleSession), which received SessionClose from r1, sent in step 39
   /// (HandleClientReconnect)`.
   String cause(int step) {
-    return cite(step)
-        + message(step)
-            .map(it ->
-                ", which received "
-                    + it.title()
-                    + " from "
-                    + it.from()
-                    + (it.sentIn() == 0 ? "" : ", sent in " + cite(it.sentIn())))
-            .orElse("");
+    var it = message(step).orElse(null);
+    if (it == null) {
+      return cite(step);
+    }
+    var sent = it.sentIn() == 0 ? "" : ", sent in " + cite(it.sentIn());
+    return cite(step) + ", which received " + it.title() + " from " + it.from() + sent;
   }
 
   /// Returns the message that a step received from a rank or a client. The result is empty if there

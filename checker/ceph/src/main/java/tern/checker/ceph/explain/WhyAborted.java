@@ -242,14 +242,8 @@ final class WhyAborted extends Paragraph {
         Vector.ofAll(trace.inFlight())
             .filter(it -> it.isOfMigration() && dirs().contains(it.dir()))
             .map(it ->
-                it.name()
-                    + " from "
-                    + it.from()
-                    + " to "
-                    + it.to()
-                    + " (sent in step "
-                    + it.sentIn()
-                    + ")");
+                "%s from %s to %s (sent in step %s)"
+                    .formatted(it.name(), it.from(), it.to(), it.sentIn()));
     if (!messages.isEmpty()) {
       say("Still in flight: %s.", Phrases.and(messages));
     }

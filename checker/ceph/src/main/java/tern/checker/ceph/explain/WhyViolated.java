@@ -287,11 +287,8 @@ final class WhyViolated extends Paragraph {
             trace
                 .completed(step)
                 .map(it ->
-                    " That step made "
-                        + it.title()
-                        + " durable, which the rank had submitted in "
-                        + trace.cause(it.step())
-                        + ".");
+                    " That step made %s durable, which the rank had submitted in %s."
+                        .formatted(it.title(), trace.cause(it.step())));
         say(
             "The journal of r%s claimed it until %s.%s",
             rank.rank(), trace.cause(step), entry.orElse(""));

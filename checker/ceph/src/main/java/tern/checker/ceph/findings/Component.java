@@ -1,5 +1,6 @@
 package tern.checker.ceph.findings;
 
+import io.vavr.collection.Vector;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -44,5 +45,10 @@ public enum Component {
     return Arrays.stream(values())
         .filter(it -> it.name().equals(name) || name.matches(it.classes))
         .findFirst();
+  }
+
+  static String unknown(String function) {
+    return "%s belongs to no known component; valid names: %s"
+        .formatted(function, Vector.of(values()).mkString(", "));
   }
 }

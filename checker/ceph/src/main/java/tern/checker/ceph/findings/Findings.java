@@ -1,7 +1,5 @@
 package tern.checker.ceph.findings;
 
-import static java.util.stream.Collectors.joining;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -26,11 +24,6 @@ public record Findings(
     List<Need> needs,
     List<Withdrawn> withdrawn,
     String compared) {
-  public Findings {
-    all = List.copyOf(all);
-    needs = List.copyOf(needs);
-    withdrawn = List.copyOf(withdrawn);
-  }
 
   /// A former finding that real Ceph has refuted.
   ///
@@ -173,16 +166,7 @@ public record Findings(
     return new SourceLocation(
         function,
         Component.of(function)
-            .orElseThrow(() ->
-                fields
-                    .object()
-                    .error(
-                        "%s belongs to no known component; valid names: %s"
-                            .formatted(
-                                function,
-                                Stream.of(Component.values())
-                                    .map(Object::toString)
-                                    .collect(joining(", "))))),
+            .orElseThrow(() -> fields.object().error(Component.unknown(function))),
         later,
         !isRun && later != FixStatus.UNREAD,
         fields.text("upstream"),

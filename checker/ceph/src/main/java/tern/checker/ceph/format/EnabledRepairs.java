@@ -1,5 +1,6 @@
 package tern.checker.ceph.format;
 
+import io.vavr.collection.Vector;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -56,8 +57,8 @@ public record EnabledRepairs(EnumSet<Repair> repairs, boolean reef) {
   /// For Reef, the names are `reef` and `reef+all`.
   public String word() {
     return isMost()
-        ? String.join("-", names(reef ? "reef+all" : "sound", missing()))
-        : String.join("+", names(reef ? "reef" : "seed", repairs));
+        ? joined(reef ? "reef+all" : "sound", "-", missing())
+        : joined(reef ? "reef" : "seed", "+", repairs);
   }
 
   /// Names this set of repairs for use in a sentence, such as `protocol seed` (no repairs),
@@ -73,13 +74,11 @@ public record EnabledRepairs(EnumSet<Repair> repairs, boolean reef) {
         + (repairs.isEmpty() ? "" : " with " + list(repairs));
   }
 
-  private static String list(Collection<Repair> repairs) {
-    return String.join(", ", repairs.stream().map(Repair::toString).toList());
+  private static String joined(String first, String separator, Collection<Repair> repairs) {
+    return Vector.<Object>of(first).appendAll(repairs).mkString(separator);
   }
 
-  private static List<String> names(String first, Collection<Repair> repairs) {
-    var names = new ArrayList<>(List.of(first));
-    repairs.forEach(repair -> names.add(repair.toString()));
-    return names;
+  private static String list(Collection<Repair> repairs) {
+    return String.join(", ", repairs.stream().map(Repair::toString).toList());
   }
 }

@@ -69,15 +69,10 @@ public final class TraceFile {
     List<String> known = Actions.parameters(call.action());
     for (String name : call.parameters().keySet()) {
       if (!known.contains(name)) {
+        var own =
+            known.isEmpty() ? "it takes none" : "its parameters are " + String.join(", ", known);
         throw new TraceFormatException(
-            file,
-            line,
-            call.action()
-                + " has no parameter "
-                + name
-                + (known.isEmpty()
-                    ? "; it takes none"
-                    : "; its parameters are " + String.join(", ", known)));
+            file, line, call.action() + " has no parameter " + name + "; " + own);
       }
     }
   }

@@ -1,5 +1,6 @@
 package tern.checker.ceph.liveness;
 
+import io.vavr.collection.Vector;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -73,7 +74,7 @@ record EndingWords(Model model, Set<FairSource> without) {
         true,
         String.join(" ", headlines),
         meaning(endless, path, steps),
-        propertiesOf(endless).stream().map(LivenessProperties.Property::toString).toList(),
+        namesOf(endless),
         TraceEnding.conditions(without));
   }
 
@@ -92,12 +93,7 @@ record EndingWords(Model model, Set<FairSource> without) {
     }
     if (!without.isEmpty()) {
       lines.add(
-          "Fairness is not assumed for: "
-              + without.stream()
-                  .sorted()
-                  .map(FairSource::toString)
-                  .collect(Collectors.joining(", "))
-              + ".");
+          Vector.ofAll(without).sorted().mkString("Fairness is not assumed for: ", ", ", "."));
     }
     return lines;
   }
@@ -156,9 +152,11 @@ record EndingWords(Model model, Set<FairSource> without) {
 
   /// Returns the names of the properties that require these tasks to end.
   static String properties(List<Obligation> tasks) {
-    return propertiesOf(tasks).stream()
-        .map(LivenessProperties.Property::toString)
-        .collect(Collectors.joining(" and "));
+    return String.join(" and ", namesOf(tasks));
+  }
+
+  private static List<String> namesOf(List<Obligation> tasks) {
+    return propertiesOf(tasks).stream().map(Object::toString).toList();
   }
 
   private static List<LivenessProperties.Property> propertiesOf(List<Obligation> tasks) {

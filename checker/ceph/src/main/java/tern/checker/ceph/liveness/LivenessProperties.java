@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import tern.checker.ceph.describe.MigrationSide;
 import tern.checker.engine.liveness.LivenessProblem;
 import tern.checker.engine.liveness.Obligation;
 import tern.kernel.Event;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
-import tern.kernel.Rank;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.stopping.Shutdown;
@@ -97,10 +97,10 @@ public final class LivenessProperties {
         .filterValues(MdsMap.State::isRecovering)
         .keySet()
         .forEach(r ->
-            tasks.add(new Obligation(Property.RECOVERY_ENDS.toString(), name(r) + "'s recovery")));
+            tasks.add(new Obligation(Property.RECOVERY_ENDS.toString(), "r" + r + "'s recovery")));
     for (var m : cluster.mds().values()) {
       if (mustStop(model, cluster, m)) {
-        tasks.add(new Obligation(Property.STOP_ENDS.toString(), name(m.rank()) + "'s stop"));
+        tasks.add(new Obligation(Property.STOP_ENDS.toString(), "r" + m.rank() + "'s stop"));
       }
     }
     return tasks;
@@ -117,23 +117,14 @@ public final class LivenessProperties {
   }
 
   private static void addTasks(Mds m, List<Obligation> tasks) {
-    m.exports()
-        .forEach((d, export) ->
-            tasks.add(
-                new Obligation(
-                    Property.EXPORT_ENDS.toString(),
-                    "r%s's export of %s to %s (attempt %s)"
-                        .formatted(m.rank(), d, name(export.peer()), export.tid()))));
-    m.imports()
-        .forEach((d, entry) ->
-            tasks.add(
-                new Obligation(
-                    Property.IMPORT_ENDS.toString(),
-                    "r%s's import of %s from %s (attempt %s)"
-                        .formatted(m.rank(), d, name(entry.peer()), entry.tid()))));
-  }
-
-  private static String name(Rank rank) {
-    return "r" + rank;
+    for (var side : MigrationSide.values()) {
+      var property = side == MigrationSide.EXPORT ? Property.EXPORT_ENDS : Property.IMPORT_ENDS;
+      for (var it : side.all(m)) {
+        var what =
+            "r%s's %s of %s %s (attempt %s)"
+                .formatted(m.rank(), side, it.dir(), side.peer(it), it.tid());
+        tasks.add(new Obligation(property.toString(), what));
+      }
+    }
   }
 }

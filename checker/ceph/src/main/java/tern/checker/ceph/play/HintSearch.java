@@ -38,8 +38,6 @@ public final class HintSearch {
   /// A state that was found, with the index of its predecessor and the step from there.
   private record Reached(Cluster cluster, int before, @Nullable PlayStep by) {}
 
-  private final List<Reached> states = new ArrayList<>();
-
   private HintSearch() {}
 
   /// Searches from `start` for a state that satisfies `goal`.
@@ -47,18 +45,12 @@ public final class HintSearch {
   /// @param limit the maximum number of states to expand
   public static Result find(
       PlayRules setting, Cluster start, Predicate<Cluster> goal, int limit, Progress progress) {
-    return new HintSearch().run(setting, start, goal, limit, progress);
-  }
-
-  private Result run(
-      PlayRules setting, Cluster start, Predicate<Cluster> goal, int limit, Progress progress) {
-    var seen = new HashSet<Cluster>();
-    seen.add(start);
-    states.add(new Reached(start, -1, null));
+    var seen = new HashSet<>(List.of(start));
+    var states = new ArrayList<>(List.of(new Reached(start, -1, null)));
     for (int i = 0; i < states.size(); i++) {
       var cluster = states.get(i).cluster();
       if (goal.test(cluster)) {
-        return new Result(true, path(i), states.size(), false);
+        return new Result(true, path(states, i), states.size(), false);
       }
       if (i >= limit) {
         return new Result(false, List.of(), states.size(), false);
@@ -75,7 +67,7 @@ public final class HintSearch {
     return new Result(false, List.of(), states.size(), true);
   }
 
-  private List<PlayStep> path(int end) {
+  private static List<PlayStep> path(List<Reached> states, int end) {
     var path = new ArrayList<PlayStep>();
     for (var at = states.get(end); at.by() != null; at = states.get(at.before())) {
       path.add(at.by());

@@ -4,9 +4,9 @@ import io.vavr.collection.TreeMap;
 import io.vavr.collection.Vector;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
+import tern.checker.ceph.describe.MigrationSide;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.Mds;
@@ -46,18 +46,9 @@ final class FreezeStats {
   }
 
   private static Vector<String> phasesOf(Mds m) {
-    var all =
-        m.exports()
-            .values()
-            .map(it -> "export " + name(it))
-            .appendAll(m.imports().values().map(it -> "import " + name(it)))
-            .toVector()
-            .distinct();
+    var sides = Vector.of(MigrationSide.values());
+    var all = sides.flatMap(side -> side.all(m).map(it -> side + " " + it.phase())).distinct();
     return all.isEmpty() ? Vector.of(m.state().toString()) : all;
-  }
-
-  private static String name(Object phase) {
-    return phase.getClass().getSimpleName().toUpperCase(Locale.ROOT);
   }
 
   /// Returns the duration of each freeze in milliseconds, in ascending order.

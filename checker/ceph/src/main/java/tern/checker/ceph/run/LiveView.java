@@ -2,8 +2,8 @@ package tern.checker.ceph.run;
 
 import java.io.PrintWriter;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import tern.harness.Plain;
@@ -56,18 +56,13 @@ public final class LiveView implements AutoCloseable {
 
   /// Returns the current snapshot, the recent log lines and the verdict as JSON, for the page.
   public synchronized String json() {
-    var json =
-        JsonMapper.shared()
-            .writeValueAsString(
-                Map.of(
-                    "ranks",
-                    picture.ranks(),
-                    "rate",
-                    picture.rate(),
-                    "lines",
-                    lines,
-                    "verdict",
-                    verdict));
+    record Frame(
+        List<ClusterSnapshot.Box> ranks,
+        long rate,
+        Collection<String> lines,
+        List<String> verdict) {}
+    var frame = new Frame(picture.ranks(), picture.rate(), lines, verdict);
+    var json = JsonMapper.shared().writeValueAsString(frame);
     (verdict.isEmpty() ? watched : fetched).complete(true);
     return json;
   }

@@ -42,17 +42,11 @@ public record RunSettings(
   public static Shape shape(int ranks, int dirfrags, int clients) {
     var tree = new ArrayList<>(List.of(new Dir("/a")));
     var parent =
-        TreeMap.of(
-            Dir.ROOT,
-            Dir.NONE,
-            tree.getFirst(),
-            Dir.ROOT,
-            new Dir("/b"),
-            Dir.ROOT,
-            new Dir("/b/n"),
-            new Dir("/b"),
-            new Dir("/c"),
-            Dir.ROOT);
+        TreeMap.of(Dir.ROOT, Dir.NONE)
+            .put(tree.getFirst(), Dir.ROOT)
+            .put(new Dir("/b"), Dir.ROOT)
+            .put(new Dir("/b/n"), new Dir("/b"))
+            .put(new Dir("/c"), Dir.ROOT);
     var moving = TreeSet.ofAll(parent.keySet()).remove(Dir.ROOT);
     for (int i = 0; i < dirfrags - 1; i++) {
       var above = tree.get(i / FAN_OUT);

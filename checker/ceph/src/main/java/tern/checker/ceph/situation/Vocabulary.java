@@ -8,6 +8,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import tern.checker.ceph.codec.ModelIdentifiers;
+import tern.checker.ceph.phases.PhaseMachine;
+import tern.checker.ceph.phases.Role;
 import tern.kernel.Assertion;
 import tern.kernel.MdsMap;
 import tern.kernel.cluster.Model;
@@ -21,29 +23,10 @@ import tern.kernel.invariant.Property;
 /// @param properties the names of the properties of single states
 public record Vocabulary(ModelIdentifiers names, Set<String> assertions, Set<String> properties) {
   /// The phases of an export in their normal order, followed by the phase of a cancelled export.
-  static final List<String> EXPORT_PHASES =
-      List.of(
-          "LOCKING",
-          "DISCOVERING",
-          "FREEZING",
-          "PREPPING",
-          "WARNING",
-          "EXPORTING",
-          "LOGGINGFINISH",
-          "NOTIFYING",
-          "CANCELLING");
+  static final List<String> EXPORT_PHASES = phases(Role.EXPORTER);
 
   /// The phases of an import in their normal order, followed by the phase of an aborted import.
-  static final List<String> IMPORT_PHASES =
-      List.of(
-          "DISCOVERING",
-          "DISCOVERED",
-          "PREPPING",
-          "PREPPED",
-          "LOGGINGSTART",
-          "ACKING",
-          "FINISHING",
-          "ABORTING");
+  static final List<String> IMPORT_PHASES = phases(Role.IMPORTER);
 
   static final List<String> MESSAGES = SituationMessage.names();
 
@@ -77,5 +60,9 @@ public record Vocabulary(ModelIdentifiers names, Set<String> assertions, Set<Str
 
   static Property property(String name) {
     return PROPERTIES.get(name).get();
+  }
+
+  private static List<String> phases(Role role) {
+    return role.phases().stream().filter(it -> !it.equals(PhaseMachine.NONE)).toList();
   }
 }
