@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ import tern.checker.engine.reflect.MutationFingerprint;
 ///
 /// A history is linearizable if each operation can take effect at one moment between its invocation
 /// and its completion, so that a [Sequential] model gives the same results. An operation that has
-/// not completed may take effect at any later moment, or never.
+/// not completed may take effect at any later moment, or never, unless it has [failed][#fail].
 ///
 /// ```java
 /// var history = new History<Register.Operation<Integer>, Integer>();
@@ -47,6 +48,9 @@ public final class History<O, R extends @Nullable Object> {
   /// The index in `calls` of each client's pending operation.
   private final Map<Object, Integer> pending = new HashMap<>();
 
+  /// The times of invocation of the operations in `calls` that have failed.
+  private final BitSet failed = new BitSet();
+
   /// The operations and results, which the caller could still change.
   private final List<Recorded> recorded = new ArrayList<>();
 
@@ -54,10 +58,10 @@ public final class History<O, R extends @Nullable Object> {
 
   private int time;
 
-  /// The model of the last check, or null if an operation has completed since.
+  /// The model of the last check, or null if an operation has ended since.
   private @Nullable Sequential<?, O, R> checked;
 
-  private Optional<Linearizer.Failure> failure = Optional.empty();
+  private Optional<Linearizer.Failure<O, R>> failure = Optional.empty();
 
   /// One operation of a history. Times count the invocations and completions before them.
   ///
@@ -92,15 +96,29 @@ public final class History<O, R extends @Nullable Object> {
   ///
   /// @throws IllegalStateException if the client has no pending operation
   public synchronized void complete(Object client, R result) {
+    end(client, "completes", result);
+  }
+
+  /// Records that a client's pending operation has surely had no effect, and never will, as when
+  /// the server has refused it. After a timeout, use [#abandon].
+  ///
+  /// @throws IllegalStateException if the client has no pending operation
+  public synchronized void fail(Object client) {
+    failed.set(end(client, "fails", null));
+  }
+
+  /// Ends a client's pending operation, and returns the time of its invocation.
+  private int end(Object client, String verb, @Nullable R result) {
     var index = pending.remove(client);
     if (index == null) {
       throw new IllegalStateException(
-          ValueFormat.text(client) + " completes an operation, but has none pending");
+          "%s %s an operation, but has none pending".formatted(ValueFormat.text(client), verb));
     }
     var call = calls.get(index);
     calls.set(index, new Call<>(client, call.operation(), call.invoked(), time++, result));
     recorded.add(new Recorded(result, MutationFingerprint.of(result)));
     checked = null;
+    return call.invoked();
   }
 
   /// Records that a client gives up on its pending operation, if any, as after a timeout or a
@@ -109,13 +127,13 @@ public final class History<O, R extends @Nullable Object> {
     pending.remove(client);
   }
 
-  /// Returns the operations in the order of their invocations.
+  /// Returns the operations in the order of their invocations, without those that have failed.
   public synchronized List<Call<O, R>> calls() {
-    return List.copyOf(calls);
+    return calls.stream().filter(it -> !failed.get(it.invoked())).toList();
   }
 
   /// Whether this history is linearizable. The time taken is linear in the length of the history,
-  /// and at worst exponential in the number of concurrent operations.
+  /// and at worst exponential in the number of concurrent operations on one [key][Sequential#key].
   ///
   /// @throws InvalidProtocolException if the model is not pure, or if an operation or a result has
   ///   been changed since it was recorded
@@ -161,7 +179,7 @@ public final class History<O, R extends @Nullable Object> {
   }
 
   private synchronized List<String> warnings() {
-    return calls.stream().anyMatch(Call::isComplete) ? List.of() : List.of(NO_RESULT);
+    return calls().stream().anyMatch(Call::isComplete) ? List.of() : List.of(NO_RESULT);
   }
 
   /// Checks that this history is linearizable. Intended for tests. Prints a warning on standard
@@ -172,15 +190,15 @@ public final class History<O, R extends @Nullable Object> {
     result(model).requireHolds();
   }
 
-  private synchronized Optional<Linearizer.Failure> failure(Sequential<?, O, R> model) {
+  private synchronized Optional<Linearizer.Failure<O, R>> failure(Sequential<?, O, R> model) {
     if (!model.equals(checked)) {
-      remember(model, Linearizer.check(calls, model, () -> {}));
+      remember(model, Linearizer.check(calls(), model, () -> {}));
     }
     return failure;
   }
 
   /// Stores the outcome of a search, unless that has read other values than were recorded.
-  private void remember(Sequential<?, O, R> model, Optional<Linearizer.Failure> found) {
+  private void remember(Sequential<?, O, R> model, Optional<Linearizer.Failure<O, R>> found) {
     for (var it : recorded) {
       if (MutationFingerprint.differs(it.fingerprint, it.value)) {
         throw new InvalidProtocolException(
@@ -193,21 +211,25 @@ public final class History<O, R extends @Nullable Object> {
     checked = model;
   }
 
-  /// Draws the operations on a time line. If the history is not linearizable, the drawing ends with
-  /// the first result that no order of the operations explains.
+  /// Draws the operations on a time line. If the history is not linearizable, the drawing has only
+  /// one [key][Sequential#key], and ends with its first result that no order of operations
+  /// explains.
   public synchronized String describe(Sequential<?, O, R> model) {
     var found = failure(model);
     if (found.isEmpty()) {
       return this + HistoryResult.lines(warnings());
     }
-    int index = found.get().call();
-    var wrong = calls.get(index);
+    var wrong = found.get().call();
+    var key = model.key(wrong.operation());
+    var ofKey =
+        calls.stream().filter(it -> Objects.equals(key, model.key(it.operation()))).toList();
+    int index = ofKey.indexOf(wrong);
     var shown =
-        IntStream.range(0, calls.size())
-            .filter(i -> calls.get(i).invoked() < wrong.completed())
-            .filter(i -> i >= index - SHOWN || calls.get(i).completed() > wrong.invoked())
+        IntStream.range(0, ofKey.size())
+            .filter(i -> ofKey.get(i).invoked() < wrong.completed())
+            .filter(i -> i >= index - SHOWN || ofKey.get(i).completed() > wrong.invoked())
             .filter(i -> i <= index + SHOWN)
-            .mapToObj(calls::get)
+            .mapToObj(ofKey::get)
             .toList();
     int omitted = calls.size() - shown.size();
     var allowed = found.get().results();
@@ -254,8 +276,9 @@ public final class History<O, R extends @Nullable Object> {
     for (var call : shown) {
       int from = columns.getOrDefault(call.invoked(), 0);
       int to = columns.getOrDefault(call.completed(), 0);
-      var result =
-          call.isComplete() ? " returns " + ValueFormat.text(call.result()) : " is pending";
+      var end =
+          failed.get(call.invoked()) ? " fails" : " returns " + ValueFormat.text(call.result());
+      var result = call.isComplete() ? end : " is pending";
       text.append("  " + client(call) + " ".repeat(margin - client(call).length() + from))
           .append("├" + "─".repeat(to - from - 1) + (call.isComplete() ? "┤" : "─"))
           .append(

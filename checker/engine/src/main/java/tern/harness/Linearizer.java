@@ -1,10 +1,15 @@
 package tern.harness;
 
+import static java.math.BigInteger.ZERO;
+
+import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,11 +24,19 @@ import tern.checker.engine.reflect.MutationFingerprint;
 import tern.harness.History.Call;
 import tern.harness.Sequential.Next;
 
-/// A depth-first search for a linearization of a [History]. It passes the completions in real-time
-/// order, and lets an operation take effect only when the next completion needs that. No position
-/// is visited twice, and a position records only the operations in progress, so the search is
-/// linear in the length of the history. Operations are identified by their index.
+/// A depth-first search for a linearization of the operations on one key of a [History]. It passes
+/// the completions in real-time order, and lets an operation take effect only when the next
+/// completion needs that. No position is visited twice, and a position records only the operations
+/// in progress, so the search is linear in the length of the history.
+///
+/// The search never branches on an operation that leaves the state as it is, such as a read. It
+/// notes that the operation could have taken effect, and decides that when the operation completes.
+///
+/// Operations are identified by their index. A set of them is the bits of a `BigInteger`.
 final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object> {
+  /// The number of positions that the search of one key visits before the next key has its turn.
+  private static final int TURN = 64;
+
   /// The number of the model's answers that are asked for again, as a test of its purity.
   private static final int REPEATED = 100;
 
@@ -35,7 +48,10 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
   private final List<Integer> completions;
 
   /// For each completion, the operations that are in progress just before it and complete later.
-  private final List<List<Integer>> open = new ArrayList<>();
+  private final List<int[]> open = new ArrayList<>();
+
+  /// The bit of each operation in a set. Complete operations share a bit unless they overlap.
+  private final int[] bits;
 
   private final List<Integer> incomplete;
 
@@ -51,22 +67,36 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
 
   private boolean mergedTwins;
 
+  /// The most completions that have been explained, and the results that the next one can have.
+  private int furthest;
+
+  private final Set<@Nullable Object> results = new HashSet<>();
+
   /// The first states in which the model has given an operation's recorded result.
   private final List<Answer<S>> answers = new ArrayList<>();
 
   private record Answer<S extends @Nullable Object>(S state, int call) {}
 
   /// The first operation whose result no linearization explains, with the results that it can have.
-  record Failure(int call, Set<@Nullable Object> results) {}
+  record Failure<O, R extends @Nullable Object>(Call<O, R> call, Set<@Nullable Object> results) {}
 
   /// A point of the search.
   ///
   /// @param passed the number of completions that are explained
   /// @param early the operations that have taken effect, and complete later
-  private record Position<S extends @Nullable Object>(int passed, Set<Integer> early, S state) {}
+  private record Position<S extends @Nullable Object>(int passed, BigInteger early, S state) {}
 
-  /// A position, with the incomplete operations that have taken effect on the way to it.
-  private record Attempt<S extends @Nullable Object>(Position<S> at, Set<Integer> used) {}
+  /// A position, with the choices that the way to it has left.
+  ///
+  /// @param used the incomplete operations that have taken effect
+  /// @param optional the operations that complete later, and could have taken effect already
+  ///   without changing the state
+  private record Attempt<S extends @Nullable Object>(
+      Position<S> at, BigInteger used, BigInteger optional) {
+    boolean hasEveryChoiceOf(Attempt<S> other) {
+      return used.andNot(other.used).signum() == 0 && other.optional.andNot(optional).signum() == 0;
+    }
+  }
 
   private Linearizer(List<Call<O, R>> calls, Sequential<S, O, R> model, Runnable beforeCall) {
     this.beforeCall = beforeCall;
@@ -81,33 +111,61 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
             .filter(it -> calls.get(it).isComplete())
             .sorted(Comparator.comparingInt(it -> calls.get(it).completed()))
             .toList();
+    this.bits = new int[calls.size()];
+    IntStream.range(0, incomplete.size()).forEach(it -> bits[incomplete.get(it)] = it);
     var running = new ArrayList<Integer>();
+    var taken = new BitSet();
     int next = 0;
     for (Integer call : completions) {
       for (; next < calls.size() && isInvokedBefore(next, call); next++) {
         if (calls.get(next).isComplete()) {
           running.add(next);
+          bits[next] = taken.nextClearBit(0);
+          taken.set(bits[next]);
         }
       }
       running.remove(/* element */ call);
-      open.add(List.copyOf(running));
+      taken.clear(bits[call]);
+      open.add(running.stream().mapToInt(it -> it).toArray());
     }
+    begin();
   }
 
-  /// Searches for a linearization of `calls`, which are in the order of their invocations.
+  /// Searches for a linearization of `calls`, which are in the order of their invocations. The keys
+  /// take turns, so that a key with a long search does not hide the failure of another.
   ///
   /// @param beforeCall runs before each call of the model, and may throw to end the search
-  static <S extends @Nullable Object, O, R extends @Nullable Object> Optional<Failure> check(
+  static <S extends @Nullable Object, O, R extends @Nullable Object> Optional<Failure<O, R>> check(
       List<Call<O, R>> calls, Sequential<S, O, R> model, Runnable beforeCall) {
-    var linearizer = new Linearizer<S, O, R>(calls, model, beforeCall);
-    var failure = linearizer.search();
-    if (failure.isPresent() && linearizer.mergedTwins) {
-      linearizer.exact = true;
-      linearizer.seen.clear();
-      failure = linearizer.search();
+    var keys = new LinkedHashMap<Object, List<Call<O, R>>>();
+    for (var call : calls) {
+      keys.computeIfAbsent(model.key(call.operation()), Linearizer::newKey).add(call);
     }
-    linearizer.requireSameAnswers();
-    return failure;
+    var searches = new ArrayDeque<Linearizer<S, O, R>>();
+    keys.values().forEach(it -> searches.add(new Linearizer<>(it, model, beforeCall)));
+    while (!searches.isEmpty()) {
+      var search = searches.remove();
+      if (search.takeTurn()) {
+        searches.add(search);
+        continue;
+      }
+      search.requireSameAnswers();
+      if (search.furthest < search.completions.size()) {
+        var call = search.calls.get(search.completions.get(search.furthest));
+        return Optional.of(new Failure<>(call, search.results));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static <T> List<T> newKey(Object key) {
+    if (MutationFingerprint.hasIdentity(MutationFingerprint.of(key))) {
+      throw new InvalidProtocolException(
+          "the sequential model has a key that is compared by identity, of the type "
+              + key.getClass().getTypeName(),
+          "use a string, a number or a record of these");
+    }
+    return new ArrayList<>();
   }
 
   /// Repeats the answers in both orders, which exposes a model that keeps its state in a field.
@@ -147,78 +205,101 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
     return calls.get(call).invoked() < calls.get(completed).completed();
   }
 
-  private Optional<Failure> search() {
-    int furthest = 0;
-    var results = new HashSet<@Nullable Object>();
-    push(new Position<>(0, Set.of(), model.initial()), Set.of());
-    while (!stack.isEmpty()) {
-      var attempt = stack.pop();
-      var at = attempt.at();
-      if (at.passed() == completions.size()) {
-        return Optional.empty();
-      }
-      if (at.passed() > furthest) {
-        furthest = at.passed();
-        results.clear();
-      }
-      int due = completions.get(at.passed());
-      if (at.early().contains(due)) {
-        push(new Position<>(at.passed() + 1, toggled(at.early(), due), at.state()), attempt.used());
-        continue;
-      }
-      tryOthersBefore(due, at, attempt.used());
-      var next = apply(at.state(), due);
-      if (isResultOf(due, next)) {
-        push(new Position<>(at.passed() + 1, at.early(), next.state()), attempt.used());
-      } else if (at.passed() == furthest) {
-        results.add(next.result());
-      }
-    }
-    return Optional.of(new Failure(completions.get(furthest), results));
+  private void begin() {
+    seen.clear();
+    push(new Position<>(0, ZERO, model.initial()), ZERO, ZERO);
   }
 
-  /// Lets each operation that is concurrent with `due` take effect first. Incomplete operations
-  /// that are equal are interchangeable, so only the first of them is tried.
-  private void tryOthersBefore(int due, Position<S> at, Set<Integer> used) {
+  /// Continues the search for a while, and returns whether it has more to do.
+  private boolean takeTurn() {
+    for (int visits = 0; visits < TURN && !stack.isEmpty(); visits++) {
+      var attempt = stack.pop();
+      if (attempt.at.passed > furthest) {
+        furthest = attempt.at.passed;
+        results.clear();
+      }
+      if (furthest == completions.size()) {
+        return false;
+      }
+      visit(attempt.at, attempt.used, attempt.optional);
+    }
+    if (stack.isEmpty() && mergedTwins && !exact) {
+      exact = true;
+      begin();
+    }
+    return !stack.isEmpty();
+  }
+
+  /// Schedules the positions that follow one, the most promising last.
+  private void visit(Position<S> at, BigInteger used, BigInteger optionalBefore) {
+    int due = completions.get(at.passed);
+    if (at.early.testBit(bits[due])) {
+      var early = at.early.clearBit(bits[due]);
+      push(new Position<>(at.passed + 1, early, at.state), used, optionalBefore);
+      return;
+    }
+    var optional = optionalBefore;
+    var changes = new LinkedHashMap<Integer, S>();
+    for (int call : open.get(at.passed)) {
+      if (!at.early.testBit(bits[call])) {
+        var next = apply(at.state, call);
+        if (isResultOf(call, next) && isSame(at.state, next.state())) {
+          optional = optional.setBit(bits[call]);
+        } else if (isResultOf(call, next)) {
+          changes.put(bits[call], next.state());
+        }
+      }
+    }
+    tryIncompleteBefore(due, new Attempt<>(at, used, optional));
+    for (var it : changes.entrySet()) {
+      var early = at.early.setBit(it.getKey());
+      push(new Position<>(at.passed, early, it.getValue()), used, optional.clearBit(it.getKey()));
+    }
+    var others = optional.clearBit(bits[due]);
+    if (optional.testBit(bits[due])) {
+      push(new Position<>(at.passed + 1, at.early, at.state), used, others);
+    }
+    var next = apply(at.state, due);
+    if (isResultOf(due, next)) {
+      push(new Position<>(at.passed + 1, at.early, next.state()), used, others);
+    } else if (at.passed == furthest) {
+      results.add(next.result());
+    }
+  }
+
+  private boolean isSame(S state, S other) {
+    return state == null ? other == null : (other != null && Details.areSame(state, other));
+  }
+
+  /// Lets each incomplete operation that is concurrent with `due` take effect first. Those that are
+  /// equal are interchangeable, so only the first of them is tried.
+  private void tryIncompleteBefore(int due, Attempt<S> from) {
     var tried = new HashSet<>();
     for (int call : incomplete) {
       if (!isInvokedBefore(call, due)) {
         break;
       }
-      if (!used.contains(call) && tried.add(operations.get(call))) {
-        var state = apply(at.state(), call).state();
-        push(new Position<>(at.passed(), at.early(), state), toggled(used, call));
-      }
-    }
-    for (int call : open.get(at.passed())) {
-      if (!at.early().contains(call)) {
-        var next = apply(at.state(), call);
-        if (isResultOf(call, next)) {
-          push(new Position<>(at.passed(), toggled(at.early(), call), next.state()), used);
+      if (!from.used.testBit(bits[call]) && tried.add(operations.get(call))) {
+        var state = apply(from.at.state, call).state();
+        if (!isSame(from.at.state, state)) {
+          var to = new Position<>(from.at.passed, from.at.early, state);
+          push(to, from.used.setBit(bits[call]), from.optional);
         }
       }
     }
   }
 
-  /// Schedules a position, unless it was reached before with only some of the operations `used`.
-  /// That earlier visit has every choice that this one has.
-  private void push(Position<S> at, Set<Integer> used) {
+  /// Schedules a position, unless an earlier visit of it has every choice that this one has.
+  private void push(Position<S> at, BigInteger used, BigInteger optional) {
+    var attempt = new Attempt<>(at, used, optional);
     var earlier = seen.computeIfAbsent(exact ? Details.key(at) : at, key -> new ArrayList<>(1));
     for (var it : earlier) {
-      if (used.containsAll(it.used)) {
-        mergedTwins = mergedTwins || !Details.areSame(at, it.at);
+      if (it.hasEveryChoiceOf(attempt)) {
+        mergedTwins = mergedTwins || !isSame(at.state, it.at.state);
         return;
       }
     }
-    earlier.add(new Attempt<>(at, used));
-    stack.push(earlier.getLast());
-  }
-
-  private static Set<Integer> toggled(Set<Integer> set, int element) {
-    var copy = new HashSet<>(set);
-    if (!copy.remove(element)) {
-      copy.add(element);
-    }
-    return Set.copyOf(copy);
+    earlier.add(attempt);
+    stack.push(attempt);
   }
 }

@@ -18,4 +18,11 @@ public interface Sequential<S extends @Nullable Object, O, R extends @Nullable O
   /// Applies an operation to a state. This method must be pure: it changes neither its arguments
   /// nor the model. Results are compared by `equals`, and arrays by their content.
   Next<S, R> apply(S state, O operation);
+
+  /// Returns the key of the independent object that an operation concerns, as in a key-value store
+  /// (default: one key for all operations). Each key has a state of its own, which begins as
+  /// [#initial], and is checked separately. That is much faster than one state for all keys.
+  default Object key(O operation) {
+    return "";
+  }
 }

@@ -40,10 +40,12 @@ class HistoryProperties {
         history.invoke(client, random.nextInt(4));
       } else if (random.nextInt(4) == 0) {
         history.abandon(client);
+      } else if (random.nextInt(8) == 0) {
+        history.fail(client);
       } else {
         history.complete(client, random.nextInt(3));
       }
-      expected = hasOrder(history.calls(), 0);
+      expected = hasOrder(new Counter(), history.calls(), 0);
       assertEquals(expected, history.isLinearizable(new Counter()), history::toString);
     }
     Statistics.collect(expected);
@@ -53,12 +55,36 @@ class HistoryProperties {
     });
   }
 
-  private static boolean hasOrder(List<Call<Integer, Integer>> calls, int state) {
+  /// Whether a write to a register changes the state depends on the state.
+  @Property(tries = 2000)
+  void theVerdictOnARegisterIsThatOfBruteForce(@ForAll Random random) {
+    var history = new History<Register.Operation<Integer>, Integer>();
+    var results = new HashMap<Integer, Integer>();
+    for (int i = 0; i < 18; i++) {
+      int client = random.nextInt(4);
+      var result = results.remove(client);
+      if (result == null) {
+        int value = random.nextInt(2);
+        results.put(client, value);
+        history.invoke(
+            client, random.nextBoolean() ? new Register.Read<>() : new Register.Write<>(value));
+      } else {
+        history.complete(client, result);
+      }
+    }
+    var model = new Register<>(0);
+    assertEquals(
+        hasOrder(model, history.calls(), 0), history.isLinearizable(model), history::toString);
+  }
+
+  private static <O> boolean hasOrder(
+      Sequential<Integer, O, Integer> model, List<Call<O, Integer>> calls, int state) {
     for (var first : calls) {
-      var next = new Counter().apply(state, first.operation());
+      var next = model.apply(state, first.operation());
       if (calls.stream().allMatch(it -> it.completed() > first.invoked())
           && (!first.isComplete() || Objects.equals(first.result(), next.result()))
-          && hasOrder(calls.stream().filter(it -> !it.equals(first)).toList(), next.state())) {
+          && hasOrder(
+              model, calls.stream().filter(it -> !it.equals(first)).toList(), next.state())) {
         return true;
       }
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -85,7 +86,81 @@ class HistoryTest {
   }
 
   @Test
+  void aFailedWriteCannotBeRead() {
+    history.invoke("a", new Write<>(1));
+    read("b", 1);
+    assertTrue(history.isLinearizable(register));
+    history.fail("a");
+    assertEquals(1, history.calls().size());
+    assertEquals(
+        """
+        The history is not linearizable:
+          a  ├─┤  Write(1) fails
+          b  ├─┤  Read returns 1  ✗
+        Read of b returns 1, but the results before it allow only 0.
+        """,
+        history.describe(register));
+  }
+
+  /// A string for each key, which is the first letter of an operation. An operation appends its
+  /// other letters, and returns the old string.
+  private record Store(Function<String, Object> keys)
+      implements Sequential<String, String, String> {
+    @Override
+    public String initial() {
+      return "";
+    }
+
+    @Override
+    public Next<String, String> apply(String state, String operation) {
+      return new Next<>(state + operation.substring(1), state);
+    }
+
+    @Override
+    public Object key(String operation) {
+      return keys.apply(operation);
+    }
+  }
+
+  @Test
+  @Timeout(60)
+  void aKeyWithAnEndlessSearchDoesNotHideTheFailureOfAnother() {
+    var store = new Store(operation -> operation.charAt(0));
+    var keyed = new History<String, String>();
+    IntStream.range(0, 50).forEach(client -> keyed.invoke(client, "x" + client));
+    keyed.invoke("a", "y1");
+    keyed.complete("a", "");
+    keyed.invoke("a", "z");
+    keyed.complete("a", "");
+    assertTrue(keyed.isLinearizable(store));
+    for (var key : List.of("x", "y")) {
+      keyed.invoke("a", key);
+      keyed.complete("a", "lost");
+    }
+    assertEquals(
+        """
+        The history is not linearizable (52 operations are not shown):
+          a  ├─┤      y1 returns\s
+          a      ├─┤  y returns lost  ✗
+        y of a returns lost, but the results before it allow only 1.
+        """,
+        keyed.describe(store));
+    assertRefused("by identity", () -> keyed.isLinearizable(new Store(String::toCharArray)));
+  }
+
+  @Test
+  void concurrentReadsDoNotCostExponentialTime() {
+    IntStream.range(0, 16).forEach(client -> history.invoke(client, new Read<>()));
+    read("reader", 1);
+    IntStream.range(0, 16).forEach(client -> history.complete(client, 0));
+    var model = new Counting();
+    assertFalse(history.isLinearizable(model));
+    assertTrue(model.calls < 100, () -> model.calls + " calls");
+  }
+
+  @Test
   void aClientHasOneOperationAtATime() {
+    assertThrows(IllegalStateException.class, () -> history.fail("a"));
     assertThrows(IllegalStateException.class, () -> history.complete("a", 0));
     history.invoke("a", new Read<>());
     assertThrows(IllegalStateException.class, () -> history.invoke("a", new Read<>()));
