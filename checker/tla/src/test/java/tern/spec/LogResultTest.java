@@ -46,7 +46,6 @@ final class LogResultTest {
             Slip == dial = 0 /\\ dial' \\in 1..2 /\\ UNCHANGED <<net, got>>
             Reset == dial > 0 /\\ dial' = 0 /\\ UNCHANGED <<net, got>>
             Read(d) == dial = d /\\ d > 2 /\\ UNCHANGED <<net, got, dial>>
-            Cheat == UNCHANGED <<net, got, dial>>
             Next == \\/ \\E to \\in 0..1 : Send(to, {"a", "b"})
                     \\/ \\E m \\in net : Receive(m)
                     \\/ \\E d \\in 1..20 : Turn(d) \\/ Read(d)
@@ -90,7 +89,7 @@ final class LogResultTest {
           ACCEPTED | {'action':'Turn'};{'action':'Reset'}
           ACCEPTED | {'action':'Turn'};{'action':'Read','params':{'d':20}}
           REJECTED | {'action':'Init','state':{'dial':3}}
-          REJECTED | {'action':'Cheat'}
+          REJECTED | {'action':'Reset'}
           REJECTED | {'action':'Send','params':{'to':2}}
           REJECTED | {'state':{'net':[{'to':1}]}}
           REJECTED | {'state':{'got':{'2':[]}}}
@@ -133,7 +132,7 @@ final class LogResultTest {
       quoteCharacter = '`',
       textBlock =
           """
-          {'action':'Sned'}                   | the spec has no action Sned, did you mean Send?
+          {'action':'Sned'}                   | the next-state relation has no action Sned, did you mean Send?
           {'action':'Send','params':{'from':0}} | Send has no parameter from; valid names: to, tags
           {'state':{'dail':0}}                | the spec has no variable dail, did you mean dial?
           {'state':{'dial':0.5}}              | not a TLA+ value: 0.5

@@ -32,10 +32,7 @@ final class SpecLines {
     this.file = file;
     parsed = spec.parsed();
     variables = spec.service().variables();
-    spec.service().actions().forEach(it -> actions.add(it.name()));
-    parsed.declarations().stream()
-        .filter(it -> it.kind() == Declaration.Kind.OPERATOR)
-        .forEach(it -> actions.add(it.name()));
+    actions.addAll(spec.service().outline().actions());
     var forms =
         variables.stream().collect(toMap(it -> it, it -> (ValueSchema) ValueSchema.Atom.OTHER));
     var known = new TraceSpec(forms, actions::contains, this::parameters);
@@ -65,7 +62,7 @@ final class SpecLines {
     var state = line.state();
     var parameters = call == null ? List.<String>of() : parameters(call.action());
     if (call != null) {
-      require(line, "the spec has no action ", call.action(), actions);
+      require(line, "the next-state relation has no action ", call.action(), actions);
       for (var name : call.parameters().keySet()) {
         require(line, call.action() + " has no parameter ", name, parameters);
       }

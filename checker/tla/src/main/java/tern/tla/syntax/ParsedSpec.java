@@ -61,11 +61,6 @@ public final class ParsedSpec {
     return visible.values().stream().filter(it -> it.kind() == kind).toList();
   }
 
-  /// Returns the declarations of every module, even those that the root cannot see.
-  public List<Declaration> declarations() {
-    return List.copyOf(declarations);
-  }
-
   /// Returns the declarations of a name in every module, even those that the root cannot see.
   public List<Declaration> declarations(String name) {
     return declarations.stream().filter(it -> it.name().equals(name)).toList();

@@ -61,7 +61,8 @@ final class JsonTrace {
     boolean headless = false;
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = json.text();
-      Format format = format(name, json.nextToken() == JsonToken.START_ARRAY);
+      boolean isArray = json.nextToken() == JsonToken.START_ARRAY;
+      Format format = format(name, isArray && !(headless && name.equals("params")));
       if (format != Format.UNKNOWN && format != Format.HEADLESS) {
         return format;
       }
