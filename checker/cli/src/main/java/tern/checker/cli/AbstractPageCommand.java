@@ -102,7 +102,8 @@ abstract class AbstractPageCommand extends ProtocolCommand {
 
   /// Returns the trace in `file` if it is a trace of an unknown spec, and otherwise null.
   private @Nullable TraceView foreignTrace(Path file) {
-    if (!Files.isRegularFile(file) || !file.toString().matches(".*[./].*(?<!\\.cfg|\\.tla)")) {
+    if (!Files.isRegularFile(file)
+        || !file.toString().matches(".*[./].*(?<!\\.cfg|\\.tla|\\.java)")) {
       return null;
     }
     var text = TraceReader.text(file);

@@ -17,6 +17,7 @@ import tern.checker.binding.report.TraceConclusion;
 import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.binding.userclass.ClassPath;
 import tern.checker.binding.userclass.ForeignTrace;
+import tern.checker.binding.userclass.SourceFile;
 import tern.checker.binding.userclass.UserCodeErrors;
 import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.format.TraceFormat;
@@ -47,7 +48,7 @@ abstract class BindingCommand extends Subcommand {
       names = "--class-path",
       paramLabel = "PATH",
       description =
-          "If you name a Java class instead of a model: load the class from PATH, a list of "
+          "Load a Java class, or the libraries of a source file FILE.java, from PATH, a list of "
               + "directories and jars (default: $"
               + VARIABLE
               + ", or else the working directory).")
@@ -74,7 +75,7 @@ abstract class BindingCommand extends Subcommand {
   /// Whether a command-line argument names a Java class rather than a model. A class name without a
   /// package looks like a model name, so it counts as a class only if a class path is given.
   boolean isClass(String word) {
-    return !ModelFile.isPath(word)
+    return (SourceFile.isNamedBy(word) || !ModelFile.isPath(word))
         && ClassPath.isClassName(
             word,
             classPath != null || (System.getenv(VARIABLE) != null && word.matches("\\p{Lu}.*")));
@@ -146,11 +147,15 @@ abstract class BindingCommand extends Subcommand {
     }
   }
 
-  /// Loads a protocol that the user has written as a Java class.
+  /// Loads a protocol that the user has written as a Java class. Compiles a source file first.
   ClassBinding load(String name, SortedMap<String, String> components) {
     prepareToLoad(name, "a class");
     var path = classPath != null ? classPath : System.getenv().getOrDefault(VARIABLE, ".");
-    return ClassBinding.load(name, ClassPath.parse(path), components);
+    var classes = ClassPath.parse(path);
+    if (SourceFile.isNamedBy(name)) {
+      classes = SourceFile.read(name).compile(classes, err()::println);
+    }
+    return ClassBinding.load(name, classes, components);
   }
 
   /// Refuses the options for Ceph's models, and blames later failures on the protocol `name`.

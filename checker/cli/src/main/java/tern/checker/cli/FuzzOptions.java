@@ -193,10 +193,11 @@ final class FuzzOptions {
       return Optional.empty();
     }
     var all = directory(corpus);
+    var stem = Path.of(model).getFileName();
     var candidates =
         keys.stream()
             .map(key ->
-                all.resolve("%s-%08x".formatted(model, (key.toString() + faults()).hashCode())))
+                all.resolve("%s-%08x".formatted(stem, (key.toString() + faults()).hashCode())))
             .toList();
     return Optional.of(
         directory(

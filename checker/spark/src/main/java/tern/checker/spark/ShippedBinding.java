@@ -22,6 +22,7 @@ import org.apache.spark.api.java.JavaSparkContext;
 import tern.checker.binding.Binding;
 import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.binding.userclass.ClassPath;
+import tern.checker.binding.userclass.SourceFile;
 import tern.checker.binding.userclass.UserCodeErrors;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.model.ModelFile;
@@ -92,7 +93,7 @@ record ShippedBinding(UUID id, Recipe recipe) implements Serializable {
   }
 
   private static Recipe recipe(ClassBinding own, JavaSparkContext context) {
-    var name = own.name();
+    var name = SourceFile.className(own.name());
     var set = new TreeMap<>(own.set());
     boolean symmetry = own.symmetry();
     var jars = new ArrayList<String>();

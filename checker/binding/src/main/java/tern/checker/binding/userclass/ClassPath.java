@@ -50,13 +50,15 @@ public record ClassPath(String text, List<Path> entries) {
     }
   }
 
-  /// Whether a command-line argument names a class or one of the [Examples], rather than a model or
-  /// a file. A directory is neither, so it does not hide a class of the same name.
+  /// Whether a command-line argument names a class, its [SourceFile] or one of the [Examples],
+  /// rather than a model or another file. A directory is neither, so it does not hide a class of
+  /// the same name.
   ///
   /// @param expected true if the command expects a class at this position. A name without a package
   ///   then counts as a class name too.
   public static boolean isClassName(String word, boolean expected) {
     return Examples.NAMES.contains(word)
+        || SourceFile.isNamedBy(word)
         || ((expected ? NAME : CLASS).matcher(word).matches()
             && (!Files.exists(Path.of(word)) || Files.isDirectory(Path.of(word))));
   }
@@ -64,7 +66,9 @@ public record ClassPath(String text, List<Path> entries) {
   /// Loads a class. The name of a nested class may use dots in place of `$`.
   Class<?> load(String name) {
     var loader = Examples.loader(urls());
-    for (var binary = Examples.className(name); !binary.isEmpty(); binary = nested(binary)) {
+    for (var binary = Examples.className(SourceFile.className(name));
+        !binary.isEmpty();
+        binary = nested(binary)) {
       try {
         return Class.forName(binary, true, loader);
       } catch (ClassNotFoundException _) {

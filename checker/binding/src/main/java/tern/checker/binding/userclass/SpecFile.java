@@ -44,6 +44,11 @@ record SpecFile(Path path) {
     var directories = new ArrayList<Path>();
     var folder = protocol.system().getClass().getPackageName().replace('.', '/');
     var entries = protocol.classPath().entries();
+    if (SourceFile.isNamedBy(protocol.name())) {
+      var source = SourceFile.read(protocol.name());
+      directories.add(source.directory(source.home()));
+      directories.add(source.directory("").resolve("../tla").normalize());
+    }
     addSources(directories, Path.of(""), folder);
     entries.forEach(entry -> addSources(directories, entry.resolve("../..").normalize(), folder));
     entries.forEach(entry -> directories.addAll(List.of(entry.resolve(folder), entry)));

@@ -87,7 +87,7 @@ public final class UserCodeErrors {
   /// Returns the `FILE:LINE` of the innermost stack frame in the user's code, which is the package
   /// of the class `name` and its subpackages.
   private static Optional<String> location(String name, Throwable cause) {
-    var packagePrefix = CLASS.matcher(name).replaceFirst("");
+    var packagePrefix = CLASS.matcher(SourceFile.className(name)).replaceFirst("");
     return Arrays.stream(cause.getStackTrace())
         .filter(frame -> frame.getLineNumber() > 0)
         .filter(frame ->
