@@ -90,6 +90,8 @@ public record Reproduction(Plan plan, PlanResult run, PlanResult control) {
         .put("reason", Plans.whyNoPlan(finding).orElse(null));
   }
 
+  /// Returns the outcome as JSON: `delays` are the steps of the trace that the plan delays,
+  /// `matched` is [#isMatched], and `plan` and `control` are each a [PlanResult].
   public ObjectNode json(Findings findings) {
     var mapper = JsonMapper.shared();
     var json = mapper.createObjectNode().put("finding", plan.finding()).put("verdict", verdict());

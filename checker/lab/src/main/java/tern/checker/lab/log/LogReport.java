@@ -178,6 +178,8 @@ public record LogReport(
     return candidates.apply((it.isExport ? "export " : "import ") + it.phase().word);
   }
 
+  /// Returns a migration as JSON: `side` says whose log it is from, `phases` are in seconds, and an
+  /// unknown rank is -1.
   private String json(LoggedMigration it) {
     var node =
         JsonNodeFactory.instance

@@ -5,8 +5,8 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 
-/// The ways in which Ceph can depart from the kernel without the run being lost. `docs/scope.md`
-/// explains each.
+/// The ways in which Ceph can depart from the kernel without the run being lost.
+/// `docs/reference/differences.md` explains each.
 public enum AllowedDeviation {
   STEP_ORDER("Ceph handles a message before a continuation that the kernel must run first"),
   MESSAGE_ORDER("a message overtakes one that the kernel sent earlier"),

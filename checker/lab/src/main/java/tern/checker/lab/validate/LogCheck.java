@@ -224,6 +224,8 @@ public final class LogCheck {
     return lines;
   }
 
+  /// Returns the verdict as JSON. Of all `steps`, `shown` counts those that a line shows, and
+  /// `accepted` those of [#trace].
   public ObjectNode json() {
     var json = JsonNodeFactory.instance.objectNode();
     json.put("verdict", verdict()).put("ceph", recording.version).put("protocol", protocol());

@@ -169,8 +169,9 @@ final class LogCheckTest extends LogCheckCase {
   }
 
   @Test
-  void theScopePageExplainsEveryDeparture() throws IOException {
-    var page = Files.readString(Installation.spec().resolveSibling("docs/scope.md"));
+  void theManualExplainsEveryDeparture() throws IOException {
+    var page =
+        Files.readString(Installation.spec().resolveSibling("docs/reference/differences.md"));
     for (var departure : AllowedDeviation.values()) {
       assertTrue(page.contains("| `" + departure + "` |"), departure.toString());
     }

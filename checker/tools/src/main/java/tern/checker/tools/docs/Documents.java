@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import tern.checker.ceph.findings.Findings;
-import tern.checker.ceph.findings.ReplayedFinding;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.Manifest.Size;
 import tern.checker.ceph.model.ModelFile;
@@ -46,9 +45,7 @@ public final class Documents {
         "docs/findings.md",
         Map.of(
             "evidence", FindingsParts.evidence(findings),
-            "scale", FindingsParts.scale(findings),
-            "findings", FindingsParts.table(findings),
-            "compared", FindingsParts.compared(findings)));
+            "findings", FindingsParts.table(findings)));
     contents.put("docs/performance.md", Map.of("bench", bench(home)));
     contents.put(
         "docs/reference/actions.md",
@@ -57,12 +54,6 @@ public final class Documents {
             "import-diagram", StateDiagram.of(Role.IMPORTER, edges),
             "recovery-diagram", StateDiagram.of(Role.RECOVERER, edges),
             "phases", PhaseTable.of(home, edges)));
-    contents.put(
-        "docs/reference/findings.md",
-        Map.of(
-            "components", FindingsParts.components(findings),
-            "findings", FindingsParts.sections(ReplayedFinding.all(spec, findings)),
-            "withdrawn", FindingsParts.withdrawn(findings)));
     contents.put(
         "docs/reference/kill-points.md",
         Map.of(
@@ -76,8 +67,6 @@ public final class Documents {
     contents.put(
         "docs/reference/properties.md",
         Map.of("properties", PropertyTable.mustHold(), "goals", PropertyTable.goals()));
-    contents.put(
-        "docs/reference/repairs.md", Map.of("repairs", ModelTables.repairs(findings.needs())));
     contents.put("spec/coverage/COVERAGE.md", Map.of("functions", MigratorTable.of(home)));
     return contents.entrySet().stream()
         .map(entry -> new Document(home, Path.of(entry.getKey()), entry.getValue()))

@@ -5,17 +5,14 @@ import static tern.checker.ceph.model.Manifest.Protocol.SEED;
 import static tern.checker.ceph.model.Manifest.Protocol.SOUND;
 
 import java.util.Comparator;
-import java.util.List;
 import java.util.Objects;
 import tern.checker.binding.report.Units;
 import tern.checker.ceph.correction.Correction;
-import tern.checker.ceph.findings.Findings.Need;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.Manifest.Expected;
 import tern.checker.ceph.model.RecordedTimes;
-import tern.kernel.Repair;
 
-/// Generates the manual's tables of models and of repairs.
+/// Generates the manual's tables of models and of corrections.
 final class ModelTables {
   /// Orders models by name, except that `NAME-all` directly follows `NAME`.
   private static final Comparator<Manifest.Entry> BY_THEME =
@@ -67,29 +64,5 @@ final class ModelTables {
     return expected.violations().stream()
         .map(violation -> "`%s` (%s steps)".formatted(violation.property(), violation.steps()))
         .collect(joining(", "));
-  }
-
-  /// Returns a table of all repairs to the protocol. Each row gives the change, its location in
-  /// Ceph, and the violation that reappears if only this repair is switched off.
-  static String repairs(List<Need> needs) {
-    var table =
-        new MarkdownTable("repair", "change", "place in Ceph", "violation without this repair");
-    for (var repair : Repair.values()) {
-      var violations =
-          needs.stream().filter(it -> it.repair() == repair).map(ModelTables::violated);
-      table.add(
-          "`" + repair + "`",
-          repair.sentence(),
-          "`" + repair.ceph() + "`",
-          violations.collect(joining(", ")));
-    }
-    return table.toString();
-  }
-
-  private static String violated(Need need) {
-    return "`%s` in `%s`, %s steps".formatted(need.property(), need.model(), need.steps())
-        + (need.supersededBy().isEmpty()
-            ? ""
-            : "; superseded by `" + String.join("`, `", need.supersededBy()) + "`");
   }
 }

@@ -50,8 +50,7 @@ final class CountsTest {
         "%d findings come from large models".formatted(findings(CountsTest::isInALargeModel)),
         "%d of them happen on unmodified daemons of Nautilus, %d on Pacific, %d on Reef and %d on Tentacle"
             .formatted(Stream.of(Release.values()).map(CountsTest::reproduced).toArray()),
-        "%d findings have a trace that was chosen by hand"
-            .formatted(findings(it -> !it.shortest())),
+        "%d findings have a chosen trace".formatted(findings(it -> !it.shortest())),
         "%d need improbable timing"
             .formatted(findings(it -> it.production().likelihood() == Likelihood.IMPROBABLE)));
   }
