@@ -179,6 +179,12 @@ public final class Actors<M> {
     return check(Property.always(name, test));
   }
 
+  /// Declares that `test` must be true of the worlds before and after every step; see
+  /// [Property#everyStep].
+  public Actors<M> everyStep(String name, BiPredicate<World<M>, World<M>> test) {
+    return check(Property.everyStep(name, test));
+  }
+
   /// Declares that some state must satisfy `test`; see [Property#sometimes].
   public Actors<M> sometimes(String name, Predicate<World<M>> test) {
     return check(Property.sometimes(name, test));
@@ -187,6 +193,16 @@ public final class Actors<M> {
   /// Declares that `test` must never stay false forever; see [Property#eventually].
   public Actors<M> eventually(String name, Predicate<World<M>> test) {
     return check(Property.eventually(name, test));
+  }
+
+  /// Declares that `test` must be true at least once; see [Property#inevitably].
+  public Actors<M> inevitably(String name, Predicate<World<M>> test) {
+    return check(Property.inevitably(name, test));
+  }
+
+  /// Declares that `test` must become true and stay true; see [Property#eventuallyAlways].
+  public Actors<M> eventuallyAlways(String name, Predicate<World<M>> test) {
+    return check(Property.eventuallyAlways(name, test));
   }
 
   /// Declares that `goal` must follow whenever `premise` is true; see [Property#leadsTo].

@@ -114,6 +114,8 @@ public final class Check<S, E> {
   static <S, N> Question<S, N> question(Property<S> it) {
     return switch (it.kind()) {
       case ALWAYS -> Question.ofState(it.name(), Question.Kind.INVARIANT, it.test());
+      case EVERY_STEP ->
+          new Question<>(it.name(), Question.Kind.STEP, new Question.OfStatePair<>(it::allows));
       case NO_DEADLOCK ->
           new Question<>(it.name(), Question.Kind.INVARIANT, new Question.AtEnd<>(it.test()));
       default -> Question.ofState(it.name(), Question.Kind.REACH, it.test());
@@ -167,6 +169,11 @@ public final class Check<S, E> {
     return check(Property.always(name, test));
   }
 
+  /// Adds a [property of steps][Property#everyStep].
+  public Check<S, E> everyStep(String name, BiPredicate<S, S> test) {
+    return check(Property.everyStep(name, test));
+  }
+
   /// Adds a [reachability property][Property#sometimes].
   public Check<S, E> sometimes(String name, Predicate<S> test) {
     return check(Property.sometimes(name, test));
@@ -180,6 +187,11 @@ public final class Check<S, E> {
   /// Adds the property that `test` is true [at least once][Property#inevitably] in every behaviour.
   public Check<S, E> inevitably(String name, Predicate<S> test) {
     return check(Property.inevitably(name, test));
+  }
+
+  /// Adds the property that `test` [becomes true and stays true][Property#eventuallyAlways].
+  public Check<S, E> eventuallyAlways(String name, Predicate<S> test) {
+    return check(Property.eventuallyAlways(name, test));
   }
 
   /// Adds the property that whenever `premise` is true, `goal` is true then or later.

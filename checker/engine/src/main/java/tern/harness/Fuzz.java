@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -118,6 +119,11 @@ public final class Fuzz<S, E> {
   /// Adds an [invariant][Property#always].
   public Fuzz<S, E> always(String name, Predicate<S> test) {
     return check(Property.always(name, test));
+  }
+
+  /// Adds a [property of steps][Property#everyStep]. A mutable system cannot have one.
+  public Fuzz<S, E> everyStep(String name, BiPredicate<S, S> test) {
+    return check(Property.everyStep(name, test));
   }
 
   /// Adds a [reachability property][Property#sometimes].
@@ -391,14 +397,14 @@ public final class Fuzz<S, E> {
     return replayer(goal -> goal.or(unused -> true)); // a goal is violated only if it throws
   }
 
-  /// Returns a replayer that checks the `always` properties and deadlock, and for each `sometimes`
+  /// Returns a replayer that checks the invariants, deadlock and steps, and for each `sometimes`
   /// property the invariant that `ofGoal` derives from its test.
   private Replayer<S, E> replayer(UnaryOperator<Predicate<S>> ofGoal) {
     var goals =
         ofKind(Kind.SOMETIMES)
             .map(
                 it -> Property.always(it.name() + CurrentViolations.GOAL, ofGoal.apply(it.test())));
-    var safety = Stream.concat(ofKind(Kind.ALWAYS), ofKind(Kind.NO_DEADLOCK));
+    var safety = Stream.of(Kind.ALWAYS, Kind.NO_DEADLOCK, Kind.EVERY_STEP).flatMap(this::ofKind);
     var all = new ArrayList<>(Stream.concat(safety, goals).toList());
     if (lacksResults) {
       all.add(Property.always("the search for a completed operation", this::noteResults));

@@ -1,6 +1,7 @@
 package tern.harness;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -79,15 +80,19 @@ final class LivenessResults<S, E> {
 
   private List<TerminationResult<S, E>> search(List<Property<S>> properties) {
     var names = properties.stream().map(Property::name).toList();
+    var lasting = new HashSet<String>();
     var responses = new ArrayList<Response<S>>();
     for (var it : properties) {
-      if (it.kind() != Kind.EVENTUALLY) {
+      if (it.kind() == Kind.EVENTUALLY_ALWAYS) {
+        lasting.add(it.name());
+      } else if (it.kind() != Kind.EVENTUALLY) {
         responses.add(
             new Response<>(task(it), premise(it), it.kind() == Kind.INEVITABLY, goal(it)));
       }
     }
     var demands =
-        new LivenessProblem<S, E>(names, state -> tasks(properties, state), responses, fair);
+        new LivenessProblem<S, E>(
+            names, state -> tasks(properties, state), responses, lasting, fair);
     return Liveness.check(graph, demands, visited -> !Watchdog.isOverdue())
         .orElseThrow(UnboundedException::new)
         .ends();

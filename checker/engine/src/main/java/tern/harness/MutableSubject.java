@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.CurrentViolations;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Subject;
 import tern.harness.Property.Kind;
 
@@ -23,6 +24,13 @@ abstract class MutableSubject<S> implements Subject {
 
   MutableSubject(List<Property<S>> invariants) {
     this.invariants = invariants;
+    for (var it : invariants) {
+      if (it.kind() == Kind.EVERY_STEP) {
+        throw new InvalidProtocolException(
+            it.name() + " needs the state before a step, which a mutable system does not keep",
+            "record the earlier value in the system, and use always()");
+      }
+    }
   }
 
   /// Returns the enabled steps of an instance.

@@ -10,7 +10,8 @@ import java.util.function.Predicate;
 ///
 /// @param name the name in reports, which no other property may have; if the TLA+ spec has the same
 ///   property, use its name
-/// @param test a pure predicate on the global state
+/// @param test a pure predicate on the global state; for a property of steps it is always true, and
+///   [#allows] has the verdict
 /// @param premise for a leads-to property, the states from which `test` must come true; for the
 ///   other kinds, a predicate that is always true
 public record Property<S>(String name, Kind kind, Predicate<S> test, Predicate<S> premise) {
@@ -22,6 +23,17 @@ public record Property<S>(String name, Kind kind, Predicate<S> test, Predicate<S
     Objects.requireNonNull(kind, "kind");
     Objects.requireNonNull(test, "test");
     Objects.requireNonNull(premise, "premise");
+    if ((kind == Kind.EVERY_STEP) != (test instanceof StepTest)) {
+      throw new IllegalArgumentException(name + ": create a property of steps with everyStep()");
+    }
+  }
+
+  /// The test of a property of steps. No single state violates it.
+  private record StepTest<S>(BiPredicate<S, S> allows) implements Predicate<S> {
+    @Override
+    public boolean test(S state) {
+      return true;
+    }
   }
 
   /// Creates a property without a premise.
@@ -45,17 +57,36 @@ public record Property<S>(String name, Kind kind, Predicate<S> test, Predicate<S
     /// The test must be true at least once in every fair behaviour. This is `<>P`.
     INEVITABLY,
     /// The test must be true in every reachable state that has no step.
-    NO_DEADLOCK;
+    NO_DEADLOCK,
+    /// The test must be true from some point on in every fair behaviour. This is `<>[]P`.
+    EVENTUALLY_ALWAYS,
+    /// The property must [allow][Property#allows] every step. This is `[][A]_vars`.
+    EVERY_STEP;
 
     /// Whether the verdict depends on [Fairness], so that only a complete search can give it.
     public boolean isLiveness() {
-      return this == EVENTUALLY || this == LEADS_TO || this == INEVITABLY;
+      return this == EVENTUALLY
+          || this == LEADS_TO
+          || this == INEVITABLY
+          || this == EVENTUALLY_ALWAYS;
     }
   }
 
   /// Returns an invariant: `test` must be true in every reachable state.
   public static <S> Property<S> always(String name, Predicate<S> test) {
     return new Property<>(name, Kind.ALWAYS, test);
+  }
+
+  /// Returns a property of steps: `test` must be true of the states before and after every step
+  /// that changes the state (`[][A]_vars` in TLA+).
+  public static <S> Property<S> everyStep(String name, BiPredicate<S, S> test) {
+    return new Property<>(
+        name, Kind.EVERY_STEP, new StepTest<>(Objects.requireNonNull(test, "test")));
+  }
+
+  /// Whether this property allows a step. Only a [property of steps][#everyStep] forbids any.
+  public boolean allows(S before, S after) {
+    return !(test instanceof StepTest<S> step) || step.allows.test(before, after);
   }
 
   /// Returns a reachability property: `test` must be true in at least one reachable state.
@@ -72,6 +103,12 @@ public record Property<S>(String name, Kind kind, Predicate<S> test, Predicate<S
   /// in TLA+). Unlike with [#eventually], once is enough.
   public static <S> Property<S> inevitably(String name, Predicate<S> test) {
     return new Property<>(name, Kind.INEVITABLY, test);
+  }
+
+  /// Returns a liveness property: in every behaviour, `test` must become true and stay true (`<>[]`
+  /// in TLA+).
+  public static <S> Property<S> eventuallyAlways(String name, Predicate<S> test) {
+    return new Property<>(name, Kind.EVENTUALLY_ALWAYS, test);
   }
 
   /// Returns a liveness property: whenever `premise` is true, `goal` must be true then or later

@@ -15,6 +15,7 @@ import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.MachineWalker;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
+import tern.checker.engine.Question;
 import tern.checker.engine.StateMachines;
 import tern.checker.engine.Step;
 import tern.checker.engine.Subject;
@@ -69,7 +70,8 @@ final class Replayer<S, E> {
       NodeSystem<S, N, M, E> system, List<Property<S>> invariants, List<Property<S>> shown) {
     var questions = invariants.stream().map(Check::<S, N>question).toList();
     var texts = new StableText<>(system);
-    if (StateMachines.applyTo(system, questions)) {
+    if (StateMachines.applyTo(system, questions)
+        && questions.stream().allMatch(Question::isOfStates)) {
       var walker = MachineWalker.of(system, questions, StableText.outline(), texts);
       return of(system, shown, walker, walker::path);
     }

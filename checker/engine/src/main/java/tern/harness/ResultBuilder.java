@@ -196,6 +196,9 @@ final class ResultBuilder<S, E> {
               "its premise is true %s, but %s its goal stays false forever".formatted(when, where);
           case INEVITABLY ->
               "it is false from the start, and %s it stays false forever".formatted(where);
+          case EVENTUALLY_ALWAYS ->
+              where
+                  + (cycle.isEmpty() ? " it stays false forever" : " it is false again and again");
           default -> where + " it stays false forever";
         };
     var name = property.name();

@@ -60,6 +60,11 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
             "symmetry reduction cannot check the liveness property " + property.name(),
             "check liveness without the reduction");
       }
+      if (property.kind() == Property.Kind.EVERY_STEP) {
+        throw new InvalidProtocolException(
+            "symmetry reduction cannot check the property of steps " + property.name(),
+            "check it without the reduction");
+      }
     }
     this.system = system;
     this.realSteps = realSteps(system);

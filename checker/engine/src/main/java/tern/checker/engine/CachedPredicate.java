@@ -17,7 +17,8 @@ final class CachedPredicate<S> {
 
   private static final long NO_KEY = -1;
 
-  final Predicate<S> predicate;
+  private final Predicate<LazyState<S>> predicate;
+  private final int states;
   private final TransitionCache<S, ?, ?, ?> cache;
   private final LongAdder tests = new LongAdder();
 
@@ -63,10 +64,17 @@ final class CachedPredicate<S> {
     }
   }
 
-  CachedPredicate(TransitionCache<S, ?, ?, ?> cache, Predicate<S> predicate) {
+  static <S> CachedPredicate<S> of(TransitionCache<S, ?, ?, ?> cache, Predicate<S> predicate) {
+    return new CachedPredicate<>(cache, 1, it -> predicate.test(it.state(0)));
+  }
+
+  /// Creates a predicate on the given number of states, whose vectors [#test] takes as one.
+  CachedPredicate(
+      TransitionCache<S, ?, ?, ?> cache, int states, Predicate<LazyState<S>> predicate) {
+    this.states = states;
     this.cache = cache;
     this.predicate = predicate;
-    this.results = new Results(new int[cache.tree.places]);
+    this.results = new Results(new int[states * cache.tree.places]);
   }
 
   boolean test(int[] cells) {
@@ -85,8 +93,8 @@ final class CachedPredicate<S> {
   }
 
   private boolean evaluate(int[] cells) {
-    var state = new LazyState<>(cache, cells);
-    boolean result = predicate.test(state.state());
+    var state = new LazyState<>(cache, cells, states);
+    boolean result = predicate.test(state);
     var known = results;
     if (known != null && (known.key(cells) == NO_KEY || !known.covers(state))) {
       known = widen(state, cells);

@@ -1,7 +1,9 @@
 package tern.checker.engine;
 
 import java.util.AbstractList;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.RandomAccess;
 import java.util.function.IntFunction;
@@ -10,19 +12,26 @@ import java.util.function.IntFunction;
 /// which places of the state vector have been read.
 final class LazyState<S> {
   private final boolean[] read;
-  private final S state;
+  private final List<S> states;
 
-  <N, M> LazyState(TransitionCache<S, N, M, ?> cache, int[] vector) {
-    int[] cells = Arrays.copyOf(vector, cache.tree.places);
+  /// Creates `count` states, whose vectors follow each other in `vector`.
+  LazyState(TransitionCache<S, ?, ?, ?> cache, int[] vector, int count) {
+    int[] cells = Arrays.copyOf(vector, count * cache.tree.places);
     this.read = new boolean[cells.length];
+    this.states = new ArrayList<>(count);
+    for (int first = 0; first < cells.length; first += cache.tree.places) {
+      states.add(decode(cache, cells, first));
+    }
+  }
+
+  private <N, M> S decode(TransitionCache<S, N, M, ?> cache, int[] cells, int first) {
     int nodes = cache.nodeCount();
     int budget = cache.tree.places - 1;
-    this.state =
-        cache.system.state(
-            new Parts<>(nodes, i -> cache.value(i, cells[note(i)])),
-            new Parts<>(budget - nodes, i -> cache.cachedMessages(cells[note(nodes + i)])),
-            new Parts<>(
-                cache.system.purse().size(), i -> cache.budget(cells[note(budget)]).get(i)));
+    return cache.system.state(
+        new Parts<>(nodes, i -> cache.value(i, cells[note(first + i)])),
+        new Parts<>(budget - nodes, i -> cache.cachedMessages(cells[note(first + nodes + i)])),
+        new Parts<>(
+            cache.system.purse().size(), i -> cache.budget(cells[note(first + budget)]).get(i)));
   }
 
   /// Whether a system's [NodeSystem#state] keeps the lists that it is given without reading them.
@@ -30,14 +39,14 @@ final class LazyState<S> {
     var invalid = new int[cache.tree.places];
     Arrays.fill(invalid, Integer.MAX_VALUE);
     try {
-      return Arrays.equals(new LazyState<>(cache, invalid).read, new boolean[invalid.length]);
+      return Arrays.equals(new LazyState<>(cache, invalid, 1).read, new boolean[invalid.length]);
     } catch (Throwable e) { // no part of that vector can be read
       return false;
     }
   }
 
-  S state() {
-    return state;
+  S state(int index) {
+    return states.get(index);
   }
 
   private int note(int place) {

@@ -99,7 +99,7 @@ public final class MachineWalker<S, N, M, E> implements Subject {
 
   /// Returns a walker in the initial state. [StateMachines#applyTo] must accept the arguments.
   ///
-  /// @param questions the invariants
+  /// @param questions the invariants, without properties of steps
   public static <S, N, M, E> MachineWalker<S, N, M, E> of(
       NodeSystem<S, N, M, E> system,
       List<Question<S, N>> questions,

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 import tern.checker.engine.Question.Kind;
 import tern.checker.engine.guard.Guard;
 import tern.checker.engine.reflect.MutationFingerprint;
@@ -36,6 +37,7 @@ final class PropertyEvaluator<S, N> {
   private final List<Asked> ofNodes = new ArrayList<>();
   private final List<Asked> whenQuiet = new ArrayList<>();
   private final List<Asked> ofSteps = new ArrayList<>();
+  private final List<StatePairTest<S>> ofStatePairs = new ArrayList<>();
   private final BitSet ofSome = new BitSet();
   private final BitSet atRest = new BitSet();
   private final BitSet ofEachAtRest = new BitSet();
@@ -43,6 +45,8 @@ final class PropertyEvaluator<S, N> {
   private final BitSet atEnd = new BitSet();
 
   /// For each question, its test on the global state, if it has one.
+  private final List<Predicate<S>> tests;
+
   private final List<CachedPredicate<S>> whole;
 
   /// Whether any question reads the values of nodes, rather than the global state.
@@ -62,8 +66,8 @@ final class PropertyEvaluator<S, N> {
     this.questions = List.copyOf(questions);
     this.cache = cache;
     this.nodes = cache.nodeCount();
-    this.whole =
-        questions.stream().map(it -> new CachedPredicate<>(cache, it.ofWholeState())).toList();
+    this.tests = questions.stream().map(Question::ofWholeState).toList();
+    this.whole = tests.stream().map(it -> CachedPredicate.of(cache, it)).toList();
     for (int node = 0; node < nodes; node++) {
       facts.add(new PagedArray<>());
       stepViews.add(new IntArray());
@@ -71,7 +75,8 @@ final class PropertyEvaluator<S, N> {
     for (int place = 0; place < questions.size(); place++) {
       sort(questions.get(place), place);
     }
-    this.readsNodes = ofState.cardinality() + atEnd.cardinality() < questions.size();
+    this.readsNodes =
+        ofState.cardinality() + atEnd.cardinality() + ofStatePairs.size() < questions.size();
   }
 
   private void sort(Question<S, N> question, int place) {
@@ -86,6 +91,8 @@ final class PropertyEvaluator<S, N> {
       case Question.AtRest<S, N> unused -> atRest.set(place);
       case Question.OfNodeAtRest<S, N> unused -> ofEachAtRest.set(place);
       case Question.OfState<S, N> unused -> ofState.set(place);
+      case Question.OfStatePair<S, N>(var test) ->
+          ofStatePairs.add(new StatePairTest<>(place, question.name(), test, cache));
       case Question.AtEnd<S, N> unused -> atEnd.set(place);
     }
   }
@@ -100,11 +107,20 @@ final class PropertyEvaluator<S, N> {
     return questions.size();
   }
 
+  /// Whether [#checkStep] reads more of the state after a step than the values of its nodes.
+  boolean readsWholeSteps() {
+    return !ofStatePairs.isEmpty();
+  }
+
   /// Checks one step against the [Question]s of kind `STEP`.
   ///
   /// @param cells the state vector before the step
   /// @param next the state vector after the step
-  void checkStep(int[] cells, int[] next, BitSet falses) {
+  /// @param at the state that records the exceptions of the tests
+  void checkStep(int[] cells, int[] next, StateView<S> at, BitSet falses) {
+    for (int i = 0; i < ofStatePairs.size(); i++) {
+      ofStatePairs.get(i).check(cells, next, at, falses);
+    }
     if (ofSteps.isEmpty() || hasSameStepViews(cells, next)) {
       return;
     }
@@ -224,13 +240,12 @@ final class PropertyEvaluator<S, N> {
         cache.runsUserCode ? MutationFingerprint.of(state) : MutationFingerprint.CONSTANT;
     for (int place = asked.nextSetBit(0); place >= 0; place = asked.nextSetBit(place + 1)) {
       var question = questions.get(place);
-      var test = whole.get(place);
       try {
         falses.set(
             place,
             state == null
-                ? !test.test(at.cells())
-                : !Guard.test(question.name(), test.predicate, state, fingerprint));
+                ? !whole.get(place).test(at.cells())
+                : !Guard.test(question.name(), tests.get(place), state, fingerprint));
       } catch (Throwable e) {
         if (!at.recover(question.name(), e)) {
           throw e;
@@ -343,6 +358,7 @@ final class PropertyEvaluator<S, N> {
                   + ObjectSizes.array(each.views().length, Integer.BYTES)));
     }
     whole.forEach(each -> bytes.add(each.bytes()));
+    ofStatePairs.forEach(each -> bytes.add(each.bytes()));
     stepViews.forEach(each -> bytes.add(each.bytes()));
     viewed.forEach(each -> bytes.add(each.bytes()));
     bytes.add(answers.bytes() + answersOfNodes.bytes());

@@ -1,6 +1,7 @@
 package tern.checker.engine;
 
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -68,6 +69,10 @@ public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
   /// Tests the global state. This is the slowest scope, because no result is reused between states.
   public record OfState<S, N>(Predicate<S> test) implements Scope<S, N> {}
 
+  /// A test on the global states before and after a step, for a question of kind `STEP`. A step
+  /// that changes nothing is always allowed.
+  public record OfStatePair<S, N>(BiPredicate<S, S> test) implements Scope<S, N> {}
+
   /// A test on the global state that applies only where no step at all is enabled. It counts as
   /// true in all other states, in a state with a fatal failure, and outside the [bound][Bounded].
   public record AtEnd<S, N>(Predicate<S> test) implements Scope<S, N> {}
@@ -101,6 +106,7 @@ public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
           case OfSteps<S, N>(var start, var allows) -> new OfSteps<>(seen.apply(start), allows);
           case AtRest<S, N> unused -> new AtRest<>();
           case OfState<S, N>(var test) -> new OfState<>(test);
+          case OfStatePair<S, N>(var test) -> new OfStatePair<>(test);
           case AtEnd<S, N>(var test) -> new AtEnd<>(test);
         };
     return new Question<>(name, kind, wider);

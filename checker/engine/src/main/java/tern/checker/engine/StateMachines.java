@@ -21,7 +21,10 @@ public final class StateMachines {
         && guarded.purse().isEmpty()
         && questions.stream()
             .map(Question::scope)
-            .allMatch(it -> it instanceof Question.OfState || it instanceof Question.AtEnd);
+            .allMatch(it ->
+                it instanceof Question.OfState
+                    || it instanceof Question.AtEnd
+                    || it instanceof Question.OfStatePair);
   }
 
   static <S, N> S state(NodeSystem<S, N, ?, ?> system, N value) {

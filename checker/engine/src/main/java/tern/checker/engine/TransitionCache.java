@@ -128,7 +128,7 @@ final class TransitionCache<S, N, M, E> {
       tree = VectorTree.of(nodeCount, links);
     }
     lazy = runsUserCode && nodeCount > 1 && LazyState.suits(this);
-    cachedBounds = bounds.stream().map(bound -> new CachedPredicate<>(this, bound)).toList();
+    cachedBounds = bounds.stream().map(bound -> CachedPredicate.of(this, bound)).toList();
   }
 
   /// Returns the initial states without their twins.

@@ -213,11 +213,12 @@ public final class Walker<S, N, M, E> implements Subject {
     var evaluator = shared.tables.evaluator;
     falses.clear();
     try {
-      evaluator.checkState(new Position(cells), owed, falses);
+      var position = new Position(cells);
+      evaluator.checkState(position, owed, falses);
       if (before == null) {
         evaluator.checkStart(cells, falses);
       } else {
-        evaluator.checkStep(before, cells, falses);
+        evaluator.checkStep(before, cells, position, falses);
       }
     } catch (Throwable e) {
       violated.add("", e);

@@ -62,8 +62,9 @@ final class Worker<S, N, M, E> {
         if (state % StateBatch.MAX == 0) {
           stateBatch.read(number + 1, Math.min(StateBatch.MAX, chunk.count() - state));
         }
-        // Of two orders of independent steps, only one may stay within a bound.
-        long asleep = cache.isBounded() ? 0 : sleepSets.get(number);
+        // Of two orders of independent steps, only one may stay within a bound. A step that is
+        // asleep has no whole successor to test.
+        long asleep = cache.isBounded() || evaluator.readsWholeSteps() ? 0 : sleepSets.get(number);
         expander.load(stateBatch, state % StateBatch.MAX, asleep);
         check(number < cache.starts(), add);
         chunk.outside += expander.isOutside() ? 1 : 0;
@@ -125,7 +126,7 @@ final class Worker<S, N, M, E> {
 
   private void judgeStep(int[] next) {
     try {
-      evaluator.checkStep(expander.cells(), next, falses);
+      evaluator.checkStep(expander.cells(), next, expander, falses);
     } catch (Throwable e) {
       if (!expander.recover("", e)) {
         throw e;

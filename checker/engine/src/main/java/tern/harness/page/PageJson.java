@@ -57,7 +57,8 @@ final class PageJson {
           switch (property.kind()) {
             case ALWAYS -> "always";
             case SOMETIMES -> "sometimes";
-            case EVENTUALLY, INEVITABLY -> "eventually";
+            case EVENTUALLY, INEVITABLY, EVENTUALLY_ALWAYS -> "eventually";
+            case EVERY_STEP -> "everyStep";
             case LEADS_TO -> "leadsTo";
             case NO_DEADLOCK -> "noDeadlock";
           };

@@ -58,7 +58,8 @@ final class PageStates<S, N, M, E> {
 
   PageStates(NodeSystem<S, N, M, E> protocol, List<Property<S>> properties) {
     this.system = Guard.of(protocol);
-    this.properties = properties;
+    // The page shows the truth of each property in a state, which a property of steps lacks.
+    this.properties = properties.stream().filter(it -> it.kind() != Kind.EVERY_STEP).toList();
     this.walk = new Walk<>(system);
     int count = system.nodes().size();
     this.alone = count == 1;

@@ -107,7 +107,7 @@ public final class PageTrace {
       }
       json.state(requireNonNull(stop.facts));
     }
-    var claims = properties.stream().map(it -> Claim.of(it, null, null)).toList();
+    var claims = scenes.properties.stream().map(it -> Claim.of(it, null, null)).toList();
     return packed(model, set, json.graph(claims, List.of()), end, conclusion);
   }
 

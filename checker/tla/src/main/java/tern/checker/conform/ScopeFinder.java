@@ -37,6 +37,7 @@ record ScopeFinder(
     var operator = outline.operators().get(property.name());
     return property.kind() != Kind.LEADS_TO
         && property.kind() != Kind.NO_DEADLOCK
+        && property.kind() != Kind.EVERY_STEP
         && operator != null
         && operator.arity() == 0
         && operator.level() <= STATE;

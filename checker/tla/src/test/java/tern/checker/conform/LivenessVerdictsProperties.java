@@ -64,6 +64,8 @@ class LivenessVerdictsProperties {
       Live == /\\ []<>(Is("EVENTUALLY") => Q)
               /\\ (Is("LEADS_TO") /\\ P) ~> Q
               /\\ <>(Is("INEVITABLY") => Q)
+              /\\ <>[](Is("EVENTUALLY_ALWAYS") => Q)
+      Steps == [][Is("EVERY_STEP") /\\ P => Q']_x
 
       \\* The behaviour that visits the states of the counterexample, and then repeats from "back".
       AtEnd == i = Len(Case.trace)
@@ -72,20 +74,22 @@ class LivenessVerdictsProperties {
       Lasso == /\\ c \\in DOMAIN Cases /\\ i = 1 /\\ x = Case.trace[1]
                /\\ [][Follow]_<<c, x, i>> /\\ WF_<<c, x, i>>(Follow)
       Unsafe == /\\ i = 1 => x \\in Case.init
-                /\\ Inside \\/ (AtEnd /\\ Is("ALWAYS"))
+                /\\ Inside \\/ (AtEnd /\\ (Is("ALWAYS") \\/ Is("EVERY_STEP")))
                 /\\ AtEnd /\\ Is("ALWAYS") => ~Q
                 /\\ AtEnd /\\ Is("NO_DEADLOCK") => ~Q /\\ ~ENABLED Step
                 /\\ Is("INEVITABLY") => ~Q
+                /\\ AtEnd /\\ Is("EVERY_STEP") => ~Q /\\ Case.trace[i - 1] \\in Case.p \\ {x}
       Legal == [][Step]_x
       FairLasso == /\\ \\A k \\in 1..%2$s : WF_x(Take(Case.weak[k]))
                    /\\ \\A k \\in 1..%3$s : SF_x(Take(Case.strong[k]))
       NotLive == /\\ <>[](Is("EVENTUALLY") => ~Q)
                  /\\ <>((Is("LEADS_TO") => P) /\\ [](Is("LEADS_TO") => ~Q))
+                 /\\ []<>(Is("EVENTUALLY_ALWAYS") => ~Q)
       ====
       """;
 
   private static final String CHECK =
-      "SPECIFICATION Spec CONSTRAINT Inside INVARIANT Safe PROPERTY Live";
+      "SPECIFICATION Spec CONSTRAINT Inside INVARIANT Safe PROPERTY Live Steps";
   private static final String FOLLOW =
       "SPECIFICATION Lasso INVARIANT Unsafe PROPERTY Legal FairLasso NotLive";
 
@@ -125,6 +129,7 @@ class LivenessVerdictsProperties {
       var expected =
           switch (it.spec().kind()) {
             case ALWAYS -> Verdict.InvariantViolated.class;
+            case EVERY_STEP -> Verdict.StepPropertyViolated.class;
             case NO_DEADLOCK -> Verdict.Deadlock.class;
             default -> Verdict.TemporalViolated.class;
           };

@@ -40,7 +40,14 @@ record RandomCase(
   static final int MOST_WEAK = 6;
   static final int MOST_STRONG = 3;
   static final List<Kind> KINDS =
-      List.of(Kind.EVENTUALLY, Kind.LEADS_TO, Kind.INEVITABLY, Kind.NO_DEADLOCK, Kind.ALWAYS);
+      List.of(
+          Kind.EVENTUALLY,
+          Kind.LEADS_TO,
+          Kind.INEVITABLY,
+          Kind.EVENTUALLY_ALWAYS,
+          Kind.NO_DEADLOCK,
+          Kind.ALWAYS,
+          Kind.EVERY_STEP);
 
   private static final int STATES = 6;
   private static final List<String> ACTIONS = List.of("A", "B", "C");
@@ -61,8 +68,8 @@ record RandomCase(
       var label = LABELS.get(random.nextInt(LABELS.size()));
       edges.add(new Edge(random.nextInt(STATES), label, random.nextInt(STATES)));
     }
-    int pick = random.nextInt(11);
-    var kind = KINDS.get(pick < 9 ? pick / 3 : pick - 6);
+    int pick = random.nextInt(15);
+    var kind = KINDS.get(pick < 12 ? pick / 3 : pick - 8);
     var declared = new ArrayList<Declared>();
     for (int i = kind.isLiveness() ? random.nextInt(7) : 0; i > 0; i--) {
       declared.add(declaration(random));
@@ -80,7 +87,7 @@ record RandomCase(
         inside,
         kind,
         subset(random, 0.4),
-        subset(random, kind == Kind.ALWAYS ? 0.85 : 0.35));
+        subset(random, kind == Kind.ALWAYS || kind == Kind.EVENTUALLY_ALWAYS ? 0.8 : 0.35));
   }
 
   private static Set<Integer> subset(Random random, double share) {
@@ -146,6 +153,9 @@ record RandomCase(
           case EVENTUALLY -> Property.eventually("Q", q::contains);
           case LEADS_TO -> Property.leadsTo("Q", p::contains, q::contains);
           case INEVITABLY -> Property.inevitably("Q", q::contains);
+          case EVENTUALLY_ALWAYS -> Property.eventuallyAlways("Q", q::contains);
+          case EVERY_STEP ->
+              Property.everyStep("Q", (from, to) -> !p.contains(from) || q.contains(to));
           case NO_DEADLOCK -> Property.noDeadlock(q::contains);
           default -> Property.always("Q", q::contains);
         });

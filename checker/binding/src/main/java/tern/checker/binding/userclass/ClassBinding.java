@@ -232,6 +232,7 @@ public record ClassBinding(
     }
     properties().stream()
         .filter(it -> it.kind() != Kind.LEADS_TO && it.kind() != Kind.NO_DEADLOCK)
+        .filter(it -> it.kind() != Kind.EVERY_STEP)
         .forEach(it -> tests.put(it.name(), it.test()));
     var predicate = PredicateParser.parse(text, names, tests);
     return state -> predicate.test(new StateVariables(state, spec));
@@ -353,7 +354,10 @@ public record ClassBinding(
             ? new TraceEnd.Finite()
             : TraceEnd.forever(machine.path(violating, behaviour.stem()).length());
     var conclusion =
-        Stream.concat(violated(path.last()), halted(path)).map(it -> "✗ " + Plain.of(it)).toList();
+        Stream.of(violated(path.last()), forbidden(path), halted(path))
+            .flatMap(it -> it)
+            .map(it -> "✗ " + Plain.of(it))
+            .toList();
     if (outcome instanceof TraceReplay.Divergence divergence) {
       var ending = TraceConclusion.of(trace, divergence);
       conclusion = Stream.concat(Stream.of(ending.headline()), ending.lines().stream()).toList();
@@ -409,6 +413,21 @@ public record ClassBinding(
             return it.test().test(state) || it.kind() != Kind.ALWAYS
                 ? Stream.of()
                 : Stream.of(it.name() + " does not hold at the end");
+          } catch (RuntimeException | Error e) {
+            return Stream.of(sentence(it.name(), e));
+          }
+        });
+  }
+
+  /// Returns a sentence for each property of steps that forbids the last step of a path.
+  private Stream<String> forbidden(Path<Object, Object> path) {
+    var before = path.length() < 2 ? path.initial() : path.steps().get(path.length() - 2).next();
+    return properties(Kind.EVERY_STEP)
+        .flatMap(it -> {
+          try {
+            return before.equals(path.last()) || it.allows(before, path.last())
+                ? Stream.of()
+                : Stream.of(it.name() + " does not hold in the last step");
           } catch (RuntimeException | Error e) {
             return Stream.of(sentence(it.name(), e));
           }

@@ -1,5 +1,6 @@
 package tern.checker.engine.liveness;
 
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -7,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -16,12 +18,14 @@ import tern.checker.engine.Step;
 
 /// Finds liveness counterexamples: fair behaviours in which a [Obligation] never ends. Such a
 /// behaviour either stops in a state in which no fair step is enabled, or cycles forever among
-/// states in which the task is in progress; see [FairComponents].
+/// states in which the task is in progress; see [FairComponents]. For a task that must end for
+/// good, one such state on the cycle is enough.
 final class LassoFinder<S, E> {
   private final StateGraph<S, E> graph;
   private final Cursor<S, E> cursor;
   private final FairnessConditions<E> sources;
   private final Function<S, List<Obligation>> tasks;
+  private final Set<String> lasting;
   private final Map<String, LeadsToSearch<S, E>> responses = new HashMap<>();
   private final Map<String, Trap<S, E>> lowest = new HashMap<>();
   private final Map<String, Integer> failed = new HashMap<>();
@@ -29,7 +33,8 @@ final class LassoFinder<S, E> {
   /// A single state, or a fair strongly connected component, in which a task can stay in progress
   /// forever.
   ///
-  /// @param state the single state, or the component's state that is nearest to the initial state
+  /// @param state the single state, or the component's nearest state in which the task is in
+  ///   progress
   /// @param cycle computes the steps from that state back to itself
   private record Trap<S, E>(Obligation task, int state, Supplier<List<Step<S, E>>> cycle) {}
 
@@ -42,6 +47,7 @@ final class LassoFinder<S, E> {
     this.cursor = cursor;
     this.sources = sources;
     this.tasks = demands.tasks();
+    this.lasting = demands.lasting();
     for (var it : demands.responses()) {
       responses.put(it.task().property(), new LeadsToSearch<>(it, graph, cursor, sources));
     }
@@ -65,15 +71,26 @@ final class LassoFinder<S, E> {
     }
   }
 
-  /// Searches a strongly connected component for fair cycles on which a task stays in progress.
+  /// Searches a strongly connected component for fair cycles on which a task stays in progress or
+  /// recurs.
   void component(int[] members) {
     var inProgress = new LinkedHashMap<Obligation, BitSet>();
+    var known = new BitSet();
     IntConsumer note =
-        node ->
-            tasks().forEach(it -> inProgress.computeIfAbsent(it, key -> new BitSet()).set(node));
+        node -> {
+          known.set(node, !cursor.lacksSteps());
+          tasks().forEach(it -> inProgress.computeIfAbsent(it, key -> new BitSet()).set(node));
+        };
     var subgraph = Subgraph.of(members, cursor, sources, note);
-    inProgress.forEach(
-        (task, nodes) -> FairComponents.find(subgraph, nodes, part -> add(task, part)));
+    inProgress.forEach((task, nodes) ->
+        FairComponents.find(
+            subgraph,
+            lasting.contains(task.property()) ? known : nodes,
+            part ->
+                Arrays.stream(part.states())
+                    .filter(state -> nodes.get(subgraph.node(state)))
+                    .findFirst()
+                    .ifPresent(state -> add(task, part, state))));
   }
 
   /// Returns the tasks in the cursor's state. A state whose steps are not all known has none, as a
@@ -82,12 +99,12 @@ final class LassoFinder<S, E> {
     return cursor.lacksSteps() ? List.of() : tasks.apply(cursor.state());
   }
 
-  private void add(Obligation task, Subgraph part) {
+  private void add(Obligation task, Subgraph part, int state) {
     var response = responses.get(task.property());
     if (response != null) {
       response.addCycle(part);
     } else {
-      add(new Trap<>(task, part.state(0), () -> FairCycle.of(part, part.state(0), graph, cursor)));
+      add(new Trap<>(task, state, () -> FairCycle.of(part, state, graph, cursor)));
     }
   }
 

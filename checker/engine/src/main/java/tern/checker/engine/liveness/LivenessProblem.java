@@ -1,6 +1,7 @@
 package tern.checker.engine.liveness;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param properties the property names; each property states that all of its tasks eventually end
 /// @param tasks returns the tasks that are in progress in a state
 /// @param responses the properties whose task must end only after a premise has been true
+/// @param lasting the properties whose tasks must end for good, so that they recur on no cycle
 /// @param fairness assigns steps to fairness conditions
 /// @param <S> a state
 /// @param <E> an event: an action with its parameters
@@ -18,10 +20,12 @@ public record LivenessProblem<S, E>(
     List<String> properties,
     Function<S, List<Obligation>> tasks,
     List<Response<S>> responses,
+    Set<String> lasting,
     Conditions<E> fairness) {
   public LivenessProblem {
     properties = List.copyOf(properties);
     responses = List.copyOf(responses);
+    lasting = Set.copyOf(lasting);
   }
 
   /// Creates demands without responses, under weak fairness of disjoint groups of steps.
@@ -35,6 +39,7 @@ public record LivenessProblem<S, E>(
         properties,
         tasks,
         List.of(),
+        Set.of(),
         (event, node, owed, state) -> {
           var key = source.apply(event);
           return key == null ? List.of() : List.of(new Condition(key, false, owed));

@@ -152,6 +152,7 @@ record SmallGraph(
                 assumed.premise()::contains,
                 assumed.atStart(),
                 state -> !tasksIn(state).contains(RESPONSE.what()))),
+        Set.of(),
         (edge, node, owed, state) ->
             assumed.fairness().stream()
                 .filter(it -> it.sources().contains(edge.source()))
