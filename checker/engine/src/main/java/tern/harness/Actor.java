@@ -92,11 +92,21 @@ public interface Actor<S, M> {
     /// once the budget is empty. A step can spend only once.
     void spend(String budget);
 
+    /// Passes a value to each [history variable][HistoryVariable#onRecord] that observes its type.
+    /// It has no other effect, so a context that keeps no history ignores it.
+    default void record(Object value) {}
+
     /// Records in the [history][Actors#linearizable] that this actor begins an operation.
     void invoke(Object operation);
 
     /// Records in the history that this actor's pending operation has returned `result`.
     void complete(Object result);
+
+    /// Records that this actor's pending operation has surely had no effect, and never will. A
+    /// context that keeps no history treats that like [#abandon].
+    default void fail() {
+      abandon();
+    }
 
     /// Gives up on this actor's pending operation, if any. It may still take effect.
     void abandon();

@@ -20,7 +20,7 @@ import tern.checker.engine.reflect.MutationFingerprint;
 import tern.harness.ActorState.Status;
 
 /// The initial states and the moves of an [ActorSystem]. Actor `i` is node `i`, and receives from
-/// link `i`. A further, last node holds the history, if one is recorded.
+/// link `i`. Each [HistoryVariable] has a further node after these.
 final class ActorNodes<M> {
   /// The systems that have been built. A record has no field in which to keep its own. The values
   /// are soft, because their properties may refer to the key.
@@ -117,17 +117,18 @@ final class ActorNodes<M> {
   }
 
   List<List<ActorState>> starts() {
-    return starts.stream().map(it -> actors.models.isEmpty() ? it.nodes : withHistory(it)).toList();
+    return starts.stream().map(this::withHistories).toList();
   }
 
-  private List<ActorState> withHistory(Start<M> start) {
-    var history = HistoryValue.EMPTY;
+  private List<ActorState> withHistories(Start<M> start) {
+    var nodes = new ArrayList<>(start.nodes);
+    actors.histories.forEach(it -> nodes.add(ActorState.of(it.initial)));
     for (var effect : start.effects) {
-      if (effect instanceof Effect.Tell<Envelope<M>> tell) {
-        history = history.with((HistoryValue.Entry) tell.note());
+      if (effect instanceof Effect.Tell<Envelope<M>>(int node, Object note)) {
+        nodes.set(node, actors.historyAt(node).after(nodes.get(node), note));
       }
     }
-    return Copy.with(start.nodes, ActorState.of(history));
+    return List.copyOf(nodes);
   }
 
   List<Effect.Send<Envelope<M>>> inFlightAtStart(int start) {
@@ -156,7 +157,7 @@ final class ActorNodes<M> {
   }
 
   List<Move<ActorState, Envelope<M>, ActorEvent>> moves(int node, ActorState value) {
-    if (node == actors.addresses.size() || value.status() == Status.CRASHED) {
+    if (node >= actors.addresses.size() || value.status() == Status.CRASHED) {
       return List.of();
     }
     var self = actors.addresses.get(node);
@@ -242,11 +243,28 @@ final class ActorNodes<M> {
                   new Move<>(
                       event,
                       it.next(),
-                      it.effects(),
+                      observed(event, it),
                       it.cost(),
                       fair && (metered || it.cost() == Move.FREE)));
       all.addAll(Details.distinct(moves));
       requireSameFields(self());
+    }
+
+    /// Returns the effects of a step, with the notes of its message and its change of state.
+    private List<Effect<Envelope<M>>> observed(
+        ActorEvent event, HandlerContext.Outcome<M> outcome) {
+      var effects = new ArrayList<Effect<Envelope<M>>>();
+      if (event instanceof ActorEvent.Receive it && !outcome.ignored()) {
+        var mail = new Envelope<>(it.from(), self(), it.message());
+        effects.addAll(actors.observers(new HistoryVariable.Received(mail)));
+      }
+      effects.addAll(outcome.effects());
+      var after = outcome.next().state();
+      var ofChange = actors.observers(new HistoryVariable.Changed(self(), value.state(), after));
+      if (!ofChange.isEmpty() && !Details.areSame(value.state(), after)) {
+        effects.addAll(ofChange);
+      }
+      return effects;
     }
 
     private List<HandlerContext.Outcome<M>> outcomes(

@@ -86,17 +86,20 @@ public interface ActorSystem<M>
     if (note instanceof HandlerContext.Failure failure) {
       throw failure.rethrow();
     }
-    return ActorState.of(((HistoryValue) value.state()).with((HistoryValue.Entry) note));
+    return built().actors.historyAt(node).after(value, note);
   }
 
   @Override
   default String name(int node) {
-    return isHiddenInDiagrams(node) ? "history" : built().actors.addresses.get(node).toString();
+    var actors = built().actors;
+    return isHiddenInDiagrams(node)
+        ? actors.historyAt(node).name
+        : actors.addresses.get(node).toString();
   }
 
   @Override
   default boolean isHiddenInDiagrams(int node) {
-    return node == built().actors.addresses.size();
+    return node >= built().actors.addresses.size();
   }
 
   @Override

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Effect;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
 import tern.checker.engine.Text;
@@ -46,10 +47,14 @@ public final class Actors<M> {
   final List<Property<World<M>>> properties = new ArrayList<>();
   final List<Predicate<World<M>>> bounds = new ArrayList<>();
   final List<Sequential<?, Object, Object>> models = new ArrayList<>();
+  final List<HistoryVariable<?>> histories = new ArrayList<>();
   private final List<Fairness<?>> fairness = new ArrayList<>();
   private final Map<String, Function<World<M>, ?>> variables = new LinkedHashMap<>();
   Link.Kind network = Link.Kind.BAG;
   @Nullable Function<ActorEvent, ?> actions;
+
+  /// The history variable that holds the operations, if there are `models`.
+  @Nullable HistoryVariable<HistoryValue> operations;
 
   /// A budget of crashes, which leave an actor with the given status.
   ///
@@ -89,10 +94,7 @@ public final class Actors<M> {
   @SuppressWarnings("unchecked") // an actor gets only the states that it has returned
   private <S> ActorGroup<S> add(
       String name, IntStream indices, Actor<S, M> actor, boolean symmetric) {
-    require(
-        NAME.matcher(name).matches() && !RESERVED.contains(name),
-        "an actor cannot be named \"" + name + "\"",
-        RESERVED.contains(name) ? "Tern uses that name" : "use a letter, then letters and digits");
+    requireName("an actor", name);
     require(!groups.containsKey(name), "two actors are named " + name, "rename one");
     int first = addresses.size();
     indices.forEach(index -> {
@@ -105,6 +107,16 @@ public final class Actors<M> {
     var group = new ActorGroup<S>(name, addresses.subList(first, addresses.size()), symmetric);
     groups.put(name, group);
     return group;
+  }
+
+  private void requireName(String subject, String name) {
+    var mistake = "%s cannot be named \"%s\"".formatted(subject, name);
+    require(!RESERVED.contains(name), mistake, "Tern uses that name");
+    require(NAME.matcher(name).matches(), mistake, "use a letter, then letters and digits");
+    require(
+        histories.stream().noneMatch(it -> it.name.equals(name)),
+        mistake,
+        "a history variable has that name");
   }
 
   /// Delivers messages in any order, each once. This is the default.
@@ -230,12 +242,49 @@ public final class Actors<M> {
     return check(Property.noDeadlock());
   }
 
-  /// Makes the [History] of the actors' [operations][Actor.Context#invoke] a part of the state, and
-  /// declares the invariant that it is linearizable.
+  /// Declares a [HistoryVariable], whose methods say which events update it.
+  public <H> HistoryVariable<H> history(String name, H initial) {
+    requireName("a history variable", name);
+    require(
+        !groups.containsKey(name) && !names.containsKey(name),
+        "an actor and a history variable are named " + name,
+        "rename one");
+    require(initial != null, "the history variable " + name + " begins as null", "");
+    return addHistory(name, initial);
+  }
+
+  private <H> HistoryVariable<H> addHistory(String name, H initial) {
+    var variable = new HistoryVariable<>(name, initial, histories.size());
+    histories.add(variable);
+    return variable;
+  }
+
+  /// Returns the effects that pass a note to each history variable that observes it.
+  List<Effect<Envelope<M>>> observers(Object note) {
+    return histories.stream()
+        .filter(it -> it.observes(note))
+        .<Effect<Envelope<M>>>map(it -> new Effect.Tell<>(addresses.size() + it.index, note))
+        .toList();
+  }
+
+  /// Returns the history variable that a node after those of the actors holds.
+  HistoryVariable<?> historyAt(int node) {
+    return histories.get(node - addresses.size());
+  }
+
+  /// Keeps the [History] of the actors' [operations][Actor.Context#invoke] in a history variable,
+  /// and declares the invariant that it is linearizable.
   @SuppressWarnings("unchecked") // an operation of another type throws, which is a violation
   public Actors<M> linearizable(String name, Sequential<?, ?, ?> model) {
     var untyped = (Sequential<?, Object, Object>) model;
     models.add(untyped);
+    if (operations == null) {
+      operations =
+          addHistory("history", HistoryValue.EMPTY)
+              .on(
+                  HistoryValue.Note.class::isInstance,
+                  (all, it) -> all.with((HistoryValue.Note) it));
+    }
     return always(name, world -> world.history().isLinearizable(untyped));
   }
 

@@ -24,8 +24,13 @@ final class Differences {
   private Differences() {}
 
   static List<String> between(@Nullable Object before, @Nullable Object after) {
+    return between("", before, after);
+  }
+
+  /// Returns the differences between two values of the variable `name`.
+  static List<String> between(String name, @Nullable Object before, @Nullable Object after) {
     var differences = new Differences();
-    differences.add("", before, after);
+    differences.add(name, before, after);
     return differences.lines;
   }
 

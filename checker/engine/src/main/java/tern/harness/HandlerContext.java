@@ -185,7 +185,9 @@ public final class HandlerContext<M> implements Actor.Context<M> {
           "sends %s to %s".formatted(message == null ? "null" : ValueFormat.text(message), to),
           message == null ? "" : "no actor has that address");
     }
-    effects.add(new Effect.Send<>(to.node(), new Envelope<>(self, to, message)));
+    var mail = new Envelope<>(self, to, message);
+    effects.add(new Effect.Send<>(to.node(), mail));
+    effects.addAll(actors.observers(new HistoryVariable.Sent(mail)));
   }
 
   @Override
@@ -233,26 +235,48 @@ public final class HandlerContext<M> implements Actor.Context<M> {
   }
 
   @Override
+  public void record(Object value) {
+    var observers = actors.observers(new HistoryVariable.Recorded(value));
+    if (observers.isEmpty()) {
+      throw mistake(
+          "records %s, which no history variable observes".formatted(ValueFormat.text(value)),
+          "declare history(name, initial).onRecord(type, update)");
+    }
+    effects.addAll(observers);
+  }
+
+  @Override
   public void invoke(Object operation) {
     if (pending) {
       throw mistake(
           "invokes " + ValueFormat.text(operation) + " while its last operation is pending",
           "call complete or abandon first");
     }
-    record(true, operation);
+    addEntry(true, operation);
   }
 
   @Override
   public void complete(Object result) {
-    if (!pending) {
-      throw mistake(
-          "completes an operation, but has none pending",
-          "call invoke first; a crash or abandon() ends an operation, so ignore a late reply");
-    }
-    record(false, result);
+    requirePending("completes");
+    addEntry(false, result);
   }
 
-  private void record(boolean invokes, @Nullable Object value) {
+  @Override
+  public void fail() {
+    requirePending("fails");
+    pending = false;
+    effects.addAll(actors.observers(new HistoryValue.Failed(self)));
+  }
+
+  private void requirePending(String verb) {
+    if (!pending) {
+      throw mistake(
+          verb + " an operation, but has none pending",
+          "call invoke first; a crash or abandon() ends an operation, so ignore a late reply");
+    }
+  }
+
+  private void addEntry(boolean invokes, @Nullable Object value) {
     if (actors.models.isEmpty()) {
       throw mistake("invokes an operation", "declare linearizable(name, model) to record it");
     }
@@ -260,8 +284,7 @@ public final class HandlerContext<M> implements Actor.Context<M> {
       throw mistake("records null in the history", "use a value such as Optional.empty()");
     }
     pending = invokes;
-    effects.add(
-        new Effect.Tell<>(actors.addresses.size(), new HistoryValue.Entry(self, invokes, value)));
+    effects.addAll(actors.observers(new HistoryValue.Entry(self, invokes, value)));
   }
 
   @Override

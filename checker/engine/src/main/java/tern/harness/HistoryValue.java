@@ -1,5 +1,6 @@
 package tern.harness;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,15 +16,45 @@ public record HistoryValue(List<Round> rounds) {
   /// One round. An actor has several invocations in it only if it has abandoned all but the last.
   public record Round(Map<Address, List<Object>> invoked, Map<Address, Object> completed) {}
 
-  /// An invocation or a completion, which an actor tells the node that holds the history.
-  record Entry(Address actor, boolean invokes, Object value) {
+  /// A note from an actor to the node that holds the history.
+  sealed interface Note {}
+
+  /// The end of an operation that has had no effect.
+  record Failed(Address actor) implements Note {
+    @Override
+    public String toString() {
+      return "its operation fails";
+    }
+  }
+
+  /// An invocation or a completion.
+  record Entry(Address actor, boolean invokes, Object value) implements Note {
     @Override
     public String toString() {
       return (invokes ? "invokes " : "completes its operation with ") + ValueFormat.text(value);
     }
   }
 
-  HistoryValue with(Entry entry) {
+  HistoryValue with(Note note) {
+    return switch (note) {
+      case Entry entry -> add(entry);
+      case Failed(var actor) -> withoutLastOf(actor);
+    };
+  }
+
+  /// Returns the history as it would be had an actor never invoked its pending operation.
+  private HistoryValue withoutLastOf(Address actor) {
+    var entries = entries();
+    var own = entries.stream().filter(it -> it.actor.equals(actor)).toList();
+    entries.remove(entries.lastIndexOf(own.getLast()));
+    var history = EMPTY;
+    for (var entry : entries) {
+      history = history.add(entry);
+    }
+    return history;
+  }
+
+  private HistoryValue add(Entry entry) {
     boolean opens = rounds.isEmpty() || (entry.invokes && !rounds.getLast().completed.isEmpty());
     var earlier = opens ? rounds : rounds.subList(0, rounds.size() - 1);
     var invoked = opens ? Map.<Address, List<Object>>of() : rounds.getLast().invoked;
@@ -37,16 +68,26 @@ public record HistoryValue(List<Round> rounds) {
     return new HistoryValue(Copy.with(earlier, new Round(invoked, completed)));
   }
 
+  private List<Entry> entries() {
+    var entries = new ArrayList<Entry>();
+    for (var round : rounds) {
+      new TreeMap<>(round.invoked)
+          .forEach((actor, all) -> all.forEach(it -> entries.add(new Entry(actor, true, it))));
+      new TreeMap<>(round.completed)
+          .forEach((actor, it) -> entries.add(new Entry(actor, false, it)));
+    }
+    return entries;
+  }
+
   History<Object, Object> history() {
     var history = new History<Object, Object>();
-    for (var round : rounds) {
-      for (var invoked : new TreeMap<>(round.invoked).entrySet()) {
-        for (var operation : invoked.getValue()) {
-          history.abandon(invoked.getKey());
-          history.invoke(invoked.getKey(), operation);
-        }
+    for (var it : entries()) {
+      if (it.invokes) {
+        history.abandon(it.actor);
+        history.invoke(it.actor, it.value);
+      } else {
+        history.complete(it.actor, it.value);
       }
-      new TreeMap<>(round.completed).forEach(history::complete);
     }
     return history;
   }

@@ -481,7 +481,12 @@ public final class Walk<S, N, M, E> {
         return discard(on, (link, all) -> channels.disconnect(link, all, sender));
       }
       case Effect.Tell<M>(int node, Object note) -> {
-        nodes = with(nodes, node, system.told(node, nodes.get(node), note));
+        var before = nodes.get(node);
+        nodes = with(nodes, node, system.told(node, before, note));
+        if (note instanceof HistoryVariable.Observation) {
+          var changes = Differences.between(system.name(node), before, nodes.get(node));
+          return changes.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", changes));
+        }
         var whom = system.isHiddenInDiagrams(node) ? "" : "tells " + system.name(node) + " ";
         return Optional.of(whom + ValueFormat.labelled(note));
       }

@@ -23,8 +23,8 @@ import tern.checker.engine.reflect.PerClass;
 import tern.harness.ActorState.Status;
 
 /// A state of an [ActorSystem]: the state of each actor, the messages in flight, the budgets and
-/// the history. A search evaluates a property once for each combination of the parts that the
-/// property reads, so a property that reads less is faster.
+/// the history variables. A search evaluates a property once for each combination of the parts that
+/// the property reads, so a property that reads less is faster.
 ///
 /// @param <M> a message
 public final class World<M> {
@@ -167,6 +167,12 @@ public final class World<M> {
     return rounds().history();
   }
 
+  /// Returns the value of a history variable.
+  @SuppressWarnings("unchecked") // the node holds only values of this variable
+  public <H> H history(HistoryVariable<H> variable) {
+    return (H) nodes.get(actors.addresses.size() + variable.index).state();
+  }
+
   /// Whether the system records a history, and no operation in it has completed.
   boolean lacksResults() {
     return !actors.models.isEmpty()
@@ -174,9 +180,7 @@ public final class World<M> {
   }
 
   private HistoryValue rounds() {
-    return actors.models.isEmpty()
-        ? HistoryValue.EMPTY
-        : (HistoryValue) nodes.get(actors.addresses.size()).state();
+    return actors.operations == null ? HistoryValue.EMPTY : history(actors.operations);
   }
 
   /// Returns the history as a drawing if it is not linearizable, or else an empty string.
@@ -191,8 +195,9 @@ public final class World<M> {
   }
 
   /// Returns the whole state as variables, as trace files and `tern find` name them. Each actor or
-  /// group is a variable, and so is the [#network]. The variables `timers`, `crashed`,
-  /// `restarting`, `spent`, `history` and `pending` exist if the system declares such a thing.
+  /// group is a variable, and so are the [#network] and each [HistoryVariable]. The variables
+  /// `timers`, `crashed`, `restarting`, `spent`, `history` and `pending` exist if the system
+  /// declares such a thing.
   public Map<String, Object> variables() {
     var variables = new LinkedHashMap<String, Object>();
     for (var group : actors.groups.values()) {
@@ -214,6 +219,7 @@ public final class World<M> {
           "spent",
           budgets.collect(toMap(Map.Entry::getKey, it -> it.getValue() - left(it.getKey()))));
     }
+    actors.histories.forEach(it -> variables.put(it.name, history(it)));
     if (!actors.models.isEmpty()) {
       variables.put("history", rounds().rounds());
       variables.put("pending", actorsThat(ActorState::pending));
