@@ -125,7 +125,14 @@ final class ActorNodes<M> {
     actors.histories.forEach(it -> nodes.add(ActorState.of(it.initial)));
     for (var effect : start.effects) {
       if (effect instanceof Effect.Tell<Envelope<M>>(int node, Object note)) {
-        nodes.set(node, actors.historyAt(node).after(nodes.get(node), note));
+        var variable = actors.historyAt(node);
+        var before = nodes.get(node);
+        long fingerprint = MutationFingerprint.of(before);
+        nodes.set(node, variable.after(before, note));
+        if (MutationFingerprint.differs(fingerprint, before)) {
+          throw MutationFingerprint.changed(
+              "the history variable " + variable.name + " is changed in place");
+        }
       }
     }
     return List.copyOf(nodes);

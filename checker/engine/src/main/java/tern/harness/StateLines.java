@@ -12,8 +12,8 @@ import tern.checker.engine.NodeSystem;
 import tern.harness.ActorState.Status;
 import tern.harness.page.PageState;
 
-/// Describes a whole state in a diagram: a line for each node, and one for the messages in flight.
-/// Long lines are cut short.
+/// Describes a whole state in a diagram: a line for each node and history variable, and one for the
+/// messages in flight. Long lines are cut short.
 final class StateLines {
   private StateLines() {}
 
@@ -33,6 +33,13 @@ final class StateLines {
     }
     var lines = new ArrayList<String>();
     shown.forEach(it -> lines.add(system.name(it) + ": " + node(state.nodes().get(it))));
+    for (int node = 0; node < state.nodes().size(); node++) {
+      if (system.isHiddenInDiagrams(node)
+          && state.nodes().get(node) instanceof ActorState it
+          && !(it.state() instanceof HistoryValue)) { // the operations get a drawing of their own
+        lines.add(system.name(node) + ": " + node(it));
+      }
+    }
     var inFlight =
         IntStream.range(0, state.links().size())
             .boxed()

@@ -83,6 +83,7 @@ class HistoryVariableTest {
     var violation = Check.of(new Kafka(true)).run().violations().getFirst();
     assertEquals("✗ AckedSurvives does not hold after 5 steps", violation.what());
     assertTrue(violation.text().contains("acked: false → true"), violation::text);
+    assertTrue(violation.text().contains("• acked: true"), violation::text);
     assertEquals(true, violation.path().last().variables().get("acked"));
     var found = Fuzz.of(new Kafka(true)).seed(1).events(2_000).run().violations();
     assertEquals(5, requireNonNull(found.get("AckedSurvives")).steps().size());
@@ -181,6 +182,17 @@ class HistoryVariableTest {
   @Test
   void mistakesAreRefused() {
     assertRefused("which no history variable observes", system -> system.history("seen", Set.of()));
+    assertRefused(
+        "sent is changed in place",
+        system ->
+            system
+                .history("sent", new ArrayList<Integer>())
+                .onSend(
+                    Integer.class,
+                    (all, it) -> {
+                      all.add(it.message());
+                      return all;
+                    }));
     assertRefused("are named echo", system -> system.history("echo", 0));
     assertRefused("Tern uses that name", system -> system.history("network", 0));
     assertRefused(
