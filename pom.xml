@@ -23,6 +23,7 @@
     <module>checker/jqwik</module>
     <module>checker/tla</module>
     <module>checker/examples</module>
+    <module>checker/assignments</module>
     <module>checker/binding</module>
     <module>checker/ceph</module>
     <module>checker/lab</module>

@@ -22,7 +22,7 @@ final class HelpLayout {
       List.of(
           "Verify: check explore find liveness fuzz",
           "Traces: explain replay validate",
-          "Learn and run: page run ceph",
+          "Learn and run: page assignment run ceph",
           "Reference: findings models properties repairs assertions",
           "Advanced: conform diff killpoints",
           "Other: help version completion serve");

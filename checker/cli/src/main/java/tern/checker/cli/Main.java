@@ -81,6 +81,7 @@ public final class Main {
           CephCommand.class,
           PageCommand.class,
           ServeCommand.class,
+          AssignmentCommand.class,
           ModelsCommand.class,
           PropertiesCommand.class,
           RepairsCommand.class,

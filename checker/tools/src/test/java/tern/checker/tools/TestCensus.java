@@ -6,6 +6,7 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.MethodModel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
@@ -43,9 +44,11 @@ final class TestCensus {
   static SortedSet<String> notRun(Path target)
       throws IOException, ParserConfigurationException, SAXException {
     var tests = new TreeSet<String>();
+    var superclasses = new HashMap<String, String>();
     for (var file : files(target.resolve("test-classes"), ".class")) {
       var type = ClassFile.of().parse(file);
       var name = type.thisClass().asSymbol().displayName();
+      type.superclass().ifPresent(it -> superclasses.put(name, it.asSymbol().displayName()));
       type.methods().stream()
           .filter(TestCensus::isTest)
           .forEach(it -> tests.add(name + "#" + it.methodName().stringValue()));
@@ -59,7 +62,9 @@ final class TestCensus {
         var type = test.getAttribute("classname").replaceFirst(".*\\.", "");
         var name = type + "#" + test.getAttribute("name").split("\\W", 2)[0];
         if (test.getElementsByTagName("skipped").getLength() == 0 || name.equals(NOT_AS_ROOT)) {
-          tests.remove(name);
+          if (!tests.remove(name)) { // an inherited test is reported under the subclass
+            tests.remove(superclasses.get(type) + name.substring(type.length()));
+          }
         }
       }
     }
