@@ -37,6 +37,13 @@
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <!-- Random behaviours of the spec and the kernel, for the replay properties. -->
+    <dependency>
+      <groupId>${project.groupId}</groupId>
+      <artifactId>jqwik</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -1,5 +1,8 @@
 package tern.checker.ceph.spec;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,6 +19,7 @@ import tern.checker.ceph.model.ModelFile;
 import tern.checker.tlc.TlcSpec;
 import tern.kernel.Repair;
 import tern.tla.config.Config;
+import tern.tla.support.Cleanup;
 
 /// Loads the spec and its models, for tests that run TLC.
 final class Specs {
@@ -69,6 +73,23 @@ final class Specs {
 
   static TlcSpec spec(String module, Config config) {
     return new TlcSpec(HOME.resolve(module + ".tla"), config.text());
+  }
+
+  /// Returns `Migration.tla`, extended with any constants that a `.cfg` file cannot express. The
+  /// root module of `tern check` also holds the properties, and takes far longer to load.
+  static TlcSpec migration(Config config) {
+    if (config.definitions().isEmpty()) {
+      return spec("Migration", config);
+    }
+    var module = Cleanup.temporaryDirectory().resolve("Extended.tla");
+    try {
+      Files.writeString(
+          module,
+          "---- MODULE Extended ----\nEXTENDS Migration\n" + config.definitions() + "====\n");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return new TlcSpec(module, config.text(), List.of(HOME));
   }
 
   /// Returns the configuration of a model with all repairs enabled.

@@ -1,16 +1,17 @@
 package tern.checker.ceph.spec;
 
-import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import net.jqwik.api.AfterFailureMode;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -22,121 +23,150 @@ import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
-import tern.checker.ceph.codec.ClusterCodec;
 import tern.checker.ceph.codec.EventCodec;
-import tern.checker.ceph.codec.ModelCodec;
-import tern.checker.ceph.model.ModelFile;
+import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
-import tern.checker.engine.Path;
+import tern.checker.engine.StateGraph;
 import tern.checker.explore.ClusterSystem;
-import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.TraceStep;
+import tern.checker.tlc.TlcJar;
+import tern.jqwik.Behaviours;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Model;
+import tern.spec.Behaviour;
+import tern.spec.Spec;
 
-/// Replays random traces of TLC on the kernel, and random traces of the kernel on the spec. A
-/// failure shrinks to a short trace and prints as a sequence diagram.
+/// Replays behaviours of the spec on the kernel, and behaviours of the kernel on the spec. A random
+/// behaviour that fails shrinks to a few steps, and prints as a sequence diagram. The model's name
+/// and the steps in the message reproduce the failure.
 ///
-/// Run them alone with `mvn -Preplay -Dquick test`.
+/// Run these tests alone with `mvn -Preplay -Dquick test`.
 @Tag("larger-when-exhaustive")
-@PropertyDefaults(shrinking = ShrinkingMode.FULL)
+@PropertyDefaults(
+    tries = 15,
+    shrinking = ShrinkingMode.FULL,
+    afterFailure = AfterFailureMode.RANDOM_SEED)
 class TraceReplayProperties {
   private static final boolean EXHAUSTIVE = System.getProperty("excludedGroups", "").isEmpty();
-  private static final Set<String> ACTIONS = new EventCodec().names().keySet();
-  private static final Map<String, Replays> REPLAYS = new ConcurrentHashMap<>();
+  private static final int MODELS_PER_PROTOCOL = EXHAUSTIVE ? 3 : 1;
+  private static final int STEPS = EXHAUSTIVE ? 120 : 60;
+  private static final EventCodec EVENTS = new EventCodec();
 
-  /// Every action occurs in one of these models. Each needs a TLC process of its own, so plain `mvn
-  /// verify` takes only the first, and the model of Reef.
-  private static final List<ModelFile> MODELS =
-      Stream.concat(
-              Specs.reaching(ACTIONS).stream().limit(EXHAUSTIVE ? Long.MAX_VALUE : 1),
-              Stream.of(Specs.ofReef()))
-          .toList();
+  /// New random models for each run. They are few, because each needs a TLC process.
+  private static final List<ReplayModel> MODELS = new ArrayList<>();
+
+  record Sample(ReplayModel model, Behaviour behaviour) {}
 
   @BeforeContainer
-  static void startTlc() {
-    MODELS.parallelStream().forEach(file -> REPLAYS.put(file.name(), new Replays(file)));
+  static void drawModels() {
+    MODELS.addAll(
+        Stream.of(Protocol.values())
+            .flatMap(protocol -> Collections.nCopies(MODELS_PER_PROTOCOL, protocol).stream())
+            .parallel()
+            .map(protocol -> ReplayModel.random(new Random().nextLong(), protocol))
+            .toList());
   }
 
   @AfterContainer
-  static void closeAll() {
-    REPLAYS.values().forEach(Replays::close);
-    REPLAYS.clear();
+  static void stopTlc() {
+    MODELS.forEach(ReplayModel::close);
+    MODELS.clear();
+  }
+
+  @Example
+  void theKernelTakesEveryEdgeOfOneModel() {
+    var file = Specs.model(EXHAUSTIVE ? "cancel" : "handover");
+    var model = file.model(Protocol.SEED);
+    var spec = Spec.of(Specs.migration(file.config()), TlcJar.bundled());
+
+    var coverage = spec.cover(() -> new KernelDriver(model));
+
+    // The counts show that the kernel has no further edges.
+    var graph = explore(model);
+    assertEquals(graph.size(), coverage.states());
+    assertEquals(graph.transitions(), coverage.edges());
+  }
+
+  @Property
+  void theKernelReplaysEveryBehaviourOfTheSpec(@ForAll("ofTheSpec") Sample sample) {
+    sample.model.onKernel(sample.behaviour);
+  }
+
+  @Property
+  void theSpecAllowsEveryBehaviourOfTheKernel(@ForAll("ofTheKernel") Sample sample) {
+    sample.model.onSpec(sample.behaviour);
   }
 
   @Provide
-  Arbitrary<Trace> tlcTraces() {
-    return Arbitraries.fromGenerator(random -> anyModel(random).tlcTrace(random));
+  Arbitrary<Sample> ofTheSpec() {
+    return samples(model -> model.spec);
   }
 
   @Provide
-  Arbitrary<Trace> kernelTraces() {
-    return Arbitraries.fromGenerator(random -> anyModel(random).kernelTrace(random));
+  Arbitrary<Sample> ofTheKernel() {
+    return samples(model -> model.kernel);
   }
 
-  @Property(tries = 300)
-  void theKernelReplaysEveryTraceOfTlc(@ForAll("tlcTraces") Trace trace) {
-    replays(trace.model()).onKernel(trace);
+  private static Arbitrary<Sample> samples(Function<ReplayModel, Spec> side) {
+    return Arbitraries.randomValue(random -> MODELS.get(random.nextInt(MODELS.size())))
+        .flatMap(model -> Behaviours.of(side.apply(model), STEPS).map(it -> new Sample(model, it)));
   }
 
-  @Property(tries = 40)
-  void theSpecAllowsEveryTraceOfTheKernel(@ForAll("kernelTraces") Trace trace) {
-    replays(trace.model()).onSpec(trace);
+  /// Tries more behaviours in both directions, as there are more models in this tier.
+  @Property(tries = 60)
+  @Tag("exhaustive")
+  void manyBehavioursReplay(
+      @ForAll("ofTheSpec") Sample spec, @ForAll("ofTheKernel") Sample kernel) {
+    spec.model.onKernel(spec.behaviour);
+    kernel.model.onSpec(kernel.behaviour);
   }
 
-  /// Checks a shortest kernel trace for each action against the spec, because random traces may
-  /// miss a rare action.
+  /// Replays a shortest behaviour of the kernel for each action, because random behaviours may miss
+  /// a rare action.
   @Example
   @Tag("exhaustive")
-  void theSpecAllowsATraceWithEachAction() {
-    var missing = new TreeSet<>(ACTIONS);
-    for (var file : MODELS) {
-      // The longest traces contain most of the other actions.
-      for (var trace : shortest(file, missing).reversed()) {
-        if (missing.contains(trace.actions().getLast().name())) {
-          replays(file).onSpec(trace);
-          trace.actions().forEach(action -> missing.remove(action.name()));
+  void theSpecAllowsABehaviourWithEachAction() {
+    var missing = new TreeSet<>(EVENTS.names().keySet());
+    var files = new ArrayList<>(Specs.reaching(missing));
+    files.add(Specs.ofReef());
+    for (var file : files) {
+      try (var model = new ReplayModel(file.name(), file.config())) {
+        // The longest behaviours contain most of the other actions.
+        for (var events : shortest(model.model, missing).reversed()) {
+          if (missing.contains(EventCodec.name(events.getLast()))) {
+            var steps = events.stream().map(it -> EVENTS.encode(it).toString());
+            model.onSpec(model.kernel.behaviour(steps.collect(joining(", "))));
+            events.forEach(it -> missing.remove(EventCodec.name(it)));
+          }
         }
       }
     }
     assertEquals(Set.of(), missing);
   }
 
-  /// Returns a shortest trace for each of the actions that occurs in a model.
-  private static List<Trace> shortest(ModelFile file, Set<String> actions) {
-    var system = new ClusterSystem(ModelCodec.decode(file.config().constants()));
-    var graph = new Explorer(1).explore(system, List.of(), Limits.NONE, ExploreProgress.NONE);
+  /// Returns the events of a shortest behaviour for each of these actions that occurs in a model.
+  private static List<List<Event>> shortest(Model model, Set<String> actions) {
+    var graph = explore(model);
     var left = new TreeSet<>(actions);
-    var traces = new ArrayList<Trace>();
+    var behaviours = new ArrayList<List<Event>>();
     for (int number = 0; number < graph.size() && !left.isEmpty(); number++) {
       int from = number;
       graph.forEachStep(
           from,
-          (event, to) -> {
-            if (left.remove(event.getClass().getSimpleName())) {
-              traces.add(trace(file, graph.path(from), event, graph.state(to)));
+          (event, _) -> {
+            if (left.remove(EventCodec.name(event))) {
+              var before = graph.path(from).steps().stream().map(step -> step.event());
+              behaviours.add(Stream.concat(before, Stream.of(event)).toList());
             }
           });
     }
-    return traces;
+    return behaviours;
   }
 
-  private static Trace trace(ModelFile file, Path<Cluster, Event> path, Event last, Cluster end) {
-    var replays = replays(file);
-    var steps = new ArrayList<TraceStep>();
-    steps.add(new TraceStep(ActionCall.INIT, new ClusterCodec().encode(path.initial())));
-    path.steps().forEach(step -> steps.add(replays.step(step.event(), step.next())));
-    steps.add(replays.step(last, end));
-    return new Trace(file, steps);
-  }
-
-  private static Replays anyModel(Random random) {
-    return replays(MODELS.get(random.nextInt(MODELS.size())));
-  }
-
-  private static Replays replays(ModelFile file) {
-    return requireNonNull(REPLAYS.get(file.name()));
+  private static StateGraph<Cluster, Event> explore(Model model) {
+    return new Explorer(1)
+        .explore(new ClusterSystem(model), List.of(), Limits.NONE, ExploreProgress.NONE);
   }
 }
