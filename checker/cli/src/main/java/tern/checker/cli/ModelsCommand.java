@@ -12,7 +12,7 @@ import tern.kernel.journal.Entry;
     description = {
       "Lists the models and their purposes.",
       "Commands that take a Java class also take these examples of other protocols: "
-          + "abd-register, paxos, raft-election, two-phase-commit.",
+          + "abd-register, paxos, paxos-retry, raft-election, raft-log, two-phase-commit.",
       "Exit code: 0.",
     },
     footer = {"  tern models", "  tern models | grep stop"})

@@ -94,7 +94,7 @@ final class PageGraphTest {
     return Stream.of(
         new TwoPhase(2, 1, false),
         new RaftElection(2, 2, 1, false),
-        new AbdRegister(1, 1, 1, 2, false),
+        new AbdRegister(1, 1, 1, 2, false, false),
         new LeaseLock(2, 2),
         new Chatter(1),
         Unreliable.of(new Chatter(0), 2, Fault.values()));
@@ -127,7 +127,7 @@ final class PageGraphTest {
         Map.of(
             "history.writer #1", "Write(value=1) pending (since time 3)",
             "history.reader1 #1", "Read → 0 (time 1–2)");
-    var states = whole(new AbdRegister(1, 1, 1, 1, false)).states;
+    var states = whole(new AbdRegister(1, 1, 1, 1, false, false)).states;
     assertTrue(states.stream().anyMatch(it -> it.entrySet().containsAll(wanted.entrySet())));
   }
 

@@ -1,5 +1,6 @@
 package tern.examples.actors;
 
+import java.util.Optional;
 import java.util.Set;
 import tern.harness.Actor;
 import tern.harness.ActorSystem;
@@ -9,20 +10,40 @@ import tern.harness.Copy;
 import tern.harness.Register;
 
 /// The replicated register of Attiya, Bar-Noy and Dolev, for one writer. A write stores a value
-/// with a new version at a majority of replicas. A read asks a majority for their values, and
+/// with a new timestamp at a majority of replicas. A read asks a majority for their values, and
 /// writes the newest back to a majority before it returns, so that no later read can return an
 /// older one.
-///
-/// The writer writes 1, 2 and so on, so each value serves as its own version.
 ///
 /// @param writes the number of writes, one after the other
 /// @param reads the number of reads by each reader, one after the other
 /// @param skipsWriteBack the mistake of returning from a read without writing back
-public record AbdRegister(int replicas, int writes, int readers, int reads, boolean skipsWriteBack)
+/// @param timestamps whether values are letters, each in a [Pair] with a timestamp. Otherwise the
+///   writer writes 1, 2 and so on, so that each value serves as its own timestamp.
+public record AbdRegister(
+    int replicas, int writes, int readers, int reads, boolean skipsWriteBack, boolean timestamps)
     implements ActorSystem<AbdRegister.Message> {
 
   public AbdRegister() {
-    this(3, 1, 1, 2, false);
+    this(3, 1, 1, 2, false, false);
+  }
+
+  public record Pair(int timestamp, String value) {}
+
+  /// Returns the version that the `n`th write stores, or the initial one for 0.
+  private Object version(int n) {
+    return timestamps ? new Pair(n, Character.toString('x' + n % 3)) : n;
+  }
+
+  private static Object valueOf(Object version) {
+    return version instanceof Pair it ? it.value() : version;
+  }
+
+  private static Object newer(Object held, Object other) {
+    return switch (held) {
+      case Pair it -> it.timestamp() < ((Pair) other).timestamp() ? other : held;
+      case Integer it -> Math.max(it, (Integer) other);
+      default -> other;
+    };
   }
 
   /// A message. A reply repeats the client's number for the operation.
@@ -30,9 +51,9 @@ public record AbdRegister(int replicas, int writes, int readers, int reads, bool
 
   public record Query(int operation) implements Message {}
 
-  public record Value(int operation, int value) implements Message {}
+  public record Value(int operation, Object value) implements Message {}
 
-  public record Store(int operation, int value) implements Message {}
+  public record Store(int operation, Object value) implements Message {}
 
   public record Stored(int operation) implements Message {}
 
@@ -43,41 +64,41 @@ public record AbdRegister(int replicas, int writes, int readers, int reads, bool
   }
 
   /// A client's state, with the number of its last operation and the replies in this phase.
-  public record State(Phase phase, int operation, int value, Set<Address> replied) {}
+  public record State(Phase phase, int operation, Object value, Set<Address> replied) {}
 
-  record Replica() implements Actor<Integer, Message> {
+  record Replica(Object initial) implements Actor<Object, Message> {
     @Override
-    public Integer start(Context<Message> me) {
-      return 0;
+    public Object start(Context<Message> me) {
+      return initial;
     }
 
     @Override
-    public Integer receive(Integer held, Address from, Message message, Context<Message> me) {
-      if (message instanceof Store(int operation, int value)) {
+    public Object receive(Object held, Address from, Message message, Context<Message> me) {
+      if (message instanceof Store(int operation, Object value)) {
         me.send(from, new Stored(operation));
-        return Math.max(held, value);
+        return newer(held, value);
       }
       me.send(from, new Value(((Query) message).operation(), held));
       return held;
     }
   }
 
-  record Client(boolean writer, int operations, int majority, boolean skipsWriteBack)
-      implements Actor<State, Message> {
+  record Client(AbdRegister register, boolean writer) implements Actor<State, Message> {
     @Override
     public State start(Context<Message> me) {
-      return new State(Phase.IDLE, 0, 0, Set.of());
+      return new State(Phase.IDLE, 0, unknown(), Set.of());
     }
 
     @Override
     public void steps(State now, Steps<State, Message> steps) {
       int next = now.operation() + 1;
-      if (now.phase() == Phase.IDLE && next <= operations) {
+      if (now.phase() == Phase.IDLE && next <= (writer ? register.writes() : register.reads())) {
         steps.add(
             writer ? "Write" : "Read",
             me -> {
-              me.invoke(writer ? new Register.Write<>(next) : new Register.Read<>());
-              return writer ? store(next, next, me) : query(next, me);
+              var version = register.version(next);
+              me.invoke(writer ? new Register.Write<>(valueOf(version)) : new Register.Read<>());
+              return writer ? store(next, version, me) : query(next, me);
             });
       }
     }
@@ -85,15 +106,15 @@ public record AbdRegister(int replicas, int writes, int readers, int reads, bool
     @Override
     public State receive(State now, Address from, Message message, Context<Message> me) {
       var replied = Copy.with(now.replied(), from);
-      boolean enough = replied.size() == majority;
+      boolean enough = replied.size() == register.replicas() / 2 + 1;
       return switch (message) {
-        case Value(int id, int value)
+        case Value(int id, var value)
             when id == now.operation() && now.phase() == Phase.QUERYING -> {
-          int newest = Math.max(now.value(), value);
+          var newest = newer(now.value(), value);
           if (!enough) {
             yield new State(now.phase(), id, newest, replied);
           }
-          yield skipsWriteBack ? complete(id, newest, me) : store(id, newest, me);
+          yield register.skipsWriteBack() ? complete(id, newest, me) : store(id, newest, me);
         }
         case Stored(int id) when id == now.operation() && now.phase() == Phase.STORING ->
             enough
@@ -103,28 +124,32 @@ public record AbdRegister(int replicas, int writes, int readers, int reads, bool
       };
     }
 
-    private static State query(int operation, Context<Message> me) {
-      me.broadcast(me.group("replica"), new Query(operation));
-      return new State(Phase.QUERYING, operation, 0, Set.of());
+    /// Returns the version that a client holds before it has heard of any.
+    private Object unknown() {
+      return register.timestamps() ? Optional.empty() : 0;
     }
 
-    private static State store(int operation, int value, Context<Message> me) {
+    private State query(int operation, Context<Message> me) {
+      me.broadcast(me.group("replica"), new Query(operation));
+      return new State(Phase.QUERYING, operation, unknown(), Set.of());
+    }
+
+    private static State store(int operation, Object value, Context<Message> me) {
       me.broadcast(me.group("replica"), new Store(operation, value));
       return new State(Phase.STORING, operation, value, Set.of());
     }
 
-    private static State complete(int operation, int value, Context<Message> me) {
-      me.complete(value);
-      return new State(Phase.IDLE, operation, 0, Set.of());
+    private State complete(int operation, Object value, Context<Message> me) {
+      me.complete(valueOf(value));
+      return new State(Phase.IDLE, operation, register.timestamps() ? value : unknown(), Set.of());
     }
   }
 
   @Override
   public void define(Actors<Message> system) {
-    int majority = replicas / 2 + 1;
-    system.add("writer", new Client(true, writes, majority, false));
-    system.addSymmetric("replica", replicas, new Replica());
-    system.addSymmetric("reader", readers, new Client(false, reads, majority, skipsWriteBack));
-    system.ordered().linearizable("Linearizable", new Register<>(0));
+    system.add("writer", new Client(this, true));
+    system.addSymmetric("replica", replicas, new Replica(version(0)));
+    system.addSymmetric("reader", readers, new Client(this, false));
+    system.ordered().linearizable("Linearizable", new Register<>(valueOf(version(0))));
   }
 }

@@ -17,7 +17,9 @@ public final class Examples {
       Map.of(
           "two-phase-commit", "actors.TwoPhase",
           "paxos", "actors.Paxos",
+          "paxos-retry", "actors.PaxosRetry",
           "raft-election", "actors.RaftElection",
+          "raft-log", "actors.RaftLog",
           "abd-register", "actors.AbdRegister");
 
   /// The short names, in alphabetical order.
