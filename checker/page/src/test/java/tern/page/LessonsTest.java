@@ -108,9 +108,9 @@ final class LessonsTest {
   @Test
   void theTextbookComesFirstAndCephKeepsItsNumbers() {
     assertEquals(
-        "A B C D 1 2 3 4 5 6 7 8 9 10 11",
+        "A B C D E 1 2 3 4 5 6 7 8 9 10 11",
         LESSONS.stream().map(Lesson::label).collect(joining(" ")));
-    assertEquals("freeze", LESSONS.get(6).id());
+    assertEquals("freeze", LESSONS.get(7).id());
   }
 
   @Test

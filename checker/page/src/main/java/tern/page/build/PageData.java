@@ -60,15 +60,20 @@ public final class PageData {
                     : ModelOptions.with(name, set));
     add(course, home.resolve(LESSONS).resolve("textbook"), i -> Character.toString('A' + i));
     add(course, home.resolve(LESSONS), i -> String.valueOf(i + 1));
+    files(home.resolve(LESSONS).resolve("former")).forEach(course::addStates);
     return course;
   }
 
   private static void add(Course course, Path directory, IntFunction<String> label) {
+    var files = files(directory);
+    for (int i = 0; i < files.size(); i++) {
+      course.add(files.get(i), label.apply(i));
+    }
+  }
+
+  private static List<Path> files(Path directory) {
     try (var all = Files.list(directory)) {
-      var files = all.filter(it -> it.toString().endsWith(".md")).sorted().toList();
-      for (int i = 0; i < files.size(); i++) {
-        course.add(files.get(i), label.apply(i));
-      }
+      return all.filter(it -> it.toString().endsWith(".md")).sorted().toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

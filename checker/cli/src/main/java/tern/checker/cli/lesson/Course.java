@@ -59,12 +59,22 @@ public final class Course {
           "%s:1: %s has the same address, #lesson=%s; rename one of the files, or name it only once"
               .formatted(path, other, file.id()));
     }
+    var parts = checked(path, file);
+    lessons.add(new Lesson(file.id(), label, file.title(), file.idea(), parts, file.concept()));
+    return lessons.getLast();
+  }
+
+  /// Adds the states of a lesson's tasks, so that their addresses open, but not the lesson.
+  public void addStates(Path path) {
+    checked(path, LessonFile.read(path));
+  }
+
+  private Map<String, Task> checked(Path path, LessonFile file) {
     var parts = new LinkedHashMap<String, Task>();
     file.parts()
         .forEach((part, task) ->
             parts.put(part, task.checked(referee(path, task), part.equals("predict"))));
-    lessons.add(new Lesson(file.id(), label, file.title(), file.idea(), parts, file.concept()));
-    return lessons.getLast();
+    return parts;
   }
 
   private TaskSolver referee(Path path, UncheckedTask task) {
