@@ -18,22 +18,31 @@ export function ceph(setting) {
   const config = configOf(setting);
   const remedies = Object.entries(model(setting.model)?.repairs ?? {}).map(([property, repair]) => `${property}=${repair}`);
   const manyAttempts = Number([...config.matchAll(/^MaxExports=(\d+)/gm)].pop()?.[1]) > 1;
-  return ask('begin', config, setting.repairs, setting.rules, remedies.join(' ')).problem ?? {
+  const { problem } = ask('begin', config, setting.repairs, setting.rules, remedies.join(' '));
+  if (problem) return problem;
+  const initial = ask('look', 0).ranks;
+  return {
     take: title => ask('take', title).problem ?? '',
     back: steps => void ask('back', steps),
     holds: goal => ask('holds', goal),
-    look: at => look(at, manyAttempts),
+    look: at => look(at, initial, manyAttempts),
   };
 }
 
-/** @param {number} at @param {boolean} manyAttempts whether messages must show the number of their export attempt @returns {Look} */
-function look(at, manyAttempts) {
+/**
+ * @param {number} at
+ * @param {Rank[]} initial the ranks before the first step
+ * @param {boolean} manyAttempts whether messages must show the number of their export attempt
+ * @returns {Look}
+ */
+function look(at, initial, manyAttempts) {
   const { scenes, ranks, clients, map, letters, offers, ending } = ask('look', at);
   const outsider = (/** @type {string} */ name, /** @type {Node['fields']} */ fields) => ({ name, status: '', down: false, fields, neutral: true });
+  const written = (/** @type {Rank} */ rank) => scenes.slice(0, at).flatMap(it => (it.at === rank.name && it.written) || []);
   const monitors = [...offers, ...scenes].some(it => it.at === 'monitor') || letters.some(it => it.from === 'monitor');
   return {
     scenes, ending, shared: [], properties: [],
-    nodes: [...ranks.map(server), ...clients.map(name => outsider(name, [['role', 'client']])), ...(monitors ? [outsider('monitor', [['last update', map]])] : [])],
+    nodes: [...ranks.map((it, i) => server({ ...it, durable: [...initial[i].durable, ...written(it)] })), ...clients.map(name => outsider(name, [['role', 'client']])), ...(monitors ? [outsider('monitor', [['last update', map]])] : [])],
     letters: letters.map(it => ({ ...it, says: `“${it.says}”`, attempt: manyAttempts || /\bt[2-9]/.test(it.name) ? /\bt\d+/.exec(it.name)?.[0] : undefined })),
     offers: offers.map(it => ({ ...it, mishap: MISHAPS[it.title.split('~')[1]], note: note(it, letters) })),
   };

@@ -1,5 +1,5 @@
 /**
- * Renders the left panel: a lesson's introduction with links to its parts, or the description of a finding or a trace.
+ * Renders the left panel: a lesson's introduction with links to its parts, or the description of a finding or an exercise.
  * @import {Finding, Lesson} from 'tern/types.js'
  */
 import { html, nothing } from 'lit-html';
@@ -15,11 +15,10 @@ import { LEVELS, named } from 'tern/words.js';
 let unfolded = '';
 
 export function lesson() {
-  const { place, trace } = state;
+  const { place } = state;
   const [taught, found] = [lessonOf(place), findingOf(place)];
   if (taught) return html`${introduction(`Lesson ${taught.label}`, taught.title, prose(taught.idea), place.part !== partsOf(taught)[0])}${parts(taught)}`;
   if (found) return finding(found);
-  if (trace) return introduction('A trace', trace.name, [trace.headline, ...trace.lines].filter(Boolean).map(text => html`<p class="verbatim">${text}</p>`));
   return introduction('An exercise', named(place), html`<p>Click a message to deliver it, or a button to let a node act, until you have reached the goal.</p>
     <p><a href=${write({ ...place, goal: '', task: '' })}>Play freely from here</a></p>`);
 }

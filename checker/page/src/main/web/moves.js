@@ -5,8 +5,9 @@
 import { html, nothing } from 'lit-html';
 import { held } from 'tern/ceph.js';
 import { hinted, pick } from 'tern/choice.js';
-import { call, colour, line } from 'tern/prose.js';
+import { colour, line } from 'tern/prose.js';
 import { state } from 'tern/state.js';
+import { call, nameOf } from 'tern/value.js';
 
 /** @param {Look} seen */
 export function moves(seen) {
@@ -18,18 +19,9 @@ export function moves(seen) {
     const letters = seen.letters.filter(it => it.to === name && (!it.delivered || hasOffer(it)));
     const steps = own.filter(it => it.at === name);
     return html`<div class="inbox ${colour(name)}" role="group" aria-label="At ${name}">
-      <div>${letters.map(it => html`<div class="move post ${colour(it.from)}" .style=${wire(names, it)}>${message(seen, it)}</div>`)}</div>
+      <div>${letters.map(it => html`<div class="move">${message(seen, it)}</div>`)}</div>
       <div>${steps.map(it => html`<div class="move">${step(it)}</div>`)}</div></div>`;
   })}${others.length ? html`<div class="row">${others.map(step)}</div>` : nothing}${remark(seen)}</section>`;
-}
-
-/**
- * Returns the style of the line from a message's sender, which spans the columns between sender and receiver on the sender's own track.
- * @param {string[]} names @param {Letter} letter
- */
-function wire(names, letter) {
-  const offset = names.includes(letter.from) ? names.indexOf(letter.from) - names.indexOf(letter.to) : 0;
-  return `--span: ${Math.abs(offset)}; --side: ${offset < 0 ? 1 : -1}; --track: ${Math.max(0, names.indexOf(letter.from))}`;
 }
 
 /** @param {Look} seen */
@@ -55,9 +47,7 @@ function message(seen, letter) {
   const note = arrives ? (letter.delivered ? 'again' : arrives.note) : waiting(seen, letter);
   const content = html`<small class="from"><span class="near">from </span>${letter.from}<span class="far"> → <span class="name ${colour(letter.to)}">${letter.to}</span></span>${letter.attempt ? html`, <span title="Attempt ${letter.attempt.slice(1)}">${letter.attempt}</span>` : nothing}</small>
     <span>${call(letter.says)}</span>${note ? html` <small>${note}</small>` : nothing}`;
-  const previous = seen.letters.findLast(it => it.id < letter.id && it.to === letter.to && !it.delivered);
-  const queued = !arrives && !letter.attempt && previous?.from === letter.from;
-  const style = `letter ${colour(letter.from)} ${queued ? 'queued' : ''} ${letter.sentIn === state.place.at ? 'sent' : ''}`;
+  const style = `letter ${colour(letter.from)} ${letter.sentIn === state.place.at ? 'sent' : ''}`;
   const name = `${letter.name} ${letter.about}`.trim();
   return html`${arrives ? button(arrives, style, content, arrives.reason ? `${name}: ${arrives.reason}` : arrives.title) : html`<span class=${style} title=${name}>${content}</span>`}
     ${offers.filter(it => it !== arrives).map(it => button(it, it.mishap ? 'mishap' : 'offer', it.mishap ?? it.title, it.reason || it.title))}`;
@@ -69,6 +59,6 @@ function waiting(seen, letter) {
   if (seen.partial || !seen.offers.length || receiver?.down) return '';
   if (!receiver?.rank && seen.letters.some(it => it.id < letter.id && it.from === letter.from && it.to === letter.to && it.says === letter.says)) return 'a second copy';
   const first = seen.letters.find(it => it.from === letter.from && it.to === letter.to);
-  if (receiver?.ordered && first !== letter) return receiver.rank ? 'later' : `must follow ${first?.says}`;
-  return receiver?.rank ? held(letter, state.place.at) : 'not wanted now';
+  if (receiver?.ordered && first !== letter) return receiver.rank ? 'later' : `after ${nameOf(first?.says ?? '')}`;
+  return receiver?.rank ? held(letter, state.place.at) : 'no effect in this state';
 }

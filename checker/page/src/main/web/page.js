@@ -23,7 +23,10 @@ import { teacher } from 'tern/teacher.js';
 const roomy = matchMedia('(min-width: 900px)');
 roomy.addEventListener('change', changed);
 
-export const page = () => html`${header()}<main class=${state.seen ? `play ${state.place.view}` : 'home'}>${notice()}${body()}</main>`;
+/** Whether the reader has given the room of the left panel to the history. A trace has no left panel. */
+let isWide = false;
+
+export const page = () => html`${header()}<main class=${state.seen ? `play ${state.place.view} ${isWide || state.trace ? 'wide' : ''}` : 'home'}>${notice()}${body()}</main>`;
 
 function header() {
   const { place } = state;
@@ -38,20 +41,26 @@ function header() {
     ${place.view === 'start' ? nothing : teacher()}</header>`;
 }
 
-/** Returns the classes that arrange the nodes: in rows, in columns, or in columns that have room for the lines of messages. @param {number} nodes */
+/** Returns the classes that arrange the nodes in rows or in columns. @param {number} nodes */
 function arrangement(nodes) {
   if (nodes > (roomy.matches ? 5 : 3)) return 'rows';
-  return `columns ${roomy.matches || nodes < 3 ? 'wired' : ''} ${roomy.matches && nodes <= 3 ? 'few' : ''}`;
+  return `columns ${roomy.matches && nodes <= 3 ? 'few' : ''}`;
 }
 
 function body() {
-  const { place, seen } = state;
+  const { place, seen, trace } = state;
   if (!seen) return start();
   const isFree = place.view === 'free' && !place.goal;
-  return html`<section id="lesson" class="panel ${isFree ? 'settings' : ''}" aria-label=${isFree ? 'Free play' : 'Lesson'}>${isFree ? free() : lesson()}</section>
+  return html`${trace ? nothing : html`<section id="lesson" class="panel ${isFree ? 'settings' : ''}" aria-label=${isFree ? 'Free play' : 'Lesson'}>${isFree ? free() : lesson()}</section>`}
     <section id="stage" class="panel ${arrangement(seen.nodes.length)}" .style=${`--nodes: ${seen.nodes.length}`} aria-label="The protocol" tabindex="-1">
-      <div class="talk">${task()}${expect(seen)}${ending(seen)}${step(seen)}</div>${stage(seen)}<div class="dock ${state.solution?.length === place.at || state.answer || !seen.offers.length ? '' : 'sticky'}">${moves(seen)}${controls()}</div></section>
-    <section id="history" class="panel" aria-label="What has happened"><h2>What has happened</h2>
-      ${seen.scenes.length ? diagram(seen, place.at, go) : html`<p class="quiet">Nothing yet.</p>`}
+      <div class="talk">${trace ? html`<h2 tabindex="-1">${trace.name}</h2>` : nothing}${task()}${expect(seen)}${ending(seen)}${step(seen)}</div>${stage(seen)}<div class="dock ${state.solution?.length === place.at || state.answer || !seen.offers.length ? '' : 'sticky'}">${moves(seen)}${controls()}</div></section>
+    <section id="history" class="panel" aria-label="What has happened"><header><h2>What has happened</h2>
+        ${trace ? nothing : html`<button type="button" class="link" data-key="widen" aria-pressed=${isWide} @click=${widen}>${isWide ? 'Narrow' : 'Widen'}</button>`}</header>
+      ${seen.scenes.length ? diagram(seen, place.at, go) : html`<p class="quiet">Each step appears here, in a sequence diagram.</p>`}
       <div class="details">${more(seen)}${isCeph() ? rules(seen) : nothing}</div></section>`;
+}
+
+function widen() {
+  isWide = !isWide;
+  changed();
 }

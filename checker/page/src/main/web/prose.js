@@ -20,12 +20,6 @@ export function colour(name) {
 /** @param {string} name */
 export const chip = name => html`<b class="who ${colour(name)}">${name}</b>`;
 
-/** Renders a text such as `Accept(Vote(1, 2))` so that a line breaks before its arguments rather than among them. @param {string} text */
-export function call(text) {
-  const bracket = text.search(/(?<=\w)\(/);
-  return bracket < 0 ? text : html`${text.slice(0, bracket)}<span class="arguments">${text.slice(bracket)}</span>`;
-}
-
 /** @param {string[]} texts @returns {string} a pattern that matches the longest of the texts, or nothing if there are none */
 const anyOf = texts => texts.toSorted((a, b) => b.length - a.length).map(it => it.replace(/[^\w\s]/g, '\\$&').replace(/\s+/g, '\\s+')).join('|') || '(?!)';
 

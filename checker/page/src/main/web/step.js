@@ -11,6 +11,7 @@ import { ask } from 'tern/kernel.js';
 import { line } from 'tern/prose.js';
 import { isCeph } from 'tern/run.js';
 import { state } from 'tern/state.js';
+import { call } from 'tern/value.js';
 import { capital, node } from 'tern/words.js';
 
 function forEver() {
@@ -38,8 +39,8 @@ export function more(seen) {
 function told(scene, count) {
   const where = scene.arrival ? `from ${node(scene.arrival.from)} to ${scene.at}` : scene.at && `at ${node(scene.at)}`;
   return html`<p><span class="quiet">Step ${scene.n}${scene.n < count ? ` of ${count}` : ''}</span>
-    ${where ? html`${line(capital(where))}: ` : nothing}${line(scene.label, false)}${scene.label.endsWith('”') ? '' : '.'}
-    <span class="reason">${line(scene.fate === 'DIED' ? `${scene.at} crashes in this step.` : scene.reason ?? scene.changes.join('; '))}</span></p>`;
+    ${where ? html`${line(capital(where))}: ` : nothing}${isCeph() ? line(scene.label, false) : call(scene.label)}
+    ${scene.fate === 'DIED' ? nothing : html`<span class="reason">${line(scene.reason ?? scene.changes.join('; '))}</span>`}</p>`;
 }
 
 /** Renders the location of a step's action in the spec, in Tern's kernel and in Ceph. @param {Scene} scene */
@@ -58,17 +59,35 @@ function code(scene) {
  * @param {Look} seen
  */
 export function ending(seen) {
-  if (!seen.ending) return nothing;
+  if (!seen.ending) return announced();
   const { headline, lines, violated, plainly } = seen.ending;
-  const concluded = state.place.view === 'lesson' && state.solution?.length === state.place.at;
-  if (!isCeph()) return concluded ? nothing : html`<div class="ending" role="alert">${[headline, ...lines].map(text => html`<h3>${text}</h3>`)}</div>`;
+  if (!isCeph()) return isEndingShown(seen) ? html`<div class="ending" role="alert">${[headline, ...lines].map(text => html`<h3>${text}</h3>`)}${report(remarks(headline))}</div>` : nothing;
   if (task() && !state.solved && seen.offers.length) return nothing;
   const dead = seen.scenes[state.place.at - 1]?.fate === 'DIED' ? seen.scenes[state.place.at - 1].at : '';
   const stuck = violated.includes('RestInv');
-  if (concluded && !dead && !stuck) return nothing;
+  if (isConcluded() && !dead && !stuck) return nothing;
   const waits = stuck ? ask('waits', state.place.at) : [];
   const title = dead ? `${dead} crashed. ${state.place.view === 'lesson' ? 'It reached a case that its code treats as impossible.' : plainly}` : stuck ? 'Stuck forever: no server can make progress, but the work is not finished.' : `A property is violated: ${plainly || violated[0]}`;
   return html`<div class="ending" role="alert"><h3>${title}</h3>
     ${Array.isArray(waits) ? circle(waits) : nothing}
-    <details class="whole" ?open=${state.place.view === 'free'}><summary>The checker’s report</summary>${[headline, ...lines].map(l => html`<p>${line(l, false)}</p>`)}</details></div>`;
+    ${report([headline, ...lines])}</div>`;
 }
+
+const isConcluded = () => state.place.view === 'lesson' && state.solution?.length === state.place.at;
+
+/** Whether the page states a violation of a class above its nodes. @param {Look} seen */
+export const isEndingShown = seen => Boolean(seen.ending) && !isConcluded();
+
+/** Returns a trace's own report, with its headline unless that concerns the same property as a violation. @param {string} violation */
+function remarks(violation) {
+  const { headline = '', lines = [] } = state.trace ?? {};
+  return !headline || headline.includes(violation.split(' ')[0]) ? lines : [headline, ...lines];
+}
+
+/** Renders the verdict on a trace, in a state that shows no violation itself. */
+const announced = () => (state.trace?.headline || state.trace?.lines.length
+  ? html`<div class="outcome"><h3>${state.trace.headline}</h3>${report(state.trace.lines)}</div>` : nothing);
+
+/** @param {string[]} lines */
+const report = lines => (lines.length
+  ? html`<details class="whole"><summary>The checker’s report</summary>${lines.map(text => html`<p class="verbatim">${line(text, false)}</p>`)}</details>` : nothing);

@@ -5,7 +5,7 @@
 import { html, nothing } from 'lit-html';
 import { go, replay, walk } from 'tern/actions.js';
 import { conclusion, onward } from 'tern/conclusion.js';
-import { exerciseOf } from 'tern/exercise.js';
+import { exerciseOf, sameRules } from 'tern/exercise.js';
 import { soFar, task as current, toGo } from 'tern/hint.js';
 import { links } from 'tern/notice.js';
 import { predict } from 'tern/predict.js';
@@ -13,6 +13,7 @@ import { line, prose } from 'tern/prose.js';
 import { isCeph } from 'tern/run.js';
 import { changed, state } from 'tern/state.js';
 import { closedBy, distance, looking } from 'tern/tutor.js';
+import { call, nameOf } from 'tern/value.js';
 import { capital, node, plural, tight } from 'tern/words.js';
 
 export function task() {
@@ -21,7 +22,7 @@ export function task() {
   return html`<section id="task" class="task ${state.solved ? 'solved' : ''}" aria-label="What to do" tabindex="-1">
     ${exercise.rule.length ? html`<p class="gone-rule"><b>No longer true:</b> ${prose(exercise.rule)}</p>` : nothing}
     <div class="asked">${prose(exercise.text)}</div>
-    ${exercise.part === 'predict' ? predict(exercise) : !current() ? replayed() : state.solved ? solved(exercise) : isClosed() ? closed(exercise) : nothing}</section>`;
+    ${!sameRules(exercise, state.place) ? replayed() : exercise.part === 'predict' ? predict(exercise) : state.solved ? solved(exercise) : isClosed() ? closed(exercise) : nothing}</section>`;
 }
 
 /** Whether the goal is known to be unreachable from the state shown. */
@@ -43,7 +44,7 @@ export function hint() {
   if (!('way' in far)) return nothing;
   const next = state.seen?.offers.find(o => tight(o.title) === tight(far.way[0]));
   const letter = state.seen?.letters[next?.letter ?? -1];
-  const what = letter ? html`<b>${letter.says}</b> from ${line(node(letter.from), false)}${next?.mishap ? ` (${next.mishap})` : ''}` : html`<b>${next?.label}</b>`;
+  const what = letter ? html`${call(letter.says)} from ${line(node(letter.from), false)}${next?.mishap ? ` (${next.mishap})` : ''}` : call(next?.label ?? '');
   return html`<p class="advice" role="status">${capital(plural(far.way.length, 'step'))} to go.
     ${next ? html`Next${next.at ? html`, at ${line(node(next.at), false)}` : nothing}: ${what}.` : nothing} ${skip(far.way)}</p>`;
 }
@@ -57,7 +58,7 @@ function closed(exercise) {
   const before = distance(exercise, place.steps.slice(0, by - 1));
   const lost = before && 'way' in before ? before.way.length : 0;
   return html`<div class="verdict other" role="status"><p>You can no longer reach the goal from here. Step ${by} made the goal unreachable:
-      ${scene.arrival && !scene.arrival.fate ? html`${line(scene.at)} got ${scene.label}` : html`“${scene.label}”${scene.at ? html` at ${line(node(scene.at))}` : nothing}`}. ${isCeph() ? line(scene.reason) : nothing}
+      ${scene.arrival && !scene.arrival.fate ? html`${line(scene.at)} got ${nameOf(scene.label)}` : html`“${scene.label}”${scene.at ? html` at ${line(node(scene.at))}` : nothing}`}. ${isCeph() ? line(scene.reason) : nothing}
       ${lost ? `Before it, ${plural(lost, 'step')} would have been enough.` : nothing}</p>
     <div class="row"><button type="button" class="go" data-key="undo" @click=${() => go(by - 1)}>Go back to before step ${by}</button></div></div>`;
 }

@@ -7,6 +7,9 @@ import { chip, colour, line } from 'tern/prose.js';
 import { state } from 'tern/state.js';
 import { doing, owners, plural } from 'tern/words.js';
 
+/** The most entries on disk that a card shows. */
+const ENTRIES = 4;
+
 /** The left and the right half of a folder. */
 const HALVES = ['M14 20H4a2 2 0 0 1-2-2V4a2 2 0 0 1 2-2h6l3 3h1', 'M14 5h10a2 2 0 0 1 2 2v11a2 2 0 0 1-2 2H14'];
 
@@ -19,8 +22,15 @@ export const server = (rank, old) => html`${rank.state === 'halted' ? html`<p cl
     <ul class="work">${rank.exports.map(e => html`<li title=${e.phase}>${line(`gives ${e.dir} to ${e.peer}: ${e.phase === 'FREEZING' && rank.dirs.some(it => it.dir === e.dir && it.freeze === 'frozen') ? 'has frozen it' : doing('export', e.phase)}`, false)}</li>`)}
       ${rank.imports.map(i => html`<li title=${i.phase}>${line(`takes ${i.dir} from ${i.peer}: ${doing('import', i.phase)}`, false)}</li>`)}
       ${rank.waiting.map(text => html`<li>${text}</li>`)}</ul>`}
-  <p class="journal ${old && `${old.durable}|${old.journal}` !== `${rank.durable}|${rank.journal}` ? 'new' : ''}"><b>Journal:</b>
-    ${rank.durable.length + rank.journal.length ? nothing : 'empty'}${rank.durable.map(entry => html`<span>${entry}</span>`)}${rank.journal.map(entry => html`<span class="pending">${entry} (not on disk yet)</span>`)}</p>`;
+  ${journal(rank, old)}`;
+
+/** Renders the last entries of a journal, oldest first, with those that are not on disk yet. @param {Rank} rank @param {Rank | undefined} old */
+function journal({ durable, journal: pending }, old) {
+  const skipped = Math.max(0, durable.length - ENTRIES);
+  return html`<div class="journal"><b>Journal</b>${durable.length + pending.length ? nothing : ' empty'}${skipped ? ` after ${skipped} more` : nothing}
+    <ol class="cells">${durable.slice(skipped).map((entry, i) => html`<li class="cell ${old && skipped + i >= old.durable.length ? 'new' : ''}">${entry}</li>`)}
+      ${pending.map(entry => html`<li class="cell pending ${old && !old.journal.includes(entry) ? 'new' : ''}">${entry} <small>not on disk yet</small></li>`)}</ol></div>`;
+}
 
 /** @param {string} path */
 const parent = path => (path === '/' ? '' : path.slice(0, path.lastIndexOf('/')) || '/');

@@ -11,6 +11,10 @@ export interface Scene {
   /** The state after this step; present only in a plain trace. */
   state?: unknown;
   arrival?: Arrival; changes: string[]; sent: string[]; fate?: string;
+  /** Whether the step delivers a message that has no effect. */
+  ignored?: boolean;
+  /** The journal entry that this step of a rank makes durable. */
+  written?: string | null;
 }
 
 export interface Dir {
@@ -22,7 +26,11 @@ export interface Migration { dir: string; peer: string; phase: string }
 
 export interface Rank {
   name: string; state: string; instance: number; epoch: number; died: string; dirs: Dir[];
-  exports: Migration[]; imports: Migration[]; waiting: string[]; durable: string[]; journal: string[];
+  exports: Migration[]; imports: Migration[]; waiting: string[];
+  /** The journal's entries on disk. The kernel reports only their net effect, which `ceph.js` replaces with the entries. */
+  durable: string[];
+  /** The entries that are not on disk yet. */
+  journal: string[];
 }
 
 /** A message in flight. `says` is its text for the reader; in Ceph's protocol, `name` and `about` are its type and subject. */
@@ -62,6 +70,8 @@ export interface Look {
   scenes: Scene[]; nodes: Node[]; letters: Letter[]; offers: Offer[]; ending?: Ending | null;
   /** Values that belong to no node. */
   shared: Node[];
+  /** A number for each enum constant, which selects the style of its badge. */
+  constants?: Map<string, number>;
   properties: (Claim & { value: boolean })[];
   /** Whether the protocol may have more steps here than the page knows. */
   partial?: boolean;

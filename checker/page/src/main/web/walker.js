@@ -4,8 +4,10 @@
  * @import {Engine, Letter, Look, Node, Scene} from 'tern/types.js'
  */
 import { factsOf, stepOf, stepsOf, testOf, unknownGoal } from 'tern/graph.js';
+import { isConstant, parse } from 'tern/term.js';
 
 const MISHAPS = { lost: 'lose it', duplicated: 'duplicate it' };
+const BUDGETS = 'budgets left';
 
 /** The fields of each node and the messages in flight, which actions change in place. */
 class World {
@@ -36,6 +38,21 @@ class World {
   }
 }
 
+/** Numbers the enum constants in the order in which the actions first set them, so that those of one field differ. @param {Action[]} actions */
+function constants(actions) {
+  const sets = actions.flatMap(it => it.sets).flatMap(([, field, text]) => (text && isConstant(text) ? [{ field, text }] : []));
+  /** @type {Map<string, Set<string>>} */
+  const fields = new Map();
+  for (const { field, text } of sets) fields.set(field, (fields.get(field) ?? new Set()).add(text));
+  /** @type {Map<string, number>} */
+  const numbers = new Map();
+  for (const text of new Set(sets.map(it => it.text))) {
+    const rivals = [...fields.values()].filter(it => it.has(text)).flatMap(it => [...it]);
+    numbers.set(text, 1 + Math.max(...rivals.map(it => numbers.get(it) ?? -1)));
+  }
+  return numbers;
+}
+
 /** @implements {Engine} */
 export class Walker {
   /** @param {Graph} graph */
@@ -47,6 +64,7 @@ export class Walker {
     /** @type {Scene[]} */
     this.scenes = [];
     this.end = new World(graph, []);
+    this.constants = constants([graph.actions[graph.start], ...graph.actions]);
   }
 
   /** @param {string} title */
@@ -83,7 +101,7 @@ export class Walker {
     /** @type {Node[]} */
     const nodes = world.fields.map((fields, i) => ({ name: this.name(i), status: fields.get('') ?? '', down: fields.has(''), ordered: graph.nodes[i].ordered, fields: [...fields].filter(([name]) => name) }));
     return {
-      scenes: this.scenes,
+      scenes: this.scenes, constants: this.constants,
       nodes: nodes.filter((_, i) => !graph.nodes[i].shared),
       shared: nodes.filter((_, i) => graph.nodes[i].shared),
       letters: world.mail.map(({ letter, sentIn, delivered }, id) => ({ ...this.letter(letter, sentIn), id, delivered })),
@@ -109,17 +127,21 @@ export class Walker {
   /** Describes a step that is about to be applied to the end of the run. @param {Action} action @param {number} n @returns {Scene} */
   scene(action, n) {
     const { title, label, at, letter, fate } = action;
-    const own = action.sets.filter(([node]) => !this.graph.nodes[node].shared);
-    const changes = (own.length ? own : action.sets).map(([node, field, text]) =>
-      `${node === at ? '' : `${this.name(node)}: `}${field ? `${field} is now ${text ?? 'empty'}` : text ?? 'is up again'}`);
+    const subject = (/** @type {number} */ node) => (node === at ? '' : `${this.name(node)}: `);
+    const change = (/** @type {Action['sets'][0]} */ [node, field, text]) => subject(node) + (field ? `${field} is now ${text ?? 'empty'}` : text ?? 'is up again');
     /** @type {Map<string, string[]>} */
     const receivers = new Map();
     for (const { says, to } of fate ? [] : action.adds.map(it => this.letter(it, n))) receivers.set(says, [...(receivers.get(says) ?? []), to]);
-    const sent = [...receivers].map(([says, all]) => `sends ${says} to ${all.join(', ')}`);
+    const sent = (/** @type {(says: string) => string} */ text) => [...receivers].map(([says, all]) => `sends ${text(says)} to ${all.join(', ')}`);
+    const told = action.sets.filter(([node]) => this.name(node) !== BUDGETS);
+    const compound = told.filter(([, field, text]) => field && parse(text ?? '').kind !== 'atom');
+    const brief = [...told.filter(it => !compound.includes(it)).map(it => (this.graph.nodes[it[0]].shared && it[2] ? `${it[1]}: ${it[2]}` : change(it))),
+      ...(compound.length ? [`changes ${compound.map(([, field]) => field).join(', ')}`] : []), ...sent(says => parse(says).name || says)];
+    const ignored = letter !== undefined && !fate && !action.sets.length && !receivers.size;
     return {
-      n, title, label, at: this.name(at), sent,
-      changes: changes.length ? changes : ['nothing changes'],
-      reason: fate ? `The message is ${fate}.` : `${[...changes, ...sent].join('; ') || 'Nothing changes'}.`,
+      n, title, label, at: this.name(at), sent: sent(says => says), ignored,
+      changes: action.sets.length ? action.sets.map(change) : ['nothing changes'],
+      reason: fate ? `The message is ${fate}.` : ignored ? `${this.name(at)} ignores it: nothing changes.` : `${brief.join('; ') || 'Nothing changes'}.`,
       arrival: letter === undefined ? undefined : { ...this.letter(letter, this.end.mail[this.end.find(letter)]?.sentIn ?? 0), fate },
       fate: action.sets.some(([node, field, text]) => node === at && !field && text !== null) ? 'HALTED' : 'LIVES',
     };

@@ -49,8 +49,9 @@ test('so do the lines of the other commands', async () => {
 test('a counterexample of a class shows its states and the violation', async () => {
   const address = hinted(`explore tern.examples.LeaseLock --set clients=2 --set lease=2 --class-path "${home('checker/examples/target/classes')}"`);
   await visit(browser, address, async page => {
-    await says(page, '.truth .broken', 'does not hold');
-    await says(page, '#lesson', 'lease=2');
+    await says(page, '.ending', 'does not hold');
+    assert.equal(await page.getByText('does not hold').count(), 1);
+    await says(page, 'main h2', 'lease=2');
     await says(page, '.fields', 'client[');
     await click(page, key('h2'));
     await page.reload();
@@ -75,7 +76,7 @@ test('a served class with a lesson: branch, find a violation, and solve the less
       await says(page, '[aria-label="At coordinator"] .letter', /manager1.*Prepared/s);
       await click(page, key('here'));
       await says(page, '.lanes', 'coordinator');
-      await says(page, '.truth .broken', 'Consistent');
+      await says(page, '.ending', 'Consistent');
       await click(page, key('l0'));
       await says(page, '#lesson h2', '<i>Mine</i>');
       await says(page, '#task', 'Use <img src=x> now.');

@@ -38,13 +38,26 @@ test('names and values stay text, and twelve nodes fit on a phone', () => {
     states: [[0, 1, 1], [1]],
   }, { whole: true });
   return visit(browser, address, async page => {
+    await says(page, '.truth', odd);
     await click(page, '.letter');
     await page.reload();
-    for (const selector of ['h1', '.ending', '.truth', '.fields .new', '.reason', '.row-step']) await says(page, selector, odd);
+    for (const selector of ['h1', '.ending', '.fields .new', '.reason', '.row-step']) await says(page, selector, odd);
     assert.equal(await page.locator('img').count(), 0);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
   }, { viewport: { width: 390, height: 844 }, reducedMotion: 'no-preference' });
 });
+
+test('a list is a row of cells, an enum constant a badge, and an unbalanced text stays as it is', () => visit(browser, pageOf('Values', {
+  nodes: [{ name: 'server' }],
+  actions: [action({ sets: Object.entries({ role: 'LEADER', log: '<<Entry(term=1, by={a, b}), Entry(term=3, by={})>>', cut: '<<1, 2…' }).map(it => [0, ...it]) })],
+  facts: [facts()],
+  states: [[0]],
+}, { whole: true }), async page => {
+  await says(page, '.badge', 'LEADER');
+  assert.deepEqual(await page.locator('.cell').allInnerTexts(), ['1 · {a, b}', '3 · none']);
+  await says(page, '.keys', 'term · by');
+  await says(page, '.fields', '<<1, 2…');
+}));
 
 test('a trace of 50,000 steps opens at its end, and shows any step', () => {
   const steps = 50000;

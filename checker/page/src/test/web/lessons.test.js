@@ -77,6 +77,25 @@ test('a dead end is found in a graph, too', () => visit(browser, `${FILE}#lesson
   await says(page, '#task', 'Step 1 made the goal unreachable');
 }));
 
+test('an acceptor receives a lower ballot, and ignores it', () => visit(browser, `${FILE}#lesson=paxos`, async page => {
+  await click(page, step('acceptor3 receives Prepare(1) from proposer1'));
+  await says(page, '.reason', 'acceptor3 ignores it');
+  assert.equal(await page.locator('[aria-label="At acceptor3"] .letter').count(), 0);
+}));
+
+test('the reader of the register shows the value that it has returned', () => visit(browser, `${FILE}#lesson=abd-register&part=predict`, async page => {
+  await says(page, '[data-node=reader1]', /IDLE.*1 · y/s);
+}));
+
+test('the commit point is appended to the journal, and a crash keeps it', () => visit(browser, `${FILE}#lesson=journal&part=break`, async page => {
+  const journal = rank => page.locator(`[data-node=${rank}] .cell:not(.pending)`).allInnerTexts();
+  await page.waitForSelector('.journal');
+  const before = await journal('r0');
+  for (const title of ['ImportLoggedStart(r1)~unsaved', 'HandleExportAck(r0, r1)', 'ExportLoggedFinish(r0)', 'Halt(r0)']) await click(page, step(title));
+  assert.deepEqual(await journal('r0'), [...before, '/a is gone']);
+  assert.deepEqual(await journal('r1'), []);
+}));
+
 test('a server that is still reading its journal may change nothing', () => visit(browser, `${FILE}#model=exporter-recovers&steps=Halt(r0);PublishFailed(r0);PublishReplay(r0);BootStart(r0,1)`, async page => {
   await says(page, '[data-node=r0]', 'reads its journal');
   assert.equal(await page.locator('[data-node=r0] .folder.owned').count(), 2);

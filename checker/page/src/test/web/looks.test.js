@@ -13,7 +13,7 @@ const CRASH = 'model=cancel&rules=order+loss&steps=ExportDir(r0,/a,r1);RemoteWai
 for (const [width, colorScheme] of [[320, 'light'], [390, 'dark'], [800, 'light'], [1280, 'dark'], [1920, 'light']]) {
   test(`${width} pixels, ${colorScheme}: axe finds nothing serious, nothing scrolls sideways`, () => visit(browser, FILE, async page => {
     await page.evaluate(axe.source);
-    for (const address of ['', 'lesson=paxos&part=break', 'lesson=abd-register', 'lesson=bystanders&part=break', 'lesson=journal', CRASH]) {
+    for (const address of ['', 'lesson=paxos&part=break', 'lesson=raft-log&part=break', 'lesson=abd-register', 'lesson=bystanders&part=break', 'lesson=journal', CRASH]) {
       await page.goto(`${FILE}#${address}`);
       await page.waitForURL(/#$|model=/);
       if (address.startsWith('lesson')) await click(page, '[data-take]');

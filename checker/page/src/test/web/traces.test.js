@@ -81,6 +81,22 @@ test('an address of a task whose constants have changed since opens that task wi
   await says(page, '.scene', 'Step 1');
 }));
 
+test('addresses of the textbook’s earlier tasks open with their steps', () => visit(browser, FILE, async page => {
+  for (const address of [
+    'paxos&part=try&model=paxos&steps=acceptor1receivesPrepare(1)fromproposer1;proposer1receivesPromise(Vote(0,0))fromacceptor1',
+    'paxos&part=break&model=paxos&set=skipsFirstPhase=true&steps=acceptor1receivesAccept(Vote(1,1))fromproposer1;proposer1receivesAcceptedfromacceptor1',
+    'raft-election&part=predict&model=raft-election&set=elections=2;restarts=0&steps=server1:timeoutelection;server2:timeoutelection',
+    'raft-election&part=break&model=raft-election&set=elections=2;restarts=0;servers=4&steps=server1:timeoutelection;server2:timeoutelection',
+    'abd-register&part=try&model=abd-register&set=reads=1&steps=reader1:Read;writer:Write',
+    'abd-register&part=predict&model=abd-register&steps=writer:Write;replica1receivesStore(1,1)fromwriter',
+  ]) {
+    await page.goto(`${FILE}#lesson=${address}`);
+    await page.waitForURL(/at=2$/);
+    await says(page, '#task', 'other settings than the task');
+    assert.equal(await page.locator('.notice').count(), 0, address);
+  }
+}));
+
 test('a search claims no more than it has covered', () => visit(browser, `${FILE}#model=abd-register&set=skipsWriteBack=true`, async page => {
   await click(page, key('find'));
   await says(page, '.find', 'A shorter path may lead');

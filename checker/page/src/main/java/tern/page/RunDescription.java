@@ -2,12 +2,15 @@ package tern.page;
 
 import static tern.page.Json.object;
 
+import io.vavr.control.Option;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.codec.ClusterCodec;
 import tern.checker.ceph.describe.Actions;
+import tern.checker.ceph.describe.EntryLabel;
 import tern.checker.ceph.describe.InFlight;
 import tern.checker.ceph.describe.Participant;
 import tern.checker.ceph.describe.StepDescriber;
@@ -18,6 +21,8 @@ import tern.checker.ceph.play.PlayStep;
 import tern.checker.value.Value;
 import tern.harness.SequenceDiagram.Status;
 import tern.kernel.Event;
+import tern.kernel.cluster.Enabled;
+import tern.kernel.journal.Entry;
 
 /// The description of a run for the page. For each step, it holds a readable account
 /// ([StepDescription]) and the messages in flight afterwards.
@@ -77,7 +82,20 @@ final class RunDescription {
         case NONE, FROZEN, IGNORED, UNSAVED -> {}
       }
     }
-    return scene(commentary.follow(move.from(), move.call(), move.next()), move.ruleBreach());
+    var step = commentary.follow(move.from(), move.call(), move.next());
+    var scene = new LinkedHashMap<>(scene(step, move.ruleBreach()));
+    written(move).forEach(entry -> scene.put("written", EntryLabel.of(entry).says()));
+    return scene;
+  }
+
+  /// Returns the journal entry that a step makes durable, if any.
+  private static Option<Entry> written(PlayStep move) {
+    return switch (move.event()) {
+      case Event.SurviveJournal it -> move.from().mds().get(it.r()).map(m -> m.journal().head());
+      case Event.Completes it when move.ruleBreach().kind() != BrokenAssumption.Kind.UNSAVED ->
+          move.from().mds().get(it.r()).flatMap(m -> Enabled.completedBy(m, it));
+      default -> Option.none();
+    };
   }
 
   /// Converts the description of a step to the JSON object that the page's scripts read.
