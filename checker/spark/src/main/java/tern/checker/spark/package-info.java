@@ -1,4 +1,23 @@
 /// Runs `tern explore` and `tern fuzz` on Apache Spark.
+///
+/// Tern always uses Spark's Java serializer, and changes these defaults:
+///
+/// | setting | default |
+/// |---|---|
+/// | `spark.executor.extraJavaOptions` | the launcher's options (see [Master]); add them to any of your own |
+/// | `spark.locality.wait` | `1h`, since a task that moves must read its visited set again |
+/// | `spark.scheduler.maxRegisteredResourcesWaitingTime` | `30s` on a standalone cluster, otherwise `5min`; Tern gives up if no executor has run a task by then |
+/// | `spark.ui.enabled` | `false` |
+///
+/// The jar has the models but not the browser page, so `--output` writes no HTML. Only the driver
+/// reads a `.cfg` file. It sends the entries of `--class-path` to the executors, but does not
+/// follow a jar's `Class-Path`. A state machine's sets and maps must have no order of insertion and
+/// no comparator. With `--debug`, `local-cluster` keeps the executors' logs in
+/// `checker/spark/target/home/work`.
+///
+/// In a search, the report's table of memory sums the partitions, while the heap is the driver's.
+/// In a campaign, `--time` does not count the start of Spark, and `--until first` stops at the end
+/// of a round. The share of states and steps reached is not counted, and is null in the JSON.
 @Internal
 @NullMarked
 package tern.checker.spark;

@@ -48,7 +48,7 @@ public record MatrixText(
   }
 
   /// Returns the matrix as rows of text. The first row and the first column are headings.
-  public List<List<String>> rows() {
+  private List<List<String>> rows() {
     var rows = new TreeMap<Integer, TreeMap<Integer, KillResult>>();
     matrix
         .cells()

@@ -79,7 +79,7 @@ public record LivenessReport(
 
   /// Returns the words that report the result for one liveness property, such as `holds` or
   /// `VIOLATED`.
-  public static String words(LivenessAnswer answer) {
+  private static String words(LivenessAnswer answer) {
     return switch (answer) {
       case HOLDS -> "holds";
       case UNLESS_FAILED -> "unless a rank aborts";

@@ -1,5 +1,6 @@
 package tern.checker.ceph.killpoints;
 
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,9 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.ceph.codec.SmallModel;
+import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.ceph.model.ModelFile;
 import tern.tla.UserError;
 
 final class KillMatrixTest {
@@ -56,6 +60,38 @@ final class KillMatrixTest {
     assertEquals(14 * 11 - 1, KillPointPair.all().size());
     assertEquals("10 ExportLogged x 8 ImportAckSent", new KillPointPair(10, 8).toString());
     assertEquals("3 ImportPrepping", new KillPointPair(0, 3).toString());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void everyPairOfKillPointsHasItsKnownOwnersInNautilus() {
+    var model =
+        ModelFile.find(SmallModel.SPEC.resolve("models"), "killpoints").model(Protocol.SEED);
+    var matrix = KillMatrix.of(model, KillPointPair.all(), 2, (_, _, _) -> {});
+    var pins = ExpectedKillResults.read(SmallModel.SPEC.resolve("killpoints.json"), "seed");
+    assertEquals(List.of(), pins.differences(matrix));
+    assertEquals(
+        """
+        none A A A A A A A A/B B -
+        1 A - - - - - - - - - -
+        2 A A A - - - - - - - -
+        3 A - A - - - - - - - -
+        4 A - A A A - - - - - A
+        5 A - - - A - - - - - A
+        6 A - - - A - - - - - A
+        7 A - - - A - - - - - A
+        8 A! - - - A A A A A - A
+        9 A! - - - - - - - A - A
+        10 A/B! - - - - - - - A/B B A
+        11 B - - - - - - - B B -
+        12 B - - - - - - - B B -
+        13 B - - - - - - - B B -
+        """,
+        new MatrixText("killpoints", "seed", model, matrix, pins)
+            .lines().stream()
+                .map(line -> line.strip().replaceAll(" +", " ") + "\n")
+                .filter(line -> line.matches("(none|\\d+)( [-AB/!]+)+\n"))
+                .collect(joining()));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package tern.checker.ceph.liveness;
 
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tern.checker.binding.report.Deadline;
 import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.codec.SmallModel;
+import tern.checker.ceph.model.Manifest.Size;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.engine.liveness.LivenessAnswer;
 import tern.checker.engine.liveness.TerminationResult;
@@ -68,6 +70,48 @@ class KernelLivenessTest {
   @MethodSource("tern.checker.ceph.spec.FairModels#seeds")
   void underSeedAMigrationNeedNotEnd(String model, String property, boolean holds) {
     assertEquals(holds, ends(check(model, SEED), property).answer() == LivenessAnswer.HOLDS);
+  }
+
+  /// Pins the answers of the small models in which not everything holds, without and with repairs.
+  /// Each letter is the initial of a [LivenessAnswer]: first for `RestReachable`, and then for each
+  /// of [LivenessProperties.Property].
+  @Test
+  @Tag("exhaustive")
+  void theSmallModelsHaveTheirKnownAnswers() {
+    assertEquals(
+        """
+        attempts UUUHH HHHHH
+        cancel UUUHU HHHHH
+        client-recovers UHUHH HHHHH
+        client-resets VVVHH HHHHH
+        comes-back VHVHH HHHHH
+        crossing-for-ever VVVHH HVVHH
+        detour UUUHH HHHHH
+        drain VHVHH HHHHH
+        empty-stops VHVHH HHHHH
+        late UHUHH HHHHH
+        pinned VUVHU HHHHH
+        queue-drained VHVHH HHHHH
+        recovers-again UUUHH HHHHH
+        restarts UUUHU HHHHH
+        restarts-twice UHHHU HHHHH
+        session-race HVVHH HVVHH
+        stopping-exporter VUVHU HHHHH
+        stopping-importer UUUHU HHHHH
+        stopping-recovers VHHVU HHHHH
+        """,
+        ModelFile.upTo(SmallModel.SPEC.resolve("models"), Size.DEFAULT).stream()
+            .map(ModelFile::name)
+            .sorted()
+            .map(name -> "%s %s %s\n".formatted(name, initials(name, SEED), initials(name, SOUND)))
+            .filter(line -> !line.endsWith(" HHHHH HHHHH\n"))
+            .collect(joining()));
+  }
+
+  private static String initials(String model, List<Repair> repairs) {
+    return check(model, repairs).liveness().answers().stream()
+        .map(answer -> answer.name().substring(0, 1))
+        .collect(joining());
   }
 
   @Test

@@ -1,6 +1,5 @@
 package tern.checker.tools.docs;
 
-import static java.util.Map.entry;
 import static tern.checker.ceph.model.Manifest.Protocol.SEED;
 
 import java.nio.file.Files;
@@ -9,12 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import tern.checker.ceph.findings.Findings;
-import tern.checker.ceph.model.Manifest;
-import tern.checker.ceph.model.Manifest.Size;
-import tern.checker.ceph.model.ModelFile;
-import tern.checker.ceph.model.RecordedTimes;
 import tern.checker.ceph.phases.Role;
-import tern.checker.ceph.situation.Situation;
 import tern.checker.tools.bench.ResultsText;
 import tern.checker.tools.coverage.Coverage;
 import tern.tla.UserError;
@@ -28,19 +22,9 @@ public final class Documents {
   /// Returns every file that has generated parts, with the expected text of those parts.
   public static List<Document> of(Path home, Coverage coverage) {
     var spec = home.resolve("spec");
-    var models = spec.resolve("models");
-    var manifest = Manifest.read(models.resolve("manifest.json"));
-    var seconds = RecordedTimes.read(models.resolve("seconds.json"), manifest);
     var findings = Findings.of(spec);
     var edges = coverage.edges(SEED);
     var contents = new TreeMap<String, Map<String, String>>();
-    contents.put(
-        "docs/cli.md",
-        Map.of(
-            "situations",
-            "```text\n" + Situation.GRAMMAR + "```\n",
-            "corrections",
-            ModelTables.corrections()));
     contents.put(
         "docs/findings.md",
         Map.of(
@@ -48,25 +32,11 @@ public final class Documents {
             "findings", FindingsParts.table(findings)));
     contents.put("docs/performance.md", Map.of("bench", bench(home)));
     contents.put(
-        "docs/reference/actions.md",
+        "docs/reference/model.md",
         Map.of(
             "export-diagram", StateDiagram.of(Role.EXPORTER, edges),
             "import-diagram", StateDiagram.of(Role.IMPORTER, edges),
-            "recovery-diagram", StateDiagram.of(Role.RECOVERER, edges),
-            "phases", PhaseTable.of(home, edges)));
-    contents.put(
-        "docs/reference/kill-points.md",
-        Map.of(
-            "killpoints", KillPointTables.matrix(spec),
-            "kill-places", KillPointTables.places()));
-    contents.put(
-        "docs/reference/liveness.md",
-        Map.of("liveness", LivenessTable.of(ModelFile.upTo(models, Size.DEFAULT))));
-    contents.put(
-        "docs/reference/models.md", Map.of("models", ModelTables.models(manifest, seconds)));
-    contents.put(
-        "docs/reference/properties.md",
-        Map.of("properties", PropertyTable.mustHold(), "goals", PropertyTable.goals()));
+            "recovery-diagram", StateDiagram.of(Role.RECOVERER, edges)));
     contents.put("spec/coverage/COVERAGE.md", Map.of("functions", MigratorTable.of(home)));
     return contents.entrySet().stream()
         .map(entry -> new Document(home, Path.of(entry.getKey()), entry.getValue()))
