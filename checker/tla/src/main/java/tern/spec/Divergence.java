@@ -57,8 +57,9 @@ final class Divergence extends AssertionError {
     if (problems.size() > MAX_PROBLEMS) {
       lines.add(Text.format("  and %,d more", problems.size() - MAX_PROBLEMS));
     }
-    var literal = Value.of(behaviour.text(edge -> driver.command(edge).call()));
-    lines.add("Replay: SPEC.behaviour(%s).replayOn(new %s());".formatted(literal, driver.name()));
+    driver
+        .replay(behaviour.text(edge -> driver.command(edge).call()))
+        .ifPresent(it -> lines.add("Replay: " + it));
     return new Divergence(String.join("\n", lines), behaviour, cause);
   }
 

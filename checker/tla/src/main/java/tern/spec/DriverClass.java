@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -37,7 +38,7 @@ final class DriverClass {
 
   final JavaValues values = new JavaValues();
   private final Class<?> type;
-  private final Parameters order;
+  private final Spec.Source source;
   private final LazyGraph graph;
   private final Map<String, List<Method>> methods = new HashMap<>();
   private final Set<String> observables;
@@ -54,15 +55,8 @@ final class DriverClass {
   /// @param result the result that one edge of the spec expects; null if the action has none
   record Command(Class<?> driver, Method method, ActionCall call, @Nullable Value result) {}
 
-  /// The form of the parameters of a graph's actions.
-  enum Parameters {
-    IN_ORDER,
-    /// Each action has one parameter, the record of all values that Quint has picked in the step.
-    PICKED
-  }
-
-  DriverClass(Class<?> type, LazyGraph graph, Parameters order) {
-    this.order = order;
+  DriverClass(Class<?> type, LazyGraph graph, Spec.Source source) {
+    this.source = source;
     this.type = type;
     this.graph = graph;
     this.observables = graph.observables();
@@ -118,6 +112,15 @@ final class DriverClass {
     return type.getSimpleName().isEmpty() ? "The driver" : type.getSimpleName();
   }
 
+  /// Returns the statement that replays these steps, unless they come from a trace file.
+  Optional<String> replay(String steps) {
+    boolean plain =
+        Stream.of(type.getDeclaredConstructors()).allMatch(it -> it.getParameterCount() == 0);
+    var driver = plain && !type.isAnonymousClass() ? "new " + name() + "()" : "driver";
+    return Optional.of("SPEC.behaviour(%s).replayOn(%s);".formatted(Value.of(steps), driver))
+        .filter(it -> source == Spec.Source.SPEC);
+  }
+
   /// Returns the spec's actions that have a method of their own.
   Stream<String> actions() {
     return graph.outline().actions().stream().filter(it -> methods.containsKey(methodName(it)));
@@ -158,7 +161,8 @@ final class DriverClass {
     for (var call : calls) {
       var method = method(methodName(call.name()));
       if (method != null) {
-        var command = order == Parameters.PICKED ? byName(method, call) : byPosition(method, call);
+        var command =
+            source == Spec.Source.QUINT_TRACE ? byName(method, call) : byPosition(method, call);
         var unused = arguments(method, command.call().parameters());
         return command;
       }
@@ -283,10 +287,14 @@ final class DriverClass {
   private void requireObservable(Collection<String> names) {
     for (var name : names) {
       if (!observables.contains(name)) {
+        var near = Suggestions.suggestion(name, observables);
+        var variables = String.join(", ", Fields.names(graph.starts().getFirst().state));
         throw misfit(
-            "uses the name %s, but %s has no such variable, constant or state function%s"
+            "has %s in the record of observe() or init, but %s has no such variable, constant or state function%s"
                 .formatted(
-                    name, graph.name(), Suggestions.hint(name, observables, "the spec defines")));
+                    name,
+                    graph.name(),
+                    near.isEmpty() ? ": define it there, or use one of " + variables : near));
       }
     }
   }

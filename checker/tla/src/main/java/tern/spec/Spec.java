@@ -54,16 +54,24 @@ public final class Spec {
   private static final int LENGTH = 200;
 
   final LazyGraph graph;
-  private final DriverClass.Parameters parameters;
+  private final Source source;
   private final Map<Class<?>, DriverClass> drivers = new ConcurrentHashMap<>();
 
-  Spec(LazyGraph graph, DriverClass.Parameters parameters) {
+  /// The origin of a graph.
+  enum Source {
+    SPEC,
+    TRACE,
+    /// A trace in which each action has one parameter, the record of the values picked in the step.
+    QUINT_TRACE
+  }
+
+  Spec(LazyGraph graph, Source source) {
     this.graph = graph;
-    this.parameters = parameters;
+    this.source = source;
   }
 
   private Spec(SpecEvaluator tlc) {
-    this(new LazyGraph(tlc), DriverClass.Parameters.IN_ORDER);
+    this(new LazyGraph(tlc), Source.SPEC);
   }
 
   /// Returns the spec whose root module is in the file `module`, with the `.cfg` file beside it.
@@ -86,8 +94,7 @@ public final class Spec {
   /// @param name the spec's name in messages
   /// @param steps returns the steps from a state
   public static Spec of(String name, List<Value> initial, Function<Value, List<TraceStep>> steps) {
-    return new Spec(
-        new LazyGraph(name, List.copyOf(initial), steps), DriverClass.Parameters.IN_ORDER);
+    return new Spec(new LazyGraph(name, List.copyOf(initial), steps), Source.SPEC);
   }
 
   /// Runs [#cover(Supplier, long)] with a new seed.
@@ -206,6 +213,6 @@ public final class Spec {
   }
 
   DriverClass driverClass(Object driver) {
-    return drivers.computeIfAbsent(driver.getClass(), it -> new DriverClass(it, graph, parameters));
+    return drivers.computeIfAbsent(driver.getClass(), it -> new DriverClass(it, graph, source));
   }
 }

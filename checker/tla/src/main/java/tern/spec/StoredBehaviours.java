@@ -106,10 +106,7 @@ final class StoredBehaviours {
   /// Reads a trace as a spec of its own, which has only the recorded steps.
   static Behaviour read(Path file) {
     var text = TraceReader.text(file);
-    var parameters =
-        PICKS.matcher(text).find()
-            ? DriverClass.Parameters.PICKED
-            : DriverClass.Parameters.IN_ORDER;
+    var source = PICKS.matcher(text).find() ? Spec.Source.QUINT_TRACE : Spec.Source.TRACE;
     var graph = new HashMap<Value, List<TraceStep>>();
     var steps = new ArrayList<Step>();
     for (var step : trace(file, text).steps()) {
@@ -128,7 +125,7 @@ final class StoredBehaviours {
         continue;
       }
       var call =
-          parameters == DriverClass.Parameters.PICKED
+          source == Spec.Source.QUINT_TRACE
               ? new ActionCall(named.action(), List.of(Value.record(named.parameters())))
               : inOrder(named);
       graph
@@ -141,7 +138,7 @@ final class StoredBehaviours {
             String.valueOf(file.getFileName()),
             List.of(steps.getFirst().state()),
             it -> graph.getOrDefault(it, List.of()));
-    return find(new Spec(recorded, parameters), steps);
+    return find(new Spec(recorded, source), steps);
   }
 
   private static Trace trace(Path file, String text) {

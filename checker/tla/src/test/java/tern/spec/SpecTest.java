@@ -53,6 +53,12 @@ final class SpecTest {
                 new TraceStep(new ActionCall("Reset", List.of()), count(0)));
           });
 
+  sealed interface Note {
+    record Ping() implements Note {}
+
+    record Text(String lines) implements Note {}
+  }
+
   static class Counter {
     int n;
 
@@ -216,17 +222,21 @@ final class SpecTest {
     class WrongType extends Bare {
       void post(String letter) {}
     }
+    class WrongField extends Bare {
+      void post(Note letter) {}
+    }
     class NoParameters extends Bare {
       void post() {}
     }
     assertContains("Overloaded has 2 methods named take: rename", refusal(Overloaded::new));
     assertContains("Bare has no method for the action Post(", refusal(Bare::new));
     assertContains(
-        "seize, but Mailbox.tla has no such variable, constant or state function, did you mean size?",
+        "init, but Mailbox.tla has no such variable, constant or state function, did you mean size?",
         refusal(Misspelt::new));
     assertContains("post with a parameter that does not fit: [kind |-> ", refusal(WrongType::new));
     assertContains(
         "has post with 0 parameters, but the action is Post(", refusal(NoParameters::new));
+    assertContains("is no String", refusal(WrongField::new));
     assertContains("has no method observe()", refusal(Object::new));
   }
 

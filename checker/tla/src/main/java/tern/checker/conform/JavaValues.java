@@ -109,19 +109,18 @@ public final class JavaValues {
     return Stream.of(map, io.vavr.collection.HashMap.ofAll(map));
   }
 
-  /// Returns the constants of an enum or sealed type, and each of its records that `value` can
-  /// fill.
+  /// Returns the constants of an enum or sealed type, and each of its records whose tag `value`
+  /// has.
   private Stream<Object> alternatives(Class<?> type, Value value) {
     if (type.isEnum()) {
       return Arrays.stream(type.getEnumConstants());
     } else if (type.isSealed()) {
       return Stream.of(type.getPermittedSubclasses()).flatMap(it -> alternatives(it, value));
     }
-    try {
-      return Stream.of(toJava(type, value));
-    } catch (IllegalArgumentException ignored) {
-      return Stream.empty();
-    }
+    return type.isRecord()
+            && RecordLayout.infer(type, () -> Stream.of(value), layouts).fits(type, value)
+        ? Stream.of(record(type, value))
+        : Stream.empty();
   }
 
   private Object record(Class<?> type, Value value) {

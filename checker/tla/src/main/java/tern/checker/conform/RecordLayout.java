@@ -128,6 +128,11 @@ record RecordLayout(boolean tuple, String field, @Nullable String tag) {
     return Optional.empty();
   }
 
+  /// Whether `sample` is a record of the class in this layout, with its tag and all its components.
+  boolean fits(Class<?> type, Value sample) {
+    return of(type, sample).filter(this::equals).isPresent();
+  }
+
   /// Whether this layout can be that of no other record of the sealed type. So two similar messages
   /// are never taken for each other.
   private boolean identifies(Class<?> type) {
