@@ -4,16 +4,20 @@ import static tern.checker.engine.Subject.mix;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Channels;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
-import tern.checker.engine.reflect.Details;
+import tern.checker.engine.NodeSymmetry;
 
 /// Chooses the representative of a world by renaming the members of each symmetric group.
 ///
@@ -22,10 +26,11 @@ import tern.checker.engine.reflect.Details;
 /// members of one colour cannot be swapped, each is tried as the first, and the least result wins.
 /// A collision of hashes can only leave two equivalent worlds apart, as the result is always a
 /// renaming of the argument.
-final class ActorSymmetry<M> implements UnaryOperator<World<M>> {
-  private static final int CACHED = 100_000;
+final class ActorSymmetry<M> implements NodeSymmetry<ActorSymmetry.Summary> {
+  /// The most renamings on which a property is tested, with the identity: all for four members.
+  private static final int MOST_TRIALS = 24;
 
-  private final Map<Object, SymmetryTerm> cache = new ConcurrentHashMap<>();
+  private final Map<Object, SymmetryTerm> messages = new ConcurrentHashMap<>();
   private final ActorSystem<M> system;
   private final List<Address> addresses;
   private final List<Link> links;
@@ -36,6 +41,14 @@ final class ActorSymmetry<M> implements UnaryOperator<World<M>> {
 
   /// Colours that are equal within each symmetric group.
   private final long[] roles;
+
+  private final int[] identity;
+  private final List<int[]> trials;
+  private final HandlerSymmetry<M> handlers;
+
+  /// The term of one place, and its share of each node's first colour.
+  @SuppressWarnings("ArrayRecordComponent") // summaries are never compared
+  record Summary(SymmetryTerm term, long[] shares) {}
 
   ActorSymmetry(ActorSystem<M> system) {
     this.system = system;
@@ -53,47 +66,119 @@ final class ActorSymmetry<M> implements UnaryOperator<World<M>> {
     this.names = LongStream.range(0, system.nodes().size()).map(node -> mix(7, node)).toArray();
     this.roles = names.clone();
     groups.forEach(all -> all.forEach(it -> roles[it.node()] = names[all.getFirst().node()]));
+    this.identity = IntStream.rangeClosed(0, names.length + links.size()).toArray();
+    this.trials = drawTrials();
+    var generators = new ArrayList<UnaryOperator<Address>>();
+    for (var group : groups) {
+      IntStream.of(2, group.size())
+          .filter(length -> length > 1 && length <= group.size())
+          .distinct()
+          .forEach(length -> generators.add(rotation(group.subList(0, length))));
+    }
+    this.handlers = new HandlerSymmetry<>(system, generators);
+  }
+
+  private static UnaryOperator<Address> rotation(List<Address> cycle) {
+    return it -> cycle.contains(it) ? cycle.get((cycle.indexOf(it) + 1) % cycle.size()) : it;
+  }
+
+  /// Returns distinct random renamings other than the identity, or all if there are few.
+  private List<int[]> drawTrials() {
+    var random = new Random(0);
+    var drawn = new LinkedHashSet<>(List.of(IntStream.of(identity).boxed().toList()));
+    while (drawn.size() < Math.min(MOST_TRIALS, renamings())) {
+      drawn.add(IntStream.of(sorted(random.longs(names.length).toArray())).boxed().toList());
+    }
+    return drawn.stream().skip(1).map(all -> all.stream().mapToInt(it -> it).toArray()).toList();
+  }
+
+  /// Returns the number of renamings, which may be too large for an integer.
+  private double renamings() {
+    return groups.stream()
+        .flatMap(List::stream)
+        .mapToDouble(Address::index)
+        .reduce(1, (a, b) -> a * b);
   }
 
   @Override
-  public World<M> apply(World<M> world) {
-    return renamed(world, order(terms(world), roles));
+  public List<int[]> trials() {
+    return trials;
   }
 
-  /// Returns a term for the value of each node and for each message.
-  private List<SymmetryTerm> terms(World<M> world) {
+  @Override
+  public void test(int node, Object value, @Nullable Object input) {
+    handlers.test(node, value, input);
+  }
+
+  @Override
+  public boolean isProved() {
+    return handlers.isProved() && renamings() <= MOST_TRIALS;
+  }
+
+  @Override
+  public InvalidProtocolException broken(String what, Object first, Object second) {
+    return SymmetryReduction.broken(
+        system, what, SymmetryReduction.text(first), SymmetryReduction.text(second));
+  }
+
+  /// Returns the representative of a world, without the caches of a search.
+  World<M> representative(World<M> world) {
+    var values = new ArrayList<Object>(world.nodes);
+    values.addAll(world.links);
+    int[] renaming =
+        toRepresentative(
+            IntStream.range(0, values.size()).mapToObj(it -> summary(it, values.get(it))).toList());
+    var nodes = new ArrayList<>(world.nodes);
+    var inboxes = new ArrayList<>(world.links);
+    for (int node = 0; node < nodes.size(); node++) {
+      nodes.set(renaming[node], rename(world.nodes.get(node), renaming));
+    }
+    var channels = new Channels<Envelope<M>>(it -> it);
+    for (int link = 0; link < links.size(); link++) {
+      inboxes.set(
+          renaming[link],
+          channels.sorted(links.get(link), rename(world.links.get(link), renaming)));
+    }
+    return system.state(nodes, inboxes, world.purse);
+  }
+
+  @Override
+  public Summary summary(int place, Object value) {
     var terms = new ArrayList<SymmetryTerm>();
-    for (int node = 0; node < world.nodes.size(); node++) {
+    if (place < names.length) {
       terms.add(
           SymmetryTerm.sequence(
-              -1, List.of(SymmetryTerm.variable(node), term(world.nodes.get(node)))));
-    }
-    for (int link = 0; link < links.size(); link++) {
-      var inbox = world.links.get(link);
-      boolean ordered = links.get(link).kind() == Link.Kind.FIFO;
+              -1, List.of(SymmetryTerm.variable(place), AddressRenaming.term(value))));
+    } else if (place < names.length + links.size()) {
+      var inbox = ((List<?>) value).stream().map(Envelope.class::cast).toList();
+      boolean ordered = links.get(place - names.length).kind() == Link.Kind.FIFO;
       for (int i = 0, position = 0; i < inbox.size(); i++) {
         boolean follows = ordered && i > 0 && inbox.get(i - 1).sender() == inbox.get(i).sender();
         position = follows ? position + 1 : 0;
-        terms.add(SymmetryTerm.sequence(position, List.of(term(inbox.get(i)))));
+        terms.add(
+            SymmetryTerm.sequence(
+                position, List.of(messages.computeIfAbsent(inbox.get(i), AddressRenaming::term))));
       }
     }
-    return terms;
+    var term = SymmetryTerm.set(terms);
+    return new Summary(term, refined(List.of(term), roles));
   }
 
-  private SymmetryTerm term(Object value) {
-    var term = cache.get(value);
-    if (term == null) {
-      if (cache.size() > CACHED) {
-        cache.clear();
+  @Override
+  public int[] toRepresentative(List<Summary> summaries) {
+    var colours = new long[names.length];
+    var terms = new ArrayList<SymmetryTerm>(summaries.size());
+    for (var summary : summaries) {
+      terms.add(summary.term);
+      for (int node = 0; node < colours.length; node++) {
+        colours[node] += summary.shares[node];
       }
-      term = AddressRenaming.term(value);
-      cache.put(value, term);
     }
-    return term;
+    return sorted(least(terms, colours));
   }
 
-  /// Returns the node that each node becomes in the representative.
-  private int[] order(List<SymmetryTerm> terms, long[] coarse) {
+  /// Returns colours that also tell members apart by their roles under the `coarse` ones.
+  private long[] refined(List<SymmetryTerm> terms, long[] coarse) {
     var colours = coarse.clone();
     for (var group : groups) {
       for (var member : group) {
@@ -101,13 +186,31 @@ final class ActorSymmetry<M> implements UnaryOperator<World<M>> {
         colours[member.node()] = mix(coarse[member.node()], role);
       }
     }
+    return colours;
+  }
+
+  /// Returns the colours without ties that give the least hash. Two members whose first attempts
+  /// give the same hash are images of each other, so only one of them is tried in full.
+  private long[] least(List<SymmetryTerm> terms, long[] colours) {
+    var tied = ties(terms, colours);
+    if (tied.isEmpty()) {
+      return colours;
+    }
+    var seen = new HashSet<Long>();
+    return tied.stream()
+        .map(first -> refined(terms, marking(first, colours)))
+        .filter(finer -> seen.add(hash(terms, firstAttempt(terms, finer))))
+        .map(finer -> least(terms, finer))
+        .min(Comparator.comparingLong(finest -> hash(terms, finest)))
+        .orElseThrow();
+  }
+
+  /// Returns the colours that result if each tie goes to its first member.
+  private long[] firstAttempt(List<SymmetryTerm> terms, long[] colours) {
     var tied = ties(terms, colours);
     return tied.isEmpty()
-        ? sorted(colours)
-        : tied.stream()
-            .map(first -> order(terms, marking(first, colours)))
-            .min(Comparator.comparingLong(targets -> hash(terms, targets)))
-            .orElseThrow();
+        ? colours
+        : firstAttempt(terms, refined(terms, marking(tied.getFirst(), colours)));
   }
 
   /// Returns the change in a world's hash between two colourings that differ only in `nodes`.
@@ -122,8 +225,13 @@ final class ActorSymmetry<M> implements UnaryOperator<World<M>> {
     return difference;
   }
 
-  private long hash(List<SymmetryTerm> terms, int[] targets) {
-    var colours = IntStream.of(targets).mapToLong(node -> names[node]).toArray();
+  /// Returns a hash of the world that results from sorting the members, and of their colours.
+  private long hash(List<SymmetryTerm> terms, long[] finest) {
+    int[] targets = sorted(finest);
+    var colours =
+        IntStream.range(0, names.length)
+            .mapToLong(it -> mix(names[targets[it]], finest[it]))
+            .toArray();
     return terms.stream().mapToLong(term -> term.hash(colours)).sum();
   }
 
@@ -164,48 +272,26 @@ final class ActorSymmetry<M> implements UnaryOperator<World<M>> {
   }
 
   private static List<Address> byColour(List<Address> group, long[] colours) {
-    return group.stream().sorted(Comparator.comparingLong(it -> colours[it.node()])).toList();
+    var sorted = new ArrayList<>(group);
+    sorted.sort((a, b) -> Long.compare(colours[a.node()], colours[b.node()]));
+    return sorted;
   }
 
+  /// Returns the renaming that sorts each group by colour.
   private int[] sorted(long[] colours) {
-    var targets = IntStream.range(0, names.length).toArray();
+    var targets = identity.clone();
     for (var group : groups) {
       var order = byColour(group, colours);
       for (int i = 0; i < group.size(); i++) {
         targets[order.get(i).node()] = group.get(i).node();
+        targets[names.length + order.get(i).node()] = names.length + group.get(i).node();
       }
     }
     return targets;
   }
 
-  private World<M> renamed(World<M> world, int[] targets) {
-    long moved = 0;
-    for (int node = 0; node < targets.length; node++) {
-      moved |= targets[node] == node ? 0 : 1L << node;
-    }
-    if (moved == 0) {
-      return world;
-    }
-    var nodes = new ArrayList<>(world.nodes);
-    var inboxes = new ArrayList<>(world.links);
-    for (int node = 0; node < nodes.size(); node++) {
-      nodes.set(targets[node], renamed(world.nodes.get(node), targets, moved));
-    }
-    for (int link = 0; link < links.size(); link++) {
-      var inbox = new ArrayList<>(world.links.get(link));
-      for (int i = 0; i < inbox.size(); i++) {
-        inbox.set(i, renamed(inbox.get(i), targets, moved));
-      }
-      boolean same = Details.areSame(inbox, world.links.get(link));
-      inboxes.set(
-          targets[link], same ? world.links.get(link) : Channels.of(links.get(link), inbox));
-    }
-    return system.state(List.copyOf(nodes), List.copyOf(inboxes), List.copyOf(world.purse));
-  }
-
-  private <T> T renamed(T value, int[] targets, long moved) {
-    return (term(value).mentions() & moved) == 0
-        ? value
-        : AddressRenaming.rename(value, it -> addresses.get(targets[it.node()]));
+  @Override
+  public <V> V rename(V value, int[] renaming) {
+    return AddressRenaming.rename(value, it -> addresses.get(renaming[it.node()]));
   }
 }

@@ -1,9 +1,14 @@
 package tern.harness;
 
 import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +17,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -65,22 +71,44 @@ final class AddressRenaming {
         switch (value) {
           case null -> value;
           case Address address -> renaming.apply(address);
-          case Record record -> {
-            var before = orRefuse(record, () -> RecordType.parts(record));
-            var after = rename(before, renaming);
-            yield Details.areSame(after, before)
-                ? record
-                : orRefuse(record, () -> RecordType.of(record.getClass()).rebuild(after));
+          case Record record ->
+              renameParts(
+                  record,
+                  orRefuse(record, () -> RecordType.parts(record)),
+                  renaming,
+                  parts -> orRefuse(record, () -> RecordType.of(record.getClass()).rebuild(parts)));
+          case Optional<?> it ->
+              renameParts(it, it.stream().toList(), renaming, all -> Optional.of(all.getFirst()));
+          case Map.Entry<?, ?> it ->
+              renameParts(
+                  it,
+                  Arrays.asList(it.getKey(), it.getValue()),
+                  renaming,
+                  all -> Map.entry(all.get(0), all.get(1)));
+          case Collection<?> it -> renameParts(it, it, renaming, all -> like(it, all));
+          case Map<?, ?> map -> {
+            var parts = new ArrayList<Object>(map.keySet());
+            parts.addAll(map.values());
+            yield renameParts(map, parts, renaming, all -> like((Map<Object, Object>) map, all));
           }
-          case Optional<?> optional -> optional.map(it -> rename(it, renaming));
-          case List<?> list -> {
-            var renamed = list.stream().map(it -> rename(it, renaming)).toList();
-            yield Details.areSame(renamed, list) ? list : renamed;
-          }
-          case Set<?> set -> renameSet((Set<Object>) set, renaming);
-          case Map<?, ?> map -> renameMap((Map<Object, Object>) map, renaming);
-          default -> value;
+          default -> requireNoAddress(value);
         };
+  }
+
+  /// Returns a value that is built from the renamed parts, or `whole` if none of them changes.
+  @SuppressWarnings("ReferenceEquality") // rename returns an unchanged value itself
+  private static Object renameParts(
+      Object whole,
+      Collection<?> parts,
+      UnaryOperator<Address> renaming,
+      Function<List<Object>, Object> build) {
+    var renamed = new ArrayList<Object>(parts.size());
+    boolean changed = false;
+    for (var part : parts) {
+      renamed.add(rename(part, renaming));
+      changed |= renamed.getLast() != part;
+    }
+    return changed ? build.apply(renamed) : whole;
   }
 
   /// Runs the code of a record, and refuses the protocol if that throws.
@@ -95,25 +123,38 @@ final class AddressRenaming {
     }
   }
 
-  private static Set<Object> renameSet(Set<Object> set, UnaryOperator<Address> renaming) {
-    Set<Object> renamed =
-        set instanceof SortedSet<Object> it
-            ? new TreeSet<>(it.comparator())
-            : new LinkedHashSet<>();
-    set.forEach(element -> renamed.add(rename(element, renaming)));
-    var kept = Details.isShuffled(set) ? Set.copyOf(renamed) : renamed;
-    return Details.areSame(kept, set) ? set : kept;
+  /// Returns a collection of the same kind as `model`, with other elements.
+  @SuppressWarnings({"unchecked", "JdkObsolete"}) // the user has chosen the class
+  private static Collection<Object> like(Collection<?> model, List<Object> elements) {
+    return switch (model) {
+      case SortedSet<?> it -> {
+        var sorted = new TreeSet<>(((SortedSet<Object>) it).comparator());
+        sorted.addAll(elements);
+        yield sorted;
+      }
+      case Set<?> it ->
+          Details.isShuffled(it) ? Set.copyOf(elements) : new LinkedHashSet<>(elements);
+      case ArrayList<?> it -> elements;
+      case LinkedList<?> it -> new LinkedList<>(elements);
+      case ArrayDeque<?> it -> new ArrayDeque<>(elements);
+      case List<?> it -> elements.stream().toList();
+      default -> throw cannotRename(model);
+    };
   }
 
-  private static Map<Object, Object> renameMap(
-      Map<Object, Object> map, UnaryOperator<Address> renaming) {
-    Map<Object, Object> renamed =
-        map instanceof SortedMap<Object, Object> it
-            ? new TreeMap<>(it.comparator())
-            : new LinkedHashMap<>();
-    map.forEach((key, value) -> renamed.put(rename(key, renaming), rename(value, renaming)));
-    var kept = Details.isShuffled(map) ? Map.copyOf(renamed) : renamed;
-    return Details.areSame(kept, map) ? map : kept;
+  /// Returns a map of the same kind as `model`. The list has its keys, and then its values.
+  @SuppressWarnings({"unchecked", "rawtypes"}) // renaming keeps the keys of an EnumMap
+  private static Map<Object, Object> like(Map<Object, Object> model, List<Object> parts) {
+    Map<Object, Object> map =
+        switch (model) {
+          case SortedMap<Object, Object> it -> new TreeMap<>(it.comparator());
+          case EnumMap it -> it.clone();
+          default -> new LinkedHashMap<>();
+        };
+    for (int i = 0; i < model.size(); i++) {
+      map.put(parts.get(i), parts.get(model.size() + i));
+    }
+    return Details.isShuffled(model) ? Map.copyOf(map) : map;
   }
 
   /// Returns a value that cannot be rebuilt, unless it is seen to hold an address.
@@ -122,10 +163,14 @@ final class AddressRenaming {
     if (value.equals(contents)
         ? DECLARES_ADDRESS.get(value.getClass())
         : term(contents).mentions() != 0) {
-      throw new InvalidProtocolException(
-          "symmetry reduction cannot rename the addresses in a " + value.getClass().getName(),
-          "keep addresses in records and in the JDK's lists, sets and maps");
+      throw cannotRename(value);
     }
     return value;
+  }
+
+  private static InvalidProtocolException cannotRename(Object value) {
+    return new InvalidProtocolException(
+        "symmetry reduction cannot rename the addresses in a " + value.getClass().getName(),
+        "keep addresses in records and in the JDK's lists, sets and maps");
   }
 }

@@ -60,7 +60,7 @@ public final class Check<S, E> {
       var bounded = Guard.within(system, check.bounds);
       new Watchdog(check.limits.time()).run(() -> PurityCheck.requireStartWithinBound(bounded));
       return check.symmetric
-          ? check.explore(Guard.of(check.reduced()), List.of(), stop)
+          ? check.explore(check.reduced(), List.of(), stop)
           : check.explore(bounded, questions, stop);
     }
 
@@ -237,8 +237,9 @@ public final class Check<S, E> {
   /// equivalent, through [Symmetric] or [Actors#addSymmetric]. Counterexamples consist of the
   /// protocol's real steps, but the result's graph has the representatives.
   ///
-  /// The run throws an [InvalidProtocolException] if it finds that the symmetry does not hold, or
-  /// if there is a liveness property.
+  /// The run throws an [InvalidProtocolException] if it finds that the symmetry does not hold. It
+  /// does not check liveness properties, but warns of them and lists them as
+  /// [undecided][Result#undecided].
   public Check<S, E> symmetry() {
     symmetric = true;
     return this;
@@ -252,8 +253,8 @@ public final class Check<S, E> {
 
   /// Returns the protocol under symmetry reduction.
   @Internal
-  public StateMachine<S, E> reduced() {
-    return reduction();
+  public NodeSystem<S, ?, ?, E> reduced() {
+    return reduction().searched(bounds);
   }
 
   private SymmetryReduction<S, E> reduction() {
@@ -262,7 +263,7 @@ public final class Check<S, E> {
           "symmetry reduction cannot check a Question", "use a Property");
     }
     var all = Stream.concat(Bounded.of(protocol.system()).stream(), bounds.stream()).toList();
-    return new SymmetryReduction<>(protocol.system(), representative, properties, all);
+    return new SymmetryReduction<>(protocol.system(), representative, safety(), all);
   }
 
   /// Sets the number of states at which the search gives up (default: ten million).
@@ -381,8 +382,12 @@ public final class Check<S, E> {
   /// Removes the liveness properties.
   @Internal
   public Check<S, E> withoutLiveness() {
-    properties = properties.stream().filter(it -> !it.kind().isLiveness()).toList();
+    properties = safety();
     return this;
+  }
+
+  private List<Property<S>> safety() {
+    return properties.stream().filter(it -> !it.kind().isLiveness()).toList();
   }
 
   /// Builds the result from a graph that the caller has already explored. The graph's list of
@@ -403,8 +408,15 @@ public final class Check<S, E> {
     var system = protocol.system();
     var fair = new FairSteps<>(system, fairness == null ? FairSteps.declaredBy(system) : fairness);
     var builder = new ResultBuilder<>(system, symmetric ? reduction() : null, graph, paper);
-    var it = builder.result(properties, fair, watchdog);
+    var checked = symmetric ? safety() : properties;
+    var it = builder.result(checked, fair, watchdog);
     var warnings = new ArrayList<>(it.warnings());
+    var omitted =
+        properties.stream().filter(p -> !checked.contains(p)).map(Property::name).toList();
+    if (!omitted.isEmpty()) {
+      warnings.add(
+          "liveness is not checked under symmetry reduction: " + String.join(", ", omitted));
+    }
     warnings.addAll(Pitfalls.ofDeclarations(system, properties, this::misses));
     graph.twinWarning(!it.fairness().isEmpty()).ifPresent(warnings::add);
     warnings.addAll(doubts.get());
@@ -412,7 +424,7 @@ public final class Check<S, E> {
         graph,
         it.properties(),
         it.violations(),
-        it.undecided(),
+        Stream.concat(it.undecided().stream(), omitted.stream()).toList(),
         it.fairness(),
         warnings,
         it.symmetrySample());

@@ -76,11 +76,12 @@ final class ResultBuilder<S, E> {
     while (question < graph.questions().size()) {
       addQuestion(question++);
     }
-    if (symmetrySample > 0 && graph.complete() && violations.size() < checked) {
+    if (symmetrySample > 0
+        && graph.complete()
+        && violations.size() < checked
+        && !graph.provesSymmetry()) {
       warnings.add(
-          Text.format(
-              "the symmetry was tested on a sample of %,d states, not proved; also check a small instance without it",
-              symmetrySample));
+          "the symmetry was tested on a sample, not proved; also check a small instance without it");
     }
     var stop = eventually.interruption().or(graph::hang).or(() -> Optional.ofNullable(hang));
     if (stop.isPresent() && violations.isEmpty()) {
@@ -162,8 +163,13 @@ final class ResultBuilder<S, E> {
     } else if (!verdict.holds()) {
       var path = graph.witness(question).orElseThrow();
       var what = name + " does not hold after " + Text.count(path.length(), "step");
-      boolean deadlock = graph.questions().get(question).scope() instanceof Question.AtEnd;
-      violated(name, what + (deadlock ? ": no step is enabled" : ""), path);
+      var scope = graph.questions().get(question).scope();
+      if (reduced != null && scope instanceof Question.OfStatePair<S, ?>(var allows)) {
+        violated(name, what, reduced.real(path, allows), List.of(), new TraceEnd.Finite());
+      } else {
+        violated(
+            name, what + (scope instanceof Question.AtEnd ? ": no step is enabled" : ""), path);
+      }
     }
   }
 

@@ -1,5 +1,7 @@
 package tern.harness;
 
+import static tern.checker.engine.CurrentViolations.outcome;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -11,12 +13,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
-import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
@@ -31,7 +33,8 @@ import tern.checker.engine.reflect.Details;
 ///
 /// The verdicts carry over if every state has the same property values as its representative, and
 /// steps to the same representatives. The first condition is tested for every state that the search
-/// meets, and the second on a sample.
+/// meets, and the second on a sample. Actors are not searched through this class, but reduced and
+/// tested within the engine by an [ActorSymmetry]; this class then only restores their real paths.
 final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
   /// The size of each of the two samples: from random walks, and from the search.
   private static final int SAMPLE = 1_000;
@@ -44,31 +47,32 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
   private final List<S> realStarts;
   private final List<Predicate<S>> bounds;
   private final List<Property<S>> tests;
+  private final @Nullable ActorSymmetry<?> ofActors;
 
   /// Creates the reduction of a [StateMachine] or an [ActorSystem].
   ///
   /// @param given the function that chooses representatives, or null for the protocol's own
-  /// @throws InvalidProtocolException if there is a liveness property, or no symmetry
+  /// @throws InvalidProtocolException if there is no symmetry, or a property that it cannot check
   SymmetryReduction(
       NodeSystem<S, ?, ?, E> system,
       @Nullable UnaryOperator<S> given,
       List<Property<S>> properties,
       List<Predicate<S>> bounds) {
+    this.ofActors =
+        given == null && !(system instanceof Symmetric) && system instanceof ActorSystem<?> actors
+            ? new ActorSymmetry<>(actors)
+            : null;
     for (var property : properties) {
-      if (property.kind().isLiveness()) {
+      if (property.kind() == Property.Kind.EVERY_STEP && ofActors == null) {
         throw new InvalidProtocolException(
-            "symmetry reduction cannot check the liveness property " + property.name(),
-            "check liveness without the reduction");
-      }
-      if (property.kind() == Property.Kind.EVERY_STEP) {
-        throw new InvalidProtocolException(
-            "symmetry reduction cannot check the property of steps " + property.name(),
+            "only the symmetry of a group of actors can check the property of steps "
+                + property.name(),
             "check it without the reduction");
       }
     }
     this.system = system;
     this.realSteps = realSteps(system);
-    this.representative = given != null ? given : declaredBy(system);
+    this.representative = given != null ? given : declared();
     this.realStarts = Walk.all(system).stream().map(Walk::state).toList();
     this.bounds = bounds;
     this.tests = new ArrayList<>(properties);
@@ -93,14 +97,23 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
   }
 
   @SuppressWarnings({"unchecked", "rawtypes"}) // a protocol is symmetric in its own state type
-  private static <S> UnaryOperator<S> declaredBy(NodeSystem<S, ?, ?, ?> system) {
-    return switch (system) {
-      case Symmetric symmetric -> state -> (S) symmetric.representative(state);
-      case ActorSystem actors -> new ActorSymmetry(actors);
-      default ->
-          throw new InvalidProtocolException(
-              Guard.name(system) + " declares no symmetry", "implement Symmetric");
-    };
+  private UnaryOperator<S> declared() {
+    if (ofActors != null) {
+      var symmetry = ofActors;
+      return state -> (S) symmetry.representative((World) state);
+    }
+    if (system instanceof Symmetric symmetric) {
+      return state -> (S) symmetric.representative(state);
+    }
+    throw new InvalidProtocolException(
+        Guard.name(system) + " declares no symmetry", "implement Symmetric");
+  }
+
+  /// Returns the system for a search to explore.
+  ///
+  /// @param more the bounds in addition to those of the protocol
+  NodeSystem<S, ?, ?, E> searched(List<Predicate<S>> more) {
+    return ofActors == null ? Guard.of(this) : Guard.reduced(system, more, ofActors);
   }
 
   @Override
@@ -143,7 +156,7 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
     S chosen = choose(state);
     if (!Details.areSame(chosen, state)) {
       for (var it : tests) {
-        if (!outcome(it.test()::test, state).equals(outcome(it.test()::test, chosen))) {
+        if (!outcome(() -> it.test().test(state)).equals(outcome(() -> it.test().test(chosen)))) {
           throw broken(it.name() + " has different values", state, chosen);
         }
       }
@@ -168,31 +181,24 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
     }
   }
 
-  /// Returns the result of a function of the protocol, or the class of its exception.
-  private static <S> Object outcome(Function<S, Object> function, S state) {
-    try {
-      return function.apply(state);
-    } catch (Throwable e) {
-      CurrentViolations.requireViolation(e);
-      return e.getClass();
-    }
-  }
-
   /// Returns the steps that the unreduced search takes from a state; none if the protocol throws.
   @SuppressWarnings("unchecked") // the list is the result of realSteps
   private List<Step<S, E>> possibleSteps(S state) {
-    Function<S, Object> steps =
-        it ->
-            Bounded.excludes(bounds, it) || failure(it).isPresent()
+    var steps =
+        outcome(() ->
+            Bounded.excludes(bounds, state) || failure(state).isPresent()
                 ? List.of()
-                : realSteps.apply(it);
-    return outcome(steps, state) instanceof List<?> list ? (List<Step<S, E>>) list : List.of();
+                : realSteps.apply(state));
+    return steps instanceof List<?> list ? (List<Step<S, E>>) list : List.of();
   }
 
   /// Tests the symmetry on states of random walks through the unreduced protocol, and on successors
   /// of states from all depths of `graph`, until time is up. Returns the number of distinct states
   /// tested.
   int test(StateGraph<S, E> graph) {
+    if (ofActors != null) { // the search has tested every state
+      return Math.max(1, graph.expanded());
+    }
     var random = new SplittableRandom(0);
     var tested = new HashSet<S>();
     for (int taken = 0; taken < SAMPLE; ) {
@@ -251,7 +257,7 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
   Path<S, E> real(Path<S, E> path) {
     S start =
         realStarts.stream()
-            .filter(it -> choose(it).equals(path.initial()))
+            .filter(it -> choose(it).equals(chosen(path.initial())))
             .findFirst()
             .orElseThrow();
     var steps = new ArrayList<Step<S, E>>();
@@ -259,12 +265,13 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
     S chosen = path.initial();
     for (var step : path.steps()) {
       var action = action(step.event());
+      var next = chosen(step.next());
       var match =
           possibleSteps(real).stream()
-              .filter(it -> reduce(it.next()).equals(step.next()))
+              .filter(it -> reduce(it.next()).equals(next))
               .min(
                   Comparator.<Step<S, E>, Boolean>comparing(
-                          it -> !Details.areSame(reduce(it.next()), step.next()))
+                          it -> !Details.areSame(reduce(it.next()), next))
                       .thenComparing(it -> !action(it.event()).equals(action)))
               .orElse(null);
       if (match == null) {
@@ -277,21 +284,44 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
     return new Path<>(start, steps);
   }
 
+  /// Returns the representative of a state of the graph, which a collision of hashes may change.
+  private S chosen(S stored) {
+    return ofActors == null ? stored : choose(stored);
+  }
+
+  /// Like [#real(Path)], for a path whose last step a property of steps forbids.
+  Path<S, E> real(Path<S, E> path, BiPredicate<S, S> allows) {
+    var stem = real(new Path<>(path.initial(), path.steps().subList(0, path.length() - 1)));
+    S last = stem.last();
+    var forbidden =
+        possibleSteps(last).stream()
+            .filter(it -> !last.equals(it.next()))
+            .filter(it -> outcome(() -> allows.test(last, it.next())).equals(false))
+            .findFirst()
+            .orElseThrow(() -> unmatched(path.steps().getLast(), path.state(stem.length()), last));
+    return stem.then(List.of(forbidden));
+  }
+
   private InvalidProtocolException unmatched(Step<S, E> step, S state, S other) {
     var what = "only the first has a step like %s".formatted(StableText.name(step.event()));
     return broken(what, state, other);
   }
 
   private InvalidProtocolException broken(String what, S first, S second) {
+    return broken(system, what, text(first), text(second));
+  }
+
+  static InvalidProtocolException broken(
+      NodeSystem<?, ?, ?, ?> system, String what, String first, String second) {
     return new InvalidProtocolException(
         "the symmetry of %s does not hold: %s and %s count as equivalent, but %s"
-            .formatted(Guard.name(system), text(first), text(second), what),
+            .formatted(Guard.name(system), first, second, what),
         system instanceof ActorSystem
             ? "treat the members of a symmetric group alike, and refer to them only by address"
             : "treat equivalent states alike, and give all of them the same representative");
   }
 
-  private static String text(Object state) {
+  static String text(Object state) {
     return "(" + ValueFormat.components(state) + ")";
   }
 }

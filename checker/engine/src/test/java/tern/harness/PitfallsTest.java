@@ -231,7 +231,7 @@ class PitfallsTest {
 
   @Test
   void aSampledSymmetryWarns() {
-    var check = actors(s -> s.addSymmetric("counter", 2, new Counter()));
+    var check = actors(s -> s.addSymmetric("counter", 5, new Counter()));
 
     assertWarns(
         "the symmetry was tested on a sample", check.always("True", w -> true).symmetry().run());

@@ -6,13 +6,24 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.LinkedList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Step;
+import tern.harness.Actor.Context;
 
 class SymmetryTest {
   /// Counters that each count up to their own limit. A step is named after its counter.
@@ -76,6 +87,28 @@ class SymmetryTest {
     }
   }
 
+  /// An actor that has one step of its own, and ignores all messages.
+  record Stepper<S>(Function<Address, S> first, BiFunction<S, Context<String>, S> step)
+      implements Actor<S, String> {
+    @Override
+    public S start(Context<String> me) {
+      return first.apply(me.self());
+    }
+
+    @Override
+    public void steps(S now, Steps<S, String> steps) {
+      steps.add("Step", me -> step.apply(now, me));
+    }
+
+    @Override
+    public S receive(S now, Address from, String message, Context<String> me) {
+      return me.ignore();
+    }
+  }
+
+  private static final Stepper<Integer> UP_TO_9 =
+      new Stepper<>(self -> 0, (n, me) -> n < 9 ? n + 1 : me.later());
+
   private static String refusal(Check<?, ?> check) {
     return String.valueOf(assertThrows(InvalidProtocolException.class, check::run).getMessage());
   }
@@ -132,11 +165,13 @@ class SymmetryTest {
   }
 
   @Test
-  void livenessIsRefused() {
-    assertEquals(
-        "symmetry reduction cannot check the liveness property Done; check liveness without the"
-            + " reduction",
-        refusal(Check.of(new Counters(1, 1)).eventually("Done", it -> true).symmetry()));
+  void livenessIsListedAsNotChecked() {
+    var check = Check.of(new Counters(1, 1)).always("Any", it -> true);
+    var result = check.eventually("Never", it -> false).symmetry().run();
+    assertEquals(1, result.properties());
+    assertEquals(List.of("Never"), result.undecided());
+    assertTrue(
+        result.toString().contains("liveness is not checked under symmetry reduction: Never"));
   }
 
   /// The expected counts are those of partial functions on unlabelled points (OEIS A126285).
@@ -196,6 +231,113 @@ class SymmetryTest {
         };
     ActorSystem<String> system = it -> it.addSymmetric("p", 3, numbered);
     assertTrue(refusal(Check.of(system).symmetry()).contains("refer to them only by address"));
+  }
+
+  /// Only one member ever moves, and the representatives give it only one of the names.
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void anAsymmetryInOneRareStateIsRefused(int odd) {
+    var actor =
+        new Stepper<Integer>(
+            self -> 0,
+            (n, me) -> {
+              if (n != 0) {
+                return n == 4217 && me.self().index() == odd ? -1 : me.later();
+              }
+              me.spend("picks");
+              return me.choose(IntStream.range(4000, 4300).boxed().toList());
+            });
+    ActorSystem<String> system = it -> it.budget("picks", 1).addSymmetric("p", 3, actor);
+    var message = refusal(Check.of(system).symmetry());
+    assertTrue(message.contains("p" + odd + " in state 4217"), message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void aPropertyOfOneMemberIsRefused(int odd) {
+    ActorSystem<String> system =
+        it -> {
+          var all = it.addSymmetric("p", 3, UP_TO_9);
+          it.bound(w -> w.count(all, 0) >= 2);
+          it.always("Low", w -> w.state(all, all.members().get(odd)) < 9);
+        };
+    assertTrue(refusal(Check.of(system).symmetry()).contains("Low has different values"));
+  }
+
+  @Test
+  void onlyAGroupWithTooManyRenamingsWarnsOfASample() {
+    for (int size : List.of(4, 5)) {
+      ActorSystem<String> system = it -> it.addSymmetric("p", size, new Pointer(false));
+      var result = Check.of(system).always("Any", w -> true).symmetry().run();
+      assertEquals(size == 5, result.toString().contains("not proved"), result.toString());
+    }
+  }
+
+  @Test
+  void aPropertyOfStepsEndsWithTheRealStepThatItForbids() {
+    ActorSystem<String> system =
+        it -> {
+          var all = it.addSymmetric("p", 3, UP_TO_9);
+          it.everyStep("NoTie", (before, after) -> before.count(all, 2) + after.count(all, 2) < 3);
+        };
+    var path = Check.of(system).symmetry().run().violations().getFirst().path();
+    assertEquals(4, path.length());
+    assertEquals(path.last(), Walk.along(system, path).state());
+    assertEquals(List.of(0, 2, 2), path.last().states(Integer.class).stream().sorted().toList());
+  }
+
+  private static ActorSystem<String> withSenders(
+      BiFunction<Set<Address>, Address, Set<Address>> update) {
+    return it -> {
+      it.addSymmetric("p", 2, new Pointer(true));
+      it.history("senders", Set.<Address>of())
+          .onReceive(String.class, (all, mail) -> update.apply(all, mail.from()));
+    };
+  }
+
+  @Test
+  void aHistoryVariableIsRenamedAndTested() {
+    var reduced = Check.of(withSenders(Copy::with)).symmetry().run();
+    assertEquals(9 * 10 / 2, reduced.states());
+    var biased = withSenders((all, from) -> from.index() == 1 ? Copy.with(all, from) : all);
+    assertTrue(refusal(Check.of(biased).symmetry()).contains("senders in state"));
+  }
+
+  @Test
+  @Timeout(30)
+  void interchangeablePairsAreNotTriedInEveryOrder() {
+    var lobby =
+        new Stepper<Set<Set<Address>>>(
+            self -> Set.of(),
+            (pairs, me) -> {
+              var free = new ArrayList<>(me.group("p"));
+              pairs.forEach(free::removeAll);
+              var first = me.choose(free);
+              free.remove(first);
+              return Copy.with(pairs, Set.of(first, me.choose(free)));
+            });
+    ActorSystem<String> system =
+        it -> {
+          it.addSymmetric("p", 14, new Stepper<Integer>(self -> 0, (n, me) -> me.later()));
+          it.add("lobby", lobby);
+        };
+    assertEquals(8, Check.of(system).symmetry().run().states());
+  }
+
+  @Test
+  @SuppressWarnings({"NonApiType", "JdkObsolete"}) // the classes are the subject
+  void renamingKeepsTheClassOfACollection() {
+    record Held(ArrayList<Address> list, Deque<Address> deque, EnumMap<Thread.State, Address> map) {
+      static Held of(Address it) {
+        return new Held(
+            new ArrayList<>(List.of(it)),
+            new LinkedList<>(List.of(it)),
+            new EnumMap<>(Map.of(Thread.State.NEW, it)));
+      }
+    }
+    var other = new Address("p", 2, 1);
+    assertEquals(
+        Held.of(other), AddressRenaming.rename(Held.of(new Address("p", 1, 0)), it -> other));
   }
 
   @Test

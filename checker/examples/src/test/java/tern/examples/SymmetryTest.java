@@ -5,18 +5,13 @@ import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.examples.TwoPhaseCommit.Message.Prepared;
 import tern.examples.TwoPhaseCommit.State;
 import tern.examples.actors.TwoPhase;
-import tern.harness.ActorSystem;
-import tern.harness.Actors;
 import tern.harness.Check;
-import tern.harness.Property;
-import tern.harness.World;
 
 class SymmetryTest {
   /// Numbers the managers in the order of everything that the state holds about them.
@@ -48,19 +43,7 @@ class SymmetryTest {
   @Test
   void actorsHaveAsManyStatesAsTheStateMachine() {
     var machine = Check.of(new TwoPhaseCommit(4)).symmetry(SymmetryTest::sorted).run();
-    assertEquals(machine.states(), Check.of(new Safety()).symmetry().requireHolds().states());
-  }
-
-  /// Two-phase commit as actors, without its liveness property.
-  record Safety() implements ActorSystem<TwoPhase.Message> {
-    @Override
-    public void define(Actors<TwoPhase.Message> system) {
-      new TwoPhase(4, 0, false).define(system);
-    }
-
-    @Override
-    public List<Property<World<TwoPhase.Message>>> properties() {
-      return ActorSystem.super.properties().stream().filter(it -> !it.kind().isLiveness()).toList();
-    }
+    assertEquals(
+        machine.states(), Check.of(new TwoPhase(4, 0, false)).symmetry().requireHolds().states());
   }
 }

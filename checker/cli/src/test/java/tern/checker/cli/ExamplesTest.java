@@ -68,12 +68,18 @@ final class ExamplesTest {
     assertFalse(full.has("symmetrySample"));
   }
 
+  @Test
+  void symmetryListsLivenessAsNotChecked() {
+    var outcome = tern("explore", "two-phase-commit", "--symmetry");
+    assertEquals(0, outcome.status(), outcome.toString());
+    assertTrue(outcome.out().contains("hold; not checked: NobodyWaits"), outcome.toString());
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
         "explore raft | did you mean the example raft-election?",
-        "explore two-phase-commit --symmetry | cannot check the liveness property NobodyWaits",
         "check paxos --symmetry | remove --symmetry, or add --kernel-only",
         "explore cancel --symmetry | --symmetry applies only to a protocol written in Java",
         "explore tern.examples.TwoPhaseCommit --set managers=2 --symmetry | declares no symmetry"

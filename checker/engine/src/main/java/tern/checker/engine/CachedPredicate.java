@@ -1,5 +1,6 @@
 package tern.checker.engine;
 
+import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -18,6 +19,7 @@ final class CachedPredicate<S> {
   private static final long NO_KEY = -1;
 
   private final Predicate<LazyState<S>> predicate;
+  private final String name;
   private final int states;
   private final TransitionCache<S, ?, ?, ?> cache;
   private final LongAdder tests = new LongAdder();
@@ -64,13 +66,18 @@ final class CachedPredicate<S> {
     }
   }
 
-  static <S> CachedPredicate<S> of(TransitionCache<S, ?, ?, ?> cache, Predicate<S> predicate) {
-    return new CachedPredicate<>(cache, 1, it -> predicate.test(it.state(0)));
+  static <S> CachedPredicate<S> of(
+      TransitionCache<S, ?, ?, ?> cache, String name, Predicate<S> predicate) {
+    return new CachedPredicate<>(cache, name, 1, it -> predicate.test(it.state(0)));
   }
 
   /// Creates a predicate on the given number of states, whose vectors [#test] takes as one.
   CachedPredicate(
-      TransitionCache<S, ?, ?, ?> cache, int states, Predicate<LazyState<S>> predicate) {
+      TransitionCache<S, ?, ?, ?> cache,
+      String name,
+      int states,
+      Predicate<LazyState<S>> predicate) {
+    this.name = name;
     this.states = states;
     this.cache = cache;
     this.predicate = predicate;
@@ -79,6 +86,11 @@ final class CachedPredicate<S> {
 
   boolean test(int[] cells) {
     tests.increment();
+    var known = lookUp(cells);
+    return known != null ? known : SlowPath.call(() -> evaluateWithRenamings(cells));
+  }
+
+  private @Nullable Boolean lookUp(int[] cells) {
     var known = results;
     if (known != null) {
       long key = known.key(cells);
@@ -89,7 +101,19 @@ final class CachedPredicate<S> {
         return false;
       }
     }
-    return SlowPath.call(() -> evaluate(cells));
+    return null;
+  }
+
+  private boolean evaluateWithRenamings(int[] cells) {
+    if (cache.renamings != null) {
+      cache.renamings.requireSymmetric(name, this::lookUpOrEvaluate, cells, states);
+      return lookUpOrEvaluate(cells);
+    }
+    return evaluate(cells);
+  }
+
+  private boolean lookUpOrEvaluate(int[] cells) {
+    return Objects.requireNonNullElseGet(lookUp(cells), () -> evaluate(cells));
   }
 
   private boolean evaluate(int[] cells) {
@@ -114,7 +138,7 @@ final class CachedPredicate<S> {
     if (known != null) {
       int[] needed = known.needed.clone();
       for (int place = 0; place < needed.length; place++) {
-        if (needed[place] > 0 || state.hasRead(place)) {
+        if (needed[place] > 0 || isInKey(state, place)) {
           int bits = Integer.SIZE - Integer.numberOfLeadingZeros(cells[place] | 1);
           needed[place] = Math.max(needed[place], bits);
         }
@@ -122,6 +146,12 @@ final class CachedPredicate<S> {
       results = IntStream.of(needed).sum() < Long.SIZE ? new Results(needed) : null;
     }
     return results;
+  }
+
+  /// Whether the key must have a place. Under symmetry it has all members of a group or none, so
+  /// that a known result is also that of the renamed states.
+  private boolean isInKey(LazyState<S> state, int place) {
+    return cache.renamings == null ? state.hasRead(place) : cache.renamings.readsLike(state, place);
   }
 
   long bytes() {

@@ -36,14 +36,11 @@ public record Channels<T>(Function<T, ?> message) {
     return Details.distinct(starts.stream());
   }
 
-  /// Returns the contents of a channel on which the given messages have been sent.
-  public static <M> List<M> of(Link link, List<M> messages) {
-    var channels = new Channels<M>(it -> it);
-    List<M> contents = List.of();
-    for (var message : messages) {
-      contents = channels.send(link, contents, message);
-    }
-    return contents;
+  /// Returns entries in the canonical order. For a set, they must be distinct.
+  public List<T> sorted(Link link, List<T> entries) {
+    var sorted = new ArrayList<>(entries);
+    sorted.sort((a, b) -> compare(link, a, b));
+    return List.copyOf(sorted);
   }
 
   /// Adds an entry behind all others of its sender.

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The violations in a [Subject]'s current state, with the exceptions behind them.
@@ -57,6 +58,16 @@ public final class CurrentViolations {
         throw error;
       }
       throw (RuntimeException) e;
+    }
+  }
+
+  /// Returns the result of a user's code, or the class of its exception if that is a violation.
+  public static Object outcome(Supplier<?> code) {
+    try {
+      return code.get();
+    } catch (Throwable e) {
+      requireViolation(e);
+      return e.getClass();
     }
   }
 

@@ -132,9 +132,12 @@ final class Expander<S, N, M, E> implements StateView<S> {
   }
 
   /// Compresses the state vector of a successor with the [VectorTree], and returns the compressed
-  /// form. The arguments are those that a [Visitor] receives.
+  /// form. The arguments are those that a [Visitor] receives. Under symmetry reduction, the result
+  /// is that of the successor's representative.
   long root(int[] next, long changed) {
-    return writer.write(next, changed);
+    return cache.renamings == null
+        ? writer.write(next, changed)
+        : writer.write(cache.renamings.representative(next));
   }
 
   /// Makes the state at `index` in a prefetched batch the current state.

@@ -91,6 +91,11 @@ final class LinkContents {
     return contents.number(messages);
   }
 
+  /// Returns the id of the sequence that results from putting messages in a channel's order.
+  int sorted(int link, List<Integer> messages) {
+    return number(channels.sorted(links.get(link), messages));
+  }
+
   List<Integer> value(int number) {
     return contents.value(number);
   }

@@ -67,7 +67,10 @@ final class PropertyEvaluator<S, N> {
     this.cache = cache;
     this.nodes = cache.nodeCount();
     this.tests = questions.stream().map(Question::ofWholeState).toList();
-    this.whole = tests.stream().map(it -> CachedPredicate.of(cache, it)).toList();
+    this.whole =
+        questions.stream()
+            .map(it -> CachedPredicate.of(cache, it.name(), it.ofWholeState()))
+            .toList();
     for (int node = 0; node < nodes; node++) {
       facts.add(new PagedArray<>());
       stepViews.add(new IntArray());

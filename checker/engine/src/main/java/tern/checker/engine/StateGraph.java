@@ -236,6 +236,12 @@ public final class StateGraph<S, E> {
     return twins == null ? Optional.empty() : twins.warning(more);
   }
 
+  /// Whether the search was reduced by a [NodeSymmetry], and has tested it in full.
+  @Internal
+  public boolean provesSymmetry() {
+    return cache.renamings != null && cache.renamings.symmetry.isProved();
+  }
+
   /// Returns the limit that stopped the exploration, if the graph is incomplete because of one.
   public Optional<Stop> stopped() {
     return complete() ? Optional.empty() : Optional.ofNullable(stop);

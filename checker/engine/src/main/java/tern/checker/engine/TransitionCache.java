@@ -1,6 +1,7 @@
 package tern.checker.engine;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -57,6 +58,9 @@ final class TransitionCache<S, N, M, E> {
   /// The [twins][tern.checker.engine.reflect.Details] that this cache has given one id.
   final MergedTwins twins = new MergedTwins();
 
+  /// The renamings of a search under symmetry reduction, or null.
+  final @Nullable RenamingCache<?> renamings;
+
   /// A memo table whose keys are pairs of ids.
   private static final class Table<T> {
     private final PairTable pairs = new PairTable();
@@ -106,8 +110,8 @@ final class TransitionCache<S, N, M, E> {
         catching && (runsUserCode || (system instanceof Trusted it && it.throwsViolations()));
     this.bounds = Bounded.of(system);
     var all = Channels.starts(system);
-    this.starts = storage == Storage.TWINS_APART ? all : merge(all);
-    var firstNodes = starts.getFirst().nodes();
+    var unequal = storage == Storage.TWINS_APART ? all : merge(all);
+    var firstNodes = unequal.getFirst().nodes();
     this.nodeCount = firstNodes.size();
     this.links = List.copyOf(system.links());
     ids = new IdTables<>(system, nodeCount, links, storage == Storage.TWINS_APART ? null : twins);
@@ -127,14 +131,26 @@ final class TransitionCache<S, N, M, E> {
       components = null;
       tree = VectorTree.of(nodeCount, links);
     }
+    renamings =
+        system instanceof Guard<S, N, M, E> it && it.symmetry != null
+            ? new RenamingCache<>(it.symmetry, this)
+            : null;
+    starts = renamings == null ? unequal : inequivalent(unequal);
     lazy = runsUserCode && nodeCount > 1 && LazyState.suits(this);
-    cachedBounds = bounds.stream().map(bound -> CachedPredicate.of(this, bound)).toList();
+    cachedBounds =
+        bounds.stream().map(bound -> CachedPredicate.of(this, "a bound", bound)).toList();
   }
 
   /// Returns the initial states without their twins.
   private List<Channels.Start<N, M>> merge(List<Channels.Start<N, M>> all) {
     var unequal = new Interner<Object>().withTwins("an initial state", twins);
     return all.stream().filter(it -> unequal.size() == unequal.number(it)).toList();
+  }
+
+  /// Returns the first of the initial states that share each representative.
+  private List<Channels.Start<N, M>> inequivalent(List<Channels.Start<N, M>> all) {
+    var seen = new HashSet<List<Integer>>();
+    return all.stream().filter(it -> seen.add(IntStream.of(vector(it)).boxed().toList())).toList();
   }
 
   /// Whether a channel that is a set may have dropped a message because it held its twin.
@@ -195,17 +211,23 @@ final class TransitionCache<S, N, M, E> {
   void initial(int start, int[] cells) {
     if (components != null) {
       components.write(starts.get(start).nodes().getFirst(), cells, components.noParts());
-      return;
+    } else {
+      System.arraycopy(vector(starts.get(start)), 0, cells, 0, tree.places);
     }
+  }
+
+  private int[] vector(Channels.Start<N, M> start) {
+    int[] cells = new int[tree.places];
     for (int node = 0; node < nodeCount; node++) {
-      cells[node] = ids.values.get(node).number(starts.get(start).nodes().get(node));
+      cells[node] = ids.values.get(node).number(start.nodes().get(node));
     }
     for (int link = 0; link < links.size(); link++) {
-      var sent = starts.get(start).links().get(link);
+      var sent = start.links().get(link);
       int place = nodeCount + link;
       cells[place] = sent.isEmpty() ? contents.empty : ids.intern(place, sent);
     }
     cells[ids.budgetPlace()] = budgets.number(system.purse());
+    return renamings == null ? cells : renamings.representative(cells);
   }
 
   /// Decodes a state vector to the system's global state.

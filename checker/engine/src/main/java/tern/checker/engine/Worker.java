@@ -147,7 +147,11 @@ final class Worker<S, N, M, E> {
     public void step(int event, boolean owed, int[] next, long changed) {
       judgeStep(next);
       chunk.countStep(event, true);
-      successors.add(next, changed, expander.asleepNext());
+      if (cache.renamings == null) {
+        successors.add(next, changed, expander.asleepNext());
+      } else { // every cell may change, and a sleep set would name the steps of other nodes
+        successors.add(cache.renamings.representative(next), -1L, 0);
+      }
     }
 
     @Override

@@ -115,8 +115,9 @@ public record ClassBinding(
   }
 
   @Override
+  @SuppressWarnings("unchecked") // values are only passed between the system's own methods
   public NodeSystem<Object, Object, ?, Object> searched() {
-    return symmetry ? check().reduced() : system;
+    return symmetry ? (NodeSystem<Object, Object, ?, Object>) check().reduced() : system;
   }
 
   private Check<Object, Object> check() {
@@ -244,7 +245,9 @@ public record ClassBinding(
   public PropertyVerdicts<Object, Object> evaluate(
       StateGraph<Object, Object> graph, Limits limits, double seconds) {
     var check = check().within(limits);
-    return graph.isExcerpt() ? safety(check, graph) : verdicts(properties(), check, graph);
+    return graph.isExcerpt() || symmetry
+        ? safety(check, graph)
+        : verdicts(properties(), check, graph);
   }
 
   @Override

@@ -14,6 +14,7 @@ import tern.checker.engine.Effect;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
+import tern.checker.engine.NodeSymmetry;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Trusted;
 import tern.checker.engine.reflect.MutationFingerprint;
@@ -35,7 +36,14 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   /// The filter on the events of moves, or null if all are allowed.
   private final @Nullable Predicate<? super E> allowed;
 
-  private Guard(Guard<S, N, M, E> other, Predicate<? super E> allowed) {
+  /// The symmetry by which a search is to be reduced, or null.
+  public final @Nullable NodeSymmetry<?> symmetry;
+
+  private Guard(
+      Guard<S, N, M, E> other,
+      @Nullable Predicate<? super E> allowed,
+      @Nullable NodeSymmetry<?> symmetry) {
+    this.symmetry = symmetry;
     this.system = other.system;
     this.name = other.name;
     this.links = other.links;
@@ -59,6 +67,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
     this.system = system;
     this.later = later;
     this.allowed = null;
+    this.symmetry = null;
     this.name = name(system);
     int nodes = starts().getFirst().size();
     this.links = List.copyOf(complete(system.links(), "links()"));
@@ -96,8 +105,14 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
   public static <S, N, M, E> NodeSystem<S, N, M, E> only(
       NodeSystem<S, N, M, E> system, Predicate<? super E> allowed) {
     return system instanceof Guard<S, N, M, E> it && it.allowed == null
-        ? new Guard<>(it, allowed)
-        : new Guard<>(new Guard<>(system, system instanceof Trusted), allowed);
+        ? new Guard<>(it, allowed, null)
+        : new Guard<>(new Guard<>(system, system instanceof Trusted), allowed, null);
+  }
+
+  /// Like [#within], but a search explores only the representatives under `symmetry`.
+  public static <S, N, M, E> NodeSystem<S, N, M, E> reduced(
+      NodeSystem<S, N, M, E> system, List<Predicate<S>> bounds, NodeSymmetry<?> symmetry) {
+    return new Guard<>(new Guard<>(system, false, bounds, null, null), null, symmetry);
   }
 
   /// Like [#of], but lets a node send on any link, as a direct user of the `Explorer` may.
@@ -207,6 +222,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
 
   @Override
   public List<Move<N, M, E>> moves(int node, N value) {
+    testSymmetry(node, value, null);
     var moves = watched("moves()", () -> system.moves(node, value), value, null);
     moves.forEach(move -> rules.check(node, move, null));
     return filtered(moves);
@@ -214,11 +230,18 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
 
   @Override
   public List<Move<N, M, E>> receive(int link, N value, M message, int place) {
+    testSymmetry(links.get(link).to(), value, message);
     var moves =
         watched("receive()", () -> system.receive(link, value, message, place), value, message);
     var received = new MoveRules.Received(link, message);
     moves.forEach(move -> rules.check(links.get(link).to(), move, received));
     return filtered(moves);
+  }
+
+  private void testSymmetry(int node, N value, @Nullable Object input) {
+    if (symmetry != null) {
+      symmetry.test(node, value, input);
+    }
   }
 
   private List<Move<N, M, E>> filtered(List<Move<N, M, E>> moves) {
@@ -247,6 +270,7 @@ public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<
 
   @Override
   public N told(int node, N value, Object note) {
+    testSymmetry(node, value, note);
     Supplier<N> call =
         () -> new StepWatch(name).run(() -> system.told(node, value, note), value, note);
     var next = present(call.get(), "told()");
