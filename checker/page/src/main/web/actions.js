@@ -10,6 +10,7 @@ import { graphOf, unpack } from 'tern/graph.js';
 import { catalogue } from 'tern/kernel.js';
 import { finish } from 'tern/progress.js';
 import { begin, follow, holds, look, show } from 'tern/run.js';
+import { extend, gap } from 'tern/server.js';
 import { changed, state } from 'tern/state.js';
 
 /** @type {Place | null} the place that was asked for last, which may be waiting for its graph to be unpacked */
@@ -36,6 +37,7 @@ export function open(asked, notice = null) {
   const variant = own && !packed && !asked.set && data.graphs.find(it => it.whole && it.model === asked.model);
   if (variant) return open({ ...asked, set: variant.set }, notice);
   if (packed && !graphOf(packed)) return void unpack(packed).then(() => opening === asked && open(asked, notice), damaged);
+  if (fetching(asked, asked.steps, () => opening === asked && open(asked, notice), (problem, known) => opening === asked && open({ ...asked, steps: asked.steps.slice(0, known), loop: -1 }, problem))) return undefined;
   if (!packed && !model(setting.model) && !(data.models.length && /^Shape=/m.test(setting.set))) {
     return refuse(`This address asks for the model “${setting.model}”${setting.set ? ` with ${setting.set.replaceAll('\n', ', ')}` : ''}, which does not exist here.`);
   }
@@ -60,6 +62,21 @@ export function open(asked, notice = null) {
     state.place.loop = asked.loop;
   }
   return arrive();
+}
+
+/**
+ * Starts to fetch the states along a run from `tern serve`, and returns whether the page lacks any.
+ * @param {Setting} setting @param {string[]} steps
+ * @param {() => void} done
+ * @param {(problem: Notice, known: number) => void} failed also receives the number of steps that can be taken
+ */
+function fetching(setting, steps, done, failed) {
+  const graph = graphOf(packedOf(setting));
+  if (!graph || !gap(graph, steps)) return false;
+  document.body.ariaBusy = 'true';
+  extend(graph, steps).finally(() => (document.body.ariaBusy = null))
+    .then(done, error => failed({ text: 'Tern cannot compute the next steps.', detail: error.message }, gap(graph, steps)?.index ?? 0));
+  return true;
 }
 
 /** Begins the run of a place, and returns whether all its steps are possible. @param {Place} place */
@@ -134,10 +151,15 @@ function judge() {
   if (place.id) finish(place.id, place.part);
 }
 
-/** @param {string} step */
+/** @param {string} step @returns {void} */
 export function choose(step) {
   const { at, steps } = state.place;
   if (state.place.view === 'trace') return go(at + 1);
+  const address = write(state.place);
+  if (fetching(state.place, [...steps.slice(0, at), step], () => write(state.place) === address && choose(step), notice => {
+    state.notice = notice;
+    changed();
+  })) return undefined;
   const cuts = at < steps.length;
   const problem = follow([step]);
   if (problem) {

@@ -5,6 +5,7 @@
 import { html, nothing } from 'lit-html';
 import { restart, walk } from 'tern/actions.js';
 import { write } from 'tern/address.js';
+import { data } from 'tern/data.js';
 import { currentGraph, goalChoice } from 'tern/goals.js';
 import { ask } from 'tern/kernel.js';
 import { search } from 'tern/search.js';
@@ -39,7 +40,7 @@ export const finder = () => html`<form class="find" @submit=${submit}>
   ${query.note && query.place === state.place ? html`<p class="verdict" role="status">${query.note}</p>` : nothing}</form>${liveness()}`;
 
 /** Renders the verdict on each liveness property of a graph, with a button that shows its counterexample. */
-const liveness = () => currentGraph()?.properties.filter(it => it.verdict).map(({ name, counterexample: it }) => html`<p class="quiet">${name} ${it ? 'can be put off forever.' : `holds in every fair run${currentGraph()?.facts.some(facts => facts.cut) ? ' within the protocol’s bound' : ''}.`}
+const liveness = () => currentGraph()?.properties.filter(it => it.verdict).map(({ name, counterexample: it }) => html`<p class="quiet">${name} ${it ? 'can be put off forever.' : `holds in every fair run${currentGraph()?.bounded || currentGraph()?.facts.some(facts => facts.cut) ? ' within the protocol’s bound' : ''}.`}
   ${it ? html`<button type="button" class="link" data-key="lasso ${name}" @click=${() => show(it)}>Show me</button>` : nothing}</p>`);
 
 /** Whether the current protocol is known to satisfy all its liveness properties. */
@@ -117,7 +118,7 @@ async function find(here) {
   else if (!answer.found && endless?.counterexample) {
     query.note = `${endless.name} can be put off forever, as this run shows.`;
     show(endless.counterexample);
-  } else if (!answer.found) query.note = answer.complete ? `This never happens ${here ? 'from here' : 'in this model'}: ${covered(answer)}.${text || isLive() ? '' : ' Liveness was not checked.'}${currentGraph() ? '' : ' Try another model, or switch off a rule.'}` : `Not found among ${currentGraph() ? 'this page’s' : 'the first'} ${plural(answer.states, 'state')}.`;
+  } else if (!answer.found) query.note = answer.complete ? `This never happens ${here ? 'from here' : 'in this model'}: ${covered(answer)}.${text || isLive() ? '' : ' Liveness was not checked.'}${currentGraph() ? '' : ' Try another model, or switch off a rule.'}` : `Not found among ${currentGraph() && !data.served ? 'this page’s' : 'the first'} ${plural(answer.states, 'state')}.`;
   else if (write(state.place) !== address) query.note = 'The run has changed during the search. Search again.';
   else {
     query.note = answer.way.length ? `${plural(answer.way.length, 'step')}${currentGraph() && !answer.complete ? '. A shorter path may lead through states that this page does not hold.' : ', and there is no shorter path.'}` : 'This is already true.';

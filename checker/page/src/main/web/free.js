@@ -54,7 +54,7 @@ function protocols() {
   const graph = graphOf(packedOf(place));
   const ownTree = !graph && /^Shape=\[/m.test(place.set);
   const current = graph ? named(place) : ownTree ? 'The tree of the trace' : place.model;
-  const about = graph ? `This page holds ${plural(graph.states.length, 'state')} of ${current}.` : model(current)?.purpose ?? '';
+  const about = data.served ? `Tern computes the steps of ${current} as you take them.` : graph ? `This page holds ${plural(graph.states.length, 'state')} of ${current}.` : model(current)?.purpose ?? '';
   const group = (/** @type {string} */ label, /** @type {string[][]} */ all) => (all.length ? html`<optgroup label=${label}>${all.map(([value, text]) => option(value, text, current))}</optgroup>` : nothing);
   return html`${GRAPHS.length + data.models.length > 1 ? html`<label>Model<select data-key="model" @change=${choose}>
       ${model(current) || GRAPHS.some(it => named(it) === current) ? nothing : option(current, current, current)}

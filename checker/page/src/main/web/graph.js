@@ -13,13 +13,17 @@ export const graphOf = packed => unpacked.get(packed);
 
 /** @param {Packed} packed */
 export async function unpack(packed) {
+  const graph = await inflate(packed);
+  unpacked.set(packed, graph);
+  return graph;
+}
+
+/** @param {Packed} packed @returns {Promise<Graph>} */
+export function inflate(packed) {
   const text = atob(packed.packed);
   const bytes = new Uint8Array(text.length);
   for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i);
-  /** @type {Graph} */
-  const graph = await new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).json();
-  unpacked.set(packed, graph);
-  return graph;
+  return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).json();
 }
 
 /** @param {Graph} graph @param {number} state */

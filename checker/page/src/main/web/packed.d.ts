@@ -5,7 +5,7 @@ export interface Packed {
   model: string; set: string;
   /** Present if the graph is a single trace. `loop` is as in `Place`. */
   trace?: { headline: string; lines: string[]; loop: number };
-  /** Whether the graph has every reachable state. */
+  /** Whether the graph has every reachable state, or `tern serve` supplies them. */
   whole: boolean;
   /** The graph as JSON, compressed with gzip and encoded in Base64. */
   packed: string;
@@ -25,6 +25,8 @@ export interface Graph {
   facts: Facts[];
   /** For each state: the index of its facts, and then for each step its action and the offset of its target. */
   states: number[][];
+  /** Set once a search of `tern serve` has decided liveness: whether that search reached the protocol's bound. */
+  bounded?: boolean;
 }
 
 export interface Action {

@@ -1,11 +1,12 @@
 /**
- * Runs searches. An explored graph is searched at once. Ceph's kernel searches in a web worker, one question at a time;
- * the worker is reused, because a new one is slow until it has warmed up.
+ * Runs searches. An explored graph is searched at once. `tern serve` and Ceph's kernel take one question at a time. The
+ * kernel searches in a web worker, which is reused, because a new one is slow until it has warmed up.
  * @import {Found, Question} from 'tern/types.js'
  */
 
-import { configOf, packedOf } from 'tern/data.js';
+import { configOf, data, packedOf } from 'tern/data.js';
 import { graphOf, shortest } from 'tern/graph.js';
+import { searchServer } from 'tern/server.js';
 
 /**
  * @typedef {object} Job
@@ -27,7 +28,7 @@ let jobs = [];
  */
 export function search(question, progress = () => {}) {
   const graph = graphOf(packedOf(question));
-  if (graph) return { answer: Promise.resolve(shortest(graph, question.steps, question.situation)), stop: () => {} };
+  if (graph && !data.served) return { answer: Promise.resolve(shortest(graph, question.steps, question.situation)), stop: () => {} };
   /** @type {Job} */
   let job;
   const answer = new Promise((/** @type {Job['done']} */ done) => {
@@ -45,20 +46,26 @@ export function search(question, progress = () => {}) {
  */
 function stop(job, patience) {
   const place = jobs.indexOf(job);
-  if (place < 0 || (place === 0 && performance.now() - (job.since ?? 0) < patience)) return;
+  if (place < 0 || (place === 0 && performance.now() - (job.since ?? 0) < patience)) return undefined;
+  if (place === 0 && data.served) return job.done(null); // the next search must wait for the server to end this one
   jobs.splice(place, 1);
   if (place === 0) {
     worker?.terminate();
     worker = null;
     next();
   }
-  job.done(null);
+  return job.done(null);
 }
 
 function next() {
   const job = jobs[0];
   if (!job) return;
   job.since = performance.now();
+  const graph = graphOf(packedOf(job.question));
+  if (graph) {
+    searchServer(graph, job.question).catch(error => unable(error.message)).then(finish);
+    return;
+  }
   try {
     worker ??= start();
     worker.postMessage({ id: job.since, question: { ...job.question, config: configOf(job.question) } });
@@ -78,11 +85,11 @@ const unable = problem => ({ found: false, way: [], states: 0, ms: 0, problem })
 
 function start() {
   const started = new Worker(source());
-  started.onmessage = ({ data }) => {
+  started.onmessage = ({ data: message }) => {
     const job = jobs[0];
-    if (data.answer) {
-      if (data.id === job?.since) finish({ way: [], states: 0, ...data.answer });
-    } else job?.progress(data.found);
+    if (message.answer) {
+      if (message.id === job?.since) finish({ way: [], states: 0, ...message.answer });
+    } else job?.progress(message.found);
   };
   started.onerror = event => {
     event.preventDefault();

@@ -1,16 +1,17 @@
 /**
  * Opens a trace that was dropped, pasted, chosen as a file, or embedded in the page by a command.
- * @import {Packed} from 'tern/packed.js'
- * @import {Engine, Trace} from 'tern/types.js'
+ * @import {Action, Graph, Packed} from 'tern/packed.js'
+ * @import {Engine, Notice, Trace} from 'tern/types.js'
  */
 import { html } from 'lit-html';
 import { damaged, enter, go, keep, open } from 'tern/actions.js';
 import { START } from 'tern/address.js';
 import { data, given } from 'tern/data.js';
-import { graphOf, stepsOf, unpack } from 'tern/graph.js';
+import { graphOf, stepOf, stepsOf, unpack } from 'tern/graph.js';
 import { ask } from 'tern/kernel.js';
 import { recording } from 'tern/recording.js';
 import { follow, use } from 'tern/run.js';
+import { extend } from 'tern/server.js';
 import { changed, state } from 'tern/state.js';
 import { Walker } from 'tern/walker.js';
 import { named } from 'tern/words.js';
@@ -60,8 +61,35 @@ async function viewChain(packed) {
   const graph = graphOf(packed) ?? await unpack(packed);
   const steps = [];
   for (let [step] = stepsOf(graph, 0); step && steps.length < graph.states.length; [step] = stepsOf(graph, step.to)) steps.push(step.action.title);
+  const served = data.graphs.find(it => data.served && !it.trace);
+  const problem = served && await branch(served, graph, steps, { text: headline, more: lines }, loop).catch(error => error.message);
+  if (served && !problem) return;
   view({ name: named(packed), headline, lines }, new Walker(graph), steps, loop);
+  if (problem) refuse('You cannot take other steps than those of this trace.', problem);
 }
+
+/**
+ * Opens a counterexample in free play on the graph of `tern serve`. Throws if the protocol does not behave as recorded.
+ * @param {Packed} served @param {Graph} chain @param {string[]} titles @param {Notice} ending @param {number} loop
+ */
+async function branch(served, chain, titles, ending, loop) {
+  const graph = graphOf(served) ?? await unpack(served);
+  const initial = effect(chain, chain.actions[chain.start]);
+  const choice = graph.actions[graph.start].sets.length ? [] : stepsOf(graph, 0).filter(it => effect(graph, it.action) === initial).slice(0, 1);
+  const steps = [...choice.map(it => it.action.title), ...titles];
+  await extend(graph, steps);
+  steps.reduce((from, title, i) => {
+    const step = stepOf(graph, from, title);
+    const n = i - choice.length;
+    if (step && (n < 0 || effect(graph, step.action) === effect(chain, stepsOf(chain, n)[0].action))) return step.to;
+    throw new Error(`${named(served)} differs from the trace at step ${n + 1}, ${title}. Serve the code and the constants that the trace was recorded with.`);
+  }, 0);
+  open({ ...START, view: 'free', model: served.model, set: served.set, steps, at: steps.length, loop });
+  if (ending.text && !state.seen?.ending) state.notice = ending;
+}
+
+/** Returns a text for the fields and messages that an action changes, apart from budgets. @param {Graph} graph @param {Action} action */
+const effect = (graph, action) => JSON.stringify([action.sets.filter(([node]) => !graph.nodes[node].shared), action.adds.map(it => graph.letters[it])]);
 
 /** Shows the last trace again, after `at` steps. @param {number} at */
 export async function reopen(at) {

@@ -177,6 +177,8 @@ export interface Data {
   title: string;
   /** The address to open if the page is given none. */
   open: string;
+  /** Present if `tern serve` computes the states of the graph on demand. */
+  served?: true;
   lessons: Lesson[]; graphs: Packed[]; models: Model[]; findings: Finding[]; actions: Source[]; glossary: Term[];
 }
 

@@ -34,10 +34,10 @@ abstract class AbstractPageCommand extends ProtocolCommand {
       completionCandidates = KnownModels.class,
       description =
           "Open the page on MODEL, so that you can choose each step yourself: a "
-              + "model name, a .cfg file, a TLA+ spec FILE.tla, an example or a Java class. A trace of TLC, Apalache or Quint, or a .json file that a "
+              + "model name, a .cfg file, a TLA+ spec FILE.tla, an example, a Java class or its source FILE.java. A trace of TLC, Apalache or Quint, or a .json file that a "
               + "failed test has written, opens as a trace (default: start with the "
               + "lessons).")
-  private @Nullable String name;
+  @Nullable String name;
 
   @Option(
       names = {"--steps", "--actions"},
@@ -63,7 +63,7 @@ abstract class AbstractPageCommand extends ProtocolCommand {
       description =
           "Check the lessons in these Markdown files by search, and show them in this order. "
               + "MODEL is the protocol of the tasks that name none (default: Tern's own lessons).")
-  private List<Path> lessons = new ArrayList<>();
+  List<Path> lessons = new ArrayList<>();
 
   @Option(
       names = "--port",
@@ -71,7 +71,7 @@ abstract class AbstractPageCommand extends ProtocolCommand {
       description = "Serve the page on PORT; 0 selects any free port (default: ${DEFAULT-VALUE}).")
   private int port = 8376;
 
-  @Mixin private ModelOptions models = new ModelOptions();
+  @Mixin ModelOptions models = new ModelOptions();
 
   /// Removes the option `--json`, which the other commands for a class have.
   static final class WithoutJson implements IModelTransformer {
@@ -96,14 +96,23 @@ abstract class AbstractPageCommand extends ProtocolCommand {
       }
       return name == null ? null : PageFile.of(SavedTrace.read(Path.of(name)));
     }
-    var titles = Stream.of(steps.split(";", -1)).filter(it -> !it.isBlank()).toList();
-    return PageFile.of(bind(models, name).page(new PageStart(titles, goal)));
+    return PageFile.of(bind(models, name).page(start()));
+  }
+
+  PageStart start() {
+    return new PageStart(
+        Stream.of(steps.split(";", -1)).filter(it -> !it.isBlank()).toList(), goal);
+  }
+
+  /// Whether `file` exists, and its name is not that of a model, a spec or a source.
+  static boolean mayBeTrace(Path file) {
+    return Files.isRegularFile(file)
+        && file.toString().matches(".*[./].*(?<!\\.cfg|\\.tla|\\.java)");
   }
 
   /// Returns the trace in `file` if it is a trace of an unknown spec, and otherwise null.
   private @Nullable TraceView foreignTrace(Path file) {
-    if (!Files.isRegularFile(file)
-        || !file.toString().matches(".*[./].*(?<!\\.cfg|\\.tla|\\.java)")) {
+    if (!mayBeTrace(file)) {
       return null;
     }
     var text = TraceReader.text(file);
@@ -136,11 +145,15 @@ abstract class AbstractPageCommand extends ProtocolCommand {
 
   /// Serves the page and opens it in a browser. Blocks until a signal ends the process.
   void serve() {
-    int chosen = Units.within("--port", port, 0, 65_535);
-    var page = page();
-    try (var server = page == null ? PageServer.start(chosen) : PageServer.start(chosen, page)) {
+    try (var server = server(Units.within("--port", port, 0, 65_535))) {
       Browser.open(server.address(), out());
       new Semaphore(0).acquireUninterruptibly();
     }
+  }
+
+  /// Starts a server for the [#page].
+  PageServer server(int port) {
+    var page = page();
+    return page == null ? PageServer.start(port) : PageServer.start(port, page);
   }
 }

@@ -16,7 +16,7 @@ import tern.tla.support.OutputFile;
       "Opens interactive lessons and free play in a browser.",
       "Writes the page as one HTML file, which needs no server and no network. "
           + "In free play, you choose each step. The page runs Ceph's models itself; "
-          + "for an example or a class, it carries all reachable states.",
+          + "for an example or a class, it carries all reachable states (for a larger protocol, use tern serve).",
       "Exit code: 0 the file was written; 2 bad input.",
     },
     footer = {

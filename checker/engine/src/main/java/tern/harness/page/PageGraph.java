@@ -25,6 +25,7 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
 import tern.checker.engine.guard.Guard;
+import tern.checker.engine.guard.Watchdog;
 import tern.harness.Check;
 import tern.harness.Property;
 import tern.harness.Result;
@@ -175,7 +176,7 @@ public final class PageGraph<S, N, M, E> {
   public List<String> start(List<String> titles) {
     var path = follow(titles);
     approaches.addAll(path);
-    var start = path.isEmpty() ? root : path.getLast().to;
+    var start = end(path);
     if (!open.contains(start)) {
       var count = explore(start);
       open.addAll(reach(start, it -> false, it -> true).keySet());
@@ -186,9 +187,7 @@ public final class PageGraph<S, N, M, E> {
 
   /// Runs the explorer, which is much faster than the description of each state for the page.
   private StateGraph<S, E> explore(Vertex start) {
-    var at = start.equals(root) ? null : start.parts;
-    var system =
-        at == null ? scenes.system : Guard.from(protocol, at.nodes(), at.links(), at.budget());
+    var system = from(start);
     var explorer = new Explorer(Runtime.getRuntime().availableProcessors()).catching();
     for (int most : List.of(MOST_STATES / 100, MOST_STATES / 10, MOST_STATES)) {
       var limits = new Limits(most, MOST_TIME, Runtime.getRuntime().maxMemory());
@@ -217,14 +216,29 @@ public final class PageGraph<S, N, M, E> {
     throw tooManyStates();
   }
 
+  private NodeSystem<S, N, M, E> from(Vertex start) {
+    var at = start.equals(root) ? null : start.parts;
+    return at == null ? scenes.system : Guard.from(protocol, at.nodes(), at.links(), at.budget());
+  }
+
+  private Vertex end(List<Edge> path) {
+    return path.isEmpty() ? root : path.getLast().to;
+  }
+
   private static TooLarge tooManyStates() {
     return new TooLarge(Text.format("it has more than %,d states", MOST_STATES));
   }
 
   private List<Edge> follow(List<String> titles) {
     var path = new ArrayList<Edge>();
+    int before = vertices.size();
     for (var title : titles) {
-      var edges = (path.isEmpty() ? root : path.getLast().to).edges();
+      Watchdog.at(titles.subList(0, path.size()));
+      if (Watchdog.isOverdue() || vertices.size() - before > MOST_STATES) {
+        throw new TooLarge(
+            Text.format("its first %,d steps have used up the time or the memory", path.size()));
+      }
+      var edges = end(path).edges();
       path.add(
           edges.stream()
               .filter(it -> PageStates.tight(it.title()).equals(PageStates.tight(title)))
@@ -233,6 +247,7 @@ public final class PageGraph<S, N, M, E> {
                   new NotEnabled(
                       path.size(), title.strip(), edges.stream().map(Edge::title).toList())));
     }
+    Watchdog.at(titles);
     return path;
   }
 
@@ -266,8 +281,7 @@ public final class PageGraph<S, N, M, E> {
   public Optional<List<String>> way(List<String> titles, String goal) {
     var path = follow(start(titles));
     var test = requireNonNull(goals.get(goal), goal);
-    var found =
-        reach(path.isEmpty() ? root : path.getLast().to, it -> it.satisfies(test), it -> true);
+    var found = reach(end(path), it -> it.satisfies(test), it -> true);
     var last = found.lastEntry();
     var way = new ArrayList<String>();
     for (var edge = last.getValue(); edge != null; edge = found.get(edge.from)) {
@@ -319,13 +333,99 @@ public final class PageGraph<S, N, M, E> {
     return PageJson.packed(model, set, null, open.contains(root), graph);
   }
 
+  /// Returns the number of states that this graph keeps in memory.
+  public int size() {
+    return vertices.size();
+  }
+
+  /// Returns the exact titles of steps from the initial state.
+  ///
+  /// @throws NotEnabled if the steps cannot be taken
+  public List<String> exact(List<String> titles) {
+    return follow(titles).stream().map(Edge::title).toList();
+  }
+
+  /// Returns a part of the graph as JSON, without an exploration: the states along a run, as far as
+  /// its steps are enabled. A step that leaves these states leads to a last, partial state.
+  ///
+  /// @param known the number of states at the beginning of the run that are left out
+  public String part(String model, String set, List<String> titles, int known) {
+    List<Edge> path;
+    try {
+      path = follow(titles);
+    } catch (NotEnabled e) {
+      path = follow(titles.subList(0, e.index()));
+    }
+    var numbers = new LinkedHashMap<Vertex, Integer>();
+    Stream.concat(Stream.of(root), path.stream().map(it -> it.to))
+        .skip(known)
+        .forEach(it -> numbers.putIfAbsent(it, numbers.size()));
+    var json = new PageJson(scenes.nodes, root.scene);
+    for (var vertex : numbers.keySet()) {
+      var edges = vertex.edges();
+      var truths = goals.values().stream().map(vertex::satisfies).toList();
+      json.state(requireNonNull(vertex.facts).with(truths, false));
+      edges.forEach(it -> json.step(it.action, numbers.getOrDefault(it.to, numbers.size())));
+    }
+    json.state(new Facts(List.of(), List.of(), List.of(), true, false));
+    return PageJson.packed(model, set, null, true, json.graph(undecided(), goals.keySet()));
+  }
+
+  /// The result of a search, as the page's type `Found`.
+  ///
+  /// @param properties the properties with the verdicts on liveness, if the search has seen every
+  ///   state
+  private record Found(
+      boolean found,
+      List<String> way,
+      int states,
+      boolean complete,
+      boolean bounded,
+      @Nullable List<Claim> properties) {}
+
+  /// Searches from the state after some steps for a [#goal], for `PROPERTY holds` or `PROPERTY
+  /// fails`, or for any violation if `goal` is empty. Returns the result as JSON.
+  public String search(List<String> titles, String goal, Limits limits) {
+    var start = end(follow(titles));
+    var ahead = new PageStates<>(from(start), scenes.properties);
+    Watchdog.at(null); // the explorer has its own
+    var search = PageSearch.of(ahead, goals, goal, limits);
+    var graph = search.graph();
+    if (search.way().isEmpty() && graph.hang().isPresent()) {
+      throw graph.hang().get();
+    }
+    boolean whole = graph.complete() && goal.isEmpty() && start.equals(root);
+    var claims =
+        whole && hasLiveness() ? claims(Check.of(protocol).within(limits).evaluate(graph)) : null;
+    Watchdog.at(titles);
+    var way = search.way().map(it -> titles(start, PageTrace.follow(ahead, it)));
+    int states = graph.expanded() - graph.outside();
+    return PageJson.text(
+        new Found(
+            way.isPresent(),
+            way.orElse(List.of()),
+            states,
+            way.isPresent() || graph.complete(),
+            graph.outside() > 0,
+            claims));
+  }
+
+  private boolean hasLiveness() {
+    return scenes.properties.stream().anyMatch(it -> it.kind().isLiveness());
+  }
+
+  private List<Claim> undecided() {
+    return scenes.properties.stream().map(it -> Claim.of(it, null, null)).toList();
+  }
+
   /// Returns the properties, with the verdicts on liveness if the graph is whole.
   private List<Claim> claims() {
-    if (!open.contains(root)
-        || scenes.properties.stream().noneMatch(it -> it.kind().isLiveness())) {
-      return scenes.properties.stream().map(it -> Claim.of(it, null, null)).toList();
-    }
-    var result = Check.of(protocol).evaluate(explored == null ? explore(root) : explored);
+    return open.contains(root) && hasLiveness()
+        ? claims(Check.of(protocol).evaluate(explored == null ? explore(root) : explored))
+        : undecided();
+  }
+
+  private List<Claim> claims(Result<S, E> result) {
     return scenes.properties.stream().map(it -> claim(it, result)).toList();
   }
 
@@ -335,19 +435,18 @@ public final class PageGraph<S, N, M, E> {
     }
     for (var it : result.violations()) {
       if (it.property().equals(property.name())) {
-
-        var trail = PageTrace.follow(scenes, it.withCycle());
-        var titles = new ArrayList<String>();
-        if (root.parts == null) {
-          var first = vertex(trail.getFirst().parts);
-          root.edges.stream()
-              .filter(edge -> edge.to.equals(first))
-              .forEach(edge -> titles.add(edge.title()));
-        }
-        trail.stream().skip(1).forEach(stop -> titles.add(stop.title));
+        var titles = titles(root, PageTrace.follow(scenes, it.withCycle()));
         return Claim.of(property, new PageJson.Lasso(titles, it.cycle().size()), "violated");
       }
     }
     return Claim.of(property, null, "holds");
+  }
+
+  /// Returns the titles of a trail's steps, after the choice of its initial state if there is one.
+  private List<String> titles(Vertex start, List<PageTrace.Stop<N, M, E>> trail) {
+    var choices = start.parts == null ? start.edges : List.<Edge>of();
+    var first = choices.stream().filter(it -> trail.getFirst().parts.equals(it.to.parts));
+    return Stream.concat(first.map(Edge::title), trail.stream().skip(1).map(it -> it.title))
+        .toList();
   }
 }

@@ -147,7 +147,7 @@ final class PageJson {
         .formatted(text(model), text(set), ending, whole, bytes.toString(UTF_8));
   }
 
-  private static String text(Object value) {
+  static String text(Object value) {
     var out = new StringBuilder();
     write(value, out);
     return out.toString();

@@ -22,14 +22,9 @@ final class ClassPage {
       if (goal != null) {
         graph.goal(goal.strip(), binding.situation(goal));
       }
-      var address =
-          "#lesson=free"
-              + word("model", List.of(binding.name()))
-              + word("set", binding.settings().lines().toList())
-              + word("steps", graph.start(start.steps()));
+      var address = address(binding, new PageStart(graph.start(start.steps()), goal));
       if (goal != null) {
         start.requireTask(graph.way(start.steps(), goal.strip()).map(List::size));
-        address += word("goal", List.of(goal.strip()));
       }
       var json = graph.json(binding.name(), binding.settings());
       return TraceView.pageData(binding.heading(), json).put("open", address);
@@ -38,6 +33,15 @@ final class ClassPage {
     } catch (PageGraph.TooLarge e) {
       throw binding.tooLarge(e);
     }
+  }
+
+  /// Returns the address that opens the protocol in free play, or with a task if there is a goal.
+  static String address(ClassBinding binding, PageStart start) {
+    return "#lesson=free"
+        + word("model", List.of(binding.name()))
+        + word("set", binding.settings().lines().toList())
+        + word("steps", start.steps())
+        + word("goal", start.goal() == null ? List.of() : List.of(start.goal().strip()));
   }
 
   /// Returns a part of the page's address.

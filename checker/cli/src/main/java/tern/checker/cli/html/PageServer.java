@@ -14,13 +14,17 @@ import java.nio.file.Files;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import tern.checker.binding.userclass.ServedProtocol;
 import tern.tla.UserError;
 import tern.tla.support.Sha256;
 import tern.tla.support.TextFiles;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Serves the browser page on the loopback interface. All files are read into a map at startup, so
 /// a request never reaches the file system.
@@ -29,6 +33,7 @@ public final class PageServer implements AutoCloseable {
   private static final Pattern LOOPBACK_HOST =
       Pattern.compile("(?i)(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d{1,5})?");
   private static final String INDEX = "/index.html";
+  private static final int MOST_BYTES = 1 << 20;
   private static final Map<String, String> TYPES =
       Map.of("html", "text/html", "js", "text/javascript", "css", "text/css");
 
@@ -40,42 +45,73 @@ public final class PageServer implements AutoCloseable {
   private static final Pattern INERT = Pattern.compile("src=|application/json|id=\"worker\"");
 
   private final Map<String, String> files;
-  private final @Nullable Supplier<String> live;
+
+  /// The functions from the body of a request to its answer in JSON, by method and path.
+  private final Map<String, UnaryOperator<String>> services;
+
   private final String policy;
   private final HttpServer server;
 
   private PageServer(
-      Map<String, String> files, @Nullable Supplier<String> live, HttpServer server) {
-    this.live = live;
+      Map<String, String> files, Map<String, UnaryOperator<String>> services, HttpServer server) {
+    this.services = services;
     this.files = files;
     this.policy =
         policy(files.getOrDefault(INDEX, ""), files.size() == 1)
-            + (live == null ? "" : "; connect-src 'self'");
+            + (services.isEmpty() ? "" : "; connect-src 'self'");
     this.server = server;
   }
 
   /// Starts a server. Port 0 selects any free port.
   public static PageServer start(int port) {
-    return start(port, site(), null);
+    return start(port, site(), Map.of());
   }
 
   /// Starts a server for a page that is a single file.
   public static PageServer start(int port, String page) {
-    return start(port, Map.of(INDEX, page), null);
+    return start(port, Map.of(INDEX, page), Map.of());
+  }
+
+  /// Starts a server for a page that fetches the steps of a protocol, and its searches.
+  public static PageServer start(int port, String page, ServedProtocol protocol) {
+    return start(
+        port,
+        Map.of(INDEX, page),
+        Map.of(
+            "POST /steps",
+                service(it -> protocol.steps(steps(it), it.required("known").intValue())),
+            "POST /search",
+                service(it -> protocol.search(steps(it), it.required("goal").stringValue()))));
+  }
+
+  private static List<String> steps(JsonNode request) {
+    return request.required("steps").asArray().valueStream().map(JsonNode::stringValue).toList();
+  }
+
+  /// Returns a service that reports its failure as the `problem` of its answer.
+  private static UnaryOperator<String> service(Function<JsonNode, String> answer) {
+    return body -> {
+      try {
+        return answer.apply(JsonMapper.shared().readTree(body));
+      } catch (RuntimeException | Error e) {
+        var problem = e instanceof UserError ? e.getMessage() : e.toString();
+        return JsonMapper.shared().createObjectNode().put("problem", problem).toString();
+      }
+    };
   }
 
   /// Starts a server for the page on any free port. The server also answers each request for
   /// `/live.json` by calling `json`.
   public static PageServer live(Supplier<String> json) {
-    return start(0, site(), json);
+    return start(0, site(), Map.of("GET /live.json", _ -> json.get()));
   }
 
   private static PageServer start(
-      int port, Map<String, String> files, @Nullable Supplier<String> live) {
+      int port, Map<String, String> files, Map<String, UnaryOperator<String>> services) {
     try {
       var server =
           HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), port), 0);
-      var page = new PageServer(files, live, server);
+      var page = new PageServer(files, services, server);
       server.createContext("/", page::answer);
       server.setExecutor(Thread::startVirtualThread);
       server.start();
@@ -128,16 +164,22 @@ public final class PageServer implements AutoCloseable {
       var path = exchange.getRequestURI().getRawPath();
       var name = path.equals("/") ? INDEX : path;
       var file = files.get(name);
+      var service = services.get(exchange.getRequestMethod().replace("HEAD", "GET") + " " + name);
       if (!isSameOrigin(exchange.getRequestHeaders())) {
         refuse(
             exchange,
             403,
             "This server accepts requests only from its own page, at localhost or 127.0.0.1");
+      } else if (service != null) {
+        var body = exchange.getRequestBody().readNBytes(MOST_BYTES + 1);
+        if (body.length > MOST_BYTES) {
+          refuse(exchange, 413, "The run is too long for this server");
+        } else {
+          send(exchange, 200, "application/json", service.apply(new String(body, UTF_8)));
+        }
       } else if (!List.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
         exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-        refuse(exchange, 405, "This server accepts only GET and HEAD");
-      } else if (live != null && name.equals("/live.json")) {
-        send(exchange, 200, "application/json", live.get());
+        refuse(exchange, 405, "This address accepts only GET and HEAD");
       } else if (file == null) {
         refuse(exchange, 404, "File not found: the page is at /");
       } else {
@@ -181,6 +223,6 @@ public final class PageServer implements AutoCloseable {
   @Override
   public void close() {
     // Wait up to a second, since the live response with the final verdict may still be in flight.
-    server.stop(live == null ? 0 : 1);
+    server.stop(services.isEmpty() ? 0 : 1);
   }
 }

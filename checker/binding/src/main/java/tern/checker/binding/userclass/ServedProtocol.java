@@ -1,0 +1,142 @@
+package tern.checker.binding.userclass;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tern.checker.binding.PageStart;
+import tern.checker.binding.TraceView;
+import tern.checker.engine.Limits;
+import tern.checker.engine.guard.HangException;
+import tern.checker.engine.guard.Watchdog;
+import tern.harness.page.PageGraph;
+import tern.tla.UserError;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Computes the steps of a user's protocol, and runs searches, when the browser page asks for them.
+/// A request names a state by the steps that lead to it, so any state can be dropped from memory.
+/// One request of each kind runs at a time, and its failure is a [UserError].
+public final class ServedProtocol {
+  private static final int MOST_KEPT = 50_000;
+  private static final int MOST_SEARCHED = 2_000_000;
+
+  /// The most calls that may hang. Java cannot end their threads.
+  private static final int MOST_HANGS = 8;
+
+  private final ClassBinding binding;
+  private final PageStart start;
+  private final Duration time;
+  private final Semaphore stepping = new Semaphore(1, true);
+  private final Semaphore searching = new Semaphore(1, true);
+
+  /// The error of each request that has left a thread behind, so that no repetition leaves another.
+  private final Map<Object, String> hangs = new ConcurrentHashMap<>();
+
+  private @Nullable PageGraph<Object, ?, ?, ?> kept;
+
+  /// Prepares to serve a protocol.
+  ///
+  /// @param time the limit for the work of one request
+  public ServedProtocol(ClassBinding binding, PageStart start, Duration time) {
+    this.binding = binding;
+    this.start = start;
+    this.time = time;
+  }
+
+  /// Returns the data of the page, whose graph has only the initial state.
+  public ObjectNode page() {
+    var titles = watched(start, () -> graph().exact(start.steps()));
+    var goal = start.goal();
+    if (goal != null) {
+      var result = JsonMapper.shared().readTree(search(titles, goal.strip()));
+      if (result.has("complete")) {
+        start.requireTask(Optional.of(result.path("way").size()).filter(_ -> result.has("found")));
+      }
+    }
+    return TraceView.pageData(binding.heading(), steps(List.of(), 0))
+        .put("open", ClassPage.address(binding, new PageStart(titles, goal)))
+        .put("served", true);
+  }
+
+  /// Returns a [part][PageGraph#part] of the graph.
+  public String steps(List<String> titles, int known) {
+    return inTurn(
+        stepping,
+        () -> {
+          var graph = kept != null ? kept : watched(titles, this::graph);
+          kept = null; // a call that fails leaves the graph unfinished
+          var json =
+              watched(titles, () -> graph.part(binding.name(), binding.settings(), titles, known));
+          kept = graph.size() <= MOST_KEPT ? graph : null;
+          return json;
+        });
+  }
+
+  /// Returns the result of a [search][PageGraph#search].
+  public String search(List<String> titles, String goal) {
+    var limits = new Limits(MOST_SEARCHED, time, Runtime.getRuntime().maxMemory() / 2);
+    return inTurn(
+        searching,
+        () -> watched(List.of(titles, goal), () -> graph().search(titles, goal, limits)));
+  }
+
+  private PageGraph<Object, ?, ?, ?> graph() {
+    Watchdog.at(List.of());
+    var graph = new PageGraph<>(binding.system());
+    var goal = start.goal();
+    if (goal != null) {
+      graph.goal(goal.strip(), binding.situation(goal));
+    }
+    return graph;
+  }
+
+  private String inTurn(Semaphore turn, Supplier<String> work) {
+    try {
+      if (!turn.tryAcquire(2 * time.toMillis(), TimeUnit.MILLISECONDS)) {
+        throw new UserError("the server is busy with other requests; try again");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new UserError("the server has stopped", e);
+    }
+    try {
+      return work.get();
+    } finally {
+      turn.release();
+    }
+  }
+
+  private <T> T watched(Object request, Supplier<T> work) {
+    if (hangs.containsKey(request) || hangs.size() >= MOST_HANGS) {
+      throw new UserError(
+          hangs.getOrDefault(request, "too many calls have not returned; restart tern serve"));
+    }
+    return UserCodeErrors.guard(
+        binding::name,
+        () -> {
+          try {
+            binding.machine().ifPresent(it -> it.spec().service()); // TLC's start is not timed
+            return new Watchdog(time).call(work);
+          } catch (HangException e) {
+            binding
+                .machine()
+                .ifPresentOrElse(
+                    it -> it.spec().close(),
+                    () -> hangs.put(request, binding.name() + ": " + e.getMessage()));
+            throw e;
+          } catch (PageGraph.NotEnabled e) {
+            throw new UserError("cannot take the steps: " + e.getMessage(), e);
+          } catch (PageGraph.TooLarge e) {
+            throw new UserError("the run is too long: " + e.getMessage(), e);
+          } catch (OutOfMemoryError e) {
+            throw new UserError(binding.name() + " has used up the memory", e);
+          }
+        });
+  }
+}

@@ -1,0 +1,65 @@
+package tern.harness.page;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tern.checker.engine.EarlyStop;
+import tern.checker.engine.ExploreProgress;
+import tern.checker.engine.Explorer;
+import tern.checker.engine.Limits;
+import tern.checker.engine.Path;
+import tern.checker.engine.Question;
+import tern.checker.engine.StateGraph;
+import tern.harness.Check;
+import tern.harness.Property.Kind;
+
+/// A search by the explorer for a goal of the browser page.
+///
+/// @param way a shortest path to the goal, if the search has found one
+record PageSearch<S, E>(StateGraph<S, E> graph, Optional<Path<S, E>> way) {
+  /// Searches for one of the `goals`, `PROPERTY holds` or `PROPERTY fails`. An empty goal stands
+  /// for any violation.
+  static <S, N, E> PageSearch<S, E> of(
+      PageStates<S, N, ?, E> scenes, Map<String, Predicate<S>> goals, String goal, Limits limits) {
+    var tests = new HashMap<>(goals);
+    for (var it : scenes.properties) {
+      if (it.kind() != Kind.NO_DEADLOCK) {
+        tests.putIfAbsent(it.name() + " holds", it.test());
+        tests.putIfAbsent(it.name() + " fails", it.test().negate());
+      }
+    }
+    var explorer = new Explorer(Runtime.getRuntime().availableProcessors()).catching();
+    var test = tests.get(goal);
+    if (test != null) {
+      var question = Question.<S, N>ofState(goal, Question.Kind.REACH, test);
+      var graph = explorer.search(scenes.system, question, limits, ExploreProgress.NONE);
+      return new PageSearch<>(graph, graph.witness(0));
+    }
+    var wanted =
+        scenes.properties.stream()
+            .filter(it -> goal.isEmpty() || goal.equals(it.name() + " fails"))
+            .toList();
+    if (wanted.isEmpty() && !goal.isEmpty()) {
+      throw new IllegalArgumentException("unknown goal " + goal + "; add it with --goal");
+    }
+    var graph =
+        explorer
+            .stopping(new EarlyStop(Integer.MAX_VALUE, 0))
+            .explore(scenes.system, Check.questions(wanted), limits, ExploreProgress.NONE);
+    var violations =
+        IntStream.range(0, graph.questions().size())
+            .filter(it -> graph.questions().get(it).kind() != Question.Kind.REACH)
+            .boxed()
+            .flatMap(it -> graph.witness(it).stream());
+    var failures =
+        Stream.concat(
+            graph.failures().values().stream(),
+            graph.caught().stream().map(StateGraph.Caught::state));
+    var ways = goal.isEmpty() ? Stream.concat(violations, failures.map(graph::path)) : violations;
+    return new PageSearch<>(graph, ways.min(Comparator.comparingInt(Path::length)));
+  }
+}
