@@ -151,25 +151,31 @@ public final class Stage<S, E> {
   public StageResult<S, E> search(String name, Predicate<? super E> allowed, Predicate<S> goal) {
     var quoted = "\"" + name + "\"";
     var graph = position.explore(allowed, Property.always(quoted, goal.negate()), limits);
+    int goalIndex = graph.questions().size() - 1;
+    // An invariant comes first, because a step from a bad state may throw as a consequence.
+    for (int i = 0; i < goalIndex; i++) {
+      var found = graph.witness(i).map(it -> after(name, it));
+      if (found.isPresent()) {
+        var property = graph.questions().get(i).name();
+        var what = property + " does not hold" + found.get().when();
+        return StageResult.violated(found.get(), property, what, null);
+      }
+    }
     for (var it : graph.caught()) {
       var end = after(name, graph.path(it.state()));
       var who = it.thrown().isOfProtocol() ? "the protocol" : it.thrown().property();
-      var what = "%s throws%s: %s".formatted(who, end.when(), it.thrown().description());
+      var when = it.thrown().isOfProtocol() ? " in step " + (end.path().length() + 1) : end.when();
+      var what = "%s throws%s: %s".formatted(who, when, it.thrown().description());
       return StageResult.violated(end, it.thrown().name(), what, it.thrown().exception());
     }
     for (var it : graph.failures().entrySet()) {
       var end = after(name, graph.path(it.getValue()));
       return StageResult.violated(end, it.getKey(), it.getKey(), null);
     }
-    for (int i = 0; i < graph.questions().size(); i++) {
-      var found = graph.witness(i).map(it -> after(name, it));
-      if (found.isPresent()) {
-        var end = found.get();
-        var property = graph.questions().get(i).name();
-        return i == graph.questions().size() - 1
-            ? StageResult.of(Outcome.REACHED, end, quoted + " is reached" + end.when())
-            : StageResult.violated(end, property, property + " does not hold" + end.when(), null);
-      }
+    var reached = graph.witness(goalIndex).map(it -> after(name, it));
+    if (reached.isPresent()) {
+      return StageResult.of(
+          Outcome.REACHED, reached.get(), quoted + " is reached" + reached.get().when());
     }
     var checked = quoted + ": no violation in " + Text.count(graph.expanded(), "state");
     return graph.complete()

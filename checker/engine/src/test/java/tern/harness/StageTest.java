@@ -120,7 +120,7 @@ class StageTest {
     assertEquals("too many", result.thrown().orElseThrow().getMessage());
     assertEquals(8, result.end().path().length());
     var message = assertThrows(AssertionError.class, result::requireNoViolation).toString();
-    assertTrue(message.contains("the protocol throws after 8 steps"), message);
+    assertTrue(message.contains("the protocol throws in step 9"), message);
     assertTrue(message.contains("throws IllegalStateException"), message);
   }
 

@@ -125,7 +125,7 @@ final class AssignmentCommand extends Subcommand {
         throw new UserError("cannot write " + file + ": " + TextFiles.reason(e), e);
       }
     });
-    print("The task is in %s. Run mvn -q test in its directory.".formatted(project.resolve(TASK)));
+    print("The task is in %s. Run mvn test in its directory.".formatted(project.resolve(TASK)));
   }
 
   /// Throws if a file exists, or if anything but a directory is in the place of one above it.
