@@ -30,8 +30,7 @@ final class CountsTest {
       Pattern.compile(".{0,40}\\b\\d+ (\\w+ )?(findings|repairs|models|properties|invariants)\\b");
 
   /// Pages that report a past measurement, with the counts of that time.
-  private static final Set<Path> MEASURED =
-      Set.of(Path.of("docs/performance.md"), Path.of("docs/reference/fuzzing-benchmark.md"));
+  private static final Set<Path> MEASURED = Set.of(Path.of("docs/performance.md"));
 
   /// Returns every phrase with a count, as the manual must have it.
   private static List<String> phrases() {
