@@ -139,6 +139,8 @@ record ShownCommand(List<String> arguments) {
     }
     return switch (command) {
       case "help" -> TERN.getSubcommands().containsKey(word);
+      case "assignment" ->
+          Files.isDirectory(AllModels.HOME.resolve("checker/assignments/templates/" + word));
       case "findings" ->
           FINDINGS.contains(word) || !Symptoms.withSign(Findings.of(SPEC), word).isEmpty();
       case "ceph reproduce" -> Plans.of(word).isPresent();
