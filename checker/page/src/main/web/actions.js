@@ -73,10 +73,16 @@ export function open(asked, notice = null) {
 function fetching(setting, steps, done, failed) {
   const graph = graphOf(packedOf(setting));
   if (!graph || !gap(graph, steps)) return false;
-  document.body.ariaBusy = 'true';
-  extend(graph, steps).finally(() => (document.body.ariaBusy = null))
+  busy('true');
+  extend(graph, steps).finally(() => busy(null))
     .then(done, error => failed({ text: 'Tern cannot compute the next steps.', detail: error.message }, gap(graph, steps)?.index ?? 0));
   return true;
+}
+
+/** Shows whether the page is waiting for the server, without a redraw. @param {'true' | null} value */
+function busy(value) {
+  state.fetching = value !== null;
+  document.body.ariaBusy = value;
 }
 
 /** Begins the run of a place, and returns whether all its steps are possible. @param {Place} place */

@@ -40,9 +40,9 @@ function next(first) {
 
 /** Takes a step, and plans the next. The play ends if the reader has gone back or opened something else by then. @param {boolean} first */
 function tick(first) {
-  if (!document.body.ariaBusy) next(first)?.();
+  if (!state.fetching) next(first)?.();
   const { place, place: { at } } = state;
-  if (!next(false) && !document.body.ariaBusy) return pause();
+  if (!next(false) && !state.fetching) return pause();
   timer = setTimeout(() => (state.place === place && place.at >= at ? tick(false) : pause()), pace());
   return changed();
 }

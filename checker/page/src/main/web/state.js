@@ -31,6 +31,8 @@ export const state = {
   notice: null,
   /** @type {{name: string, headline: string, lines: string[]} | null} the description of the trace that is shown */
   trace: null,
+  /** Whether the page is waiting for states from `tern serve`. */
+  fetching: false,
   /** The text for screen readers to announce. */
   said: '',
 };

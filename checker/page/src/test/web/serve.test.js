@@ -1,10 +1,10 @@
 /** Tests the page of `tern serve`, which fetches the steps of a protocol on demand. */
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import test, { after } from 'node:test';
 import { click, key, launch, says, step, visit } from './browser.js';
 import { home } from './built.js';
@@ -25,7 +25,8 @@ async function served(words, use) {
   const server = spawn(env.TERN, ['serve', ...words.split(' '), '--port', '0'], { cwd, env, stdio: ['ignore', 'pipe', 'inherit'] });
   try {
     let printed = '';
-    while (!/http\S+\n/.test(printed)) printed += await once(server.stdout, 'data');
+    for await (const line of createInterface(server.stdout)) if (/http\S+/.test(printed = line)) break;
+    assert.match(printed, /http/);
     await visit(browser, /http\S+/.exec(printed)[0], use);
   } finally {
     server.kill();
@@ -79,6 +80,7 @@ test('a counterexample can be left by another step, even after a call has hung',
   explore('Counter.java --format ndjson --output trace.ndjson');
   await served('trace.ndjson --set hangs=true', async page => {
     await says(page, '.ending', 'Small does not hold');
+    await says(page, 'header', /Tern\s*Counter/);
     await click(page, step('Jump'));
     await says(page, '.notice', /has not returned.*Counter.java:9/);
     await click(page, key('back'));

@@ -108,7 +108,7 @@ final class PageCommandTest {
         "two-phase-commit --steps 'manager1: Refuse' --goal 'AllCommitted holds' | --goal: AllCommitted holds cannot be reached from the state after --steps",
         "two-phase-commit --goal 'Consistent holds' | --goal: Consistent holds is already true in the initial state",
         "tiny --goal 'any aborted' | --goal: any aborted cannot be reached from the initial state",
-        "two-phase-commit --set managers=9 | two-phase-commit is too large for the page: it has more than 200,000 states; limit any counter or retry that has no bound, choose smaller values with --set (it has managers=9, crashes=0, commitsOnMajority=false), start later with --steps, or show only a counterexample with tern check two-phase-commit --set managers=9 --format html",
+        "two-phase-commit --set managers=9 | two-phase-commit is too large for the page: it has more than 200,000 states; limit any counter or retry that has no bound, choose smaller values with --set (it has managers=9, crashes=0, commitsOnMajority=false), start later with --steps, show only a counterexample with tern check two-phase-commit --set managers=9 --format html, or compute each step on demand with tern serve two-phase-commit --set managers=9",
       })
   void badInputWritesNoPage(String arguments, String error) {
     var outcome = MainTest.tern(2, "page " + arguments + " --output TMP/out.html", directory);

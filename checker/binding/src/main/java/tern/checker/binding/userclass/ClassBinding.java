@@ -138,7 +138,9 @@ public record ClassBinding(
 
   /// Returns the protocol's name on the browser page: the name as given, without its package.
   public String heading() {
-    return machine().isPresent() ? simpleName() : name.replaceFirst(".*[.$]", "");
+    return machine().isPresent()
+        ? simpleName()
+        : name.replaceFirst("\\.java$", "").replaceFirst(".*[.$/]", "");
   }
 
   /// Returns the values from `--set` as the browser page has them, one on each line.
@@ -149,7 +151,7 @@ public record ClassBinding(
   /// Returns the error for a protocol that does not fit the page, with ways to make it smaller.
   public UserError tooLarge(PageGraph.TooLarge cause) {
     return new UserError(
-        "%s, start later with --steps, or show only a counterexample with tern %s %s --format html"
+        "%s, start later with --steps, show only a counterexample with tern %s %s --format html, or compute each step on demand with tern serve %3$s"
             .formatted(
                 tooLarge(cause, "--set"), machine().isPresent() ? "explore" : "check", arguments()),
         cause);
