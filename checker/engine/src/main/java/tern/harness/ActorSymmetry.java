@@ -30,7 +30,7 @@ final class ActorSymmetry<M> implements NodeSymmetry<ActorSymmetry.Summary> {
   /// The most renamings on which a property is tested, with the identity: all for four members.
   private static final int MOST_TRIALS = 24;
 
-  private final Map<Object, SymmetryTerm> messages = new ConcurrentHashMap<>();
+  private final Map<Queued, Summary> messages = new ConcurrentHashMap<>();
   private final ActorSystem<M> system;
   private final List<Address> addresses;
   private final List<Link> links;
@@ -46,9 +46,12 @@ final class ActorSymmetry<M> implements NodeSymmetry<ActorSymmetry.Summary> {
   private final List<int[]> trials;
   private final HandlerSymmetry<M> handlers;
 
-  /// The term of one place, and its share of each node's first colour.
+  /// A message, with the number of those that must arrive before it.
+  private record Queued(Envelope<?> mail, int position) {}
+
+  /// The terms of a part of a world, and their share of each node's first colour.
   @SuppressWarnings("ArrayRecordComponent") // summaries are never compared
-  record Summary(SymmetryTerm term, long[] shares) {}
+  record Summary(List<SymmetryTerm> terms, long[] shares) {}
 
   ActorSymmetry(ActorSystem<M> system) {
     this.system = system;
@@ -144,37 +147,44 @@ final class ActorSymmetry<M> implements NodeSymmetry<ActorSymmetry.Summary> {
 
   @Override
   public Summary summary(int place, Object value) {
-    var terms = new ArrayList<SymmetryTerm>();
+    var parts = new ArrayList<Summary>();
     if (place < names.length) {
-      terms.add(
-          SymmetryTerm.sequence(
-              -1, List.of(SymmetryTerm.variable(place), AddressRenaming.term(value))));
+      parts.add(summary(-1, List.of(SymmetryTerm.variable(place), AddressRenaming.term(value))));
     } else if (place < names.length + links.size()) {
       var inbox = ((List<?>) value).stream().map(Envelope.class::cast).toList();
       boolean ordered = links.get(place - names.length).kind() == Link.Kind.FIFO;
       for (int i = 0, position = 0; i < inbox.size(); i++) {
         boolean follows = ordered && i > 0 && inbox.get(i - 1).sender() == inbox.get(i).sender();
         position = follows ? position + 1 : 0;
-        terms.add(
-            SymmetryTerm.sequence(
-                position, List.of(messages.computeIfAbsent(inbox.get(i), AddressRenaming::term))));
+        parts.add(
+            messages.computeIfAbsent(
+                new Queued(inbox.get(i), position),
+                it -> summary(it.position, List.of(AddressRenaming.term(it.mail)))));
       }
     }
-    var term = SymmetryTerm.set(terms);
-    return new Summary(term, refined(List.of(term), roles));
+    return sum(parts);
+  }
+
+  private Summary summary(int type, List<SymmetryTerm> parts) {
+    var terms = List.of(SymmetryTerm.sequence(type, parts));
+    return new Summary(terms, refined(terms, roles));
+  }
+
+  private Summary sum(List<Summary> parts) {
+    var sum = new Summary(new ArrayList<>(), new long[names.length]);
+    for (var part : parts) {
+      sum.terms.addAll(part.terms);
+      for (int node = 0; node < names.length; node++) {
+        sum.shares[node] += part.shares[node];
+      }
+    }
+    return sum;
   }
 
   @Override
   public int[] toRepresentative(List<Summary> summaries) {
-    var colours = new long[names.length];
-    var terms = new ArrayList<SymmetryTerm>(summaries.size());
-    for (var summary : summaries) {
-      terms.add(summary.term);
-      for (int node = 0; node < colours.length; node++) {
-        colours[node] += summary.shares[node];
-      }
-    }
-    return sorted(least(terms, colours));
+    var world = sum(summaries);
+    return sorted(least(world.terms, world.shares));
   }
 
   /// Returns colours that also tell members apart by their roles under the `coarse` ones.

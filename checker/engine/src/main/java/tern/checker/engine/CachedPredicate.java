@@ -104,12 +104,23 @@ final class CachedPredicate<S> {
     return null;
   }
 
+  @SuppressWarnings("ReferenceEquality") // the results are replaced when another place is read
   private boolean evaluateWithRenamings(int[] cells) {
-    if (cache.renamings != null) {
-      cache.renamings.requireSymmetric(name, this::lookUpOrEvaluate, cells, states);
-      return lookUpOrEvaluate(cells);
+    if (cache.renamings == null) {
+      return evaluate(cells);
     }
-    return evaluate(cells);
+    while (true) {
+      var known = results;
+      cache.renamings.requireSymmetric(
+          name,
+          this::lookUpOrEvaluate,
+          cells,
+          states,
+          cell -> known == null || known.needed[cell] > 0);
+      if (known == results) {
+        return lookUpOrEvaluate(cells);
+      }
+    }
   }
 
   private boolean lookUpOrEvaluate(int[] cells) {

@@ -66,7 +66,7 @@ public record Channels<T>(Function<T, ?> message) {
     return List.copyOf(longer);
   }
 
-  private int compare(Link link, T a, T b) {
+  int compare(Link link, T a, T b) {
     int order = Integer.compare(sender(link, a), sender(link, b));
     return order != 0 || link.kind() == Link.Kind.FIFO
         ? order

@@ -91,9 +91,9 @@ final class LinkContents {
     return contents.number(messages);
   }
 
-  /// Returns the id of the sequence that results from putting messages in a channel's order.
-  int sorted(int link, List<Integer> messages) {
-    return number(channels.sorted(links.get(link), messages));
+  /// Compares two messages by the order in which a channel keeps them.
+  int compare(int link, int a, int b) {
+    return channels.compare(links.get(link), a, b);
   }
 
   List<Integer> value(int number) {

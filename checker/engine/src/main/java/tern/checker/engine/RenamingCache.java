@@ -3,6 +3,7 @@ package tern.checker.engine;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -19,14 +20,21 @@ final class RenamingCache<T> {
   private final TransitionCache<?, ?, ?, ?> cache;
   private final Interner<Renaming> renamings = new Interner<>();
   private final List<Place<T>> places;
-  private final Memo messages = new Memo(new PairTable(), new IntArray());
+  private final Memo messages = new Memo();
 
-  private record Place<T>(PagedArray<T> summaries, Memo renamed) {}
+  /// The caches of one place.
+  ///
+  /// @param renamed the id of a renamed value, by the ids of the renaming and the value
+  /// @param order 1 plus the sign of a channel's comparison, by the ids of two messages
+  private record Place<T>(PagedArray<T> summaries, Memo renamed, Memo order) {}
 
-  /// The ids of renamed values, plus 1, for each pair of a renaming's id and a value's id.
-  private record Memo(PairTable pairs, IntArray results) {
-    int get(int renaming, int id, Supplier<Integer> first) {
-      int pair = pairs.number(renaming, id);
+  /// A natural number for each pair of ids.
+  private static final class Memo {
+    private final PairTable pairs = new PairTable();
+    private final IntArray results = new IntArray();
+
+    int get(int a, int b, Supplier<Integer> first) {
+      int pair = pairs.number(a, b);
       if (results.get(pair) == 0) {
         results.set(pair, 1 + SlowPath.call(first));
       }
@@ -51,8 +59,7 @@ final class RenamingCache<T> {
     this.symmetry = symmetry;
     this.cache = cache;
     this.places =
-        Stream.generate(
-                () -> new Place<T>(new PagedArray<>(), new Memo(new PairTable(), new IntArray())))
+        Stream.generate(() -> new Place<T>(new PagedArray<>(), new Memo(), new Memo()))
             .limit(cache.tree.places)
             .toList();
   }
@@ -67,19 +74,25 @@ final class RenamingCache<T> {
           known.get(
               cells[place], () -> symmetry.summary(place, cache.ids.valueAt(place, cells[place]))));
     }
-    return rename(cells, 1, symmetry.toRepresentative(summaries));
+    return rename(cells, 1, symmetry.toRepresentative(summaries), cell -> true);
   }
 
-  /// Renames the given number of states, whose vectors follow each other in `cells`.
-  private int[] rename(int[] cells, int states, int[] targets) {
+  /// Renames the given number of states, whose vectors follow each other in `cells`. The cells that
+  /// are not `wanted` stay as they are.
+  private int[] rename(int[] cells, int states, int[] targets, IntPredicate wanted) {
     int renaming = renamings.number(new Renaming(targets));
     int[] result = cells.clone();
     for (int first = 0; first < states * targets.length; first += targets.length) {
       for (int i = 0; i < cache.ids.budgetPlace(); i++) {
         int place = i;
         int id = cells[first + place];
-        result[first + targets[place]] =
-            places.get(place).renamed.get(renaming, id, () -> rename(place, id, renaming, targets));
+        if (wanted.test(first + targets[place])) {
+          result[first + targets[place]] =
+              places
+                  .get(place)
+                  .renamed
+                  .get(renaming, id, () -> rename(place, id, renaming, targets));
+        }
       }
     }
     return result;
@@ -94,7 +107,11 @@ final class RenamingCache<T> {
     for (int message : ids.contents.value(id)) {
       sent.add(messages.get(renaming, message, () -> rename(ids.messages, message, targets)));
     }
-    return ids.contents.sorted(targets[place] - cache.nodeCount(), sent);
+    int link = targets[place] - cache.nodeCount();
+    var order = places.get(targets[place]).order;
+    sent.sort(
+        (a, b) -> order.get(a, b, () -> 1 + Integer.signum(ids.contents.compare(link, a, b))) - 1);
+    return ids.contents.number(List.copyOf(sent));
   }
 
   private <V> int rename(Interner<V> values, int id, int[] targets) {
@@ -102,13 +119,21 @@ final class RenamingCache<T> {
   }
 
   /// Throws unless a test of the given number of states has one outcome under all trial renamings.
-  void requireSymmetric(String name, Predicate<int[]> test, int[] cells, int states) {
+  ///
+  /// @param read whether the test reads a cell. The others are renamed only to confirm a
+  ///   difference.
+  void requireSymmetric(
+      String name, Predicate<int[]> test, int[] cells, int states, IntPredicate read) {
     var outcome = CurrentViolations.outcome(() -> test.test(cells));
+    Predicate<int[]> differs =
+        it -> !outcome.equals(CurrentViolations.outcome(() -> test.test(it)));
     for (int[] renaming : symmetry.trials()) {
-      int[] other = rename(cells, states, renaming);
-      if (!outcome.equals(CurrentViolations.outcome(() -> test.test(other)))) {
-        throw symmetry.broken(
-            name + " has different values", cache.state(cells), cache.state(other));
+      if (differs.test(rename(cells, states, renaming, read))) {
+        int[] other = rename(cells, states, renaming, cell -> true);
+        if (differs.test(other)) {
+          throw symmetry.broken(
+              name + " has different values", cache.state(cells), cache.state(other));
+        }
       }
     }
   }
