@@ -56,6 +56,15 @@ test('on a phone, the verdict is in sight of the last click', () => visit(browse
   assert.ok(y >= 0 && y + height <= 844 && height >= 44);
 }, { viewport: { width: 390, height: 844 } }));
 
+test('the sequence diagram can take the room of the lesson', () => visit(browser, `${FILE}#lesson=paxos&part=predict`, async page => {
+  const width = async () => (await page.locator('.chart > svg').boundingBox()).width;
+  const narrow = await width();
+  await click(page, key('widen'));
+  assert.ok(await width() > 1.5 * narrow);
+  await click(page, key('widen'));
+  await page.waitForSelector('#lesson');
+}));
+
 test('the first key skips the header and keeps the run', () => visit(browser, `${FILE}#${CRASH}`, async page => {
   await page.waitForSelector('#stage');
   for (const name of ['Tab', 'Enter']) await page.keyboard.press(name);

@@ -10,7 +10,7 @@ class PaxosRetryTest {
   @Test
   @Tag("exhaustive")
   void onlyOneValueIsChosenDespiteARetry() {
-    Check.of(new PaxosRetry(1, false)).symmetry().requireHolds();
+    assertEquals(1_532_003, Check.of(new PaxosRetry(1, false)).requireHolds().states());
   }
 
   @Test
