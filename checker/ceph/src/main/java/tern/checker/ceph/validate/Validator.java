@@ -21,7 +21,6 @@ import tern.tla.log.Candidate;
 import tern.tla.log.LogSearch;
 import tern.tla.log.RejectedLine;
 import tern.tla.trace.LogReader;
-import tern.tla.trace.TraceFormatException;
 import tern.tla.trace.TraceHeader;
 
 /// Checks a log against the kernel. A log that is consistent with more than [#MOST_CANDIDATES]
