@@ -19,9 +19,6 @@ import tern.checker.tlc.CallChain;
 import tern.checker.tlc.SpecOutline;
 import tern.checker.tlc.SpecStep;
 import tern.checker.tlc.TraceStep;
-import tern.checker.value.Fn;
-import tern.checker.value.SetOf;
-import tern.checker.value.Tuple;
 import tern.checker.value.Value;
 import tern.spec.DriverClass.Command;
 import tern.tla.UserError;
@@ -230,21 +227,12 @@ final class LazyGraph {
     if (value == before) {
       return 0;
     }
-    var parts = parts(value);
-    var old = parts(before);
+    var parts = Fields.parts(value);
+    var old = before == null ? List.<Value>of() : Fields.parts(before);
     long size = 48 + 4L * parts.size();
     for (int i = 0; i < parts.size(); i++) {
       size += size(parts.get(i), i < old.size() ? old.get(i) : null);
     }
     return size;
-  }
-
-  private static List<Value> parts(@Nullable Value value) {
-    return switch (value) {
-      case SetOf set -> set.elements();
-      case Tuple tuple -> tuple.elements();
-      case Fn function -> function.values();
-      case null, default -> List.of();
-    };
   }
 }

@@ -210,17 +210,15 @@ final class ReplayCommand extends ProtocolCommand {
     json.put("agrees", outcome instanceof TraceReplay.Agreement)
         .put("steps", outcome.behaviour().moves().size());
     outcome.behaviour().repeated().ifPresent(steps -> json.put("repeated", steps));
-    if (outcome
-        instanceof
-        TraceReplay.Divergence(_, int line, int step, var what, var differences, var correction)) {
-      if (correction != null) {
-        json.put("correction", correction);
+    if (outcome instanceof TraceReplay.Divergence found) {
+      if (found.correction() != null) {
+        json.put("correction", found.correction());
       }
-      var array =
-          json.put("line", line).put("step", step).put("what", what).putArray("differences");
+      json.put("line", found.line()).put("step", found.step()).put("what", found.what());
+      var array = json.putArray("differences");
       // Scripts rely on these exact values: "nothing" for Ceph's models, "null" for classes.
       var missing = binding.protocol().isEmpty() ? "null" : "nothing";
-      for (var it : differences) {
+      for (var it : found.differences()) {
         array
             .addObject()
             .put("path", it.path())

@@ -55,14 +55,7 @@ public final class MismatchStory {
       case Mismatch.Truth(var path, var unused, var predicate, var spec, var kernel) -> {
         story.path(start, path);
         story.lines.add(
-            predicate
-                + " is "
-                + text(spec)
-                + " in the spec and "
-                + text(kernel)
-                + " in the "
-                + java
-                + ".");
+            "%s is %s in the spec and %s in the %s.".formatted(predicate, spec, kernel, java));
       }
       case Mismatch.Unevaluated(var path, var unused, var problem) -> {
         story.path(start, path);
@@ -205,9 +198,5 @@ public final class MismatchStory {
 
   private static String text(@Nullable Value value) {
     return value == null ? "nothing" : value.toString();
-  }
-
-  private static String text(boolean truth) {
-    return truth ? "true" : "false";
   }
 }

@@ -2,7 +2,6 @@ package tern.checker.conform;
 
 import java.util.function.Function;
 import java.util.stream.Stream;
-import tern.checker.value.SetOf;
 import tern.checker.value.Value;
 import tern.tla.trace.Fields;
 
@@ -20,10 +19,7 @@ interface SpecSamples {
 
   /// Returns the elements of the sets and sequences, and the values of the functions.
   default SpecSamples elements() {
-    return parts(it ->
-        it instanceof SetOf set
-            ? set.elements().stream()
-            : Fields.isFunction(it) ? Fields.mappings(it).values().stream() : Stream.empty());
+    return parts(it -> Fields.parts(it).stream());
   }
 
   default SpecSamples keys() {

@@ -1,6 +1,5 @@
 package tern.checker.tlc;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import tern.checker.value.ByteReader;
@@ -22,12 +21,7 @@ public record ActionCall(String name, List<Value> parameters) {
 
   /// Decodes an action from the binary output of the JVM in which TLC runs.
   static ActionCall read(ByteReader in, ValueDecoder values) {
-    String name = in.readString();
-    List<Value> parameters = new ArrayList<>();
-    for (int i = in.readCount(); i > 0; i--) {
-      parameters.add(values.read());
-    }
-    return new ActionCall(name, parameters);
+    return new ActionCall(in.readString(), in.readList(values::read));
   }
 
   @Override

@@ -23,9 +23,7 @@ public record CallChain(List<ActionCall> calls, int main) {
     List<CallChain> chains = new ArrayList<>();
     for (int i = in.readCount(); i > 0; i--) {
       List<ActionCall> calls = new ArrayList<>(List.of(outer));
-      for (int j = in.readCount(); j > 0; j--) {
-        calls.add(ActionCall.read(in, values));
-      }
+      calls.addAll(in.readList(() -> ActionCall.read(in, values)));
       chains.add(new CallChain(calls, in.readCount()));
     }
     return chains;

@@ -37,13 +37,7 @@ final class GraphReader {
   private boolean begin(ByteReader in) {
     heading = SpecSignature.read(in);
     listener.outline(SpecOutline.read(in));
-    int count = in.readCount();
-    ValueDecoder states = new ValueDecoder(in);
-    List<Value> initial = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      initial.add(states.read());
-    }
-    return listener.begin(initial);
+    return listener.begin(in.readList(new ValueDecoder(in)::read));
   }
 
   private boolean expand(ByteReader in) {

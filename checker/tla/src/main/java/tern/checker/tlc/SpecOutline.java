@@ -1,7 +1,6 @@
 package tern.checker.tlc;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import tern.checker.tlc.wire.Fault;
@@ -32,10 +31,7 @@ public record SpecOutline(Map<String, Operator> operators, Set<String> actions, 
       operators.put(
           in.readString(), new Operator(in.readCount(), in.readCount(), Fault.Spot.read(in)));
     }
-    var actions = new HashSet<String>();
-    for (int i = in.readCount(); i > 0; i--) {
-      actions.add(in.readString());
-    }
+    var actions = Set.copyOf(in.readList(in::readString));
     return new SpecOutline(operators, actions, in.readByte() != 0);
   }
 }

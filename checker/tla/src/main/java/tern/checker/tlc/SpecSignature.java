@@ -16,17 +16,9 @@ record SpecSignature(List<String> variables, List<ActionCall> actions) {
   }
 
   static SpecSignature read(ByteReader in) {
-    List<String> variables = new ArrayList<>();
-    for (int i = in.readCount(); i > 0; i--) {
-      variables.add(in.readString());
-    }
-    List<ActionCall> actions = new ArrayList<>();
-    int count = in.readCount();
     ValueDecoder parameters = new ValueDecoder(in);
-    for (int i = 0; i < count; i++) {
-      actions.add(ActionCall.read(in, parameters));
-    }
-    return new SpecSignature(variables, actions);
+    return new SpecSignature(
+        in.readList(in::readString), in.readList(() -> ActionCall.read(in, parameters)));
   }
 
   /// Reads the steps from one state: pairs of an action number (from 1) and a successor, ended by

@@ -227,13 +227,7 @@ public final class TlcRun implements AutoCloseable {
       case OK -> new Verdict.Holds();
       case INVARIANT -> new Verdict.InvariantViolated(in.readString(), readBehaviour(in));
       case STEP_PROPERTY -> new Verdict.StepPropertyViolated(in.readString(), readBehaviour(in));
-      case TEMPORAL -> {
-        List<String> names = new ArrayList<>();
-        for (int i = in.readCount(); i > 0; i--) {
-          names.add(in.readString());
-        }
-        yield new Verdict.TemporalViolated(names, readBehaviour(in));
-      }
+      case TEMPORAL -> new Verdict.TemporalViolated(in.readList(in::readString), readBehaviour(in));
       case DEADLOCK -> new Verdict.Deadlock(readBehaviour(in));
       case FAULT -> new Verdict.Failed(Fault.read(in), readBehaviour(in));
     };

@@ -1,6 +1,10 @@
 package tern.checker.value;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import tern.checker.engine.Internal;
 
 /// Reads the numbers and strings that a [ByteWriter] wrote. Reading past the end throws an
 /// [IllegalArgumentException].
@@ -58,6 +62,16 @@ public final class ByteReader {
     String text = new String(bytes, position, length, StandardCharsets.UTF_8);
     position += length;
     return text;
+  }
+
+  /// Reads a count, and then that many elements.
+  @Internal
+  public <T> List<T> readList(Supplier<T> element) {
+    List<T> list = new ArrayList<>();
+    for (int i = readCount(); i > 0; i--) {
+      list.add(element.get());
+    }
+    return list;
   }
 
   /// Whether all bytes have been read.

@@ -36,15 +36,11 @@ public final class ByteWriter {
   public void writeString(String text) {
     byte[] utf = text.getBytes(StandardCharsets.UTF_8);
     writeCount(utf.length);
-    writeBytes(utf, utf.length);
-  }
-
-  private void writeBytes(byte[] source, int length) {
-    if (size + length > bytes.length) {
-      bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, size + length));
+    if (size + utf.length > bytes.length) {
+      bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, size + utf.length));
     }
-    System.arraycopy(source, 0, bytes, size, length);
-    size += length;
+    System.arraycopy(utf, 0, bytes, size, utf.length);
+    size += utf.length;
   }
 
   public int size() {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import tern.checker.engine.Internal;
 
 /// Finds the differences between two values, field by field.
 ///
@@ -61,7 +62,9 @@ public final class Diff {
     return value instanceof Tuple || value instanceof Fn;
   }
 
-  static Map<Value, Value> mappings(Value function) {
+  /// Returns the keys and values of a function or tuple, in the order of the keys.
+  @Internal
+  public static Map<Value, Value> mappings(Value function) {
     TreeMap<Value, Value> mappings = new TreeMap<>();
     switch (function) {
       case Tuple tuple -> {

@@ -229,8 +229,6 @@ public final class ValueJson {
       pairs.add(
           NODES.arrayNode().add(toJson(function.shape().key(i))).add(toJson(function.value(i))));
     }
-    ObjectNode map = NODES.objectNode();
-    map.set("#map", pairs);
-    return map;
+    return NODES.objectNode().set("#map", pairs);
   }
 }

@@ -1,5 +1,7 @@
 package tern.checker.value;
 
+import java.util.List;
+
 /// Formats values as TLA+ expressions.
 final class ValueText {
   private ValueText() {}
@@ -15,22 +17,17 @@ final class ValueText {
       case Bool unused -> text.append(value);
       case Int unused -> text.append(value);
       case Str string -> quote(string.text(), text);
-      case SetOf set -> {
-        text.append('{');
-        for (int i = 0; i < set.size(); i++) {
-          write(set.element(i), text.append(i == 0 ? "" : ", "));
-        }
-        text.append('}');
-      }
-      case Tuple tuple -> {
-        text.append("<<");
-        for (int i = 0; i < tuple.size(); i++) {
-          write(tuple.element(i), text.append(i == 0 ? "" : ", "));
-        }
-        text.append(">>");
-      }
+      case SetOf set -> write(set.elements(), text.append('{')).append('}');
+      case Tuple tuple -> write(tuple.elements(), text.append("<<")).append(">>");
       case Fn function -> write(function, text);
     }
+  }
+
+  private static StringBuilder write(List<Value> elements, StringBuilder text) {
+    for (int i = 0; i < elements.size(); i++) {
+      write(elements.get(i), text.append(i == 0 ? "" : ", "));
+    }
+    return text;
   }
 
   private static void write(Fn function, StringBuilder text) {

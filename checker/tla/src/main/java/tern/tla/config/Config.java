@@ -72,13 +72,9 @@ public record Config(
   public Value constant(String name) {
     Value value = constants.get(name);
     if (value == null) {
-      String near = Suggestions.suggestion(name, constants.keySet());
-      throw new UserError(
-          "no constant "
-              + Excerpt.of(name)
-              + (near.isEmpty()
-                  ? "; valid names: " + String.join(", ", constants.keySet())
-                  : near));
+      String valid = "; valid names: " + String.join(", ", constants.keySet());
+      String hint = Suggestions.suggestionOr(name, constants.keySet(), valid);
+      throw new UserError("no constant " + Excerpt.of(name) + hint);
     }
     return value;
   }

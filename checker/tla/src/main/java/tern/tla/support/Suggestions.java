@@ -48,8 +48,13 @@ public final class Suggestions {
   /// Returns a suffix such as `, did you mean X?` for a message about an unknown name, or an empty
   /// string if no name is close.
   public static String suggestion(String name, Collection<String> names) {
+    return suggestionOr(name, names, "");
+  }
+
+  /// Returns the [#suggestion], or `otherwise` if no name is close.
+  public static String suggestionOr(String name, Collection<String> names, String otherwise) {
     List<String> near = to(name, names);
-    return near.isEmpty() ? "" : ", did you mean " + String.join(" or ", near) + "?";
+    return near.isEmpty() ? otherwise : ", did you mean " + String.join(" or ", near) + "?";
   }
 
   /// Returns a suffix for an error message about an unknown name. The suffix is a [#suggestion] if

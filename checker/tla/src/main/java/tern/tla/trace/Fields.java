@@ -4,10 +4,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import tern.checker.value.Diff;
 import tern.checker.value.Fn;
 import tern.checker.value.Int;
+import tern.checker.value.SetOf;
 import tern.checker.value.Str;
 import tern.checker.value.Tuple;
 import tern.checker.value.Value;
@@ -33,21 +34,21 @@ public final class Fields {
 
   /// Returns the mappings of a function, ordered by key.
   public static Map<Value, Value> mappings(Value function) {
-    Map<Value, Value> mappings = new TreeMap<>();
-    if (function instanceof Tuple tuple) {
-      for (int i = 1; i <= tuple.size(); i++) {
-        mappings.put(Value.of(i), tuple.at(i));
-      }
-    } else if (function instanceof Fn fn) {
-      List<Value> keys = fn.keys();
-      List<Value> values = fn.values();
-      for (int i = 0; i < keys.size(); i++) {
-        mappings.put(keys.get(i), values.get(i));
-      }
-    } else {
+    if (!isFunction(function)) {
       throw new Misshapen("expected a function, found " + brief(function));
     }
-    return mappings;
+    return Diff.mappings(function);
+  }
+
+  /// Returns the elements of a set, or the values of a function in the order of its domain. Any
+  /// other value has no parts.
+  public static List<Value> parts(Value value) {
+    return switch (value) {
+      case SetOf set -> set.elements();
+      case Tuple tuple -> tuple.elements();
+      case Fn function -> function.values();
+      default -> List.of();
+    };
   }
 
   /// Returns the domain of a function whose keys are strings.

@@ -81,20 +81,17 @@ public final class HeadJson {
 
   private static SortedMap<String, String> set(@Nullable JsonMember member) {
     TreeMap<String, String> set = new TreeMap<>();
-    if (member != null && !member.value().isObject()) {
+    if (member == null) {
+      return set;
+    }
+    if (!member.value().isObject()) {
       throw member.error("expected an object, found " + JsonMember.brief(member.value()));
     }
-    if (member != null) {
-      member
-          .value()
-          .members()
-          .entrySet()
-          .forEach(bound ->
-              set.put(
-                  member.plain(bound.getKey(), "a bound"),
-                  bound.getValue().isString()
-                      ? bound.getValue().text()
-                      : bound.getValue().toString()));
+    for (var bound : member.value().members().entrySet()) {
+      JsonTree value = bound.getValue();
+      set.put(
+          member.plain(bound.getKey(), "a bound"),
+          value.isString() ? value.text() : value.toString());
     }
     return set;
   }

@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -71,7 +70,8 @@ public final class ItfTrace {
     return params == null ? Set.of() : new HashSet<>(params.texts("a constant", PARAMS));
   }
 
-  private static void start(JsonTokens json) {
+  /// Moves to the first object of a trace.
+  static void start(JsonTokens json) {
     while (json.nextToken() == JsonToken.START_ARRAY) {
       // The trace may be in an array.
     }
@@ -227,8 +227,9 @@ public final class ItfTrace {
       String action = move.call() == null ? "null" : text.apply(move.call());
       states.add(state(states.size(), action, move.next(), sorted).toString());
     }
-    OptionalInt loop = loop(behaviour);
-    if (loop.isPresent() && loop.getAsInt() < behaviour.moves().size()) {
+    // The behaviour loops back to the state whose index is the length of its stem.
+    boolean loops = behaviour.repeated().isPresent() && behaviour.whyNotRepeated().isEmpty();
+    if (loops && behaviour.stem() < behaviour.moves().size()) {
       states.removeLast(); // it repeats the first state of the loop
     }
     return "{\n\"%s\":%s,\n\"vars\":%s,\n\"states\":[\n%s\n]%s}\n"
@@ -237,19 +238,7 @@ public final class ItfTrace {
             meta,
             variables,
             String.join(",\n", states),
-            loop.isPresent() ? ",\n\"%s\":%s".formatted(LOOP, loop.getAsInt()) : "");
-  }
-
-  /// Returns the index of the state to which the behaviour loops back after its last state, or an
-  /// empty result if it has no loop.
-  private static OptionalInt loop(ValuePath behaviour) {
-    if (behaviour.repeated().isEmpty()) {
-      return OptionalInt.empty();
-    }
-    int first = behaviour.moves().size() - behaviour.repeated().getAsInt();
-    return behaviour.state(first).equals(behaviour.last())
-        ? OptionalInt.of(first)
-        : OptionalInt.empty();
+            loops ? ",\n\"%s\":%s".formatted(LOOP, behaviour.stem()) : "");
   }
 
   private static ObjectNode state(

@@ -40,29 +40,22 @@ final class ItfValue {
   }
 
   private static ObjectNode map(ValueSchema.MapOf form, Value function) {
-    List<Value> keys = SchemaTraversal.keys(function);
-    List<Value> values = SchemaTraversal.values(function);
     ArrayNode pairs = NODES.arrayNode();
-    for (int i = 0; i < keys.size(); i++) {
+    for (var it : Fields.mappings(function).entrySet()) {
       pairs.add(
           NODES
               .arrayNode()
-              .add(of(form.keys(), keys.get(i)))
-              .add(of(form.values(), values.get(i))));
+              .add(of(form.keys(), it.getKey()))
+              .add(of(form.values(), it.getValue())));
     }
-    ObjectNode map = NODES.objectNode();
-    map.set("#map", pairs);
-    return map;
+    return NODES.objectNode().set("#map", pairs);
   }
 
   private static ObjectNode object(ValueSchema.RecordOf form, Value record) {
-    List<Value> names = SchemaTraversal.keys(record);
-    List<Value> values = SchemaTraversal.values(record);
     ObjectNode object = NODES.objectNode();
-    for (int i = 0; i < names.size(); i++) {
-      Value name = names.get(i);
-      object.set(Fields.text(name), of(SchemaTraversal.field(form, name), values.get(i)));
-    }
+    Fields.mappings(record)
+        .forEach((name, value) ->
+            object.set(Fields.text(name), of(SchemaTraversal.field(form, name), value)));
     return object;
   }
 

@@ -1,6 +1,5 @@
 package tern.tla.trace;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,12 +44,9 @@ record JsonMember(String file, int line, String name, JsonTree value) {
   /// @param name the unknown key
   /// @param known the valid keys
   static String unknown(String owner, String name, Collection<String> known) {
-    String near = Suggestions.suggestion(name, known);
-    return "%s has no key %s%s"
-        .formatted(
-            owner,
-            JsonSource.brief(name),
-            near.isEmpty() ? "; valid keys: " + String.join(", ", known) : near);
+    String hint =
+        Suggestions.suggestionOr(name, known, "; valid keys: " + String.join(", ", known));
+    return "%s has no key %s%s".formatted(owner, JsonSource.brief(name), hint);
   }
 
   TraceFormatException error(String message) {
@@ -79,9 +75,7 @@ record JsonMember(String file, int line, String name, JsonTree value) {
     if (!value.isArray()) {
       throw error("expected a list of " + all + ", found " + brief(value));
     }
-    List<String> texts = new ArrayList<>();
-    value.elements().forEach(element -> texts.add(text(element, what)));
-    return texts;
+    return value.elements().stream().map(element -> text(element, what)).toList();
   }
 
   /// Returns the value as an integer, which must be between 0 and `most`.

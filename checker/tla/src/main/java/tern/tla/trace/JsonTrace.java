@@ -51,11 +51,7 @@ final class JsonTrace {
   }
 
   private static Format format(String file, JsonTokens json) {
-    JsonToken token = json.nextToken();
-    while (token == JsonToken.START_ARRAY) {
-      token = json.nextToken();
-    }
-    JsonMember.requireObject(json);
+    ItfTrace.start(json);
     int line = json.line();
     List<String> names = new ArrayList<>();
     boolean headless = false;

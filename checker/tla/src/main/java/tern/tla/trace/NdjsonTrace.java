@@ -252,7 +252,7 @@ public final class NdjsonTrace {
       text.append('\n');
     }
     for (ValuePath.Move move : behaviour.moves()) {
-      ObjectNode line = step(move);
+      ObjectNode line = step(move.call());
       if (states) {
         line.set("state", ValueJson.toJson(move.next()));
       }
@@ -263,12 +263,12 @@ public final class NdjsonTrace {
 
   /// Returns the steps of a behaviour as JSON objects, without their states.
   public static List<ObjectNode> steps(ValuePath behaviour) {
-    return behaviour.moves().stream().map(NdjsonTrace::step).toList();
+    return behaviour.moves().stream().map(move -> step(move.call())).toList();
   }
 
-  private static ObjectNode step(ValuePath.Move move) {
+  /// Returns a step's action and parameters as JSON.
+  public static ObjectNode step(@Nullable NamedCall call) {
     ObjectNode line = JsonNodeFactory.instance.objectNode();
-    NamedCall call = move.call();
     if (call != null) {
       ObjectNode params = line.put("action", call.action()).putObject("params");
       call.parameters().forEach((name, value) -> params.set(name, ValueJson.toJson(value)));

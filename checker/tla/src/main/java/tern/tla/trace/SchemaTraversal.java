@@ -5,7 +5,6 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import tern.checker.value.Fn;
 import tern.checker.value.Str;
-import tern.checker.value.Tuple;
 import tern.checker.value.Value;
 
 /// Helpers for traversing a value together with its [ValueSchema]. The form says whether a value is
@@ -41,15 +40,6 @@ final class SchemaTraversal {
   static List<Value> keys(Value function) {
     return function instanceof Fn fn
         ? fn.keys()
-        : IntStream.rangeClosed(1, values(function).size()).mapToObj(Value::of).toList();
-  }
-
-  /// Returns the values of a function, in the order of its domain.
-  static List<Value> values(Value function) {
-    return switch (function) {
-      case Fn fn -> fn.values();
-      case Tuple tuple -> tuple.elements();
-      default -> throw new IllegalArgumentException("not a function: " + function);
-    };
+        : IntStream.rangeClosed(1, Fields.parts(function).size()).mapToObj(Value::of).toList();
   }
 }

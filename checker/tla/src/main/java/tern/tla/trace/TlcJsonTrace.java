@@ -41,9 +41,7 @@ final class TlcJsonTrace {
 
   static Trace read(String file, JsonTokens json, TraceSpec spec) {
     TlcJsonTrace trace = new TlcJsonTrace(file, json, spec);
-    while (json.nextToken() == JsonToken.START_ARRAY) {
-      // The trace may be in an array.
-    }
+    ItfTrace.start(json);
     trace.object();
     return trace.trace();
   }
@@ -94,17 +92,13 @@ final class TlcJsonTrace {
     int from = end();
     NamedCall call = call();
     int to = end();
-    if (to > from) {
-      if (call != null) {
-        calls.put(to, call);
-      }
-    } else {
+    if (to <= from) {
       loopFrom = from;
       loopTo = to;
       loopLine = line;
-      if (call != null) {
-        calls.put(0, call);
-      }
+    }
+    if (call != null) {
+      calls.put(to > from ? to : 0, call);
     }
   }
 

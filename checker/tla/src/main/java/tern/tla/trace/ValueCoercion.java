@@ -47,9 +47,7 @@ public final class ValueCoercion {
   }
 
   private static List<Value> fit(ValueSchema form, List<Value> elements) {
-    List<Value> fitting = new ArrayList<>(elements.size());
-    elements.forEach(element -> fitting.add(fit(form, element)));
-    return fitting;
+    return elements.stream().map(element -> fit(form, element)).toList();
   }
 
   /// Returns `function` with its keys mapped by `toKey`, and its values by `toValue`, which
@@ -57,7 +55,7 @@ public final class ValueCoercion {
   private static Value function(
       Value function, UnaryOperator<Value> toKey, BinaryOperator<Value> toValue) {
     List<Value> keys = SchemaTraversal.keys(function);
-    List<Value> values = SchemaTraversal.values(function);
+    List<Value> values = Fields.parts(function);
     List<Value> newKeys = new ArrayList<>(keys.size());
     List<Value> newValues = new ArrayList<>(keys.size());
     for (int i = 0; i < keys.size(); i++) {

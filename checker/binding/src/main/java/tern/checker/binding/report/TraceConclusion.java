@@ -39,15 +39,9 @@ public record TraceConclusion(
   /// Returns the outcome of a replay that failed because the model cannot take one of the trace's
   /// steps.
   public static TraceConclusion of(Trace trace, TraceReplay.Divergence divergence) {
-    var headline =
-        trace.file()
-            + ":"
-            + divergence.line()
-            + ": step "
-            + divergence.step()
-            + (divergence.correction() == null ? " cannot be taken: " : ": ")
-            + divergence.what();
-    return new TraceConclusion(true, headline)
+    var place = trace.file() + ":" + divergence.line() + ": step " + divergence.step();
+    var problem = divergence.correction() == null ? " cannot be taken: " : ": ";
+    return new TraceConclusion(true, place + problem + divergence.what())
         .with(divergence.differences().stream().limit(20).map(Object::toString).toList())
         .with(divergence.correction() == null ? List.of() : unchecked(trace, divergence));
   }

@@ -11,13 +11,13 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.ByName;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.checker.value.SpecState;
 import tern.checker.value.Value;
-import tern.checker.value.ValueJson;
 import tern.harness.ActorEvent;
 import tern.harness.SpecMapping;
 import tern.harness.Unreliable;
@@ -26,8 +26,6 @@ import tern.harness.World;
 import tern.tla.trace.NamedCall;
 import tern.tla.trace.Trace;
 import tern.tla.trace.ValuePath;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /// Translates the states and events of a user's class to the TLA+ values and action calls that
 /// traces contain.
@@ -70,15 +68,6 @@ final class ClassSteps {
       parameters.put("_" + (parameters.size() + 1), Value.of(parameter.strip()));
     }
     return new NamedCall(call.group(1), parameters);
-  }
-
-  /// Translates an event to a JSON object with its action and parameters, as in an NDJSON trace.
-  static ObjectNode json(Object event) {
-    var call = call(event);
-    var json = JsonNodeFactory.instance.objectNode().put("action", call.action());
-    var parameters = json.putObject("params");
-    call.parameters().forEach((name, value) -> parameters.set(name, ValueJson.toJson(value)));
-    return json;
   }
 
   /// Translates a state of a user's class to a TLA+ value. A Java record or a [World] becomes a
@@ -178,19 +167,15 @@ final class ClassSteps {
     }
     for (var parent : type.getInterfaces()) {
       if (parent.isSealed() && parent != ActorEvent.class) {
-        addRecords(names, parent);
+        leaves(parent).forEach(it -> names.add(it.getSimpleName()));
       }
     }
     return names;
   }
 
-  private static void addRecords(List<String> names, Class<?> type) {
-    if (!type.isSealed()) {
-      names.add(type.getSimpleName());
-      return;
-    }
-    for (var permitted : type.getPermittedSubclasses()) {
-      addRecords(names, permitted);
-    }
+  private static Stream<Class<?>> leaves(Class<?> type) {
+    return type.isSealed()
+        ? Stream.of(type.getPermittedSubclasses()).flatMap(ClassSteps::leaves)
+        : Stream.of(type);
   }
 }

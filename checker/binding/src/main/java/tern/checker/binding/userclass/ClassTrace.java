@@ -10,6 +10,7 @@ import tern.harness.Paper;
 import tern.harness.TraceEnd;
 import tern.harness.Walk;
 import tern.harness.page.PageTrace;
+import tern.tla.trace.NdjsonTrace;
 import tools.jackson.databind.node.ObjectNode;
 
 /// A trace of the protocol in a user's class, with the text that explains how the trace ends.
@@ -33,7 +34,9 @@ record ClassTrace(
 
   @Override
   public List<ObjectNode> steps() {
-    return path.steps().stream().map(step -> ClassSteps.json(step.event())).toList();
+    return path.steps().stream()
+        .map(step -> NdjsonTrace.step(ClassSteps.call(step.event())))
+        .toList();
   }
 
   @Override

@@ -19,7 +19,7 @@ import tern.tla.support.Suggestions;
 
 /// Instantiates a user's protocol class. A record gets its components from `--set`, and those that
 /// are not set from its constructor without parameters. Any other class needs such a constructor.
-final class ProtocolFactory {
+record ProtocolFactory(String name, Class<?> type, Map<String, String> values) {
   private static final Map<Class<?>, Function<String, Object>> INTEGERS =
       Map.of(
           Integer.class, Integer::valueOf,
@@ -32,16 +32,6 @@ final class ProtocolFactory {
           Double.class, text -> new BigDecimal(text).doubleValue(),
           Float.class, text -> new BigDecimal(text).floatValue(),
           BigDecimal.class, BigDecimal::new);
-
-  private final String name;
-  private final Class<?> type;
-  private final Map<String, String> values;
-
-  private ProtocolFactory(String name, Class<?> type, Map<String, String> values) {
-    this.name = name;
-    this.type = type;
-    this.values = values;
-  }
 
   /// Returns a new instance of `type`; throws a [UserError] if `values` do not fit its components.
   ///
@@ -70,14 +60,8 @@ final class ProtocolFactory {
     var names = components.stream().map(RecordComponent::getName).toList();
     for (var given : values.keySet()) {
       if (!names.contains(given)) {
-        throw new UserError(
-            "%s has no component %s%s"
-                .formatted(
-                    name,
-                    OneLine.name(given),
-                    Suggestions.to(given, names).isEmpty()
-                        ? validNames(components)
-                        : Suggestions.suggestion(given, names)));
+        var hint = Suggestions.suggestionOr(given, names, validNames(components));
+        throw new UserError("%s has no component %s%s".formatted(name, OneLine.name(given), hint));
       }
     }
     var types = components.stream().<Class<?>>map(RecordComponent::getType).toList();

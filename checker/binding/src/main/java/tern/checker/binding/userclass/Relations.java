@@ -1,5 +1,7 @@
 package tern.checker.binding.userclass;
 
+import static tern.tla.trace.Fields.parts;
+
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +13,6 @@ import tern.checker.value.Fn;
 import tern.checker.value.Int;
 import tern.checker.value.SetOf;
 import tern.checker.value.Str;
-import tern.checker.value.Tuple;
 import tern.checker.value.Value;
 import tern.tla.UserError;
 import tern.tla.support.Excerpt;
@@ -116,16 +117,6 @@ record Relations(StateVariables view, boolean quoted) {
         && (record.equals(NULL)
             || (other instanceof Str
                 && Fields.get(record, "type").filter(it -> !it.equals(other)).isPresent()));
-  }
-
-  /// Returns the elements of a set, or the values of a function.
-  private static List<Value> parts(Value value) {
-    return switch (value) {
-      case SetOf set -> set.elements();
-      case Tuple tuple -> tuple.elements();
-      case Fn function -> function.values();
-      default -> List.of();
-    };
   }
 
   private static boolean isNumber(Value value) {

@@ -58,17 +58,9 @@ record LessonFile(
       } else if (PARTS.contains(key)) {
         found.put(key, section(place, settings.getOrDefault(line(heading), List.of()), blocks));
       } else if (!key.equals("concept")) {
-        var near = Suggestions.suggestion(name, HEADINGS);
-        throw new UserError(
-            "%s: no section %s%s"
-                .formatted(
-                    place,
-                    Excerpt.of(name),
-                    near.isEmpty()
-                        ? "; use "
-                            + String.join(", ", HEADINGS)
-                            + ", or ### for a heading in the text"
-                        : near));
+        var valid = "; use " + String.join(", ", HEADINGS) + ", or ### for a heading in the text";
+        var hint = Suggestions.suggestionOr(name, HEADINGS, valid);
+        throw new UserError("%s: no section %s%s".formatted(place, Excerpt.of(name), hint));
       } else if (name.matches("[^:]*:\\s*\\S.*")) {
         concept = new Lesson.Concept(name.split(":", 2)[1].strip(), MarkdownTree.of(blocks));
       } else {

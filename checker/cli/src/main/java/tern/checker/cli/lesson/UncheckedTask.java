@@ -74,9 +74,9 @@ record UncheckedTask(String place, List<Entry> entries, List<Object> text, List<
   }
 
   private static String unknown(String name, String item) {
-    var near = Suggestions.suggestion(name, NAMES);
+
     return (name.isEmpty() ? "expected NAME: VALUE, not " + Excerpt.of(item) : "no setting " + name)
-        + (near.isEmpty() ? "; the settings are " + String.join(", ", NAMES) : near);
+        + Suggestions.suggestionOr(name, NAMES, "; the settings are " + String.join(", ", NAMES));
   }
 
   Optional<Entry> entry(String name) {

@@ -10,7 +10,6 @@ import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SubstInNode;
 import tlc2.tool.Action;
-import tlc2.tool.BuiltInOPs;
 import tlc2.tool.EvalControl;
 import tlc2.tool.IContextEnumerator;
 import tlc2.tool.ITool;
@@ -20,12 +19,7 @@ import tlc2.util.Context;
 
 /// Predicts the pieces into which TLC splits an action. TLC splits at `\/`, at `\E` over constant
 /// sets, and inside every operator whose arguments are constant.
-final class ActionFragments {
-  private final ITool tool;
-
-  private ActionFragments(ITool tool) {
-    this.tool = tool;
-  }
+record ActionFragments(ITool tool) {
 
   /// Returns the formula of each piece, in TLC's order.
   static List<SemanticNode> of(ITool tool, Action action) {
@@ -50,7 +44,7 @@ final class ActionFragments {
 
   private List<SemanticNode> ofCall(OpApplNode call, Context bound) {
     List<SemanticNode> pieces = new ArrayList<>();
-    switch (BuiltInOPs.getOpCode(call.getOperator().getName())) {
+    switch (SpecTree.opcode(call)) {
       case 0 -> pieces.addAll(ofOperator(call, bound));
       case ToolGlobals.OPCODE_be -> {
         IContextEnumerator all =

@@ -11,7 +11,6 @@ import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tlc2.tool.Action;
-import tlc2.tool.BuiltInOPs;
 import tlc2.tool.EvalControl;
 import tlc2.tool.EvalException;
 import tlc2.tool.IContextEnumerator;
@@ -80,7 +79,7 @@ final class ActionSplitter {
   }
 
   private void splitCall(OpApplNode call, Scope scope) {
-    switch (BuiltInOPs.getOpCode(call.getOperator().getName())) {
+    switch (SpecTree.opcode(call)) {
       case 0 -> splitOperator(call, scope);
       case ToolGlobals.OPCODE_be -> splitExists(call, scope);
       case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor -> {
@@ -151,7 +150,7 @@ final class ActionSplitter {
     return operator.getName().toString().equals(UNNAMED)
         && operator.getBody() instanceof OpApplNode call
         && call.getOperator() instanceof OpDefNode
-        && BuiltInOPs.getOpCode(call.getOperator().getName()) == 0;
+        && SpecTree.opcode(call) == 0;
   }
 
   private static boolean isDisjunction(SemanticNode node) {
@@ -159,7 +158,7 @@ final class ActionSplitter {
       case LetInNode let -> isDisjunction(let.getBody());
       case LabelNode label -> isDisjunction(label.getBody());
       case OpApplNode call ->
-          switch (BuiltInOPs.getOpCode(call.getOperator().getName())) {
+          switch (SpecTree.opcode(call)) {
             case ToolGlobals.OPCODE_be, ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor -> true;
             default -> false;
           };

@@ -58,10 +58,8 @@ final class CheckJob {
     TLC tlc = new TLC();
     if (!tlc.handleParameters(arguments())) {
       throw new FaultException(
-          new Fault(
-              Fault.Kind.SYSTEM,
-              "TLC rejected its arguments: " + Messages.violated(EC.WRONG_COMMANDLINE_PARAMS_TLC),
-              List.of()));
+          Fault.Kind.SYSTEM,
+          "TLC rejected its arguments: " + Messages.violated(EC.WRONG_COMMANDLINE_PARAMS_TLC));
     }
     tlc.setResolver(new ModuleFinder(head));
     if (writer != null) {
@@ -171,7 +169,7 @@ final class CheckJob {
   /// Returns an exception with this summary, followed by the last error that TLC has printed.
   private static FaultException failure(String summary) {
     String message = summary + Console.error().map(error -> ": " + error).orElse("");
-    return new FaultException(new Fault(Fault.Kind.SYSTEM, message, List.of()));
+    return new FaultException(Fault.Kind.SYSTEM, message);
   }
 
   /// Returns an exception that explains why TLC did not start the check. Loads the spec again to

@@ -11,25 +11,12 @@ import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 
 /// Encodes the result of a check for the parent, based on TLC's error code.
-final class CheckReport {
+///
+/// @param nests whether a counterexample names the inner actions, such as PlusCal labels
+record CheckReport(int code, ITool tool, boolean nests) {
   private static final String PREAMBLE = "(?s).*?The exception was a \\S+\\s*: (\\S+Exception: )?";
 
-  private final int code;
-  private final ITool tool;
-  private final boolean nests;
-  private final ResultKind outcome;
-
-  /// Creates a report.
-  ///
-  /// @param nests whether a counterexample names the inner actions, such as PlusCal labels
-  CheckReport(int code, ITool tool, boolean nests) {
-    this.nests = nests;
-    this.code = code;
-    this.tool = tool;
-    this.outcome = outcome(code);
-  }
-
-  private static ResultKind outcome(int code) {
+  private ResultKind outcome() {
     return switch (code) {
       case EC.NO_ERROR ->
           // With liveness and symmetry, TLC only warns that its result is unreliable.
@@ -47,6 +34,7 @@ final class CheckReport {
   }
 
   void write(ByteWriter out) {
+    ResultKind outcome = outcome();
     out.writeString(outcome.name());
     switch (outcome) {
       case OK -> TlcCounterexample.writeNone(out);

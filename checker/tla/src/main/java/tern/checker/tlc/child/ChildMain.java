@@ -5,15 +5,11 @@ import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.rmi.server.RMISocketFactory;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.FrameStream;
 import tern.checker.tlc.wire.ReplyKind;
@@ -21,6 +17,7 @@ import tern.checker.tlc.wire.RequestKind;
 import tern.checker.tlc.wire.SpecLocation;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
+import tern.tla.support.Cleanup;
 
 /// The main class of the child JVM that runs TLC. It reads jobs from standard input and runs them
 /// in turn.
@@ -62,13 +59,11 @@ public final class ChildMain {
   /// Deletes this JVM's working directory, since the parent may already have exited.
   private static void deleteDirectory() {
     Path directory = Path.of("").toAbsolutePath();
-    try (Stream<Path> files = Files.walk(directory)) {
+    try {
       if (Files.isSameFile(directory, Path.of(System.getProperty("java.io.tmpdir")))) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.deleteIfExists(file);
-        }
+        Cleanup.delete(directory);
       }
-    } catch (IOException | UncheckedIOException ignored) {
+    } catch (IOException ignored) {
       // The parent is deleting the directory too, or it cannot be deleted. Neither can be helped.
     }
   }
@@ -103,17 +98,13 @@ public final class ChildMain {
     GraphWriter writer =
         wantsGraph
             ? new GraphWriter(
-                frames, head, readStrings(job), job.readByte() != 0, job.readByte() != 0)
+                frames,
+                head,
+                job.readList(job::readString),
+                job.readByte() != 0,
+                job.readByte() != 0)
             : null;
     return new CheckJob(frames, head, workers, deadlocks, writer);
-  }
-
-  private static List<String> readStrings(ByteReader in) {
-    List<String> strings = new ArrayList<>();
-    for (int i = in.readCount(); i > 0; i--) {
-      strings.add(in.readString());
-    }
-    return strings;
   }
 
   private static void fail(FrameStream frames, Fault fault) throws IOException {

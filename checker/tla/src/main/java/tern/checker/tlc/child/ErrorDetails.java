@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tern.checker.tlc.wire.Fault;
 import tlc2.tool.Action;
@@ -14,12 +15,7 @@ import tlc2.tool.TLCState;
 
 /// Finds the details of an error that TLC has reported only as text. It reproduces the error by
 /// evaluating the spec again in the last state of TLC's counterexample.
-final class ErrorDetails {
-  private final ITool tool;
-
-  ErrorDetails(ITool tool) {
-    this.tool = tool;
-  }
+record ErrorDetails(ITool tool) {
 
   /// An evaluation error, and the behaviour that leads to it.
   record Finding(Fault fault, List<TLCState> behaviour) {}
@@ -53,11 +49,7 @@ final class ErrorDetails {
 
   private Stream<TLCState> initialStates() {
     StateVec found = tool.getInitStates();
-    List<TLCState> states = new ArrayList<>();
-    for (int i = 0; i < found.size(); i++) {
-      states.add(found.elementAt(i));
-    }
-    return states.stream();
+    return IntStream.range(0, found.size()).mapToObj(found::elementAt);
   }
 
   private Optional<Fault> failureAt(List<TLCState> behaviour) {

@@ -1,5 +1,6 @@
 package tern.checker.tlc.child;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.wire.Fault;
 
@@ -19,6 +20,10 @@ final class FaultException extends RuntimeException {
 
   FaultException(Fault fault) {
     this(fault, -1, null);
+  }
+
+  FaultException(Fault.Kind kind, String message) {
+    this(new Fault(kind, message, List.of()));
   }
 
   Fault fault() {

@@ -1,6 +1,5 @@
 package tern.checker.tlc.child;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -112,12 +111,10 @@ final class LoadedSpec {
     OpDefNode operator =
         processor(tool).getRootModule().getOpDef(UniqueString.uniqueStringOf(name));
     if (operator == null) {
-      throw new FaultException(
-          new Fault(Kind.CONFIG, "the spec defines no operator " + name, List.of()));
+      throw new FaultException(Kind.CONFIG, "the spec defines no operator " + name);
     }
     if (operator.getArity() != 0) {
-      throw new FaultException(
-          new Fault(Kind.CONFIG, "the operator " + name + " has parameters", List.of()));
+      throw new FaultException(Kind.CONFIG, "the operator " + name + " has parameters");
     }
     return operator;
   }
@@ -133,7 +130,7 @@ final class LoadedSpec {
             .orElseGet(() -> operator(name));
     if (symbol.getLevel() > LevelConstants.VariableLevel) {
       var message = name + " is an action or a temporal formula, so it has no value in one state";
-      throw new FaultException(new Fault(Kind.CONFIG, message, List.of()));
+      throw new FaultException(Kind.CONFIG, message);
     }
     Object found = tool.lookup(symbol, Context.Empty, false);
     return found instanceof IValue value
@@ -145,7 +142,7 @@ final class LoadedSpec {
     if (found instanceof OpDefNode operator) {
       return operator;
     }
-    throw new FaultException(new Fault(Kind.CONFIG, symbol.getName() + " has no value", List.of()));
+    throw new FaultException(Kind.CONFIG, symbol.getName() + " has no value");
   }
 
   /// Writes a state as a record of all variables.
@@ -183,8 +180,6 @@ final class LoadedSpec {
 
   /// Returns the names of the variables that have no value in `state`, sorted.
   static List<String> unassigned(TLCState state) {
-    List<String> names = new ArrayList<>();
-    state.getUnassigned().forEach(variable -> names.add(variable.getName().toString()));
-    return names.stream().sorted().toList();
+    return state.getUnassigned().stream().map(it -> it.getName().toString()).sorted().toList();
   }
 }

@@ -2,6 +2,8 @@ package tern.checker.tlc.child;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tlc2.output.EC;
@@ -12,7 +14,7 @@ import tlc2.tool.TLCStateInfo;
 /// Records TLC's messages in this JVM as error codes with parameters, so that no text has to be
 /// parsed.
 final class Messages {
-  private static final List<Message> RECORDED = new ArrayList<>();
+  private static final Queue<Message> RECORDED = new ConcurrentLinkedQueue<>();
 
   private Messages() {}
 
@@ -22,9 +24,7 @@ final class Messages {
 
   /// Discards the recorded messages and starts recording.
   static void listen() {
-    synchronized (RECORDED) {
-      RECORDED.clear();
-    }
+    RECORDED.clear();
     try {
       BundledRecorder.install();
     } catch (LinkageError ignored) {
@@ -39,15 +39,11 @@ final class Messages {
         present.add(each == null ? "" : each);
       }
     }
-    synchronized (RECORDED) {
-      RECORDED.add(new Message(code, List.copyOf(present)));
-    }
+    RECORDED.add(new Message(code, List.copyOf(present)));
   }
 
   private static Stream<Message> with(int code) {
-    synchronized (RECORDED) {
-      return List.copyOf(RECORDED).stream().filter(message -> message.code() == code);
-    }
+    return RECORDED.stream().filter(message -> message.code() == code);
   }
 
   static boolean has(int code) {

@@ -100,6 +100,6 @@ final class ModelValues {
     String message =
         "the spec has both the model value %s and the string or field \"%1$s\", which are the same in Java: give the model value another name in the .cfg file"
             .formatted(name);
-    return new FaultException(new Fault(Fault.Kind.CONFIG, message, List.of()));
+    return new FaultException(Fault.Kind.CONFIG, message);
   }
 }

@@ -12,18 +12,8 @@ import tlc2.value.impl.BoolValue;
 /// Evaluates the state predicates that the parent JVM requested, in each state that TLC expands. A
 /// predicate that TLC already checks as an invariant is taken to be true, since TLC would otherwise
 /// have stopped.
-final class PredicateValues {
+record PredicateValues(ITool tool, List<StatePredicate> predicates, Set<String> checked) {
   private static final int BITS = 7;
-
-  private final ITool tool;
-  private final List<StatePredicate> predicates;
-  private final Set<String> checked;
-
-  private PredicateValues(ITool tool, List<StatePredicate> predicates, Set<String> checked) {
-    this.tool = tool;
-    this.predicates = predicates;
-    this.checked = checked;
-  }
 
   /// Looks up the predicates with these names.
   ///

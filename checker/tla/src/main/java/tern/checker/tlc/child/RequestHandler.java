@@ -3,7 +3,6 @@ package tern.checker.tlc.child;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Fault.Kind;
 import tern.checker.tlc.wire.RequestKind;
@@ -52,12 +51,8 @@ final class RequestHandler {
 
   /// Reads the states of a request, and begins the answer.
   private List<TLCState> states(ByteReader request, ByteWriter out) {
-    int count = request.readCount();
     TlcDecoder decoder = new TlcDecoder(request);
-    List<TLCState> states = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      states.add(state((RecordValue) decoder.read().toRcd()));
-    }
+    List<TLCState> states = request.readList(() -> state((RecordValue) decoder.read().toRcd()));
     encoder.begin(out, decoder);
     return states;
   }
@@ -100,7 +95,7 @@ final class RequestHandler {
   }
 
   private void evaluate(ByteReader request, ByteWriter out) {
-    List<String> names = Stream.generate(request::readString).limit(request.readCount()).toList();
+    List<String> names = request.readList(request::readString);
     List<TLCState> states = states(request, out);
     TLCState state = states.isEmpty() ? TLCState.Empty : states.getFirst();
     for (String name : names) {
@@ -108,7 +103,7 @@ final class RequestHandler {
     }
     int misspelt = EC.TLC_EXCEPT_APPLIED_TO_UNKNOWN_FIELD; // for TLC, only a warning
     if (Messages.has(misspelt)) {
-      throw new FaultException(new Fault(Fault.Kind.CONFIG, Messages.text(misspelt), List.of()));
+      throw new FaultException(Fault.Kind.CONFIG, Messages.text(misspelt));
     }
   }
 
@@ -117,8 +112,7 @@ final class RequestHandler {
     for (int i = 0; i < record.names.length; i++) {
       UniqueString name = record.names[i];
       if (!spec.hasVariable(name)) {
-        throw new FaultException(
-            new Fault(Kind.CONFIG, "the spec has no variable " + name, List.of()));
+        throw new FaultException(Kind.CONFIG, "the spec has no variable " + name);
       }
       state = state.bind(name, record.values[i]);
     }

@@ -1,7 +1,5 @@
 package tern.checker.tlc.child;
 
-import java.util.List;
-import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Fault.Kind;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.OpDefNode;
@@ -33,7 +31,6 @@ record StatePredicate(String name, Object definition) {
     if (value instanceof BoolValue truth) {
       return truth.getVal();
     }
-    throw new FaultException(
-        new Fault(Kind.EVALUATION, name + " is neither TRUE nor FALSE", List.of()));
+    throw new FaultException(Kind.EVALUATION, name + " is neither TRUE nor FALSE");
   }
 }

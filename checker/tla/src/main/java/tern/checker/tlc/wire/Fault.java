@@ -1,6 +1,5 @@
 package tern.checker.tlc.wire;
 
-import java.util.ArrayList;
 import java.util.List;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
@@ -60,14 +59,8 @@ public record Fault(Kind kind, String message, List<Spot> spots) {
   }
 
   public static Fault read(ByteReader in) {
-    Kind kind = Kind.valueOf(in.readString());
-    String message = in.readString();
-    int count = in.readCount();
-    List<Spot> spots = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      spots.add(Spot.read(in));
-    }
-    return new Fault(kind, message, spots);
+    return new Fault(
+        Kind.valueOf(in.readString()), in.readString(), in.readList(() -> Spot.read(in)));
   }
 
   /// Returns the innermost position and the message, on one line.

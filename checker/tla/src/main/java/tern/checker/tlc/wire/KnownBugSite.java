@@ -1,6 +1,5 @@
 package tern.checker.tlc.wire;
 
-import java.util.ArrayList;
 import java.util.List;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
@@ -17,11 +16,7 @@ public record KnownBugSite(KnownBug bug, String module, int line) {
   }
 
   public static List<KnownBugSite> read(ByteReader in) {
-    List<KnownBugSite> suspects = new ArrayList<>();
-    for (int i = in.readCount(); i > 0; i--) {
-      suspects.add(
-          new KnownBugSite(KnownBug.valueOf(in.readString()), in.readString(), in.readCount()));
-    }
-    return suspects;
+    return in.readList(
+        () -> new KnownBugSite(KnownBug.valueOf(in.readString()), in.readString(), in.readCount()));
   }
 }

@@ -1,6 +1,5 @@
 package tern.checker.tlc.wire;
 
-import java.util.ArrayList;
 import java.util.List;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
@@ -25,10 +24,6 @@ public record SpecLocation(List<String> directories, String module, String confi
   }
 
   public static SpecLocation read(ByteReader in) {
-    var directories = new ArrayList<String>();
-    for (int i = in.readCount(); i > 0; i--) {
-      directories.add(in.readString());
-    }
-    return new SpecLocation(directories, in.readString(), in.readString());
+    return new SpecLocation(in.readList(in::readString), in.readString(), in.readString());
   }
 }
