@@ -2,7 +2,6 @@ package tern.checker.binding.userclass;
 
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -24,17 +23,6 @@ import tern.tla.trace.ValueSchema;
 /// without fields.
 final class ClassSchemas {
   private static final String TAG = "type";
-  private static final Set<Class<?>> WHOLE_NUMBERS =
-      Set.of(
-          int.class,
-          Integer.class,
-          long.class,
-          Long.class,
-          short.class,
-          Short.class,
-          byte.class,
-          Byte.class,
-          BigInteger.class);
 
   private final Set<Class<?>> visiting = new HashSet<>();
 
@@ -83,7 +71,7 @@ final class ClassSchemas {
     return switch (type) {
       case ParameterizedType generic when generic.getRawType() instanceof Class<?> raw ->
           generic(raw, generic.getActualTypeArguments());
-      case Class<?> plain when WHOLE_NUMBERS.contains(plain) -> ValueSchema.Atom.NUMBER;
+      case Class<?> plain when ProtocolFactory.isInteger(plain) -> ValueSchema.Atom.NUMBER;
       case Class<?> plain when plain.isRecord() && plain != Address.class -> record(plain);
       case Class<?> plain when plain.isSealed() -> union(plain);
       default -> ValueSchema.Atom.OTHER;

@@ -85,6 +85,10 @@ record ProtocolFactory(String name, Class<?> type, Map<String, String> values) {
     return construct(types, components.stream().map(this::value).toList());
   }
 
+  static boolean isInteger(Class<?> type) {
+    return INTEGERS.containsKey(MethodType.methodType(type).wrap().returnType());
+  }
+
   private boolean hasNoArgConstructor() {
     return Arrays.stream(type.getDeclaredConstructors())
         .anyMatch(constructor -> constructor.getParameterCount() == 0);
