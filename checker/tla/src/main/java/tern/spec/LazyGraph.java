@@ -37,6 +37,7 @@ final class LazyGraph {
   private final Map<Value, Node> nodes = new HashMap<>();
   private @Nullable List<Node> starts;
   private @Nullable SpecOutline outline;
+  private @Nullable List<String> disjuncts;
   private long bytes;
   private int generation;
   private int holders;
@@ -148,6 +149,17 @@ final class LazyGraph {
       outline = tlc == null ? new SpecOutline(Map.of(), Set.of(), false) : tlc.service().outline();
     }
     return outline;
+  }
+
+  /// Returns the names of the actions into which TLC splits the next-state relation.
+  synchronized List<String> disjuncts() {
+    if (disjuncts == null) {
+      disjuncts =
+          tlc == null
+              ? List.of()
+              : tlc.service().actions().stream().map(ActionCall::name).distinct().toList();
+    }
+    return disjuncts;
   }
 
   /// Returns the names that [Node#values] accepts.

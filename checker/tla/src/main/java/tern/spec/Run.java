@@ -137,12 +137,12 @@ final class Run {
       }
     }
     if (!allowed.isEmpty()) {
-      perform(call, allowed);
+      perform(allowed);
     }
     return !allowed.isEmpty();
   }
 
-  private void perform(ActionCall call, List<Way> allowed) {
+  private void perform(List<Way> allowed) {
     current = allowed.getFirst();
     var command = command(current);
     List<Way> matching;
@@ -157,7 +157,7 @@ final class Run {
       var name = e.getTargetException().getClass().getSimpleName();
       matching = keepMatching(allowed, way -> resultDifferences(way, name), thrown);
     }
-    series.countStep(call, matching.stream().map(it -> Objects.requireNonNull(it.edge)).toList());
+    series.countStep(matching.stream().map(it -> Objects.requireNonNull(it.edge)).toList());
   }
 
   private Command command(Way way) {

@@ -65,7 +65,8 @@ public final class SpecCoverage {
     return steps;
   }
 
-  /// Returns the names of the actions that no trace has taken, sorted.
+  /// Returns the names of the actions that no trace has taken, sorted. For a spec in Java, only the
+  /// actions that have been enabled are known.
   public List<String> neverRan() {
     return neverRan;
   }

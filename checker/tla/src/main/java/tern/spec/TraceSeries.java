@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -12,7 +11,6 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
-import tern.checker.tlc.ActionCall;
 import tern.spec.LazyGraph.Edge;
 import tern.spec.LazyGraph.Node;
 
@@ -29,7 +27,7 @@ public final class TraceSeries implements AutoCloseable {
   final Spec spec;
   private final int generation;
   private final Set<Node> states = new HashSet<>();
-  private final Map<Edge, ActionCall> outcomes = new HashMap<>();
+  private final Set<Edge> outcomes = new HashSet<>();
   private final Set<String> ran = new HashSet<>();
   private @Nullable DriverClass driver;
   private boolean failed;
@@ -102,10 +100,10 @@ public final class TraceSeries implements AutoCloseable {
   }
 
   /// Counts a step, which each of these edges explains.
-  synchronized void countStep(ActionCall call, List<Edge> edges) {
+  synchronized void countStep(List<Edge> edges) {
     steps++;
     for (var edge : edges) {
-      if (!isExact() || outcomes.putIfAbsent(edge, call) == null) {
+      if (!isExact() || outcomes.add(edge)) {
         edge.calls.forEach(it -> ran.add(it.name()));
         states.addAll(isExact() && edge.inside ? List.of(edge.to) : List.of());
       }
@@ -132,10 +130,13 @@ public final class TraceSeries implements AutoCloseable {
 
   /// Returns what the traces so far have covered.
   public synchronized SpecCoverage coverage() {
-    var taken = outcomes.keySet().stream().filter(it -> it.inside).toList();
+    var taken = outcomes.stream().filter(it -> it.inside).toList();
     var offered =
-        states.stream().flatMap(it -> it.cachedEdges().stream()).filter(it -> it.inside).toList();
-    var neverRan = new TreeSet<String>();
+        states.stream()
+            .flatMap(it -> (isExact() ? it.edges() : it.cachedEdges()).stream())
+            .filter(it -> it.inside)
+            .toList();
+    var neverRan = new TreeSet<>(spec.graph.disjuncts());
     offered.forEach(it -> neverRan.add(it.call().name()));
     neverRan.addAll(driver == null ? List.of() : driver.actions().toList());
     neverRan.removeAll(ran);

@@ -91,6 +91,25 @@ final class SpecTest {
   }
 
   @Test
+  @SuppressWarnings("unused") // the methods are found by reflection
+  void aShortTraceDoesNotCountAsCompleteEvenIfOneMethodPerformsEveryAction() {
+    class Blind {
+      void perform(ActionCall call) {}
+
+      Map<String, ?> observe() {
+        return Map.of();
+      }
+    }
+    try (var series = SPEC.series()) {
+      series.draw(1, 1).replayOn(new Blind());
+      assertFalse(series.coverage().isComplete());
+      assertTrue(
+          series.coverage().neverRan().containsAll(List.of("Burn", "Take")),
+          series.coverage()::toString);
+    }
+  }
+
+  @Test
   void theCodeMayTakeAnyOutcomeThatTheSpecAllows() {
     var random = new Random(1);
     class Shuffling extends MailboxDriver {
