@@ -10,7 +10,8 @@ import tern.kernel.Step;
 /// The two waits of a recovery for the snapshot table, which rank 0 serves: a survivor waits before
 /// it sends its resolve messages, and a recovering rank before it leaves `RECONNECT`. The query and
 /// its reply follow all earlier messages on their channels, and so rule out some orders. Rank 0
-/// answers itself at once.
+/// answers itself at once. A survivor that sees two recoveries begin before the reply sends its
+/// resolves once, whereas Ceph sends them twice.
 ///
 /// TLA+: module `SnapTable`. Ceph: `SnapClient`, `SnapServer`.
 public final class TableQueries {

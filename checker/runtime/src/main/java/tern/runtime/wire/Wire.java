@@ -11,6 +11,9 @@ package tern.runtime.wire;
 /// - Numbers are zigzag varints, and strings are UTF-8.
 ///
 /// A type must not be recursive. A null component is omitted, and does not read back as null.
+///
+/// The version covers this encoding, not the protocol: a case that the reader does not know is
+/// refused. All processes of a cluster must therefore run the same release.
 public final class Wire {
   /// The format version at the start of every connection and journal file. Any other version is
   /// refused.

@@ -34,6 +34,9 @@ import tern.tla.support.Excerpt;
 /// attempt of a task, and `level-N.done` names those that count. That file is renamed into place
 /// last, so a level is either whole or absent. Each file is a sequence of blocks, and a block is
 /// its length, its CRC-32C and its bytes.
+///
+/// Nothing locks the directory. Finishing a level deletes every other file of that level, so two
+/// drivers can delete each other's files.
 final class WorkDirectory {
   private static final String IDENTITY = "search";
   private static final String DRAFT = "draft-";

@@ -9,6 +9,9 @@ import java.util.stream.Stream;
 import tern.checker.engine.Subject;
 
 /// Divides the rounds of a [Campaign] into batches for other JVMs, and merges their results.
+///
+/// Each batch has its own seed and a sample of the corpus, so the walks differ from those of a
+/// local campaign with the same seed.
 final class RemoteRounds {
   /// The steps of a batch in the first round. The number doubles up to [#LONGEST].
   private static final int FIRST = 4_000;
