@@ -30,16 +30,6 @@
 /// left out if it leaves the class's own bound, or if the spec has the same step and a constraint
 /// cuts it off; a second TLC process computes those steps. Initial states are treated alike.
 ///
-/// ## Published specs
-///
-/// The 117 exhaustively checked models of tlaplus/Examples (14 May 2026) with a published time of
-/// at most 10 s were once run unchanged, without a Java class, through the code that receives TLC's
-/// graph. With the bundled TLC, 106 gave the published number of states or kind of violation; with
-/// `SYMMETRY` or `VIEW`, a larger graph also counted. Six more needed a current TLC. Of the other
-/// five, three were stopped before their end, one is finite only under its view, and one reads a
-/// file by a relative path. Java classes were found equal to eleven of the examples, and a planted
-/// difference was caught in each. The build does not repeat these runs.
-///
 /// Stable: programs written against this package work with every later release.
 @NullMarked
 package tern.checker.conform;

@@ -27,12 +27,9 @@
 /// Export targets are inferred from the exports that wait for them. An export from the balancer's
 /// queue, a pin or a stop counts as `ExportDir`.
 ///
-/// In December 2026, 60 runs of `tern ceph record` with unused seeds were each checked once: 54
-/// were exact, 6 followed and none lost. Three earlier sets had lost four, three and one, and the
-/// check was extended after each. The four sets confirmed 51 of the 123 kinds of event that the
-/// kernel then had; the only one about clients was the end of a flush of sessions.
-/// `DamagedLogsTest` checks that an exact log is no longer exact once a step is dropped, or a
-/// receiver or an owner is changed.
+/// Recorded runs reach fewer than half of the kernel's kinds of event. The only one about clients
+/// is the end of a flush of sessions. `DamagedLogsTest` checks that an exact log is no longer exact
+/// once a step is dropped, or a receiver or an owner is changed.
 @Internal
 @NullMarked
 package tern.checker.lab.validate;
