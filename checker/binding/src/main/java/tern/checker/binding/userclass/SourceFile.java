@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -79,7 +80,9 @@ public record SourceFile(Path path, String home) {
             Stream.of(OPTIONS.split(" ")), Stream.of("-cp", visible, "-d", classes.toString()));
     var messages = new StringWriter();
     try (var files = new Sources(javac.getStandardFileManager(null, null, null))) {
-      if (!javac.getTask(messages, files, null, options.toList(), null, List.of(unit())).call()) {
+      var task = javac.getTask(messages, files, null, options.toList(), null, List.of(unit()));
+      task.setLocale(Locale.ROOT); // English, like Tern's own messages
+      if (!task.call()) {
         errors.accept(Plain.of(messages.toString().strip(), "\t\r\n"));
         throw new UserError(path + " does not compile");
       }
