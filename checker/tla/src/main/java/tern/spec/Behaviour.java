@@ -29,7 +29,7 @@ public final class Behaviour {
   /// of Quint's `--mbt` do. The driver can observe only variables, and the code must take the
   /// recorded outcomes. A value that Quint has picked goes to the parameter of the same name.
   ///
-  /// @throws UserError if the file is no such trace
+  /// @throws tern.tla.UserError if the file is no such trace
   public static Behaviour read(Path trace) {
     return StoredBehaviours.read(trace);
   }
