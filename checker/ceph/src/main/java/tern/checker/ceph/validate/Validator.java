@@ -72,7 +72,7 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
     return mismatch;
   }
 
-  /// Throws [TraceFormatException] if no behaviour that matches the log has the violation that its
+  /// Throws `TraceFormatException` if no behaviour that matches the log has the violation that its
   /// header names. Returns a warning instead if the log is from an older revision, or the claim
   /// cannot be checked.
   public Optional<String> checkHeader() {
