@@ -87,6 +87,8 @@ final class ReplayModel implements AutoCloseable {
 
   /// Replays a behaviour of [#kernel] on the spec.
   void onSpec(Behaviour behaviour) {
+    // TLC works ahead, because a slow answer inside the driver would count as a hang.
+    behaviour.steps().subList(0, behaviour.size()).forEach(step -> specSteps(step.state()));
     replay(
         behaviour,
         new TlcDriver(initial, this::specSteps),
