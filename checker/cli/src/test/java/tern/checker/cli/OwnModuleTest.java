@@ -136,7 +136,7 @@ final class OwnModuleTest {
           Moved   | :4: Shape.parent: the path of /b must begin with /a/, since it is in /a
           Away    | :4: Shape.owner: the owner of / must be rank 0
           Slash   | :4: Shape: "/home/" is not a valid path: write it like /home/ann
-          Wrong   | :4: Wrong: Attempted to apply the operator overridden by the Java method
+          Wrong   | :4: Wrong: Home.tla:15:10: Attempted to apply the operator overridden by the Java method
           Number  | :4: Shape: not a string: 7
           HomTree | :4: Home.tla does not define HomTree, did you mean HomeTree?
           """)
