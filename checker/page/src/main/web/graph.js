@@ -19,11 +19,27 @@ export async function unpack(packed) {
 }
 
 /** @param {Packed} packed @returns {Promise<Graph>} */
-export function inflate(packed) {
+export async function inflate(packed) {
   const text = atob(packed.packed);
   const bytes = new Uint8Array(text.length);
   for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i);
-  return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).json();
+  return withOffsets(await new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).json());
+}
+
+/** Moves the targets of a compact graph into its states. @param {Graph} graph @returns {Graph} */
+function withOffsets({ targets, ...graph }) {
+  if (!targets) return graph;
+  const used = targets.map(() => 0);
+  const last = targets.map(() => 0);
+  const states = graph.states.map((compact, state) => {
+    const row = [compact[0]];
+    for (const action of compact.slice(1)) {
+      last[action] += targets[action][used[action]++];
+      row.push(action, last[action] - state);
+    }
+    return row;
+  });
+  return { ...graph, states };
 }
 
 /** @param {Graph} graph @param {number} state */

@@ -25,6 +25,8 @@ export interface Graph {
   facts: Facts[];
   /** For each state: the index of its facts, and then for each step its action and the offset of its target. */
   states: number[][];
+  /** If present, `states` lacks the offsets until it is unpacked. For each action: each target less the one before. */
+  targets?: number[][];
   /** Set once a search of `tern serve` has decided liveness: whether that search reached the protocol's bound. */
   bounded?: boolean;
 }

@@ -41,15 +41,21 @@ final class PlayedGraph {
       throw new UncheckedIOException(e);
     }
     states.add(apply(Map.of(), json.get("actions").get(json.get("start").asInt())));
+    var targets = json.path("targets").valueStream().map(JsonNode::iterator).toList();
+    int[] last = new int[targets.size()];
     for (int from = 0; from < json.get("states").size(); from++) {
       var row = json.get("states").get(from);
       var titles = new HashSet<String>();
-      for (int i = 1; i < row.size(); i += 2, steps++) {
-        var action = json.get("actions").get(row.get(i).asInt());
+      for (int i = 1; i < row.size(); i += targets.isEmpty() ? 2 : 1, steps++) {
+        int index = row.get(i).asInt();
+        var action = json.get("actions").get(index);
         var title = action.get("title").asString();
         assertTrue(titles.add(title.replaceAll("\\s", "")) && !title.contains(";"), title);
         var next = apply(states.get(from), action);
-        int to = from + row.get(i + 1).asInt();
+        if (!targets.isEmpty()) {
+          last[index] += targets.get(index).next().asInt();
+        }
+        int to = targets.isEmpty() ? from + row.get(i + 1).asInt() : last[index];
         if (to == states.size()) {
           states.add(next);
         }

@@ -325,7 +325,7 @@ public final class PageGraph<S, N, M, E> {
       json.state(requireNonNull(vertex.facts).with(truths, edges.size() < vertex.edges.size()));
       edges.forEach(it -> json.step(it.action, requireNonNull(numbers.get(it.to))));
     }
-    var graph = json.graph(claims(), goals.keySet());
+    var graph = json.compactGraph(claims(), goals.keySet());
     if (graph.length() > MOST_TEXT) {
       throw new TooLarge(
           "its states and steps take more than %s MB".formatted(MOST_TEXT / 1_000_000));

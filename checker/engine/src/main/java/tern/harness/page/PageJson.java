@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.reflect.RecordType;
@@ -91,7 +92,8 @@ final class PageJson {
       List<Claim> properties,
       Collection<String> goals,
       Collection<Facts> facts,
-      List<List<Integer>> states) {}
+      List<List<Integer>> states,
+      @Nullable Collection<List<Integer>> targets) {}
 
   PageJson(List<Node> nodes, PageState initial) {
     this.nodes = nodes;
@@ -114,9 +116,39 @@ final class PageJson {
 
   /// Returns the JSON of the graph.
   String graph(List<Claim> properties, Collection<String> goals) {
+    return graph(properties, goals, states, null);
+  }
+
+  /// Returns the JSON of a large graph. It lists the targets by action, each as its distance from
+  /// the one before, which compresses better.
+  String compactGraph(List<Claim> properties, Collection<String> goals) {
+    List<List<Integer>> targets =
+        Stream.<List<Integer>>generate(ArrayList::new).limit(actions.size()).toList();
+    int[] last = new int[actions.size()];
+    var rows = new ArrayList<List<Integer>>();
+    for (var state : states) {
+      var row = new ArrayList<>(List.of(state.getFirst()));
+      for (int i = 1; i < state.size(); i += 2) {
+        int action = state.get(i);
+        int target = rows.size() + state.get(i + 1);
+        row.add(action);
+        targets.get(action).add(target - last[action]);
+        last[action] = target;
+      }
+      rows.add(row);
+    }
+    return graph(properties, goals, rows, targets);
+  }
+
+  private String graph(
+      List<Claim> properties,
+      Collection<String> goals,
+      List<List<Integer>> states,
+      @Nullable Collection<List<Integer>> targets) {
     var rows = actions.keySet().stream().map(this::row).toList();
     return text(
-        new Graph(nodes, letters.keySet(), rows, 0, properties, goals, facts.keySet(), states));
+        new Graph(
+            nodes, letters.keySet(), rows, 0, properties, goals, facts.keySet(), states, targets));
   }
 
   private Row row(Action action) {
