@@ -32,7 +32,7 @@ final class StoredBehaviours {
   private static final Pattern ACTION = Pattern.compile("[\\s,]*([\\w!]+)\\s*(\\(?)");
   private static final Pattern PICKS = Pattern.compile("nondet(Picks|_picks)\"");
 
-  /// What is known about one step.
+  /// A recorded step, of which the action or the state may be missing.
   ///
   /// @param place the step's position, for an error message
   /// @param call the action with some leading parameters; null if it is unknown
