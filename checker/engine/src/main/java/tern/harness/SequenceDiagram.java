@@ -26,7 +26,9 @@ public record SequenceDiagram(
     /// For steps that have only a name and effects, and for any number of nodes.
     COMPACT,
     /// For steps that are explained in sentences, and hence set apart.
-    NARRATED
+    NARRATED,
+    /// Like [#NARRATED], with no space between the steps.
+    DENSE
   }
 
   /// A step of a diagram.

@@ -183,9 +183,9 @@ public final class TraceText {
     return alone ? ALONE : lanes.idle();
   }
 
-  /// Prints a row without text, unless the diagram is compact.
+  /// Prints a row without text, if the diagram's steps are set apart.
   private void space() {
-    if (!compact) {
+    if (diagram.style() == SequenceDiagram.Style.NARRATED) {
       print(idle(), new Line("", Ink.NORMAL));
     }
   }

@@ -65,6 +65,11 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
   /// @param seconds the duration of the exploration
   CommandResult evaluate(StateGraph<S, E> graph, Limits limits, double seconds);
 
+  /// Returns the constants of a class that `--set` can change, each as `NAME=VALUE`.
+  default List<String> constants() {
+    return List.of();
+  }
+
   /// Returns the parts of a TLA+ spec and of its configuration that no search takes into account.
   default List<String> leftOut() {
     return List.of();

@@ -16,7 +16,7 @@ public interface CommandResult {
   ///
   /// @param printed the [texts of violations][Binding#violationText] that the user has seen during
   ///   the search, and that the result leaves out
-  String text(Paper paper, Set<String> printed);
+  String text(Paper paper, Detail detail, Set<String> printed);
 
   ObjectNode json();
 
@@ -28,6 +28,11 @@ public interface CommandResult {
   /// Returns the `tern` arguments that show a violation in a browser; empty if it is enough to add
   /// `--format html` to the running command.
   default Optional<String> pageCommand() {
+    return Optional.empty();
+  }
+
+  /// Returns the `tern` arguments that draw a violation which the text only lists.
+  default Optional<String> diagramCommand() {
     return Optional.empty();
   }
 

@@ -61,18 +61,29 @@ public record PropertyVerdicts<S, E>(
   }
 
   private String text(Violation<S, E> violation, Paper paper) {
-    return (hasTrace(violation) ? view.apply(violation).diagram(paper) : violation.text()) + "\n";
+    return (hasTrace(violation)
+            ? view.apply(violation).diagram(paper, Detail.BRIEF)
+            : violation.text())
+        + "\n";
   }
 
   @Override
-  public String text(Paper paper, Set<String> printed) {
+  public String text(Paper paper, Detail detail, Set<String> printed) {
     var violations = result.violations().stream().map(it -> text(it, paper));
     var others = Plain.of(String.join(", ", unchecked()));
     return violations.filter(it -> !printed.contains(it)).collect(joining())
         + result.summary()
+        + (result.holds() && !checked.isEmpty() ? passed() : "")
         + (others.isEmpty() ? "" : "; not checked: " + others)
         + (binding.leftOut().isEmpty() ? "" : "; left out: " + String.join(", ", binding.leftOut()))
         + "\n";
+  }
+
+  /// Names the properties of a pass, and the constants for which they hold.
+  private String passed() {
+    var names = checked.stream().map(Property::name).collect(joining(", ", " (", ")"));
+    var constants = String.join(", ", binding.constants());
+    return Plain.of(constants.isEmpty() ? names : names + " with " + constants);
   }
 
   @Override

@@ -21,7 +21,7 @@ public interface TraceView {
   List<ObjectNode> steps();
 
   /// Returns a sequence diagram for a terminal.
-  String diagram(Paper paper);
+  String diagram(Paper paper, Detail detail);
 
   /// Returns a Mermaid sequence diagram.
   String mermaid();

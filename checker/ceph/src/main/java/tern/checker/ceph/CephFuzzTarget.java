@@ -13,7 +13,6 @@ import tern.checker.binding.report.TraceConclusion;
 import tern.checker.ceph.correction.Corrections;
 import tern.checker.ceph.explain.TraceConclusions;
 import tern.checker.ceph.findings.Findings;
-import tern.checker.ceph.format.Diagram;
 import tern.checker.ceph.fuzz.ClusterTarget;
 import tern.checker.ceph.fuzz.CorpusKeys;
 import tern.checker.ceph.fuzz.EventLog;
@@ -99,8 +98,7 @@ final class CephFuzzTarget implements FuzzTarget {
           ceph.view(behaviour, ending.bad() ? ending : new TraceConclusion(false, otherwise))
               .account();
       var story = faulty.story(schedule);
-      return new CephTrace(
-          account, paper -> Diagram.of(story, account.legend(), account.ending(), paper));
+      return new CephTrace(account, () -> story);
     }
     TraceConclusions.Repairs repairs =
         violated -> Optional.of(cause).filter(it -> !it.isEmpty() && violated.equals(name));

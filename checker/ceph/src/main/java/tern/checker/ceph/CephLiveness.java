@@ -3,6 +3,7 @@ package tern.checker.ceph;
 import java.util.Optional;
 import java.util.Set;
 import tern.checker.binding.CommandResult;
+import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
 import tern.checker.binding.report.ResultJson;
 import tern.checker.ceph.liveness.LivenessReport;
@@ -17,9 +18,9 @@ record CephLiveness(CephBinding binding, LivenessReport report) implements Comma
   }
 
   @Override
-  public String text(Paper paper, Set<String> printed) {
+  public String text(Paper paper, Detail detail, Set<String> printed) {
     return CommandResult.text(report.lines())
-        + counterexample().map(it -> "\n" + it.diagram(paper)).orElse("");
+        + counterexample().map(it -> "\n" + it.diagram(paper, detail)).orElse("");
   }
 
   @Override

@@ -4,13 +4,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
 import tern.checker.ceph.codec.ConstantLines;
 import tern.checker.ceph.codec.ModelCodec;
+import tern.checker.ceph.describe.TraceDescription;
+import tern.checker.ceph.format.Diagram;
 import tern.checker.ceph.format.ExplainedTrace;
+import tern.checker.ceph.format.Legend;
 import tern.checker.ceph.format.TraceFormat;
 import tern.checker.ceph.format.TraceModule;
 import tern.checker.ceph.model.ModelPath;
@@ -26,12 +30,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// A trace of Ceph's protocol with its explanation.
 ///
-/// @param drawing draws the sequence diagram
-public record CephTrace(ExplainedTrace account, Function<Paper, String> drawing)
+/// @param story describes the steps for the sequence diagram
+public record CephTrace(ExplainedTrace account, Supplier<TraceDescription> story)
     implements TraceView {
-  /// Creates a trace that is drawn as the default sequence diagram.
+  /// Creates a trace that is drawn with the steps of its behaviour.
   public CephTrace(ExplainedTrace account) {
-    this(account, paper -> TraceFormat.TERMINAL.text(account, "", paper));
+    this(account, () -> TraceDescription.of(account.behaviour()));
   }
 
   @Override
@@ -50,8 +54,13 @@ public record CephTrace(ExplainedTrace account, Function<Paper, String> drawing)
   }
 
   @Override
-  public String diagram(Paper paper) {
-    return drawing.apply(paper);
+  public String diagram(Paper paper, Detail detail) {
+    var legend = account.legend();
+    if (detail == Detail.FULL) {
+      return Diagram.of(story.get(), legend, account.ending(), paper);
+    }
+    var heading = legend.isEmpty() ? legend : Legend.brief(account.head(), account.behaviour());
+    return Diagram.brief(story.get(), heading, account.ending(), paper);
   }
 
   @Override
@@ -82,7 +91,7 @@ public record CephTrace(ExplainedTrace account, Function<Paper, String> drawing)
             head.revision());
     return new CephTrace(
         new ExplainedTrace(stored, account.config(), account.behaviour(), account.legend(), ending),
-        drawing);
+        story);
   }
 
   @Override

@@ -212,7 +212,7 @@ abstract class BindingCommand extends Subcommand {
     } else if (trace.isPresent()) {
       formats.print(trace.get(), out());
     } else {
-      out().print(result.text(formats.paper(), printed));
+      out().print(result.text(formats.paper(), detail(), printed));
       if (result.pageCommand().isPresent()) {
         PageHint.print(result.pageCommand().get(), out());
       } else if (Browser.isTerminal() && result.counterexample().isPresent()) {

@@ -28,6 +28,7 @@ import tern.checker.ceph.check.Shard;
 import tern.checker.ceph.check.TlcCache;
 import tern.checker.ceph.check.TlcUse;
 import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.guard.Guard;
@@ -43,7 +44,8 @@ import tern.tla.trace.TraceHeader;
 @Command(
     name = "check",
     description = {
-      "Model-checks the TLA+ spec and the Java kernel, and compares them.",
+      "Checks a TLA+ spec and its Java version, and compares them.",
+      "For an example or your own Java class, checks its properties, and compares it with its spec if it has one.",
       "The spec and the kernel are two descriptions of Ceph's migration protocol. A case "
           + "is one model under one variant of the protocol (see --protocol). For each case, "
           + "runs the model checker TLC on the spec and explores the kernel. Checks that spec "
@@ -232,16 +234,30 @@ final class CheckCommand extends BindingCommand {
   private List<CaseReport> table(List<Case> cases, Deadline deadline) {
     var table = new ReportTable(cases);
     var reports = check(cases, deadline, report -> print(table.next(report)), _ -> {});
-    print(ReportText.of(reports));
-    var model = models.size() == 1 ? " " + TraceHeader.quoted(models.getFirst()) : "";
-    var liveness = Installation.COMMAND + " liveness" + model;
-    print(Plain.of("To check that migrations and recoveries end: " + liveness));
+    print(ReportText.of(reports, formats.paper(), detail()));
     reports.stream()
         .filter(report -> !report.violations().isEmpty())
         .findFirst()
-        .flatMap(it -> CounterexamplePage.command(it.work().words(), it.violations()))
-        .ifPresent(it -> PageHint.print(it, out()));
+        .ifPresentOrElse(this::suggestCounterexample, this::suggestLiveness);
     return reports;
+  }
+
+  private void suggestCounterexample(CaseReport report) {
+    var model = report.work().words();
+    if (Browser.isTerminal()) {
+      CounterexamplePage.command(model, report.violations())
+          .ifPresent(it -> PageHint.print(it, out()));
+    } else {
+      CounterexamplePage.search(model, report.violations())
+          .map(PageHint::diagram)
+          .ifPresent(this::print);
+    }
+  }
+
+  private void suggestLiveness() {
+    var model = models.size() == 1 ? " " + TraceHeader.quoted(models.getFirst()) : "";
+    var liveness = Installation.COMMAND + " liveness" + model;
+    print(Plain.of("To check that migrations and recoveries end: " + liveness));
   }
 
   private List<CaseReport> check(

@@ -9,7 +9,7 @@ import tern.checker.engine.Limits;
 @Command(
     name = "conform",
     description = {
-      "Runs only the comparison of spec and kernel from tern check.",
+      "Runs only the comparison of spec and Java from tern check.",
       "Compares the transitions and property values of the TLA+ spec and the Java kernel "
           + "in every state of a model. If a .cfg file names properties that only the spec "
           + "defines, also checks those with TLC. The result says what was not compared.",

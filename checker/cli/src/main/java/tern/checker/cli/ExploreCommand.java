@@ -1,14 +1,20 @@
 package tern.checker.cli;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.binding.Binding;
+import tern.checker.binding.CommandResult;
+import tern.checker.binding.Detail;
 import tern.checker.binding.report.Units;
+import tern.checker.cli.html.Browser;
+import tern.checker.cli.html.PageHint;
 import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
@@ -24,8 +30,8 @@ import tern.tla.support.StatusLine;
 @Command(
     name = "explore",
     description = {
-      "Checks safety properties in Java only, for large models.",
-      "Visits every reachable state of a model without TLC, and checks the invariants, "
+      "Checks properties in every reachable state.",
+      "Visits every reachable state of a model, and checks the invariants, "
           + "action properties and assertions. It does not check the liveness of a Ceph model: "
           + "see tern liveness. If a limit stops the search, prints the limit and a command to "
           + "continue. For your own Java class, also checks liveness if the search is complete. For "
@@ -35,8 +41,9 @@ import tern.tla.support.StatusLine;
           + " your own Java class or FILE.tla short, or any search with --require-complete.",
     },
     footer = {
-      "  tern explore attempts --protocol sound",
       "  tern explore paxos --set skipsFirstPhase=true",
+      "  tern explore src/main/java/org/example/Lock.java --set clients=3",
+      "  tern explore attempts --protocol sound",
       "  tern explore Lock.tla --config Small.cfg --set Clients=3",
       "  tern explore cancel --set MaxStops=0 --dot cancel.dot",
       "  tern explore handover --set MaxPins=4 --max-states 1000000 --time 5m",
@@ -53,8 +60,8 @@ final class ExploreCommand extends ProtocolCommand {
       completionCandidates = KnownModels.class,
       arity = "0..1",
       description =
-          "A model name that 'tern models' lists, a .cfg file, an example such as paxos, a TLA+ spec FILE.tla, or the "
-              + "name of a Java class that implements your own protocol. Optional with --resume.")
+          "A model name that 'tern models' lists, a .cfg file, an example such as paxos, a TLA+ spec FILE.tla, or "
+              + "your own protocol as FILE.java or as a class name. Optional with --resume.")
   private String name = "";
 
   @Option(
@@ -128,10 +135,10 @@ final class ExploreCommand extends ProtocolCommand {
     }
     checkpointOptions.begin(binding, err());
     var size = binding.expectedSize();
-    if (size.isPresent() && !json && formats.printsDiagram()) {
+    if (size.isPresent() && detail() == Detail.FULL && !json && formats.printsDiagram()) {
       print(
           Text.format(
-              "Expected for %s %s: %,d states, %,d transitions, depth %d",
+              "Expected for %s %s: %,d states, %,d steps, depth %d",
               binding.name(),
               binding.protocol(),
               size.get().states(),
@@ -156,11 +163,13 @@ final class ExploreCommand extends ProtocolCommand {
       var report = formats.printsDiagram() ? out() : err();
       report.println(
           "%nStopped by %s. %s".formatted(limits.limitName(stop.get(), effectiveLimits), hint));
-      report.println(conclusion(false, holds));
+      report.println(
+          "The search is INCOMPLETE and found %s. Liveness was not checked."
+              .formatted(holds ? "no violation so far" : "a violation"));
     } else if ((onSpark || !binding.evaluatesLiveness())
         && !json
         && (holds || formats.printsDiagram())) {
-      print(conclusion(true, holds));
+      print(conclusion(result));
     }
     if (requireComplete && holds && stop.isPresent()) {
       out().flush();
@@ -172,14 +181,13 @@ final class ExploreCommand extends ProtocolCommand {
     return holds;
   }
 
-  /// Returns the last line for a search that has not checked liveness.
-  private static String conclusion(boolean complete, boolean holds) {
-    if (complete) {
-      return "The search is complete and found %s violation. Liveness was not checked: see tern liveness."
-          .formatted(holds ? "no" : "a");
-    }
-    return "The search is INCOMPLETE and found %s. Liveness was not checked."
-        .formatted(holds ? "no violation so far" : "a violation");
+  /// Returns the last lines for a complete search that has not checked liveness.
+  private static List<String> conclusion(CommandResult result) {
+    var verdict =
+        "The search is complete and found %s violation. Liveness was not checked: see tern liveness."
+            .formatted(result.holds() ? "no" : "a");
+    var diagram = result.diagramCommand().filter(_ -> !Browser.isTerminal()).map(PageHint::diagram);
+    return Stream.concat(Stream.of(verdict), diagram.stream()).toList();
   }
 
   private <S, N, E> StateGraph<S, E> graph(

@@ -10,8 +10,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.binding.Detail;
 import tern.checker.binding.GoalSearch;
 import tern.checker.binding.Installation;
+import tern.checker.binding.report.TraceConclusion;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.CephTrace;
 import tern.checker.ceph.explain.TraceConclusions;
@@ -20,6 +22,7 @@ import tern.checker.ceph.findings.Findings;
 import tern.checker.ceph.findings.Findings.Need;
 import tern.checker.ceph.findings.ReplayedFinding;
 import tern.checker.ceph.findings.Unmodelled;
+import tern.checker.ceph.format.TraceFormat;
 import tern.checker.engine.Limits;
 import tern.checker.lab.crash.Symptoms;
 import tern.checker.lab.report.Advice;
@@ -44,7 +47,8 @@ import tern.tla.trace.ValuePath;
           + " Ceph (see tern ceph reproduce), and then by likelihood in production, as estimated by"
           + " a language model. The command then replays each finding's trace, and checks that each"
           + " repair (Tern's fix for a bug) is necessary.",
-      "With NAME, shows the evidence for one finding, its trace and its preconditions. With other"
+      "With NAME, shows one finding's trace, repair and remedy; --verbose adds its evidence, its"
+          + " plan for real Ceph, its likelihood and its history upstream. With other"
           + " text, lists the candidates for that symptom, and the evidence that would confirm each.",
       "Exit code: 0 the results match spec/findings.json; 1 that file claims that a "
           + "repair is necessary, but the check does not confirm it; 2 bad input.",
@@ -132,6 +136,11 @@ final class FindingsCommand extends Subcommand {
       formats.print(_ -> BugReport.of(ModelOptions.spec(), findings, witness), out());
     } else if (json) {
       print(FindingsText.json(witness));
+    } else if (formats.format() == TraceFormat.TERMINAL && detail() == Detail.BRIEF) {
+      var ending = view(model, witness).account().ending();
+      var brief =
+          new TraceConclusion(ending.bad(), ending.headline()).with(FindingsText.summary(finding));
+      formats.print(model.view(witness.behaviour(), brief), out());
     } else {
       formats.print(view(model, witness), out());
     }
@@ -170,8 +179,7 @@ final class FindingsCommand extends Subcommand {
       print(
           List.of(
               "",
-              "For the evidence, plan and trace of one finding: %s findings NAME"
-                  .formatted(Installation.COMMAND),
+              "To see one finding: %s findings NAME".formatted(Installation.COMMAND),
               "Replaying each trace and checking that each repair is necessary; this takes a minute or more."));
     }
     var witnesses = ReplayedFinding.all(ModelOptions.spec(), findings);
@@ -247,7 +255,8 @@ final class FindingsCommand extends Subcommand {
     var witness = ReplayedFinding.of(finding, way, chosen.model());
     var files = new TreeMap<Path, String>();
     files.put(
-        ReplayedFinding.text(directory(), finding), view(chosen, witness).diagram(Paper.PLAIN));
+        ReplayedFinding.text(directory(), finding),
+        view(chosen, witness).diagram(Paper.PLAIN, Detail.FULL));
     if (finding.shortest()) {
       files.put(
           ReplayedFinding.trace(directory(), finding),

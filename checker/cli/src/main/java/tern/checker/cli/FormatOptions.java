@@ -2,6 +2,7 @@ package tern.checker.cli;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -144,8 +145,9 @@ final class FormatOptions {
 
   /// Prints a trace in the chosen format.
   void print(TraceView trace, PrintWriter out) {
+    var detail = Main.detail(Objects.requireNonNull(command));
     switch (format) {
-      case TERMINAL -> print(trace::diagram, out);
+      case TERMINAL -> print(paper -> trace.diagram(paper, detail), out);
       case MERMAID -> print(_ -> trace.mermaid(), out);
       case NDJSON -> print(_ -> trace.storedIn(output).ndjson(), out);
       case ITF -> print(_ -> trace.storedIn(output).itf(), out);

@@ -127,7 +127,7 @@ final class FuzzCommand extends ProtocolCommand {
   }
 
   FuzzReport.Output output() {
-    return new FuzzReport.Output(out(), err(), json, options.output());
+    return new FuzzReport.Output(out(), err(), json, detail(), options.output());
   }
 
   /// Measures how quickly the fuzzer rediscovers known bugs: those named on the command line, or

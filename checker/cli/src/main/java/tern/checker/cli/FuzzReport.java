@@ -5,10 +5,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import tern.checker.binding.Binding;
+import tern.checker.binding.Detail;
 import tern.checker.binding.report.Units;
 import tern.checker.cli.ViolationFiles.TraceText;
 import tern.checker.engine.Text;
@@ -36,8 +37,14 @@ final class FuzzReport {
   /// The destinations of a report.
   ///
   /// @param json whether the report is JSON rather than text
+  /// @param detail the detail of a printed diagram; a saved one has all details
   /// @param files the directory for violations; empty if they are printed
-  record Output(PrintWriter out, PrintWriter err, boolean json, Optional<ViolationFiles> files) {}
+  record Output(
+      PrintWriter out,
+      PrintWriter err,
+      boolean json,
+      Detail detail,
+      Optional<ViolationFiles> files) {}
 
   /// Prints the heading and starts the clock.
   ///
@@ -104,7 +111,7 @@ final class FuzzReport {
   Optional<Path> publish(
       String property,
       String words,
-      Function<Paper, String> diagram,
+      BiFunction<Paper, Detail, String> diagram,
       TraceText trace,
       Supplier<List<ObjectNode>> steps) {
     progress.clear();
@@ -113,11 +120,11 @@ final class FuzzReport {
       if (output.json) {
         note("Found %s: %s".formatted(property, json.arrayNode().addAll(steps.get())));
       } else {
-        new FormatOptions().print(paper -> "\n" + diagram.apply(paper), output.out);
+        new FormatOptions().print(paper -> "\n" + diagram.apply(paper, output.detail), output.out);
       }
       return Optional.empty();
     }
-    var drawn = diagram.apply(Paper.PLAIN);
+    var drawn = diagram.apply(Paper.PLAIN, Detail.FULL);
     Path file;
     try {
       file = files.write(model + " " + property, words, trace, drawn);

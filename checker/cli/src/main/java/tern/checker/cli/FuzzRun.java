@@ -357,7 +357,7 @@ final class FuzzRun {
   }
 
   private void draw(String outcome, List<String> schedule) {
-    new FormatOptions()
-        .print(target.view(outcome, Causes.UNKNOWN, schedule)::diagram, command.out());
+    var trace = target.view(outcome, Causes.UNKNOWN, schedule);
+    new FormatOptions().print(paper -> trace.diagram(paper, command.detail()), command.out());
   }
 }

@@ -76,7 +76,11 @@ record GeneratedClusterRun(CephBinding ceph, int checkEvery, FuzzCommand command
     Supplier<List<ObjectNode>> steps = () -> NdjsonTrace.steps(EventLog.stateless(events));
     var file =
         report.publish(
-            name, words(name), paper -> trace.diagram(_ -> repair, paper), text(events), steps);
+            name,
+            words(name),
+            (paper, detail) -> trace.diagram(_ -> repair, paper, detail),
+            text(events),
+            steps);
     report.add(name, repair.orElse(""), events.size(), walked, file, steps, FuzzReport.fields());
   }
 }

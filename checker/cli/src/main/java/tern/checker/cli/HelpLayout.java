@@ -39,7 +39,7 @@ final class HelpLayout {
           "TLC: --kernel-only --fresh --tlc",
           "Saved state: --checkpoint --checkpoint-interval --resume --corpus",
           "Output: --json --format --output --width --trace --log --dot --junit-xml --as-test",
-          "General: --debug --help --version");
+          "General: --verbose --debug --help --version");
 
   private HelpLayout() {}
 

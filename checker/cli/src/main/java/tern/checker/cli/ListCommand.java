@@ -14,7 +14,7 @@ abstract class ListCommand extends Subcommand {
   @Option(
       names = "--json",
       description = "Print the list as JSON, one entry per line (default: text).")
-  private boolean json;
+  boolean json;
 
   /// One entry of the printed list: a name and its description.
   ///
@@ -27,10 +27,15 @@ abstract class ListCommand extends Subcommand {
 
   @Override
   boolean run() {
-    var entries = entries().toList();
+    list(entries());
+    return true;
+  }
+
+  /// Prints entries, with their descriptions aligned.
+  void list(Stream<Entry> all) {
+    var entries = all.toList();
     int longest = entries.stream().mapToInt(entry -> entry.name().length()).max().orElse(0);
     entries.forEach(entry -> print(json ? List.of(json(entry)) : text(entry, longest + 2)));
-    return true;
   }
 
   private static String json(Entry entry) {

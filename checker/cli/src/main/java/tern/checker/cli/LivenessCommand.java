@@ -22,8 +22,9 @@ import tern.tla.trace.TraceHeader;
 @Command(
     name = "liveness",
     description = {
-      "Checks that every export, import, recovery and stop ends.",
-      "Also checks that every state can reach a quiescent state, in which no step of the "
+      "Checks liveness properties under fairness.",
+      "In a model of Ceph, checks that every export, import, recovery and stop ends, and "
+          + "that every state can reach a quiescent state, in which no step of the "
           + "protocol is enabled. Assumes weak fairness for each source of steps, such as a "
           + "channel, a journal or the monitor: a step that stays enabled is eventually taken. "
           + "A counterexample is a trace that ends in a cycle, which repeats forever. For your own "

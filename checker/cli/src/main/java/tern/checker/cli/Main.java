@@ -11,10 +11,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.UnmatchedArgumentException;
+import tern.checker.binding.Detail;
 import tern.checker.engine.CheckpointException;
 import tern.checker.engine.TooLargeException;
 import tern.checker.engine.guard.HangException;
@@ -35,20 +37,23 @@ import tern.tla.trace.TraceFormatException;
 @Command(
     name = "tern",
     description =
-        "Checks a model of the subtree-migration protocol of Ceph's metadata server (MDS). "
-            + "The model is written twice: as a TLA+ specification (the spec) and as a pure Java "
-            + "function (the kernel).",
+        "Finds bugs in distributed protocols by trying every order of messages and crashes. "
+            + "Checks your own protocol in Java or TLA+, examples such as Paxos and Raft, and the "
+            + "subtree migration of Ceph's metadata server (MDS), which Tern has both as a TLA+ "
+            + "spec and as a pure Java function (the kernel).",
     synopsisSubcommandLabel = "COMMAND",
     commandListHeading = "",
     footerHeading = "%nStart with:%n",
     footer = {
-      "  tern check cancel             model-check one small model",
-      "  tern findings unknown-cancel  show a counterexample as a sequence diagram",
+      "  tern explore paxos            check an example; tern models lists the others",
+      "  tern explore Lock.java        check your own protocol (docs/your-protocol.md)",
+      "  tern explore Lock.tla         check your own TLA+ spec (docs/your-spec.md)",
+      "  tern check cancel             check one scenario of Ceph, in TLA+ and in Java",
+      "  tern findings unknown-cancel  show a bug in Ceph as a sequence diagram",
       "  tern page                     open the lessons in a browser",
       "",
       "For a command's options, run tern help COMMAND. The default command is check.",
-      "docs/conformance.md describes the jqwik properties that replay traces between",
-      "spec and kernel.",
+      "To replay a spec's traces on Java code with jqwik, see docs/testing-code.md.",
     })
 public final class Main {
   /// The exit code for a result that is as expected.
@@ -115,6 +120,19 @@ public final class Main {
       scope = ScopeType.INHERIT,
       description = "Show the stack trace of an error (default: off).")
   private boolean debug;
+
+  @Option(
+      names = "--verbose",
+      scope = ScopeType.INHERIT,
+      description = "Also print any legends, explanations and statistics (default: off).")
+  private boolean verbose;
+
+  /// Returns the amount of text that the user has asked of `command`.
+  static Detail detail(CommandSpec command) {
+    return command.root().userObject() instanceof Main it && it.verbose
+        ? Detail.FULL
+        : Detail.BRIEF;
+  }
 
   public static void main(String[] args) {
     Locale.setDefault(Locale.ROOT); // for the text of libraries and of a user's classes

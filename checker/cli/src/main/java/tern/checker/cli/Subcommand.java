@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
+import tern.checker.binding.Detail;
 import tern.tla.UserError;
 
 /// A command of `tern`, with its output streams and the options that the user gave.
@@ -48,12 +49,16 @@ abstract class Subcommand implements Callable<Integer> {
     out().flush();
   }
 
-  /// Returns the names of the options that the user gave, except `--debug`. An option that has
-  /// several names is listed under the one declared first.
+  Detail detail() {
+    return Main.detail(spec);
+  }
+
+  /// Returns the names of the options that the user gave, except `--debug` and `--verbose`. An
+  /// option that has several names is listed under the one declared first.
   List<String> givenOptions() {
     return spec.commandLine().getParseResult().matchedOptions().stream()
         .map(option -> option.names()[0])
-        .filter(name -> !name.equals("--debug"))
+        .filter(name -> !name.matches("--debug|--verbose"))
         .toList();
   }
 

@@ -29,6 +29,7 @@ final class CephBindingTest {
           "find",
           "tiny",
           "r0 exporting /a",
+          "--verbose",
           "--trace",
           way);
       assertPrints("tiny (seed+MatchCancel), 1 step", "replay", way);

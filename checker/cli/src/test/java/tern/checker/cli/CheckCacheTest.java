@@ -57,7 +57,8 @@ final class CheckCacheTest {
     var fresh = json(check(0, "--json", "--fresh"));
     assertFalse(fresh.get("cached").booleanValue());
     assertEquals(fresh.deepCopy().put("cached", true), json(check(0, "--json")));
-    var table = check(0);
+    assertFalse(check(0).out().contains("TLC"));
+    var table = check(0, "--verbose");
     assertSays("properties hold (cached)\n", table);
     assertSays("Checked with TLC 2.18 of 20 March 2023\n", table);
     assertSays("1 of 1 used TLC's cached result; --fresh runs TLC again\n", table);

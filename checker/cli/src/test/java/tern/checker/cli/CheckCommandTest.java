@@ -153,7 +153,7 @@ class CheckCommandTest {
   @Test
   void anUnknownModelGetsASuggestion() {
     assertRefused(MainTest.tern("check", "tinny"), "no model tinny, did you mean tiny?");
-    assertRefused(MainTest.tern("check", "bound"), "no model bound; valid names: tiny");
+    assertTrue(MainTest.tern("check", "bound").err().contains("bound; name an example ("));
   }
 
   @Test

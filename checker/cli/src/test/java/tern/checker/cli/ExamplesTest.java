@@ -22,13 +22,14 @@ import tools.jackson.databind.json.JsonMapper;
 final class ExamplesTest {
   @Test
   void everyExampleLoadsByItsShortNameAndIsListed() {
-    var help = tern("models", "--help").out();
+    var list = tern("models").out();
     for (var name : Examples.NAMES) {
       var outcome = tern("fuzz", name, "--events", "100");
       assertEquals(0, outcome.status(), outcome.toString());
-      assertTrue(help.contains(name), help);
+      assertTrue(list.contains("\n" + name + " "), list);
       assertFalse(Files.exists(Installation.models().resolve(name + ".cfg")), name);
     }
+    assertTrue(list.contains("with proposers=2, acceptors=3, skipsFirstPhase=false.\n"), list);
   }
 
   @Test
@@ -72,7 +73,7 @@ final class ExamplesTest {
   void symmetryListsLivenessAsNotChecked() {
     var outcome = tern("explore", "two-phase-commit", "--symmetry");
     assertEquals(0, outcome.status(), outcome.toString());
-    assertTrue(outcome.out().contains("hold; not checked: NobodyWaits"), outcome.toString());
+    assertTrue(outcome.out().contains("; not checked: NobodyWaits"), outcome.toString());
   }
 
   @ParameterizedTest

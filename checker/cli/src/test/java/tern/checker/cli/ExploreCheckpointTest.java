@@ -72,9 +72,9 @@ class ExploreCheckpointTest {
                     + " To continue: tern explore --resume '\\S+a checkpoint'\n"
                     + "The search is INCOMPLETE .*"),
         stopped.out());
-    var resumed = MainTest.tern("explore", "--resume", file());
+    var resumed = MainTest.tern("explore", "--resume", file(), "--verbose");
     assertTrue(resumed.out().contains(" s, 40"), resumed.out());
-    var whole = MainTest.tern("explore", model);
+    var whole = MainTest.tern("explore", model, "--verbose");
     assertEquals(findings(whole), findings(resumed));
     assertEquals(whole.status(), resumed.status());
   }
@@ -206,7 +206,7 @@ class ExploreCheckpointTest {
               + " To continue: tern explore --resume '\\S+a checkpoint'\n";
       assertTrue(line.matches(form), line);
       var states = line.replaceFirst("(?s).* holds ([\\d,]+) states.*", "$1");
-      var resumed = MainTest.tern("explore", "--resume", file(), "--max-states", "1");
+      var resumed = MainTest.tern("explore", "--resume", file(), "--max-states", "1", "--verbose");
       assertTrue(
           resumed.out().contains(" s, " + states + " states resumed from the checkpoint and "),
           resumed.out());

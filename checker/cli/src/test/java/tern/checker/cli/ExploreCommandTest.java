@@ -26,7 +26,8 @@ class ExploreCommandTest {
     assertEquals(1, outcome.status(), outcome.err());
     assertContains("cancel seed: ", outcome);
     assertContains(", complete\n", outcome);
-    assertContains("NoAssertionInv", outcome);
+    assertContains("NoAssertionInv", MainTest.tern("explore", "cancel", "--verbose"));
+    assertTrue(outcome.out().lines().count() <= 45, outcome.out());
     assertContains("HandleExportCancelUnknown, in 7 steps\n   1  ExportDir(r0, /a, r1)", outcome);
     assertContains("   7  HandleExportCancel(r1, r0)", outcome);
   }
@@ -116,15 +117,17 @@ class ExploreCommandTest {
 
   @Test
   void theExpectedSizeComesFromTheManifest() {
-    var outcome = MainTest.tern("explore", "handover");
-    assertContains("Expected for handover seed: 580 states, 1,460 transitions, depth 23", outcome);
+    var outcome = MainTest.tern("explore", "handover", "--verbose");
+    assertContains("Expected for handover seed: 580 states, 1,460 steps, depth 23", outcome);
     assertFalse(
-        MainTest.tern("explore", "handover", "--set", "MaxPins=0").out().contains("Expected for"));
+        MainTest.tern("explore", "handover", "--set", "MaxPins=0", "--verbose")
+            .out()
+            .contains("Expected for"));
   }
 
   @Test
   void memoryIsAccountedForPartByPart() {
-    var outcome = MainTest.tern("explore", "handover");
+    var outcome = MainTest.tern("explore", "handover", "--verbose");
     assertContains("\n  visited set             580 ", outcome);
     assertContains(" bytes per state; heap in use: ", outcome);
     var json = JSON.readTree(MainTest.tern("explore", "handover", "--json").out()).at("/memory");

@@ -22,9 +22,11 @@ final class FindingsCommandTest {
     int stored = 0;
     for (var finding : Findings.of(ModelOptions.spec()).all()) {
       var file = ReplayedFinding.text(ModelOptions.spec().resolve("findings"), finding);
-      var told = MainTest.tern("findings", finding.name());
+      var told = MainTest.tern("findings", finding.name(), "--verbose");
       assertEquals(0, told.status(), told.err());
       assertTrue(told.out().contains("Finding " + finding.name()), told.out());
+      var brief = MainTest.tern("findings", finding.name()).out();
+      assertTrue(brief.contains("\n  Repair " + finding.repair()), brief);
       if (Files.exists(file)) {
         assertEquals(Files.readString(file), told.out(), "stale: tern findings --write");
         stored++;
@@ -74,8 +76,15 @@ final class FindingsCommandTest {
   }
 
   @Test
-  void theEvidenceComesBeforeTheTrace() {
+  void aShortFindingFitsAScreen() {
     var lines = MainTest.tern("findings", "unknown-cancel").out().lines().toList();
+    assertTrue(lines.size() <= 45, lines::toString);
+    assertTrue(lines.stream().allMatch(it -> it.length() <= 100), lines::toString);
+  }
+
+  @Test
+  void theEvidenceComesBeforeTheTrace() {
+    var lines = MainTest.tern("findings", "unknown-cancel", "--verbose").out().lines().toList();
     assertEquals(
         "Evidence for unknown-cancel: reproduced on Nautilus, Pacific and Reef; fixed in Tentacle.",
         lines.getFirst());

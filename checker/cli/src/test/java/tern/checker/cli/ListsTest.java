@@ -24,7 +24,8 @@ final class ListsTest {
     var expected = names.map(Object::toString).toList();
     var text = MainTest.tern(command);
     assertEquals(0, text.status(), text.err());
-    assertEquals(expected, text.out().lines().map(line -> line.split(" ", 2)[0]).toList());
+    var listed = text.out().replaceFirst("(?s)^Examples\n.*\nModels of Ceph\n", "");
+    assertEquals(expected, listed.lines().map(line -> line.split(" ", 2)[0]).toList());
     var lines = MainTest.tern(command, "--json").out().lines().map(JSON::readTree).toList();
     assertEquals(expected, lines.stream().map(it -> it.at("/name").stringValue()).toList());
     for (var line : lines) {

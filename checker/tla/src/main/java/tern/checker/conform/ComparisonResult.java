@@ -73,6 +73,17 @@ public record ComparisonResult(
     return MismatchStory.tell(mismatch, start, "class", ActionCall::toString);
   }
 
+  /// Like [#text], but omits TLC's version and the hash if the graphs are equal.
+  public String brief(String sides) {
+    if (!(graphs instanceof Outcome.Equal(var certificate))) {
+      return text(sides);
+    }
+    var lines = new ArrayList<>(List.of(sides + " have " + certificate.summary()));
+    lines.addAll(certificate.scope().withoutVersion().lines("class"));
+    lines.addAll(counterexample());
+    return String.join("\n", lines);
+  }
+
   /// Returns the whole result as text, without a final line break.
   ///
   /// @param sides the names of the class and the module, joined by "and"

@@ -2,6 +2,7 @@ package tern.checker.conform;
 
 import java.util.ArrayList;
 import java.util.List;
+import tern.checker.engine.Internal;
 import tern.checker.tlc.TlcWarning;
 import tern.harness.Plain;
 
@@ -46,6 +47,13 @@ public record ComparisonScope(
   static ComparisonScope of(List<String> compared) {
     return new ComparisonScope(
         "", compared, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+  }
+
+  /// Returns a copy that does not name TLC's version.
+  @Internal
+  public ComparisonScope withoutVersion() {
+    return new ComparisonScope(
+        "", compared, javaOnly, specOnly, temporal, checkedByTlc, notes, warnings);
   }
 
   /// Returns the lines that accompany equal graphs.

@@ -16,19 +16,26 @@ import tern.tla.trace.TraceReplay;
 /// @param violated the names of the violated assertions and properties
 /// @param fair the assumed fairness conditions, by their names in the module `Liveness`; empty if
 ///   fairness does not matter
+/// @param details those of the `lines` that a [brief][#brief] outcome leaves out
 public record TraceConclusion(
-    boolean bad, String headline, List<String> lines, List<String> violated, List<String> fair) {
+    boolean bad,
+    String headline,
+    List<String> lines,
+    List<String> violated,
+    List<String> fair,
+    List<String> details) {
   private static final String UNCHECKED = " (unchecked): ";
 
   public TraceConclusion {
     lines = List.copyOf(lines);
     violated = List.copyOf(violated);
     fair = List.copyOf(fair);
+    details = List.copyOf(details);
   }
 
   /// Creates the outcome of a trace for which no fairness conditions are assumed.
   public TraceConclusion(boolean bad, String headline, List<String> lines, List<String> violated) {
-    this(bad, headline, lines, violated, List.of());
+    this(bad, headline, lines, violated, List.of(), List.of());
   }
 
   /// Creates an outcome that has only a headline.
@@ -70,7 +77,13 @@ public record TraceConclusion(
 
   /// Returns a copy with `notes` appended to the lines.
   public TraceConclusion with(List<String> notes) {
-    return new TraceConclusion(bad, headline, joined(lines, notes), violated, fair);
+    return new TraceConclusion(bad, headline, joined(lines, notes), violated, fair, details);
+  }
+
+  /// Returns a copy without the details.
+  public TraceConclusion brief() {
+    var main = lines.stream().filter(it -> !details.contains(it)).toList();
+    return new TraceConclusion(bad, headline, main, violated, fair, List.of());
   }
 
   /// Merges this outcome with `other`, for a trace that has two violations. The result takes its
@@ -81,7 +94,8 @@ public record TraceConclusion(
         headline + " " + other.headline,
         joined(lines, other.lines),
         joined(violated, other.violated),
-        other.fair);
+        other.fair,
+        joined(details, other.details));
   }
 
   private static List<String> joined(List<String> some, List<String> more) {

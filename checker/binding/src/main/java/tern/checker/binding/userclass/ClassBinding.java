@@ -1,6 +1,5 @@
 package tern.checker.binding.userclass;
 
-import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -109,6 +108,11 @@ public record ClassBinding(
     return machine().map(it -> it.spec().leftOut()).orElse(List.of());
   }
 
+  @Override
+  public List<String> constants() {
+    return machine().isPresent() ? List.of() : ProtocolFactory.constants(system);
+  }
+
   /// Returns this binding with symmetry reduction.
   public ClassBinding withSymmetry() {
     return new ClassBinding(name, classPath, set, system, true, doubts);
@@ -159,18 +163,15 @@ public record ClassBinding(
 
   /// Says that the protocol does not fit the page, and names the values that `option` can change.
   public String tooLarge(PageGraph.TooLarge cause, String option) {
-    var components =
-        system instanceof Record ? system.getClass().getRecordComponents() : new RecordComponent[0];
-    var values =
-        Stream.of(components).map(it -> it.getName() + "=" + ProtocolFactory.read(it, system));
+    var values = constants();
     return "%s is too large for the page: %s; %s"
         .formatted(
             name,
             cause.getMessage(),
-            components.length == 0
+            values.isEmpty()
                 ? "make it smaller or bound it"
                 : "limit any counter or retry that has no bound, choose smaller values with %s (it has %s)"
-                    .formatted(option, String.join(", ", values.toList())));
+                    .formatted(option, String.join(", ", values)));
   }
 
   /// Returns the initial state, or the first if there are several.

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.CommandResult;
+import tern.checker.binding.Detail;
 import tern.checker.binding.PropertyVerdicts;
 import tern.checker.binding.TraceView;
 import tern.checker.binding.report.CaseVerdict;
@@ -99,14 +100,14 @@ public final class ClassCheck implements CommandResult {
   }
 
   @Override
-  public String text(Paper paper, Set<String> printed) {
-    return explored.text(paper, printed) + comparison();
+  public String text(Paper paper, Detail detail, Set<String> printed) {
+    return explored.text(paper, detail, printed) + comparison(detail);
   }
 
-  private String comparison() {
+  private String comparison(Detail detail) {
     return compared == null
         ? "Not compared with a TLA+ spec: " + skipped + "\n"
-        : compared.text(Paper.PLAIN, Set.of());
+        : compared.text(Paper.PLAIN, detail, Set.of());
   }
 
   private CaseVerdict verdict() {
@@ -129,7 +130,7 @@ public final class ClassCheck implements CommandResult {
     var cases = new ArrayList<>(explored.cases());
     var outcome =
         compared == null ? Outcome.SKIPPED : comparisonFails() ? Outcome.FAILURE : Outcome.PASSED;
-    cases.add(new PropertyCase("equal to the spec", outcome, OneLine.of(comparison())));
+    cases.add(new PropertyCase("equal to the spec", outcome, OneLine.of(comparison(Detail.FULL))));
     return JUnitXml.of(List.of(new JUnitXml.Suite(binding.name(), binding.name(), seconds, cases)));
   }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.CommandResult;
+import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
 import tern.checker.binding.report.ResultJson;
 import tern.checker.conform.ComparisonOptions;
@@ -106,12 +107,16 @@ final class ClassConformance {
     }
 
     @Override
-    public String text(Paper paper, Set<String> printed) {
-      return text() + "\n";
+    public String text(Paper paper, Detail detail, Set<String> printed) {
+      return (detail == Detail.FULL ? text() : result.brief(sides())) + "\n";
     }
 
     private String text() {
-      return result.text(binding.name() + " and " + module.name());
+      return result.text(sides());
+    }
+
+    private String sides() {
+      return binding.name() + " and " + module.name();
     }
 
     /// Returns the class's steps to the state in which the graphs differ.

@@ -3,6 +3,7 @@ package tern.checker.binding.userclass;
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
+import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
 import tern.checker.binding.report.Mermaid;
 import tern.checker.engine.Path;
@@ -40,7 +41,7 @@ record ClassTrace(
   }
 
   @Override
-  public String diagram(Paper paper) {
+  public String diagram(Paper paper, Detail detail) {
     return walk().diagram(end, paper)
         + conclusion.stream().map(line -> line + "\n").collect(joining());
   }

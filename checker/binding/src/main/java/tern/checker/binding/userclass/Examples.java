@@ -5,6 +5,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import tern.checker.binding.Installation;
 import tern.tla.support.Suggestions;
@@ -13,19 +14,30 @@ import tern.tla.support.Suggestions;
 /// class name.
 public final class Examples {
   private static final String PACKAGE = "tern.examples.";
-  private static final Map<String, String> CLASSES =
+  private static final Map<String, Example> CLASSES =
       Map.of(
-          "two-phase-commit", "actors.TwoPhase",
-          "paxos", "actors.Paxos",
-          "paxos-retry", "actors.PaxosRetry",
-          "raft-election", "actors.RaftElection",
-          "raft-log", "actors.RaftLog",
-          "abd-register", "actors.AbdRegister");
+          "two-phase-commit", new Example("TwoPhase", "Two-phase commit"),
+          "paxos", new Example("Paxos", "Single-decree Paxos"),
+          "paxos-retry", new Example("PaxosRetry", "Paxos with proposers that retry"),
+          "raft-election", new Example("RaftElection", "Raft's leader election"),
+          "raft-log", new Example("RaftLog", "Raft's log replication"),
+          "abd-register", new Example("AbdRegister", "A replicated register"));
 
   /// The short names, in alphabetical order.
   public static final List<String> NAMES = CLASSES.keySet().stream().sorted().toList();
 
+  private record Example(String simpleName, String title) {}
+
   private Examples() {}
+
+  /// Returns a line with the subject of an example, and the default values of its constants.
+  public static String describe(String name) {
+    var protocol = ProtocolFactory.create(name, ClassPath.parse(".").load(name), Map.of());
+    return "%s, with %s."
+        .formatted(
+            Objects.requireNonNull(CLASSES.get(name)).title(),
+            String.join(", ", ProtocolFactory.constants(protocol)));
+  }
 
   /// Returns the short name that `word` abbreviates or misspells, if there is one.
   public static Optional<String> nearest(String word) {
@@ -37,7 +49,8 @@ public final class Examples {
 
   /// Returns the class name for a short name. Returns any other name unchanged.
   static String className(String name) {
-    return CLASSES.containsKey(name) ? PACKAGE + CLASSES.get(name) : name;
+    var example = CLASSES.get(name);
+    return example == null ? name : PACKAGE + "actors." + example.simpleName();
   }
 
   /// Returns the directory with the TLA+ modules of the examples, if `type` is an example.

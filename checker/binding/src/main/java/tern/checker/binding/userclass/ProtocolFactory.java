@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import tern.harness.OneLine;
 import tern.tla.UserError;
 import tern.tla.support.Suggestions;
@@ -52,6 +53,23 @@ record ProtocolFactory(String name, Class<?> type, Map<String, String> values) {
     } catch (ReflectiveOperationException e) {
       throw new UserError("cannot read " + component + ": " + e, e);
     }
+  }
+
+  /// Returns the components of a protocol that `--set` can change, each as `NAME=VALUE`.
+  static List<String> constants(Object protocol) {
+    return Stream.ofNullable(protocol.getClass().getRecordComponents())
+        .flatMap(Stream::of)
+        .filter(it -> isSettable(MethodType.methodType(it.getType()).wrap().returnType()))
+        .map(it -> it.getName() + "=" + read(it, protocol))
+        .toList();
+  }
+
+  private static boolean isSettable(Class<?> boxed) {
+    return INTEGERS.containsKey(boxed)
+        || DECIMALS.containsKey(boxed)
+        || boxed == Boolean.class
+        || boxed == String.class
+        || boxed.isEnum();
   }
 
   private Object create() {

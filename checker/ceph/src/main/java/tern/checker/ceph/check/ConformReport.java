@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import tern.checker.binding.CommandResult;
+import tern.checker.binding.Detail;
 import tern.checker.binding.report.Deadline;
 import tern.checker.binding.report.PropertyReport;
 import tern.checker.binding.report.ResultJson;
@@ -109,8 +111,8 @@ public final class ConformReport implements CommandResult {
   /// equal, and otherwise with an explanation of the first difference. The results of the
   /// properties that only TLC checks follow.
   @Override
-  public String text(Paper paper, Set<String> printed) {
-    var lines = new ArrayList<>(compared());
+  public String text(Paper paper, Detail detail, Set<String> printed) {
+    var lines = new ArrayList<>(compared(detail));
     for (var property : named.properties()) {
       if (property.holds()) {
         lines.add(property.name() + " holds");
@@ -120,9 +122,10 @@ public final class ConformReport implements CommandResult {
     return CommandResult.text(lines.stream().map(Plain::of).toList());
   }
 
-  private List<String> compared() {
+  private List<String> compared(Detail detail) {
     return switch (outcome) {
-      case Outcome.Equal(var certificate) -> certificate(certificate);
+      case Outcome.Equal(var certificate) ->
+          detail == Detail.FULL ? certificate(certificate) : brief(certificate);
       case Outcome.Different(var mismatch, var states) -> {
         var lines = new ArrayList<String>();
         lines.add(Text.format("%s: spec and kernel differ, after %,d equal states", work, states));
@@ -134,6 +137,15 @@ public final class ConformReport implements CommandResult {
       case Outcome.Unfinished(var states) ->
           List.of(Text.format("%s: out of time after %,d equal states", work, states));
     };
+  }
+
+  private List<String> brief(Certificate certificate) {
+    var verdict =
+        Text.format(
+            "%s: spec and kernel have the same %,d states, %,d steps and property values",
+            work, certificate.states(), certificate.transitions());
+    return Stream.concat(Stream.of(verdict), scope.withoutVersion().lines("kernel").stream())
+        .toList();
   }
 
   private List<String> certificate(Certificate certificate) {

@@ -8,7 +8,7 @@ import tern.checker.ceph.reduce.KernelViolation.Death;
 import tern.checker.ceph.reduce.KernelViolation.Forbidden;
 import tern.tla.trace.TraceHeader;
 
-/// Builds the `tern` command that shows a [Counterexample] in a browser.
+/// Builds the `tern` command that shows a [Counterexample] in a browser or as a diagram.
 public final class CounterexamplePage {
   private CounterexamplePage() {}
 
@@ -17,6 +17,15 @@ public final class CounterexamplePage {
   /// @param model the arguments that select the model
   public static Optional<String> command(String model, List<Counterexample> violations) {
     return violations.stream().findFirst().map(it -> command(model, it));
+  }
+
+  /// Returns the arguments that draw, as text, the first of `violations` that `tern find` can
+  /// search for.
+  public static Optional<String> search(String model, List<Counterexample> violations) {
+    return violations.stream()
+        .flatMap(it -> situation(it.property()).stream())
+        .findFirst()
+        .map(it -> "find %s '%s'".formatted(model, it));
   }
 
   private static String command(String model, Counterexample violation) {
@@ -28,7 +37,7 @@ public final class CounterexamplePage {
 
   /// Returns a predicate with which `tern find` can search for a violation. Returns empty unless
   /// the violation is of an assertion or of one of the kernel's invariants.
-  static Optional<String> situation(String property) {
+  private static Optional<String> situation(String property) {
     return KernelViolation.named(property)
         .filter(it -> !(it instanceof Forbidden))
         .map(it -> it instanceof Death ? "any aborted on " + property : property + " fails");

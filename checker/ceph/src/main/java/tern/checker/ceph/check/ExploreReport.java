@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import tern.checker.binding.Binding;
 import tern.checker.binding.CommandResult;
+import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
 import tern.checker.binding.report.MemoryReport;
 import tern.checker.binding.report.PropertyReport;
@@ -83,11 +84,16 @@ public final class ExploreReport implements CommandResult {
   }
 
   @Override
-  public String text(Paper paper, Set<String> printed) {
+  public Optional<String> diagramCommand() {
+    return CounterexamplePage.search(binding.arguments(), violations);
+  }
+
+  @Override
+  public String text(Paper paper, Detail detail, Set<String> printed) {
     var lines = new ArrayList<String>();
     lines.add(
         Text.format(
-            "%s %s: %,d states, %,d transitions, depth %d, %s",
+            "%s %s: %,d states, %,d steps, depth %d, %s",
             binding.name(),
             binding.protocol(),
             extent.size(),
@@ -100,6 +106,28 @@ public final class ExploreReport implements CommandResult {
         lines.addAll(violation.lines());
       }
     }
+    lines.addAll(detail == Detail.FULL ? statistics() : holding(paper));
+    return CommandResult.text(lines.stream().map(Plain::of).toList());
+  }
+
+  /// Names the properties if all of them hold, and otherwise counts those that hold.
+  private List<String> holding(Paper paper) {
+    var names =
+        properties.stream()
+            .filter(it -> !it.isReach() && it.holds())
+            .map(PropertyReport::name)
+            .toList();
+    var verdict = graph.complete() ? "properties hold" : "properties hold so far";
+    return holds()
+        ? Paper.wrap(
+            "All %s %s: %s".formatted(names.size(), verdict, String.join(", ", names)),
+            paper.width(),
+            2)
+        : List.of("The other %s %s.".formatted(names.size(), verdict));
+  }
+
+  private List<String> statistics() {
+    var lines = new ArrayList<String>();
     var claims = new TextTable(0);
     for (var property : properties) {
       claims.add(
@@ -112,7 +140,7 @@ public final class ExploreReport implements CommandResult {
     section(lines, "Memory", memory.lines());
     lines.add("");
     lines.add(pace());
-    return CommandResult.text(lines.stream().map(Plain::of).toList());
+    return lines;
   }
 
   private String pace() {

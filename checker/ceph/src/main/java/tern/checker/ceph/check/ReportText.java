@@ -2,17 +2,18 @@ package tern.checker.ceph.check;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tern.checker.binding.Installation;
+import tern.checker.binding.Detail;
 import tern.checker.binding.report.CaseVerdict;
 import tern.checker.binding.report.PropertyReport;
 import tern.checker.binding.report.TextTable;
 import tern.checker.ceph.describe.Actions;
 import tern.checker.conform.MismatchStory;
 import tern.checker.engine.Text;
+import tern.harness.Paper;
 import tern.harness.Plain;
 
 /// Formats the text below the table of `tern check`: violations, unexpected results and a summary.
@@ -28,13 +29,14 @@ public final class ReportText {
   }
 
   /// Returns the lines that `tern check` prints below its table of `reports`.
-  public static List<String> of(List<CaseReport> reports) {
+  public static List<String> of(List<CaseReport> reports, Paper paper, Detail detail) {
     var text = new ReportText(reports);
     text.violations();
     text.undecided();
     text.differences();
     text.warnings();
-    text.summary();
+    text.properties(paper);
+    text.summary(detail);
     return text.lines.stream().map(Plain::of).toList();
   }
 
@@ -47,12 +49,6 @@ public final class ReportText {
       }
     }
     section("Violations", found);
-    reports.stream()
-        .filter(report -> !report.violations().isEmpty())
-        .map(ReportText::hint)
-        .flatMap(Optional::stream)
-        .findFirst()
-        .ifPresent(command -> lines.addAll(List.of("To see a counterexample:", command)));
     for (var report : reports) {
       report.violations().stream()
           .filter(violation -> report.work().properties().has(violation.property()))
@@ -73,16 +69,6 @@ public final class ReportText {
           repair.isEmpty() ? "" : "repair " + repair);
     }
     return table.lines();
-  }
-
-  /// Returns a `tern find` command line that reproduces the report's first violation. Violations of
-  /// properties that only TLC checks are skipped.
-  private static Optional<String> hint(CaseReport report) {
-    return report.violations().stream()
-        .filter(violation -> !report.work().properties().has(violation.property()))
-        .findFirst()
-        .flatMap(it -> CounterexamplePage.situation(it.property()))
-        .map(it -> "  %s find %s '%s'".formatted(Installation.COMMAND, report.work().words(), it));
   }
 
   /// Adds the section that lists the cases that ran out of time.
@@ -136,31 +122,46 @@ public final class ReportText {
     }
   }
 
-  private void summary() {
+  /// Adds the section that names the properties that hold in each case that has them.
+  private void properties(Paper paper) {
+    var holds = new LinkedHashMap<String, Boolean>();
+    reports.stream()
+        .flatMap(report -> report.properties().stream())
+        .filter(it -> !it.isReach())
+        .forEach(it -> holds.merge(it.name(), it.holds() && it.decided(), Boolean::logicalAnd));
+    holds.values().removeIf(it -> !it);
+    var names = "  " + String.join(", ", holds.keySet());
+    section(
+        "Properties that hold", holds.isEmpty() ? List.of() : Paper.wrap(names, paper.width(), 2));
+  }
+
+  private void summary(Detail detail) {
     var verdicts =
         Arrays.stream(CaseVerdict.values())
             .filter(verdict -> of(verdict).findAny().isPresent())
             .map(verdict -> of(verdict).count() + " " + verdict + known(verdict))
             .collect(Collectors.joining(", "));
     section("", List.of(verdicts));
-    goals();
+    if (detail == Detail.FULL) {
+      goals();
+      provenance();
+    }
+    if (reports.stream().anyMatch(CaseReport::kernelOnly)) {
+      lines.add("Kernel only: the spec and the properties that need TLC were not checked");
+    }
+  }
+
+  /// Adds TLC's version, and the number of results that come from the cache.
+  private void provenance() {
     reports.stream()
         .flatMap(report -> Stream.ofNullable(report.tlcVersion()))
         .findFirst()
         .ifPresent(version -> lines.add("Checked with TLC " + version));
-    withoutTlc();
-  }
-
-  /// Adds a note if TLC was skipped, because of the cache or because only the kernel was requested.
-  private void withoutTlc() {
     long cached = reports.stream().filter(CaseReport::cached).count();
     if (cached > 0) {
       lines.add(
           "%s of %s used TLC's cached result; --fresh runs TLC again"
               .formatted(cached, reports.size()));
-    }
-    if (reports.stream().anyMatch(CaseReport::kernelOnly)) {
-      lines.add("Kernel only: the spec and the properties that need TLC were not checked");
     }
   }
 

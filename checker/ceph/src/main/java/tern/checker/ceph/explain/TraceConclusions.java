@@ -32,6 +32,7 @@ public final class TraceConclusions {
   private final Repairs repairs;
   private final List<String> headlines = new ArrayList<>();
   private final List<String> lines = new ArrayList<>();
+  private final List<String> details = new ArrayList<>();
   private final List<String> violated = new ArrayList<>();
 
   private TraceConclusions(Value state, List<KernelViolation> breaches, Repairs repairs) {
@@ -62,7 +63,11 @@ public final class TraceConclusions {
     var breaches = KernelViolation.at(model, path);
     var endings = new TraceConclusions(behaviour.last(), breaches, repairs);
     if (!breaches.isEmpty()) {
-      endings.lines.addFirst("Why: " + Why.of(model, path, breaches));
+      var why = "Why: " + Why.of(model, path, breaches);
+      endings.lines.addFirst(why);
+      if (breaches.getFirst() instanceof KernelViolation.Death) {
+        endings.details.add(why); // the assertion's own line already states the cause
+      }
     }
     return endings.ending(otherwise);
   }
@@ -84,7 +89,8 @@ public final class TraceConclusions {
     if (headlines.isEmpty()) {
       return new TraceConclusion(false, otherwise);
     }
-    return new TraceConclusion(true, "✗ " + String.join(" ✗ ", headlines), lines, violated);
+    return new TraceConclusion(
+        true, "✗ " + String.join(" ✗ ", headlines), lines, violated, List.of(), details);
   }
 
   /// Finds failed assertions in a state that the kernel cannot decode, such as a state of an edited
@@ -122,6 +128,7 @@ public final class TraceConclusions {
     lines.add(property.name() + ": " + property.sentence());
     if (!property.withoutIt().isEmpty()) {
       lines.add("Without it: " + property.withoutIt());
+      details.add(lines.getLast());
     }
     repairs.apply(property.name()).ifPresent(this::repair);
   }

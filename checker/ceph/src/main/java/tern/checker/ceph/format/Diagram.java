@@ -27,15 +27,28 @@ public final class Diagram {
   /// Returns the text for a terminal: the legend, then the steps, then the outcome.
   public static String of(
       TraceDescription story, List<String> legend, TraceConclusion ending, Paper paper) {
-    var out = new StringBuilder();
-    legend.forEach(line -> out.append(paragraph(line, Ink.NORMAL, 2, paper)));
-    out.append('\n').append(TraceText.of(sequence(story), paper));
-    out.append(paragraph(ending.headline(), ending.bad() ? Ink.BAD : Ink.BOLD, 0, paper));
-    ending.lines().forEach(line -> out.append(paragraph("  " + line, Ink.NORMAL, 4, paper)));
+    var out = new StringBuilder(text(legend, sequence(story, Style.NARRATED), ending, paper));
     for (var it : story.inFlight()) {
       var message = it.title() + " from " + it.from() + " to " + it.to() + it.sent();
       out.append(paragraph("  in flight: " + message, Ink.FAINT, 4, paper));
     }
+    return out.toString();
+  }
+
+  /// Like [#of], without the reason for each step, the details of the outcome, and the list of
+  /// messages in flight.
+  public static String brief(
+      TraceDescription story, List<String> legend, TraceConclusion ending, Paper paper) {
+    return text(legend, sequence(story, Style.DENSE), ending.brief(), paper);
+  }
+
+  private static String text(
+      List<String> legend, SequenceDiagram steps, TraceConclusion ending, Paper paper) {
+    var out = new StringBuilder();
+    legend.forEach(line -> out.append(paragraph(line, Ink.NORMAL, 2, paper)));
+    out.append('\n').append(TraceText.of(steps, paper));
+    out.append(paragraph(ending.headline(), ending.bad() ? Ink.BAD : Ink.BOLD, 0, paper));
+    ending.lines().forEach(line -> out.append(paragraph("  " + line, Ink.NORMAL, 4, paper)));
     return out.toString();
   }
 
@@ -48,22 +61,22 @@ public final class Diagram {
   public static String mermaid(TraceDescription story, TraceConclusion ending) {
     var outcome = new ArrayList<>(List.of(ending.headline()));
     outcome.addAll(ending.uncheckedSteps());
-    return Mermaid.of(sequence(story), ending.bad() ? outcome : List.of());
+    return Mermaid.of(sequence(story, Style.NARRATED), ending.bad() ? outcome : List.of());
   }
 
-  private static SequenceDiagram sequence(TraceDescription story) {
+  private static SequenceDiagram sequence(TraceDescription story, Style style) {
     var nodes = story.nodes();
     var names = nodes.stream().map(Participant::toString).toList();
-    var steps = story.scenes().stream().map(it -> step(it, nodes)).toList();
+    var steps = story.scenes().stream().map(it -> step(it, nodes, style)).toList();
     var inFlight =
         story.inFlight().stream()
             .filter(it -> !it.from().isMonitor() && nodes.contains(it.to()))
             .map(it -> new Flight(it.sentIn(), nodes.indexOf(it.from()), nodes.indexOf(it.to())))
             .toList();
-    return new SequenceDiagram(Style.NARRATED, names, _ -> false, steps, inFlight, story.end());
+    return new SequenceDiagram(style, names, _ -> false, steps, inFlight, story.end());
   }
 
-  private static Step step(StepDescription it, List<Participant> nodes) {
+  private static Step step(StepDescription it, List<Participant> nodes, Style style) {
     var arrival = it.arrival();
     var received =
         arrival == null
@@ -71,10 +84,12 @@ public final class Diagram {
             : new Happening.Received(
                 nodes.indexOf(arrival.from()), arrival.title(), arrival.sentIn());
     var remarks = Stream.of(new Line(it.caption(), Ink.NORMAL), new Line(it.reason(), Ink.FAINT));
+    boolean dense = style == Style.DENSE;
+    var title = dense && !it.caption().isEmpty() ? it.title() + ": " + it.caption() : it.title();
     return new Step(
-        new Happening(it.title(), nodes.indexOf(it.actor()), received, it.changes(), it.sent()),
+        new Happening(title, nodes.indexOf(it.actor()), received, it.changes(), it.sent()),
         arrival == null ? "" : arrival.name(),
-        remarks.filter(line -> !line.text().isEmpty()).toList(),
+        dense ? List.of() : remarks.filter(line -> !line.text().isEmpty()).toList(),
         it.fate());
   }
 }

@@ -59,6 +59,16 @@ public final class Legend {
     return lines;
   }
 
+  /// Returns the short form of the legend, which has only the model and the initial state.
+  public static List<String> brief(TraceHeader head, ValuePath behaviour) {
+    var start = KernelMachine.states(new ValuePath(behaviour.initial(), List.of()));
+    return start.isEmpty()
+        ? of(head, "", behaviour)
+        : List.of(
+            model(head, "").replaceFirst("\\.?$", ". ") + start(start.getFirst()),
+            "Add --verbose for a legend and an explanation of each step.");
+  }
+
   /// Describes who owns each dirfrag, and who holds replicas and caps, at the start of a trace.
   public static String start(Cluster state) {
     return state.clients().map(it -> caps(it._1, it._2)).prepend(owners(state)).mkString(" ");

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import tern.checker.binding.Detail;
 import tern.checker.ceph.describe.KernelMachine;
 import tern.checker.ceph.describe.TraceDescription;
 import tern.checker.ceph.explain.TraceConclusions;
@@ -131,7 +132,7 @@ public final class LargeTrace {
   }
 
   /// Draws a sequence diagram, limited to the nodes that act and the directories that change.
-  public String diagram(TraceConclusions.Repairs repairs, Paper paper) {
+  public String diagram(TraceConclusions.Repairs repairs, Paper paper, Detail detail) {
     if (events.size() > LONGEST_STORY) {
       return Text.format(
           "%s: %,d steps are too many for a diagram.\n", breach.name(), events.size());
@@ -158,11 +159,11 @@ public final class LargeTrace {
                     steps.stream()
                         .map(it -> new Step<>(it.event(), cut(it.next(), nodes, slice)))
                         .toList()));
-    return Diagram.of(
-        TraceDescription.of(behaviour),
-        List.of(),
-        TraceConclusions.at(behaviour.last(), List.of(breach), repairs),
-        paper);
+    var story = TraceDescription.of(behaviour);
+    var ending = TraceConclusions.at(behaviour.last(), List.of(breach), repairs);
+    return detail == Detail.FULL
+        ? Diagram.of(story, List.of(), ending, paper)
+        : Diagram.brief(story, List.of(), ending, paper);
   }
 
   private static Cluster cut(Cluster cluster, Set<Object> nodes, Slice slice) {

@@ -75,7 +75,8 @@ record EndingWords(Model model, Set<FairSource> without) {
         String.join(" ", headlines),
         meaning(endless, path, steps),
         namesOf(endless),
-        TraceEnding.conditions(without));
+        TraceEnding.conditions(without),
+        List.of());
   }
 
   /// Returns sentences that explain a liveness violation: which properties are violated because the

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import tern.checker.binding.userclass.Examples;
 import tern.checker.ceph.codec.CodecException;
 import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.model.Manifest.Protocol;
@@ -48,7 +49,6 @@ public record ModelFile(
     String purpose,
     List<Dependency> dependencies) {
   private static final String SUFFIX = ".cfg";
-  private static final String MANIFEST = "manifest.json";
   private static final String REPAIRS = "Repairs";
 
   /// The operator that gives `constant` its value was evaluated with the value `assumed` for
@@ -239,10 +239,11 @@ public record ModelFile(
         files(directory).stream()
             .map(path -> path.getFileName().toString().replace(SUFFIX, ""))
             .toList();
+    var choices =
+        "; name an example (%s), a model of Ceph from tern models, or your own protocol as FILE.java, FILE.tla or a class on --class-path"
+            .formatted(String.join(", ", Examples.NAMES));
     return new UserError(
-        "no model "
-            + Excerpt.of(name)
-            + Suggestions.hint(name, names, directory.resolve(MANIFEST) + " has"));
+        "no model " + Excerpt.of(name) + Suggestions.suggestionOr(name, names, choices));
   }
 
   /// Lists the `.cfg` files in `directory`. Skips those whose names begin with `MC`, because they

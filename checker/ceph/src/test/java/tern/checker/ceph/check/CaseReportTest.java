@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import tern.checker.binding.Detail;
 import tern.checker.binding.report.CaseVerdict;
 import tern.checker.binding.report.PropertyReport;
 import tern.checker.ceph.codec.SmallModel;
@@ -19,6 +20,7 @@ import tern.checker.conform.Mismatch;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.TlcWarning;
 import tern.checker.value.Value;
+import tern.harness.Paper;
 import tern.tla.config.Config;
 
 class CaseReportTest {
@@ -138,7 +140,7 @@ class CaseReportTest {
     var table = new ReportTable(reports.stream().map(CaseReport::work).toList());
     var lines = new ArrayList<String>();
     reports.forEach(report -> lines.addAll(table.next(report)));
-    lines.addAll(ReportText.of(reports));
+    lines.addAll(ReportText.of(reports, Paper.PLAIN, Detail.FULL));
     return lines;
   }
 
@@ -196,6 +198,9 @@ class CaseReportTest {
         model, protocol  states   steps  depth  equal      s  result
         cancel sound      1,500   2,600     12           0.8  1 property holds
 
+        Properties that hold
+          NoAssertionInv
+
         1 as expected
         """,
         String.join("\n", text(List.of(alone()))) + "\n");
@@ -222,8 +227,6 @@ class CaseReportTest {
         Violations
           cancel seed
             HandleExportCancelUnknown  1 step  repair IgnoreUnknownCancel
-        To see a counterexample:
-          checker/tern find cancel --protocol seed 'any aborted on HandleExportCancelUnknown'
 
         Unexpected results
           cancel sound: spec and kernel differ, after 7 equal states

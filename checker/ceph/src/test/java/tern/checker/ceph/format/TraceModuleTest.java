@@ -75,7 +75,7 @@ final class TraceModuleTest {
       moves.add(new ValuePath.Move(new NamedCall(action), Value.of(action)));
     }
     var head = new TraceHeader(model, "seed", List.of(), new TreeMap<>(), null);
-    var ending = new TraceConclusion(true, "✗", List.of(), List.of(violated), fair);
+    var ending = new TraceConclusion(true, "✗", List.of(), List.of(violated), fair, List.of());
     return new ExplainedTrace(
         head,
         Config.parse("a.cfg", "SPECIFICATION Spec\n"),

@@ -61,22 +61,11 @@ final class ModelFileTest {
   }
 
   @Test
-  void anUnknownModelIsReportedWithTheKnownOnes() {
-    UserError error =
-        assertThrows(UserError.class, () -> ModelFile.find(directory, "three").name());
-    assertEquals("no model three; valid names: one, two", error.getMessage());
-  }
-
-  @Test
-  void anUnknownModelIsReportedWithAFewWhereThereAreMany() throws IOException {
-    for (String name : List.of("handover", "cancel", "client-recovers", "recovers-again", "late")) {
-      Files.copy(directory.resolve("two.cfg"), directory.resolve(name + ".cfg"));
-    }
+  void anUnknownModelIsReportedWithEveryKindOfModel() {
+    UserError error = assertThrows(UserError.class, () -> ModelFile.find(directory, "three"));
     assertEquals(
-        "no model covers; valid names include recovers-again, client-recovers, one, cancel, handover ("
-            + directory.resolve("manifest.json")
-            + " has them all)",
-        assertThrows(UserError.class, () -> ModelFile.find(directory, "covers")).getMessage());
+        "no model three; name an example (abd-register, paxos, paxos-retry, raft-election, raft-log, two-phase-commit), a model of Ceph from tern models, or your own protocol as FILE.java, FILE.tla or a class on --class-path",
+        error.getMessage());
   }
 
   private Path spec() {

@@ -39,6 +39,11 @@ public final class PageHint {
     print(String.join(" ", words), command.commandLine().getOut());
   }
 
+  /// Returns the hint that replaces this class's others where no browser is at hand.
+  public static String diagram(String command) {
+    return Plain.of("For a diagram: " + Installation.COMMAND + " " + command);
+  }
+
   /// Prints a hint that suggests running `tern` with the arguments in `command`. Does nothing if
   /// `command` is empty.
   public static void print(String command, PrintWriter out) {

@@ -36,7 +36,21 @@ public final class FindingsText {
     return lines;
   }
 
-  /// Returns the notes that are printed with a finding's trace.
+  /// Returns the few lines that accompany a finding's trace by default.
+  public static List<String> summary(Finding finding) {
+    var name = finding.name();
+    var lines = new ArrayList<>(List.of(finding.consequence()));
+    lines.add("Repair %s: %s".formatted(finding.repair(), finding.repair().sentence()));
+    var means = Plans.otherMeans(name).map(_ -> " The plan uses other means than this trace.");
+    lines.add("Evidence: %s.%s".formatted(finding.evidence().summary(), means.orElse("")));
+    Advice.remedy(finding)
+        .or(() -> Advice.warning(finding))
+        .ifPresent(remedy -> lines.add("Remedy: " + remedy));
+    Plans.of(name).ifPresent(_ -> lines.add("To run it on real Ceph: tern ceph reproduce " + name));
+    return lines;
+  }
+
+  /// Returns the notes that are printed with a finding's trace under `--verbose`.
   public static List<String> notes(Finding finding) {
     var production = finding.production();
     var source = finding.source();

@@ -3,9 +3,7 @@ package tern.checker.tools.docs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static tern.checker.tools.coverage.AllModels.HOME;
 
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,9 +26,6 @@ final class CountsTest {
   private static final Pattern GENERATED = Pattern.compile("(?s)<!-- generated: .*?<!-- end -->");
   private static final Pattern COUNT =
       Pattern.compile(".{0,40}\\b\\d+ (\\w+ )?(findings|repairs|models|properties|invariants)\\b");
-
-  /// Pages that report a past measurement, with the counts of that time.
-  private static final Set<Path> MEASURED = Set.of(Path.of("docs/performance.md"));
 
   /// Returns every phrase with a count, as the manual must have it.
   private static List<String> phrases() {
@@ -78,12 +73,9 @@ final class CountsTest {
     return FINDINGS.stream().filter(filter).count();
   }
 
-  /// Returns the prose of the manual, without generated parts and past measurements.
+  /// Returns the prose of the manual, without generated parts.
   private static List<String> written() {
-    return Page.all().stream()
-        .filter(page -> !MEASURED.contains(page.file()))
-        .map(page -> GENERATED.matcher(page.prose()).replaceAll(""))
-        .toList();
+    return Page.all().stream().map(page -> GENERATED.matcher(page.prose()).replaceAll("")).toList();
   }
 
   private static Pattern pattern(String phrase) {
