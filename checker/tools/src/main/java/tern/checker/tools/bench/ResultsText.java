@@ -27,7 +27,7 @@ public final class ResultsText {
 
   private static List<String> rates(Results results) {
     var table = new TextTable(1);
-    table.add("tool", "model", "states", "transitions", "seconds", "states/s", "peak MB");
+    table.add("tool", "model", "states", "steps", "seconds", "states/s", "peak MB");
     var both = results.both();
     add(table, "TLC, 2 workers", both.workload(), both.tlc());
     add(table, "explorer, 1 thread", both.workload(), both.kernel().one());
