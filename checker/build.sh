@@ -21,7 +21,7 @@ build() {
       stamp=$home/checker/page/target/page/tern.html outputs=("$home"/checker/page/target/{classes,page})
       inputs=("$home"/{spec,docs/glossary.md,checker/page/{pom.xml,src/main}} -type f)
       goals=(-Pdistribution -pl checker/page "${partial[@]}" process-classes)
-      title='the page' note='about a minute' subject='the build of the page'
+      title='the page' note='first use; a few minutes' subject='the build of the page'
       ;;
     spark)
       stamp=$spark/.built outputs=("$spark"/{.built,classes,home/jars})

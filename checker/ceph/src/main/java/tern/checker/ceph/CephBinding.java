@@ -245,11 +245,13 @@ public record CephBinding(ModelFile file, Config config, Model model, TraceHeade
   @Override
   public CephTrace view(Trace trace, TraceReplay.Outcome outcome) {
     var behaviour = outcome.behaviour().withoutStuttering();
-    return view(
-        behaviour,
-        outcome instanceof TraceReplay.Divergence divergence
-            ? TraceConclusion.of(trace, divergence)
-            : new TraceEnding(model, Set.of(), repairs(behaviour)).of(behaviour));
+    if (outcome instanceof TraceReplay.Divergence divergence) {
+      return view(behaviour, TraceConclusion.of(trace, divergence));
+    }
+    var ending = new TraceEnding(model, Set.of(), repairs(behaviour)).of(behaviour);
+    var skipped =
+        onlyForTlc().stream().map("%s was not evaluated: only TLC can check it."::formatted);
+    return view(behaviour, ending.with(skipped.toList()));
   }
 
   @Override

@@ -132,7 +132,9 @@ abstract class AbstractPageCommand extends ProtocolCommand {
         new Course(
             name == null ? null : bind(models, name),
             (model, set) ->
-                isClass(model) && !ModelFile.isThere(ModelOptions.directory(), model)
+                isClass(model)
+                        && (ModelFile.isPath(model)
+                            || !ModelFile.isThere(ModelOptions.directory(), model))
                     ? load(model, set)
                     : ModelOptions.with(model, set));
     for (int i = 0; i < lessons.size(); i++) {

@@ -83,7 +83,7 @@ final class CheckCommand extends BindingCommand {
       completionCandidates = KnownModels.class,
       description =
           "The models to check: names that 'tern models' lists, or .cfg files. Alternatively,"
-              + " the name of one Java class that implements your own protocol (default: Tern's "
+              + " one example, or your own protocol as FILE.java or a class; only these take --format and --output (default: Tern's "
               + "small built-in models).")
   private List<String> models = List.of();
 

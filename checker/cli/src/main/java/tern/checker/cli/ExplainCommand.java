@@ -59,7 +59,7 @@ final class ExplainCommand extends ProtocolCommand {
   @Option(
       names = "--reduce",
       description =
-          "Shorten the trace: remove the steps that are not needed to reach its violation, "
+          "For a model of Ceph, shorten the trace: remove the steps that are not needed to reach its violation, "
               + "and replay the remaining steps on the Java kernel (default: off).")
   private boolean reduce;
 

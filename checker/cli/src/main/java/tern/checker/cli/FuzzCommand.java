@@ -37,6 +37,7 @@ import tern.tla.trace.TraceHeader;
           + " the given predicate; 2 bad input.",
     },
     footer = {
+      "  tern fuzz src/main/java/org/example/Lock.java --set clients=9 --output found",
       "  tern fuzz cancel",
       "  tern fuzz thrash --protocol sound --scale 3 --time 10m --corpus corpus",
       "  tern fuzz handover --protocol sound --network loss",

@@ -28,10 +28,10 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
     name = "replay",
     description = {
-      "Tests a complete trace on the kernel, step by step.",
-      "Shows the first difference between the trace and the kernel. Reads traces in "
+      "Tests that every step of a complete trace is possible.",
+      "Shows the first difference between the trace and the protocol. To see the violation in which a trace ends, use tern explain. Reads traces in "
           + "Tern's NDJSON format, in Apalache's ITF format, and in TLC's text or JSON output.",
-      "Exit code: 0 the kernel allows every step; 1 a step differs; 2 bad input.",
+      "Exit code: 0 the protocol allows every step; 1 a step differs; 2 bad input.",
     },
     footer = {
       "  tern replay cancel.ndjson",

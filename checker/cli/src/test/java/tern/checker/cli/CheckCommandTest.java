@@ -187,7 +187,9 @@ class CheckCommandTest {
     home.replace("spec/models/tiny.cfg", " TypeOK_", "");
     var outcome = MainTest.tern("check", "tiny", "--protocol", "seed");
     assertEquals(1, outcome.status(), outcome.toString());
-    assertContains("tiny seed: IdleInv, in 1 step\n   1  ExportDir(r0, /a, r1)\n", outcome);
+    assertContains("tiny seed: IdleInv, in 1 step\n      r0 ", outcome);
+    assertContains("• export /a to r1: starts in DISCOVERING\n", outcome);
+    assertContains("\n✗ IdleInv is violated.\n", outcome);
     assertContains("1 violated", outcome);
     var explored = MainTest.tern("explore", "tiny", "--json");
     assertEquals(0, explored.status());

@@ -178,7 +178,7 @@ final class LauncherTest {
     run();
     var page = home().resolve("checker/page/target/page/tern.html");
     script("bin/mvn", "mkdir -p '%s'; touch '%s'".formatted(page.getParent(), page));
-    var built = new Outcome(0, "", "building the page (about a minute) ...\n");
+    var built = new Outcome(0, "", "building the page (first use; a few minutes) ...\n");
     assertEquals(built, outcome(start("--build-page")));
     assertEquals(new Outcome(0, "", ""), outcome(start("--build-page")));
     Files.setLastModifiedTime(

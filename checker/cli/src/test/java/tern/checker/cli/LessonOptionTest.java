@@ -59,6 +59,26 @@ final class LessonOptionTest {
   }
 
   @Test
+  void aLessonOnASourceFileIsNamedAfterItsClass() throws IOException {
+    var source =
+        Files.writeString(
+            directory.resolve("Lamp.java"),
+            """
+            import tern.harness.*;
+            public record Lamp() implements ActorSystem<String> {
+              record Bulb() implements Actor<Boolean, String> {
+                public Boolean start(Context<String> me) { return false; }
+                public void steps(Boolean on, Steps<Boolean, String> steps) { steps.add("Flip", me -> !on); }
+                public Boolean receive(Boolean on, Address from, String text, Context<String> me) { return on; }
+              }
+              public void define(Actors<String> system) { system.add("bulb", new Bulb()); }
+            }
+            """);
+    assertEquals(0, page("- goal: bulb = TRUE", source.toString()), said::toString);
+    assertEquals("Lamp", PageFile.dataOf(written()).path("title").asString());
+  }
+
+  @Test
   void aLessonMayNameAModelBesideAClassPath() throws IOException {
     assertEquals(
         0,

@@ -142,9 +142,12 @@ public record ClassBinding(
 
   /// Returns the protocol's name on the browser page: the name as given, without its package.
   public String heading() {
-    return machine().isPresent()
-        ? simpleName()
-        : name.replaceFirst("\\.java$", "").replaceFirst(".*[.$/]", "");
+    return machine().isPresent() ? simpleName() : heading(name);
+  }
+
+  /// Returns the name of a class or file without its package, directory and extension.
+  public static String heading(String name) {
+    return name.replaceFirst("\\.(java|tla)$", "").replaceFirst(".*[.$/]", "");
   }
 
   /// Returns the values from `--set` as the browser page has them, one on each line.

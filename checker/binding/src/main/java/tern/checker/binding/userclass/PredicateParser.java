@@ -130,6 +130,12 @@ final class PredicateParser {
           "no variable %s: the state is not a record, so a predicate can only be PROPERTY holds or PROPERTY fails"
               .formatted(OneLine.name(name)));
     }
+    var group = name.replaceFirst("\\d+$", "");
+    if (!variables.contains(name) && variables.contains(group)) {
+      throw new UserError(
+          "no variable %1$s; write %2$s.%1$s for the state of that actor, or \"%1$s\" for its address"
+              .formatted(OneLine.name(name), group));
+    }
     if (!variables.contains(name)) {
       throw new UserError(
           "no variable %s%s (for a string, write \"%s\")"

@@ -22,21 +22,25 @@ public final class ReportText {
       "Not compared with the manifest: unlisted models, or changed bounds or repairs.";
 
   private final List<CaseReport> reports;
+  private final Paper paper;
+  private final Detail detail;
   private final List<String> lines = new ArrayList<>();
 
-  private ReportText(List<CaseReport> reports) {
+  private ReportText(List<CaseReport> reports, Paper paper, Detail detail) {
     this.reports = reports;
+    this.paper = new Paper(paper.width(), /* colour= */ false); // control characters get escaped
+    this.detail = detail;
   }
 
   /// Returns the lines that `tern check` prints below its table of `reports`.
   public static List<String> of(List<CaseReport> reports, Paper paper, Detail detail) {
-    var text = new ReportText(reports);
+    var text = new ReportText(reports, paper, detail);
     text.violations();
     text.undecided();
     text.differences();
     text.warnings();
-    text.properties(paper);
-    text.summary(detail);
+    text.properties();
+    text.summary();
     return text.lines.stream().map(Plain::of).toList();
   }
 
@@ -55,8 +59,19 @@ public final class ReportText {
           .forEach(violation ->
               section(
                   report.work() + ": " + violation.lines().getFirst(),
-                  violation.lines().subList(1, violation.steps() + 1)));
+                  steps(report.work(), violation)));
     }
+  }
+
+  /// Draws the violation of an invariant, and lists the steps of any other, which may end in a
+  /// loop.
+  private List<String> steps(Case work, Counterexample violation) {
+    return work.properties().all().stream()
+        .filter(it -> it.invariant() && it.name().equals(violation.property()))
+        .findFirst()
+        .flatMap(_ -> violation.diagram(work.kernel(), paper, detail))
+        .map(it -> it.lines().skip(1).toList())
+        .orElse(violation.lines().subList(1, violation.steps() + 1));
   }
 
   private static List<String> violations(CaseReport report) {
@@ -122,20 +137,30 @@ public final class ReportText {
     }
   }
 
-  /// Adds the section that names the properties that hold in each case that has them.
-  private void properties(Paper paper) {
+  /// Adds the sections that name the properties that hold in each case that has them.
+  private void properties() {
     var holds = new LinkedHashMap<String, Boolean>();
     reports.stream()
         .flatMap(report -> report.properties().stream())
         .filter(it -> !it.isReach())
         .forEach(it -> holds.merge(it.name(), it.holds() && it.decided(), Boolean::logicalAnd));
     holds.values().removeIf(it -> !it);
-    var names = "  " + String.join(", ", holds.keySet());
-    section(
-        "Properties that hold", holds.isEmpty() ? List.of() : Paper.wrap(names, paper.width(), 2));
+    var own =
+        holds.keySet().stream()
+            .collect(
+                Collectors.partitioningBy(
+                    name -> reports.stream().anyMatch(it -> it.work().properties().has(name))));
+    names("Properties that hold", own.getOrDefault(false, List.of()));
+    names("Properties of your file that hold", own.getOrDefault(true, List.of()));
   }
 
-  private void summary(Detail detail) {
+  private void names(String title, List<String> names) {
+    if (!names.isEmpty()) {
+      section(title, Paper.wrap("  " + String.join(", ", names), paper.width(), 2));
+    }
+  }
+
+  private void summary() {
     var verdicts =
         Arrays.stream(CaseVerdict.values())
             .filter(verdict -> of(verdict).findAny().isPresent())

@@ -146,7 +146,7 @@ public final class Course {
         own == null
             ? lessons.getFirst().parts().values().iterator().next().setup().model()
             : own.name();
-    data.put("title", models.containsKey(first) ? first : first.replaceFirst(".*[.$]", ""));
+    data.put("title", models.containsKey(first) ? first : ClassBinding.heading(first));
     if (models.isEmpty()) {
       return PageFile.of(data);
     }

@@ -317,6 +317,7 @@ final class CourseTest {
               Committed holds | Committed holds\\n- answer: yes | 8: answer: belongs only in ## Predict
               AllCommitted holds | Consistent fails | 7: goal: no order of steps reaches the goal
               AllCommitted holds | Consistent holds | 7: goal: it holds before the first step
+              manager.manager1 | manager1 | 16: goal: no variable manager1; write manager.manager1 for the state of that actor, or "manager1" for its address
               manager.manager1 | manger.manager1 | 16: goal: no variable manger, did you mean manager?
               ABORTED | ABORTD | 16: goal: no value "ABORTD", did you mean "ABORTED"?
               '"ABORTED"' | '"manger2"' | 16: goal: no value "manger2", did you mean "manager2"?
