@@ -39,18 +39,18 @@ class ResultsTextTest {
         """
         On 2 cores (Chip), 24 GB RAM, 90 ns memory latency, Java 25, Linux, initial load 0.0
 
-        tool                  model  states  transitions  seconds  states/s  peak MB
-        TLC, 2 workers        a A=1   1,000        4,000     10.0       100      300
-        explorer, 1 thread    a A=1   1,000        4,000      0.5     2,000      300
-        explorer, 2 threads   a A=1   1,000        4,000      0.2     5,000      300
-        explorer, 1 thread    b       9,000       36,000      3.0     3,000      300
-        explorer, 2 threads   b       9,000       36,000      2.0     4,500      300
-        one of two processes  b       9,000       36,000      4.0     2,250      300
-        one of two processes  b       9,000       36,000      4.0     2,250      300
-        explorer, 2 threads   f      99,000      396,000     50.0     1,980      300
-        TLC, 2 workers        c         100          400      1.0       100      300
-        conform               c         100          400      2.0        50      300
-        explorer, 2 threads   d          10           40      0.1       100      300
+        tool                  model  states    steps  seconds  states/s  peak MB
+        TLC, 2 workers        a A=1   1,000    4,000     10.0       100      300
+        explorer, 1 thread    a A=1   1,000    4,000      0.5     2,000      300
+        explorer, 2 threads   a A=1   1,000    4,000      0.2     5,000      300
+        explorer, 1 thread    b       9,000   36,000      3.0     3,000      300
+        explorer, 2 threads   b       9,000   36,000      2.0     4,500      300
+        one of two processes  b       9,000   36,000      4.0     2,250      300
+        one of two processes  b       9,000   36,000      4.0     2,250      300
+        explorer, 2 threads   f      99,000  396,000     50.0     1,980      300
+        TLC, 2 workers        c         100      400      1.0       100      300
+        conform               c         100      400      2.0        50      300
+        explorer, 2 threads   d          10       40      0.1       100      300
 
         With two threads each, the explorer visits 50 times as many distinct states per second as TLC.
         Two threads are 1.50 times as fast as one; two single-threaded processes together are 1.50 times as fast as one.
