@@ -111,6 +111,22 @@ final class ManualTest {
   }
 
   @Test
+  void theReadmeAndTheManualKeepTheirWordLimits() {
+    int readme = words(Page.read(Path.of("README.md")));
+    int manual =
+        Page.all().stream()
+            .filter(page -> page.file().startsWith("docs"))
+            .mapToInt(ManualTest::words)
+            .sum();
+    assertTrue(readme <= 700, "the README has " + readme + " words");
+    assertTrue(manual <= 38_000, "the manual has " + manual + " words; move details to Javadoc");
+  }
+
+  private static int words(Page page) {
+    return page.text().strip().split("\\s+", -1).length;
+  }
+
+  @Test
   void theCommandLinePageListsEveryCommand() {
     var page = Page.read(Path.of("docs/cli.md")).prose();
     assertEquals(
