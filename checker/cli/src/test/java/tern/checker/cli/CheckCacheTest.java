@@ -95,6 +95,20 @@ final class CheckCacheTest {
 
   @Test
   @Tag("exhaustive")
+  void aNamedPropertyThatHoldsIsListedApartAlsoFromTheCache() {
+    home.replace(
+        "spec/Reachability.tla",
+        "ReachExportLocking ==",
+        "SaneInv == budget.exports >= 0\nReachExportLocking ==");
+    home.replace("spec/models/tiny.cfg", "Repairs = {}", "Repairs = {}\nINVARIANT SaneInv");
+    assertSays("\nProperties of your file that hold\n  SaneInv\n", check(0));
+    var cached = check(0);
+    assertSays("(cached)", cached);
+    assertSays("\nProperties of your file that hold\n  SaneInv\n", cached);
+  }
+
+  @Test
+  @Tag("exhaustive")
   void aCacheThatCannotBeWrittenChangesNoVerdict() throws IOException {
     Files.createFile(home.file("cache"));
     var outcome = check(0);

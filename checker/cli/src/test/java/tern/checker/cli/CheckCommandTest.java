@@ -153,7 +153,9 @@ class CheckCommandTest {
   @Test
   void anUnknownModelGetsASuggestion() {
     assertRefused(MainTest.tern("check", "tinny"), "no model tinny, did you mean tiny?");
-    assertTrue(MainTest.tern("check", "bound").err().contains("bound; name an example ("));
+    assertRefused(
+        MainTest.tern("check", "bound"),
+        "no model bound; name an example (abd-register, paxos, paxos-retry, raft-election, raft-log, two-phase-commit), a model of Ceph from tern models, or your own protocol as FILE.java, FILE.tla or a class on --class-path");
   }
 
   @Test
@@ -191,6 +193,9 @@ class CheckCommandTest {
     assertContains("• export /a to r1: starts in DISCOVERING\n", outcome);
     assertContains("\n✗ IdleInv is violated.\n", outcome);
     assertContains("1 violated", outcome);
+    var trace = home.file("way.ndjson").toString();
+    assertEquals(0, MainTest.tern("find", "tiny", "r0 exporting /a", "--trace", trace).status());
+    assertContains("IdleInv was not evaluated", MainTest.tern("explain", trace));
     var explored = MainTest.tern("explore", "tiny", "--json");
     assertEquals(0, explored.status());
     assertContains("\"notChecked\":[\"IdleInv\"]", explored);

@@ -73,6 +73,7 @@ final class ExamplesTest {
   void symmetryListsLivenessAsNotChecked() {
     var outcome = tern("explore", "two-phase-commit", "--symmetry");
     assertEquals(0, outcome.status(), outcome.toString());
+    assertTrue(outcome.out().contains("hold (Consistent, AllCommitted) "), outcome.toString());
     assertTrue(outcome.out().contains("; not checked: NobodyWaits"), outcome.toString());
   }
 

@@ -33,6 +33,13 @@ class ExploreCommandTest {
   }
 
   @Test
+  void aCheckWithoutTlcNamesTheCommandThatDrawsItsFirstViolation() {
+    assertContains(
+        "\nFor a diagram: checker/tern find cancel --protocol seed 'any aborted on HandleExportCancelUnknown'\n",
+        MainTest.tern("check", "cancel", "--protocol", "seed", "--kernel-only"));
+  }
+
+  @Test
   void theSoundProtocolHolds() {
     var outcome = MainTest.tern("explore", "cancel", "--protocol", "sound", "--json");
     assertEquals(0, outcome.status(), outcome.err());
