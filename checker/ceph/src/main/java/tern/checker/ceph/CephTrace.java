@@ -55,12 +55,11 @@ public record CephTrace(ExplainedTrace account, Supplier<TraceDescription> story
 
   @Override
   public String diagram(Paper paper, Detail detail) {
-    var legend = account.legend();
-    if (detail == Detail.FULL) {
-      return Diagram.of(story.get(), legend, account.ending(), paper);
-    }
-    var heading = legend.isEmpty() ? legend : Legend.brief(account.head(), account.behaviour());
-    return Diagram.brief(story.get(), heading, account.ending(), paper);
+    var legend =
+        detail == Detail.FULL || account.legend().isEmpty()
+            ? account.legend()
+            : Legend.brief(account.head(), account.behaviour());
+    return Diagram.of(story.get(), legend, account.ending(), paper, detail);
   }
 
   @Override

@@ -27,7 +27,7 @@ final class ModelsCommand extends ListCommand {
       list(
           Stream.of(
               entry("FILE.java", "A protocol in Java; see docs/your-protocol.md."),
-              entry("CLASS", "The same, compiled, on --class-path."),
+              entry("CLASS", "A compiled protocol on --class-path."),
               entry("FILE.tla", "A TLA+ spec; see docs/your-spec.md."),
               entry("FILE.cfg", "Your own model of Ceph; see docs/verify.md.")));
       print(List.of("", "Models of Ceph"));

@@ -45,10 +45,7 @@ public record Counterexample(String property, List<ActionCall> trace) {
     }
     var story = TraceDescription.of(new ValuePath(machine.initial(), moves));
     var ending = new TraceConclusion(true, "✗ " + property + " is violated.");
-    return Optional.of(
-        detail == Detail.FULL
-            ? Diagram.of(story, List.of(), ending, paper)
-            : Diagram.brief(story, List.of(), ending, paper));
+    return Optional.of(Diagram.of(story, List.of(), ending, paper, detail));
   }
 
   /// Returns a heading with the property's name, followed by one line for each step.

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import tern.checker.binding.Detail;
 import tern.checker.binding.report.Mermaid;
 import tern.checker.binding.report.TraceConclusion;
 import tern.checker.ceph.describe.Participant;
@@ -35,11 +36,17 @@ public final class Diagram {
     return out.toString();
   }
 
-  /// Like [#of], without the reason for each step, the details of the outcome, and the list of
-  /// messages in flight.
-  public static String brief(
-      TraceDescription story, List<String> legend, TraceConclusion ending, Paper paper) {
-    return text(legend, sequence(story, Style.DENSE), ending.brief(), paper);
+  /// Returns the text in a chosen detail. A brief one omits the reason for each step, the details
+  /// of the outcome, and the list of messages in flight.
+  public static String of(
+      TraceDescription story,
+      List<String> legend,
+      TraceConclusion ending,
+      Paper paper,
+      Detail detail) {
+    return detail == Detail.FULL
+        ? of(story, legend, ending, paper)
+        : text(legend, sequence(story, Style.DENSE), ending.brief(), paper);
   }
 
   private static String text(

@@ -161,9 +161,7 @@ public final class LargeTrace {
                         .toList()));
     var story = TraceDescription.of(behaviour);
     var ending = TraceConclusions.at(behaviour.last(), List.of(breach), repairs);
-    return detail == Detail.FULL
-        ? Diagram.of(story, List.of(), ending, paper)
-        : Diagram.brief(story, List.of(), ending, paper);
+    return Diagram.of(story, List.of(), ending, paper, detail);
   }
 
   private static Cluster cut(Cluster cluster, Set<Object> nodes, Slice slice) {

@@ -39,7 +39,7 @@ public final class PageHint {
     print(String.join(" ", words), command.commandLine().getOut());
   }
 
-  /// Returns the hint that replaces this class's others where no browser is at hand.
+  /// Returns a hint that suggests a text diagram, for output that does not go to a terminal.
   public static String diagram(String command) {
     return Plain.of("For a diagram: " + Installation.COMMAND + " " + command);
   }

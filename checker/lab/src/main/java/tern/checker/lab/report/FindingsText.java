@@ -3,6 +3,7 @@ package tern.checker.lab.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import tern.checker.ceph.findings.Finding;
 import tern.checker.ceph.findings.ReplayedFinding;
@@ -24,9 +25,7 @@ public final class FindingsText {
         new ArrayList<>(List.of("Evidence for %s: %s.".formatted(name, evidence.summary())));
     lines.addAll(evidence.observations());
     evidence.crashes().forEach(crash -> lines.add("  " + crash));
-    Advice.remedy(finding)
-        .or(() -> Advice.warning(finding))
-        .ifPresent(remedy -> lines.add("Remedy: " + remedy));
+    remedy(finding).ifPresent(lines::add);
     Plans.allOf(name)
         .forEach(plan ->
             lines.add("Plan (tern ceph reproduce %s): %s".formatted(plan.finding(), plan.order())));
@@ -43,11 +42,13 @@ public final class FindingsText {
     lines.add("Repair %s: %s".formatted(finding.repair(), finding.repair().sentence()));
     var means = Plans.otherMeans(name).map(_ -> " The plan uses other means than this trace.");
     lines.add("Evidence: %s.%s".formatted(finding.evidence().summary(), means.orElse("")));
-    Advice.remedy(finding)
-        .or(() -> Advice.warning(finding))
-        .ifPresent(remedy -> lines.add("Remedy: " + remedy));
+    remedy(finding).ifPresent(lines::add);
     Plans.of(name).ifPresent(_ -> lines.add("To run it on real Ceph: tern ceph reproduce " + name));
     return lines;
+  }
+
+  private static Optional<String> remedy(Finding finding) {
+    return Advice.remedy(finding).or(() -> Advice.warning(finding)).map(it -> "Remedy: " + it);
   }
 
   /// Returns the notes that are printed with a finding's trace under `--verbose`.
