@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -66,6 +65,16 @@ class TimeLimitTest {
       gate.acquireUninterruptibly();
     }
     return true;
+  }
+
+  /// Sleeps for the whole time. `LockSupport.parkNanos` would return at once if one of the
+  /// explorer's locks had left the thread a permit.
+  private static void sleep(Duration time) {
+    try {
+      Thread.sleep(time);
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   private Counter blockingAt(int last) {
@@ -201,7 +210,7 @@ class TimeLimitTest {
 
   @Test
   void aSlowCallIsNoHang() {
-    var slow = new Counter(n -> LockSupport.parkNanos(n == 30 ? 60_000_000 : 0));
+    var slow = new Counter(n -> sleep(Duration.ofMillis(n == 30 ? 60 : 0)));
     assertThrows(UnboundedException.class, Check.of(slow).maxTime(Duration.ofMillis(20))::run);
   }
 
@@ -213,7 +222,7 @@ class TimeLimitTest {
           Fuzz.simulate(sim -> {
             int[] count = {0};
             begun.incrementAndGet();
-            LockSupport.parkNanos(2_000_000);
+            sleep(Duration.ofMillis(2));
             sim.node("a").step("Count", () -> count[0]++);
             return count;
           });
@@ -225,7 +234,7 @@ class TimeLimitTest {
 
   /// Takes a fifth of the limit, and counts the call.
   private static boolean dawdles(Duration limit, AtomicInteger calls) {
-    LockSupport.parkNanos(limit.toNanos() / 5);
+    sleep(limit.dividedBy(5));
     return calls.incrementAndGet() > 0;
   }
 
