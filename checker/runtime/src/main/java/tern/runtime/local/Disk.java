@@ -5,7 +5,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 
 /// The operation that syncs a file to disk. Replace it to simulate a slow or failing disk.
 @FunctionalInterface
@@ -38,7 +37,11 @@ public interface Disk {
   /// Returns a disk that waits for `delay` before each real sync.
   static Disk slow(Duration delay) {
     return file -> {
-      LockSupport.parkNanos(delay.toNanos());
+      try {
+        Thread.sleep(delay);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
       PLAIN.sync(file);
     };
   }
