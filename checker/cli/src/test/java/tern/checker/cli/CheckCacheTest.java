@@ -48,6 +48,13 @@ final class CheckCacheTest {
     return (ObjectNode) JsonMapper.builder().build().readTree(text);
   }
 
+  /// Defines an invariant in the spec, and names it in the model `tiny`.
+  private void addInvariant(String name, String formula) {
+    var next = "ReachExportLocking ==";
+    home.replace("spec/Reachability.tla", next, name + " == " + formula + "\n" + next);
+    home.replace("spec/models/tiny.cfg", "Repairs = {}", "Repairs = {}\nINVARIANT " + name);
+  }
+
   private static void assertSays(String text, Outcome outcome) {
     assertTrue(outcome.out().contains(text), outcome.toString());
   }
@@ -71,11 +78,7 @@ final class CheckCacheTest {
   @Test
   @Tag("exhaustive")
   void aViolationOfANamedPropertyIsNotCached() {
-    home.replace(
-        "spec/Reachability.tla",
-        "ReachExportLocking ==",
-        "IdleInv == \\A r \\in Ranks : mds[r].exports = Empty\nReachExportLocking ==");
-    home.replace("spec/models/tiny.cfg", "Repairs = {}", "Repairs = {}\nINVARIANT IdleInv");
+    addInvariant("IdleInv", "\\A r \\in Ranks : mds[r].exports = Empty");
     assertSays("tiny seed: IdleInv, in 1 step", check(1));
     assertFalse(Files.exists(home.file("cache")));
   }
@@ -83,11 +86,7 @@ final class CheckCacheTest {
   @Test
   @Tag("exhaustive")
   void aResultWithAWarningIsNotCached() {
-    home.replace(
-        "spec/Reachability.tla",
-        "ReachExportLocking ==",
-        "OddInv == Tail([[i \\in 1..2 |-> budget.exports] EXCEPT ![2] = -1])[1] >= 0\nReachExportLocking ==");
-    home.replace("spec/models/tiny.cfg", "Repairs = {}", "Repairs = {}\nINVARIANT OddInv");
+    addInvariant("OddInv", "Tail([[i \\in 1..2 |-> budget.exports] EXCEPT ![2] = -1])[1] >= 0");
     var warning = json(check(0, "--json")).at("/tlcWarnings/0").stringValue();
     assertTrue(warning.matches("Reachability.tla:\\d+: .*issue 1145.*"), warning);
     assertFalse(Files.exists(home.file("cache")));
@@ -96,11 +95,7 @@ final class CheckCacheTest {
   @Test
   @Tag("exhaustive")
   void aNamedPropertyThatHoldsIsListedApartAlsoFromTheCache() {
-    home.replace(
-        "spec/Reachability.tla",
-        "ReachExportLocking ==",
-        "SaneInv == budget.exports >= 0\nReachExportLocking ==");
-    home.replace("spec/models/tiny.cfg", "Repairs = {}", "Repairs = {}\nINVARIANT SaneInv");
+    addInvariant("SaneInv", "budget.exports >= 0");
     assertSays("\nProperties of your file that hold\n  SaneInv\n", check(0));
     var cached = check(0);
     assertSays("(cached)", cached);
