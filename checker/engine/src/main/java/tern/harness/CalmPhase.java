@@ -7,7 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Text;
@@ -20,8 +21,14 @@ final class CalmPhase<S> {
   private int steps = 10_000;
   private Duration time = ChronoUnit.FOREVER.getDuration();
 
-  /// Whether a phase has ended without a verdict. Copies share it.
-  private AtomicBoolean undecided = new AtomicBoolean();
+  /// What has happened in any phase. Copies share it.
+  private Set<Seen> seen = ConcurrentHashMap.newKeySet();
+
+  private enum Seen {
+    BEGUN,
+    FALSE_GOAL,
+    UNDECIDED
+  }
 
   /// Returns the properties that must become true.
   List<Property<S>> goals() {
@@ -51,16 +58,24 @@ final class CalmPhase<S> {
     copy.goals = goals;
     copy.steps = steps;
     copy.time = time;
-    copy.undecided = undecided;
+    copy.seen = seen;
     return copy;
   }
 
-  /// Returns a warning if a phase has ended without a verdict since the last call.
+  /// Returns a warning if the phases since the last call have left a goal undecided or untested.
   Optional<String> warning() {
-    return undecided.getAndSet(false)
-        ? Optional.of(
-            "a calm phase reached its limit after a wait, so its goals were not decided; call Simulator.waits to make that a violation")
-        : Optional.empty();
+    var all = Set.copyOf(seen);
+    seen.clear();
+    if (all.contains(Seen.UNDECIDED)) {
+      return Optional.of(
+          "a calm phase reached its limit after a wait, so its goals were not decided; call Simulator.waits to make that a violation");
+    } else if (goals.isEmpty() || all.contains(Seen.FALSE_GOAL)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        all.contains(Seen.BEGUN)
+            ? "each afterCalm property was true whenever a calm phase began, so no recovery was checked"
+            : "no walk reached its calm phase, so no afterCalm property was checked");
   }
 
   /// Runs the phase until each goal has been true, and adds the others to `violated`. It also adds
@@ -74,6 +89,7 @@ final class CalmPhase<S> {
       CurrentViolations violated,
       Runnable counter) {
     simulator.beginCalm();
+    seen.add(Seen.BEGUN);
     var waiting = new ArrayList<>(goals);
     var intact = new ArrayList<>(invariants);
     intact.removeIf(it -> it.kind() != Property.Kind.ALWAYS);
@@ -93,6 +109,7 @@ final class CalmPhase<S> {
       if (waiting.isEmpty() || Watchdog.isOverdue()) {
         return;
       }
+      seen.add(Seen.FALSE_GOAL);
       var next =
           simulator.enabled().stream()
               .filter(it -> it.due() != null)
@@ -104,7 +121,7 @@ final class CalmPhase<S> {
         if (!simulator.mustRecoverInTime()) {
           end += ", which is no violation after a wait; see Simulator.waits";
           waiting.clear();
-          undecided.set(true);
+          seen.add(Seen.UNDECIDED);
         }
       } else {
         counter.run();

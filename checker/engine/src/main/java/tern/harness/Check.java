@@ -341,12 +341,14 @@ public final class Check<S, E> {
   }
 
   /// Explores the protocol, and returns the result if every property holds. Intended for tests.
-  /// After a violation, the search stops as soon as it has checked 100,000 states in all.
+  /// After a violation, the search stops as soon as every property is violated, or it has checked
+  /// 100,000 states in all.
   ///
   /// @throws AssertionError with a diagram of each violation, or if there is no property to check
   public Result<S, E> requireHolds() {
     int states = Math.min(earlyStop.afterViolation(), EarlyStop.SMALL_SEARCH);
-    return run(new EarlyStop(earlyStop.depth(), states)).requireHolds();
+    boolean onlySafety = safety().size() == properties.size();
+    return run(new EarlyStop(earlyStop.depth(), states, onlySafety)).requireHolds();
   }
 
   /// Returns `result`, or throws an [UnboundedException] if its search has reached a limit without

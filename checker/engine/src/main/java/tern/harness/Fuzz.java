@@ -69,6 +69,7 @@ public final class Fuzz<S, E> {
   private volatile boolean lacksResults;
 
   private Supplier<List<String>> doubts = List::of;
+  private Supplier<Optional<String>> threadWarning = Optional::empty;
   private LongConsumer progress = unused -> {};
 
   private Fuzz(
@@ -98,7 +99,11 @@ public final class Fuzz<S, E> {
   /// Creates a fuzzer for a mutable system whose states cannot be copied. `start` must return a
   /// fresh instance in the initial state on each call.
   public static <S extends Simulation> Fuzz<S, String> of(Supplier<S> start) {
-    return new Fuzz<>((invariants, all) -> Replayer.of(start, invariants), List.of());
+    var doubts = new SimulationDoubts();
+    var fuzz =
+        new Fuzz<S, String>((invariants, all) -> Replayer.of(start, invariants, doubts), List.of());
+    fuzz.doubts = doubts::takeWarnings;
+    return fuzz;
   }
 
   /// Creates a fuzzer for real code that runs in a [Simulator]. For each walk, `start` adds the
@@ -106,13 +111,16 @@ public final class Fuzz<S, E> {
   /// [AutoCloseable], it is closed when its walk ends.
   public static <S> Fuzz<S, SimulatedStep> simulate(Function<Simulator, S> start) {
     var calm = new CalmPhase<S>();
+    var doubts = new SimulationDoubts();
     BiFunction<List<Property<S>>, List<Property<S>>, Replayer<S, SimulatedStep>> replayers =
         (invariants, all) -> {
-          var subject = new SimulatorSubject<>(start, invariants, calm.copy());
+          var subject = new SimulatorSubject<>(start, invariants, calm.copy(), doubts);
           return new Replayer<>(subject, subject::run);
         };
     var fuzz = new Fuzz<>(replayers, List.of());
     fuzz.calm = calm;
+    fuzz.doubts = doubts::takeWarnings;
+    fuzz.threadWarning = doubts::threadWarning;
     return fuzz;
   }
 
@@ -278,7 +286,9 @@ public final class Fuzz<S, E> {
         progress.accept(campaign.events());
         return done.getAsBoolean();
       });
-      campaign.watch(() -> replayer().difference(campaign.longest())).ifPresent(notes::add);
+      campaign
+          .watch(() -> replayer().difference(campaign.longest()))
+          .ifPresent(it -> notes.add(FuzzResult.WARNING + it));
     } catch (OutOfMemoryError e) {
       if (triage.found().isEmpty()) {
         e.addSuppressed(
@@ -390,7 +400,7 @@ public final class Fuzz<S, E> {
   /// Returns a sampler that generates random schedules of the protocol one at a time, and checks
   /// this fuzzer's `always` properties on each.
   public Sampler<S, E> sampler() {
-    return new Sampler<>(replayer(), declarationWarnings());
+    return new Sampler<>(replayer(), declarationWarnings(), threadWarning);
   }
 
   private Replayer<S, E> replayer() {

@@ -55,8 +55,8 @@ public record FuzzResult<S, E>(
         .toList();
   }
 
-  /// Returns this result if the run found no violation. Intended for tests. Prints any warnings on
-  /// standard error, as a test that passes shows nothing else.
+  /// Returns this result if the run found no violation. Intended for tests. Prints any warnings and
+  /// the [#unreached] properties on standard error, as a test that passes shows nothing else.
   ///
   /// @throws AssertionError with a diagram of each violation and the random seed
   public FuzzResult<S, E> requireHolds() {
@@ -65,6 +65,10 @@ public record FuzzResult<S, E>(
       throw new AssertionError(("\n" + this + "\n" + commands).stripTrailing());
     }
     warnings().forEach(it -> System.err.println(WARNING + Plain.of(it) + "."));
+    if (!unreached.isEmpty()) {
+      System.err.println(
+          WARNING + "no walk reached " + Plain.of(String.join(", ", unreached)) + ".");
+    }
     return this;
   }
 

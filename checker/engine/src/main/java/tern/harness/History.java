@@ -57,6 +57,7 @@ public final class History<O, R extends @Nullable Object> {
   private record Recorded(@Nullable Object value, long fingerprint) {}
 
   private int time;
+  private boolean hasResult;
 
   /// The model of the last check, or null if an operation has ended since.
   private @Nullable Sequential<?, O, R> checked;
@@ -97,6 +98,7 @@ public final class History<O, R extends @Nullable Object> {
   /// @throws IllegalStateException if the client has no pending operation
   public synchronized void complete(Object client, R result) {
     end(client, "completes", result);
+    hasResult = true;
   }
 
   /// Records that a client's pending operation has surely had no effect, and never will, as when
@@ -179,7 +181,7 @@ public final class History<O, R extends @Nullable Object> {
   }
 
   private synchronized List<String> warnings() {
-    return calls().stream().anyMatch(Call::isComplete) ? List.of() : List.of(NO_RESULT);
+    return hasResult || SimulationDoubts.isSimulating() ? List.of() : List.of(NO_RESULT);
   }
 
   /// Checks that this history is linearizable. Intended for tests. Prints a warning on standard
@@ -191,6 +193,7 @@ public final class History<O, R extends @Nullable Object> {
   }
 
   private synchronized Optional<Linearizer.Failure<O, R>> failure(Sequential<?, O, R> model) {
+    SimulationDoubts.noteHistory(hasResult);
     if (!model.equals(checked)) {
       remember(model, Linearizer.check(calls(), model, () -> {}));
     }

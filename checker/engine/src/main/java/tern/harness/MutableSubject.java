@@ -13,6 +13,7 @@ import tern.harness.Property.Kind;
 /// no steps until it is reset.
 abstract class MutableSubject<S> implements Subject {
   final List<Property<S>> invariants;
+  final SimulationDoubts doubts;
   final CurrentViolations violated = new CurrentViolations();
 
   /// The instance of the current walk, or null if the walk has ended or could not begin.
@@ -22,8 +23,9 @@ abstract class MutableSubject<S> implements Subject {
   private long outline;
   private boolean failed;
 
-  MutableSubject(List<Property<S>> invariants) {
+  MutableSubject(List<Property<S>> invariants, SimulationDoubts doubts) {
     this.invariants = invariants;
+    this.doubts = doubts;
     for (var it : invariants) {
       if (it.kind() == Kind.EVERY_STEP) {
         throw new InvalidProtocolException(
@@ -56,7 +58,7 @@ abstract class MutableSubject<S> implements Subject {
     violated.clear();
     failed = false;
     try {
-      change.run();
+      doubts.during(change);
       enabled = isOver() ? List.of() : list(instance());
       if (enabled.isEmpty() && !isOver()) {
         test(Kind.NO_DEADLOCK);
@@ -108,7 +110,13 @@ abstract class MutableSubject<S> implements Subject {
     } catch (Throwable e) {
       violated.add(CLOSE, e);
     }
+    if (last != null) {
+      closed();
+    }
   }
+
+  /// Runs after a walk's instance has been closed.
+  void closed() {}
 
   @Override
   public final int steps() {

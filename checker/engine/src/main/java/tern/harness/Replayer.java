@@ -60,8 +60,8 @@ final class Replayer<S, E> {
   }
 
   static <S extends Simulation> Replayer<S, String> of(
-      Supplier<S> start, List<Property<S>> invariants) {
-    var simulated = new SimulationSubject<>(start, invariants);
+      Supplier<S> start, List<Property<S>> invariants, SimulationDoubts doubts) {
+    var simulated = new SimulationSubject<>(start, invariants, doubts);
     return new Replayer<>(simulated, simulated::run);
   }
 
@@ -205,7 +205,7 @@ final class Replayer<S, E> {
     return IntStream.range(0, Math.min(one.size(), other.size()))
         .filter(i -> !one.get(i).equals(other.get(i)))
         .mapToObj(i ->
-            "Two replays of the same steps differed %s: %s"
+            "two replays of the same steps differed %s: %s"
                 .formatted(i == 0 ? "at the start" : "after step " + i, notDeterministic()))
         .findFirst();
   }

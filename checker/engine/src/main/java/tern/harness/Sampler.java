@@ -3,9 +3,11 @@ package tern.harness;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
@@ -25,7 +27,11 @@ public final class Sampler<S, E> {
   /// The warnings that no schedule has printed yet.
   private final Queue<String> warnings;
 
-  Sampler(Replayer<S, E> replayer, List<String> warnings) {
+  /// The source of a warning that only the walks can give rise to.
+  private Supplier<Optional<String>> laterWarning;
+
+  Sampler(Replayer<S, E> replayer, List<String> warnings, Supplier<Optional<String>> laterWarning) {
+    this.laterWarning = laterWarning;
     this.warnings = new ConcurrentLinkedQueue<>(warnings);
     this.replayer = replayer;
     this.subject = replayer.subject;
@@ -33,7 +39,14 @@ public final class Sampler<S, E> {
 
   /// Returns a random schedule of at most `steps` steps. The same seed gives the same schedule.
   public Schedule<S, E> draw(long seed, int steps) {
-    return replayer.observe(() -> walk(seed, steps)).warning(warnings);
+    var schedule = replayer.observe(() -> walk(seed, steps));
+    laterWarning
+        .get()
+        .ifPresent(it -> {
+          warnings.add(it);
+          laterWarning = Optional::empty;
+        });
+    return schedule.warning(warnings);
   }
 
   private List<String> walk(long seed, int steps) {

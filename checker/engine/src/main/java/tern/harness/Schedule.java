@@ -119,7 +119,8 @@ public final class Schedule<S, E> {
   @Internal
   public String ending() {
     return conclusion()
-        + steps.stream().map(Plain::literal).collect(joining(", ", "Again: .replay(", ")\n"));
+        + steps.stream().map(Plain::literal).collect(joining(", ", "Again: .replay(", ")"))
+        + (holds() ? "\n" : ".requireHolds()\n");
   }
 
   @Override

@@ -49,7 +49,7 @@ public final class SimulatedNetwork<M> {
   /// Allows a fault for as long as a budget lasts. [Fault#REORDER] moves the first message of a
   /// channel behind the others, and adds nothing to an unordered network.
   public SimulatedNetwork<M> allow(Fault fault, Budget budget) {
-    faults.put(fault, Objects.requireNonNull(budget, "budget"));
+    simulator.noteReplaced(faults.put(fault, Objects.requireNonNull(budget, "budget")), "allow()");
     return this;
   }
 
@@ -69,12 +69,14 @@ public final class SimulatedNetwork<M> {
 
   /// Sets or replaces the handler that receives a node's messages, each with its sender.
   public void listen(SimulatedNode node, BiConsumer<SimulatedNode, ? super M> handler) {
-    listeners.put(own(node), Objects.requireNonNull(handler, "handler"));
+    var former = listeners.put(own(node), Objects.requireNonNull(handler, "handler"));
+    simulator.noteReplaced(former, "listen()");
   }
 
   /// Sends a message. A node may send to itself. A node that is down sends nothing.
   public void send(SimulatedNode from, SimulatedNode to, M message) {
     Objects.requireNonNull(message, "message");
+    simulator.checkThread();
     var channel = channel(own(from), own(to));
     if (from.isUp()) {
       var recorder = simulator.recorder;

@@ -49,6 +49,7 @@ public final class SimulatedNode implements Executor {
 
     /// Cancels the timer, unless it has fired already.
     public void cancel() {
+      simulator.checkThread();
       timers.remove(this);
     }
 
@@ -74,6 +75,7 @@ public final class SimulatedNode implements Executor {
     private @Nullable Budget budget;
     private Kind kind = Kind.PLAIN;
     private boolean fair;
+    private boolean isNoted;
     private Duration taken = simulator.now();
 
     private Action(Object event, Runnable effect) {
@@ -135,6 +137,7 @@ public final class SimulatedNode implements Executor {
   /// other steps come first, [#schedule] it without a delay. A node that is down ignores the task.
   @Override
   public void execute(Runnable task) {
+    simulator.checkThread();
     if (up) {
       simulator.tasks.add(task);
     }
@@ -146,10 +149,12 @@ public final class SimulatedNode implements Executor {
   /// @param timer the timer's name in steps, such as `Heartbeat`; several timers may share it
   /// @param delay the time from now; a negative delay counts as zero
   public Alarm schedule(String timer, Duration delay, Runnable task) {
+    simulator.checkThread();
     var alarm =
         new Alarm(timer, simulator.now().plus(delay.isNegative() ? Duration.ZERO : delay), task);
     if (up) {
       timers.add(alarm);
+      simulator.doubts.noteOffered(timer);
     }
     return alarm;
   }
@@ -174,6 +179,7 @@ public final class SimulatedNode implements Executor {
   /// @param crash discards whatever the node has not made durable
   /// @param restart starts the node's code again
   public void crashes(Budget budget, Runnable crash, Runnable restart) {
+    simulator.noteReplaced(crashes, "crashes()");
     crashes = new Crashes(budget, crash, restart);
   }
 
@@ -195,6 +201,10 @@ public final class SimulatedNode implements Executor {
       steps.add(local(event, next.label, null, Kind.TIMER, due, next::fire));
     }
     for (var it : actions) {
+      if (!it.isNoted && (it.budget == null || it.budget.left() > 0)) {
+        it.isNoted = true; // a budget of zero switches a step off on purpose
+        simulator.doubts.noteOffered(it.label);
+      }
       if (up && (it.budget == null || it.budget.left() > 0) && it.guard.getAsBoolean()) {
         var due = it.fair ? it.taken.plus(Simulator.LATENCY) : null;
         var event = new SimulatedStep.Local(name, it.event);

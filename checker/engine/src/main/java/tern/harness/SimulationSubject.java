@@ -27,8 +27,8 @@ final class SimulationSubject<S extends Simulation> extends MutableSubject<S> {
 
   private List<Object> beginning = List.of();
 
-  SimulationSubject(Supplier<S> start, List<Property<S>> invariants) {
-    super(invariants);
+  SimulationSubject(Supplier<S> start, List<Property<S>> invariants, SimulationDoubts doubts) {
+    super(invariants, doubts);
     this.start = start;
   }
 
@@ -88,7 +88,7 @@ final class SimulationSubject<S extends Simulation> extends MutableSubject<S> {
 
   @Override
   public Subject fork() {
-    return new SimulationSubject<>(start, invariants);
+    return new SimulationSubject<>(start, invariants, doubts);
   }
 
   /// Replays the named steps on a fresh simulation.

@@ -50,11 +50,15 @@ public final class Simulator {
   /// The record from which a diagram is drawn, or null while the fuzzer searches.
   final @Nullable SimulatorRecorder recorder;
 
+  final SimulationDoubts doubts;
+  private volatile Thread thread = Thread.currentThread();
   private final SplittableRandom seeds;
   private final Set<String> budgets = new HashSet<>();
   private @Nullable SimulatedNetwork<?> network;
   private @Nullable Supplier<String> outline;
   private Duration now = Duration.ZERO;
+  private boolean begun;
+  private boolean ended;
   private boolean calm;
   private boolean random;
   private boolean readsClock;
@@ -90,7 +94,8 @@ public final class Simulator {
     }
   }
 
-  Simulator(int seed, @Nullable SimulatorRecorder recorder) {
+  Simulator(int seed, @Nullable SimulatorRecorder recorder, SimulationDoubts doubts) {
+    this.doubts = doubts;
     this.seeds = new SplittableRandom(seed);
     this.recorder = recorder;
   }
@@ -145,7 +150,11 @@ public final class Simulator {
   /// two steps, by a step such as `Wait(300 ms)`; see [#waits].
   public Clock clock() {
     readsClock = true;
-    InstantSource source = () -> START.plus(now);
+    InstantSource source =
+        () -> {
+          checkWalk();
+          return START.plus(now);
+        };
     return source.withZone(ZoneOffset.UTC);
   }
 
@@ -197,6 +206,42 @@ public final class Simulator {
     return calm;
   }
 
+  /// Makes the current thread the one that runs the walk.
+  void adoptThread() {
+    if (!thread.equals(Thread.currentThread())) {
+      thread = Thread.currentThread();
+    }
+  }
+
+  /// Notes a call from any other thread. An exception would be swallowed by a thread pool.
+  void checkThread() {
+    if (!checkWalk() && !thread.equals(Thread.currentThread())) {
+      doubts.noteForeignCall();
+    }
+  }
+
+  /// Notes that a later walk uses this simulator, and returns whether one does.
+  private boolean checkWalk() {
+    boolean isStale = ended && SimulationDoubts.isSimulating();
+    if (isStale) {
+      doubts.noteMistake(
+          "a walk has used a clock or a node of an earlier walk, where time stands still; keep nothing of a simulation in a static field");
+    }
+    return isStale;
+  }
+
+  /// Notes that the setup has replaced one of its own declarations, which therefore never runs.
+  void noteReplaced(@Nullable Object former, String call) {
+    if (former != null && !begun) {
+      doubts.noteMistake("a second call of " + call + " has replaced the first, which never ran");
+    }
+  }
+
+  /// Marks the walk as over, once its instance has been closed.
+  void end() {
+    ended = true;
+  }
+
   void beginCalm() {
     calm = true;
   }
@@ -229,6 +274,8 @@ public final class Simulator {
   }
 
   void take(EnabledStep step) {
+    begun = true;
+    doubts.noteTaken(step);
     if (step.budget() != null) {
       step.budget().left--;
     }
@@ -239,7 +286,7 @@ public final class Simulator {
     runTasks();
     timelines.add(step);
     if (recorder != null) {
-      recorder.end(step.node());
+      recorder.end(nodes);
     }
   }
 

@@ -46,11 +46,8 @@ final class SimulatorPage {
     }
     step.losses.forEach(letters::remove);
     letters.addAll(step.adds);
-    if (step.down) {
-      cards.set(step.node, Map.of("", "crashed"));
-    } else if (step.view != null) {
-      cards.set(step.node, card(step.view));
-    }
+    step.down.forEach(node -> cards.set(node, Map.of("", "crashed")));
+    step.views.forEach((node, view) -> cards.set(node, card(view)));
     int at = step.kind == null ? Caption.NO_NODE : step.node;
     var caption =
         Caption.of(step.name, at, requireNonNullElse(step.kind, Kind.WORLD), letter, step.fate);

@@ -55,10 +55,11 @@ final class SimulatorRecorder {
     final List<InFlightMessage> adds = new ArrayList<>();
     final List<InFlightMessage> losses = new ArrayList<>();
 
-    /// The node's view after the step, if it is up and the step has ended.
-    @Nullable Object view;
+    /// The views that the step has changed, and those of restarted nodes, by the node's index.
+    final Map<Integer, @Nullable Object> views = new HashMap<>();
 
-    boolean down;
+    /// The indexes of the nodes that are down after the step.
+    final Set<Integer> down = new HashSet<>();
 
     Entry(String name, int node) {
       this.name = name;
@@ -118,18 +119,27 @@ final class SimulatorRecorder {
     return new InFlightMessage(message.from(), to, PageState.brief(message.message()));
   }
 
-  /// Records how the current step has changed the view of its node.
-  void end(SimulatedNode node) {
-    if (node.isUp()) {
-      var view = safely(node.view);
-      current.changes.addAll(Differences.between(views.getOrDefault(node, view), view));
-      views.put(node, view);
-      current.view = view;
-      down.remove(node);
-    } else {
-      down.add(node);
+  /// Records how the current step has changed the views. It may change those of other nodes too.
+  void end(List<SimulatedNode> nodes) {
+    for (var node : nodes) {
+      if (node.isUp()) {
+        compareView(node);
+      } else {
+        down.add(node);
+        current.down.add(node.index);
+      }
     }
-    current.down = !node.isUp();
+  }
+
+  private void compareView(SimulatedNode node) {
+    var view = safely(node.view);
+    var changes = Differences.between(views.getOrDefault(node, view), view);
+    boolean isOwn = node.index == current.node && current.kind != null;
+    changes.forEach(it -> note(isOwn ? it : "at " + node + ", " + it));
+    views.put(node, view);
+    if (down.remove(node) || isOwn || !changes.isEmpty()) {
+      current.views.put(node.index, view);
+    }
   }
 
   /// Calls a user's function that only diagrams need, so that its failure changes no verdict.

@@ -29,7 +29,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   private final CalmPhase<S> calm;
   private final Map<Identity, Choice> choices = new HashMap<>();
   private final Map<List<Integer>, Integer> channels = new HashMap<>();
-  private Simulator simulator = new Simulator(0, null);
+  private Simulator simulator = new Simulator(0, null, doubts);
   private List<EnabledStep> enabled = List.of();
   private @Nullable SimulatorRecorder recorder;
   private boolean begun;
@@ -46,8 +46,12 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   private record Identity(
       String verb, String from, String node, String label, int twins, Choice.Kind kind) {}
 
-  SimulatorSubject(Function<Simulator, S> start, List<Property<S>> invariants, CalmPhase<S> calm) {
-    super(invariants);
+  SimulatorSubject(
+      Function<Simulator, S> start,
+      List<Property<S>> invariants,
+      CalmPhase<S> calm,
+      SimulationDoubts doubts) {
+    super(invariants, doubts);
     this.start = start;
     this.calm = calm;
   }
@@ -61,7 +65,8 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
 
   private void create(int seed) {
     usesRandom |= simulator.usesRandom();
-    var fresh = new Simulator(seed, recorder);
+    end();
+    var fresh = new Simulator(seed, recorder, doubts);
     simulator = fresh;
     begin(
         () -> start.apply(fresh),
@@ -78,6 +83,10 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   public void take(int step) {
     begun = true;
     work = 1;
+    simulator.adoptThread();
+    if (step >= steps()) {
+      doubts.noteIdleStep();
+    }
     if (step < steps()) {
       var it = enabled.get(step);
       advance(() -> {
@@ -97,6 +106,9 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
           recorder.note("the time passes at all nodes");
         }
         simulator.pass(time);
+        if (recorder != null) {
+          recorder.end(simulator.nodes);
+        }
         testInvariants();
       });
     } else {
@@ -108,6 +120,11 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
         calm.run(simulator, instance(), invariants, violated, () -> work++);
       });
     }
+  }
+
+  @Override
+  void closed() {
+    simulator.end();
   }
 
   @Override
@@ -239,7 +256,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
 
   @Override
   public Subject fork() {
-    return new SimulatorSubject<>(start, invariants, calm);
+    return new SimulatorSubject<>(start, invariants, calm, doubts);
   }
 
   /// Replays the named steps on a fresh simulation, and records them for a diagram.

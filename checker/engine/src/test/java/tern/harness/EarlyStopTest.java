@@ -62,9 +62,23 @@ class EarlyStopTest {
   }
 
   @Test
-  void requireHoldsFinishesASmallSearch() {
+  void requireHoldsStopsOnceEveryPropertyIsViolated() {
+    var check = tree().always("Early", n -> n != 5).always("Late", n -> n != 99);
+
+    var message =
+        String.valueOf(assertThrows(AssertionError.class, check::requireHolds).getMessage());
+
+    assertTrue(message.contains("199 states, 198 steps, depth 7, incomplete: 2 violated"), message);
+  }
+
+  @Test
+  void requireHoldsFinishesASmallSearchInWhichAPropertyHolds() {
     var check =
-        tree().bound(n -> n < 100).always("Early", n -> n != 5).always("Late", n -> n != 99);
+        tree()
+            .bound(n -> n < 100)
+            .always("Early", n -> n != 5)
+            .always("Late", n -> n != 99)
+            .always("Positive", n -> n > 0);
 
     var message =
         String.valueOf(assertThrows(AssertionError.class, check::requireHolds).getMessage());

@@ -227,7 +227,7 @@ class FuzzMistakesTest {
         };
     var printed = Fuzz.of(() -> talker).replay(text).toString();
     assertEquals(
-        "Again: .replay(\"\\\"\\\\u000a\\n\\r\\u001b[31m\\u202e\\ud800\\udb40\\udc01 é😀\")",
+        "Again: .replay(\"\\\"\\\\u000a\\n\\r\\u001b[31m\\u202e\\ud800\\udb40\\udc01 é😀\").requireHolds()",
         printed.lines().toList().getLast());
     assertEquals(Plain.of(printed, "\n"), printed);
   }

@@ -291,7 +291,7 @@ class SimulatorTest {
               │                  │   • b: <<2>>
         The calm phase ends after 1 ms of simulated time: no fair step is enabled.
         ✗ Arrives, after 3 steps
-        Again: .replay("Send at a", "Lose(a, b, Note)", "Calm")
+        Again: .replay("Send at a", "Lose(a, b, Note)", "Calm").requireHolds()
         """,
         fuzz.replay("Send at a", "Lose(a, b, Note)", "Calm").toString());
   }

@@ -4,8 +4,9 @@ package tern.checker.engine;
 ///
 /// @param depth the number of breadth-first levels to check; the initial states are level 1
 /// @param afterViolation the number of states to check before a violation stops the search
+/// @param whenAllViolated whether the search stops as soon as every question is violated
 @Internal
-public record EarlyStop(int depth, int afterViolation) {
+public record EarlyStop(int depth, int afterViolation, boolean whenAllViolated) {
   /// No condition.
   public static final EarlyStop NEVER = new EarlyStop(Integer.MAX_VALUE, Integer.MAX_VALUE);
 
@@ -16,5 +17,9 @@ public record EarlyStop(int depth, int afterViolation) {
     if (depth < 1) {
       throw new IllegalArgumentException("the depth must be at least 1: " + depth);
     }
+  }
+
+  public EarlyStop(int depth, int afterViolation) {
+    this(depth, afterViolation, false);
   }
 }

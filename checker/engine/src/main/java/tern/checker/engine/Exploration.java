@@ -242,7 +242,10 @@ final class Exploration<S, N, M, E> {
   /// Returns the reason to stop after the states expanded so far, or null. Unlike the limits on
   /// time and memory, these reasons give the same graph in every run.
   private @Nullable Stop reasonToStop() {
-    if (graph.expanded() >= earlyStop.afterViolation() && violations.anyBelow(graph.expanded())) {
+    int expanded = graph.expanded();
+    if ((expanded >= earlyStop.afterViolation()
+            && (violations.anyBelow(expanded) || progress.knowsViolation()))
+        || (earlyStop.whenAllViolated() && violations.allBelow(expanded))) {
       return Stop.VIOLATION;
     }
     if (limitMonitor.isTooMany(graph.size())) {

@@ -19,4 +19,10 @@ public interface ExploreProgress {
   /// The graph does not grow during this call.
   @Internal
   default void found(String violation, StateGraph<?, ?> graph) {}
+
+  /// Whether a violation has been found beside the search, which counts for an [EarlyStop].
+  @Internal
+  default boolean knowsViolation() {
+    return false;
+  }
 }

@@ -22,6 +22,11 @@ final class ViolationWatch {
   private final TreeMap<Integer, List<String>> unreported = new TreeMap<>();
   private int first = Integer.MAX_VALUE;
 
+  /// The number of violated questions, and the last state that is the first to violate one.
+  private int violated;
+
+  private int last;
+
   ViolationWatch(List<? extends Question<?, ?>> questions) {
     this.questions = questions;
     for (int i = 0; i < questions.size(); i++) {
@@ -42,6 +47,8 @@ final class ViolationWatch {
         .firstFalse(open)
         .forEach((question, state) -> {
           open.clear(question);
+          violated++;
+          last = Math.max(last, state);
           add(questions.get(question).name(), state);
         });
   }
@@ -56,6 +63,11 @@ final class ViolationWatch {
   /// Whether a state whose number is below `states` has a violation.
   boolean anyBelow(int states) {
     return first < states;
+  }
+
+  /// Whether each question is violated in a state whose number is below `states`.
+  boolean allBelow(int states) {
+    return violated > 0 && violated == questions.size() && last < states;
   }
 
   /// Passes on the names of the new violations in the states whose numbers are below `states`.

@@ -22,6 +22,7 @@ import tern.checker.engine.ExploreProgress;
 import tern.checker.engine.Explorer;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Renamed;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
 import tern.checker.engine.guard.Guard;
@@ -243,12 +244,26 @@ public final class PageGraph<S, N, M, E> {
           edges.stream()
               .filter(it -> PageStates.tight(it.title()).equals(PageStates.tight(title)))
               .findFirst()
+              .or(() -> renamed(end(path), title))
               .orElseThrow(() ->
                   new NotEnabled(
                       path.size(), title.strip(), edges.stream().map(Edge::title).toList())));
     }
     Watchdog.at(titles);
     return path;
+  }
+
+  /// Returns a step that has the effect of the one that once had this title.
+  private Optional<Edge> renamed(Vertex from, String title) {
+    var parts = from.parts;
+    return parts == null
+        ? Optional.empty()
+        : Renamed.former(protocol).stream()
+            .flatMap(it -> new PageStates<>(it, List.of()).visit(parts).exits().entrySet().stream())
+            .filter(it -> PageStates.tight(it.getKey()).equals(PageStates.tight(title)))
+            .flatMap(old ->
+                from.edges().stream().filter(it -> old.getValue().next().equals(it.to.parts)))
+            .findFirst();
   }
 
   /// Searches breadth-first until it finds a state that satisfies `goal`. Returns the states in the
@@ -395,8 +410,7 @@ public final class PageGraph<S, N, M, E> {
       throw graph.hang().get();
     }
     boolean whole = graph.complete() && goal.isEmpty() && start.equals(root);
-    var claims =
-        whole && hasLiveness() ? claims(Check.of(protocol).within(limits).evaluate(graph)) : null;
+    var claims = whole && hasLiveness() ? claims(liveness().within(limits).evaluate(graph)) : null;
     Watchdog.at(titles);
     var way = search.way().map(it -> titles(start, PageTrace.follow(ahead, it)));
     int states = graph.expanded() - graph.outside();
@@ -410,6 +424,11 @@ public final class PageGraph<S, N, M, E> {
             claims));
   }
 
+  /// Returns the check of the liveness properties. The page's searches leave out those of steps.
+  private Check<S, E> liveness() {
+    return Check.of(protocol).onlyLiveness();
+  }
+
   private boolean hasLiveness() {
     return scenes.properties.stream().anyMatch(it -> it.kind().isLiveness());
   }
@@ -421,7 +440,7 @@ public final class PageGraph<S, N, M, E> {
   /// Returns the properties, with the verdicts on liveness if the graph is whole.
   private List<Claim> claims() {
     return open.contains(root) && hasLiveness()
-        ? claims(Check.of(protocol).evaluate(explored == null ? explore(root) : explored))
+        ? claims(liveness().evaluate(explored == null ? explore(root) : explored))
         : undecided();
   }
 

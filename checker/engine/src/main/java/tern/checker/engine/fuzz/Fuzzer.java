@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Strategy;
@@ -58,7 +59,7 @@ final class Fuzzer {
   long events;
   long walks;
 
-  /// Whether a walk has run out of steps, rather than into a limit.
+  /// Whether a walk has run out of steps rather than into a limit, or no limit would let it end.
   boolean hasEnded;
 
   /// The part of `events` that calm phases have taken.
@@ -108,6 +109,14 @@ final class Fuzzer {
     }
   }
 
+  /// Whether a timer that has fired in this walk is set again.
+  private boolean hasPeriodicTimer() {
+    return IntStream.range(0, subject.steps())
+        .mapToObj(subject::choice)
+        .anyMatch(
+            it -> it.kind() == Subject.Choice.Kind.TIMER && trail.schedule().contains(it.name()));
+  }
+
   private void walk() {
     walks++;
     limit = plan.steps();
@@ -140,7 +149,7 @@ final class Fuzzer {
     while (waits() || (goesOn() && step())) {
       longest = trail.length > longest.length ? trail : longest;
     }
-    hasEnded |= subject.steps() == 0 || goesOn();
+    hasEnded = hasEnded || subject.steps() == 0 || goesOn() || hasPeriodicTimer();
     endInCalm();
     if (stalls == null && strategy == Strategy.GUIDED && subject.nodes().size() > 1) {
       stalls = new StallSearch(this, subject, plan.threads(), random);
@@ -170,9 +179,10 @@ final class Fuzzer {
   /// Runs the calm phase, if there is one, unless such phases have had their share of the events.
   private void endInCalm() {
     int calm = subject.calm();
-    if (calm >= 0 && (isCalmDue() || subject.steps() == 0)) {
+    boolean isFree = subject.steps() == 0; // or short walks would leave no share for early phases
+    if (calm >= 0 && (isCalmDue() || isFree)) {
       take(calm);
-      calmEvents += subject.work();
+      calmEvents += isFree ? 0 : subject.work();
     }
   }
 

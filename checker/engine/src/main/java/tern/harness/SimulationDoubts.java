@@ -1,0 +1,130 @@
+package tern.harness;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import org.jspecify.annotations.Nullable;
+
+/// Collects the reasons to doubt the walks of mutable code. All walks of one [Fuzz] share an
+/// instance. This class is thread-safe.
+final class SimulationDoubts {
+  /// The instance for which the current thread takes a step, if any.
+  private static final ThreadLocal<@Nullable SimulationDoubts> CURRENT = new ThreadLocal<>();
+
+  private volatile @Nullable String foreignThread;
+  private volatile boolean hasHistory;
+  private volatile boolean hasResult;
+
+  /// Whether a walk has taken each timer and each step that the code has offered, by its first
+  /// word.
+  private final Map<String, Boolean> taken = new ConcurrentHashMap<>();
+
+  /// Whether a walk has had a seed, a wait or a calm phase, which need not run any of the code.
+  private volatile boolean hasIdled;
+
+  private volatile boolean hasStep;
+
+  /// The mistakes in setting up a simulation, each as a warning.
+  private final Set<String> mistakes = new ConcurrentSkipListSet<>();
+
+  /// Runs a step with its test of the invariants, and notes the histories that they check.
+  void during(Runnable step) {
+    CURRENT.set(this);
+    try {
+      step.run();
+    } finally {
+      CURRENT.set(null);
+    }
+  }
+
+  /// Notes the check of a history, if it is a part of a simulation's step.
+  static void noteHistory(boolean hasResult) {
+    var doubts = CURRENT.get();
+    if (doubts != null && !doubts.hasResult) {
+      doubts.hasHistory = true;
+      if (hasResult) {
+        doubts.hasResult = true;
+      }
+    }
+  }
+
+  /// Whether the current thread runs a simulation, which reports on its histories at the end.
+  static boolean isSimulating() {
+    return CURRENT.get() != null;
+  }
+
+  void noteMistake(String warning) {
+    mistakes.add(warning);
+  }
+
+  /// Notes that a thread has called the simulator, although another one runs the walk.
+  void noteForeignCall() {
+    foreignThread = Thread.currentThread().getName();
+  }
+
+  /// Notes that the code has set a timer, or declared a step.
+  void noteOffered(String label) {
+    taken.putIfAbsent(firstWord(label), false);
+  }
+
+  void noteTaken(EnabledStep step) {
+    if (!hasStep) {
+      hasStep = true;
+    }
+    if (step.from() == null && !step.label().isEmpty()) {
+      taken.replace(firstWord(step.label()), false, true);
+    }
+  }
+
+  void noteIdleStep() {
+    hasIdled = true;
+  }
+
+  /// Returns a label without any number or parameter, of which there may be many.
+  private static String firstWord(String label) {
+    int end = 0;
+    while (end < label.length() && Character.isLetter(label.charAt(end))) {
+      end++;
+    }
+    return end == 0 ? label : label.substring(0, end);
+  }
+
+  Optional<String> threadWarning() {
+    return Optional.ofNullable(foreignThread)
+        .map(
+            "the thread \"%s\" has called the simulator, so its work was not ordered or checked; give the code a node as its executor"
+                ::formatted);
+  }
+
+  /// Returns the warnings about the walks since the last call.
+  List<String> takeWarnings() {
+    var warnings = new ArrayList<>(threadWarning().stream().toList());
+    warnings.addAll(mistakes);
+    if (hasHistory && !hasResult) {
+      warnings.add(History.NO_RESULT);
+    }
+    var missed =
+        taken.entrySet().stream()
+            .filter(it -> !it.getValue())
+            .map(Map.Entry::getKey)
+            .sorted()
+            .toList();
+    if (hasIdled && !hasStep) {
+      warnings.add("no walk took a step of the code, so only the start was checked");
+    } else if (hasStep && !missed.isEmpty()) {
+      warnings.add("these timers and steps never ran: " + String.join(", ", missed));
+    }
+    mistakes.clear();
+    taken.clear();
+    hasIdled = false;
+    hasStep = false;
+    foreignThread = null;
+    hasHistory = false;
+    hasResult = false;
+    return warnings;
+  }
+}

@@ -1,0 +1,240 @@
+package tern.harness;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/// Tests what a simulation that passes prints.
+@Isolated // reads standard error
+final class SimulationDoubtsTest {
+  static final class State {
+    final History<Register.Operation<Integer>, Integer> history = new History<>();
+    int count;
+  }
+
+  private static Fuzz<State, SimulatedStep> simulate(BiConsumer<Simulator, State> setup) {
+    return Fuzz.simulate(
+            sim -> {
+              var state = new State();
+              setup.accept(sim, state);
+              return state;
+            })
+        .always("Positive", it -> it.count >= 0)
+        .steps(20)
+        .events(200)
+        .seed(1);
+  }
+
+  private static String printed(Fuzz<?, ?> fuzz) {
+    var printed = new ByteArrayOutputStream();
+    var standard = System.err;
+    System.setErr(new PrintStream(printed, true, UTF_8));
+    try {
+      fuzz.requireHolds();
+    } finally {
+      System.setErr(standard);
+    }
+    return printed.toString(UTF_8).strip();
+  }
+
+  private static void once(Simulator sim, Runnable effect) {
+    sim.node("a").step("Go", effect).costs(sim.budget("goes", 1));
+  }
+
+  @Test
+  void aGoalThatWasNeverReachedIsPrinted() {
+    var fuzz =
+        simulate((sim, it) -> once(sim, () -> it.count++))
+            .sometimes("Started", it -> it.count == 1);
+    assertEquals("", printed(fuzz));
+    assertEquals(
+        "Warning: no walk reached Committed.",
+        printed(fuzz.sometimes("Committed", it -> it.count > 1)));
+  }
+
+  @Test
+  void aSimulationThatIsNotDeterministicIsReported() {
+    var walks = new AtomicInteger();
+    var fuzz =
+        simulate((sim, it) -> {
+          once(sim, () -> {});
+          int walk = walks.incrementAndGet();
+          sim.outline(() -> "walk " + walk);
+        });
+    assertTrue(printed(fuzz).matches("Warning: .* the simulation is not deterministic."));
+  }
+
+  @Test
+  void aHistoryInWhichNoOperationCompletesIsReported() {
+    for (boolean completes : List.of(false, true)) {
+      var fuzz =
+          simulate(
+                  (sim, it) -> {
+                    it.history.invoke("client", new Register.Read<>());
+                    once(sim, completes ? () -> it.history.complete("client", 0) : () -> {});
+                  })
+              .always("Linearizable", it -> it.history.isLinearizable(new Register<>(0)));
+      assertEquals(completes ? "" : "Warning: " + History.NO_RESULT + ".", printed(fuzz));
+    }
+  }
+
+  @Test
+  void aCallFromAnotherThreadIsReported() {
+    var fuzz =
+        simulate((sim, it) -> {
+          var node = sim.node("b");
+          Runnable call = () -> node.execute(() -> {});
+          once(
+              sim,
+              () ->
+                  CompletableFuture.runAsync(call, task -> new Thread(task, "pool").start())
+                      .join());
+        });
+    assertTrue(printed(fuzz).startsWith("Warning: the thread \"pool\" has called the simulator"));
+  }
+
+  @Test
+  void theThreadsOfTheFuzzerItselfAreNotReported() {
+    var fuzz =
+        simulate((sim, it) -> {
+          var node = sim.node("b");
+          once(sim, () -> node.execute(() -> {}));
+        });
+    assertEquals("", printed(fuzz.threads(2).events(20_000).time(Duration.ofMinutes(1))));
+  }
+
+  @Test
+  void aClockOrANodeThatOutlivesItsWalkIsReported() {
+    var clock = new AtomicReference<Clock>();
+    var reading =
+        simulate((sim, it) -> {
+          var first = clock.updateAndGet(kept -> kept == null ? sim.clock() : kept);
+          once(sim, () -> it.count = first.instant().compareTo(Instant.EPOCH));
+        });
+    assertTrue(printed(reading).contains("a clock or a node of an earlier walk"));
+    var node = new AtomicReference<SimulatedNode>();
+    var scheduling =
+        simulate((sim, it) -> {
+          var first = node.updateAndGet(kept -> kept == null ? sim.node("b") : kept);
+          once(sim, () -> first.execute(() -> it.count++));
+        });
+    assertTrue(printed(scheduling).contains("a clock or a node of an earlier walk"));
+  }
+
+  @Test
+  void aDeclarationThatTheSetupReplacesIsReportedButNotOneThatAStepReplaces() {
+    var fuzz =
+        simulate((sim, it) -> {
+          var node = sim.node("b");
+          var network = sim.<String>orderedNetwork();
+          network.listen(node, (from, message) -> {});
+          once(sim, () -> network.listen(node, (from, message) -> it.count++));
+          node.crashes(sim.budget("power losses", 1), () -> {}, () -> it.count--);
+          node.crashes(sim.budget("shutdowns", 1), () -> {}, () -> {});
+        });
+    assertEquals(
+        "Warning: a second call of crashes() has replaced the first, which never ran.",
+        printed(fuzz));
+  }
+
+  @Test
+  void aHistoryThatIsStillEmptyAtTheStartOfAWalkGivesNoWarning() {
+    var fuzz =
+        simulate((sim, it) ->
+                once(
+                    sim,
+                    () -> {
+                      it.history.invoke("c", new Register.Read<>());
+                      it.history.complete("c", 0);
+                    }))
+            .always(
+                "Linearizable",
+                it -> {
+                  it.history.requireLinearizable(new Register<>(0));
+                  return true;
+                });
+    assertEquals("", printed(fuzz));
+  }
+
+  @Test
+  void aShortWalkMayEnterItsCalmPhaseBeforeItsOptionalStepsAreSpent() {
+    for (int seed = 0; seed < 10; seed++) {
+      var fuzz =
+          simulate((sim, it) ->
+                  sim.node("a").step("Put", () -> it.count++).costs(sim.budget("puts", 2)))
+              .afterCalm("Flushed", it -> it.count % 2 == 0);
+      assertFalse(fuzz.seed(seed).events(2_000).run().holds());
+    }
+  }
+
+  @Test
+  void aGoalThatNoCalmPhaseHasTestedIsReported() {
+    BiConsumer<Simulator, State> endless = (sim, it) -> sim.node("a").step("Go", () -> it.count++);
+    assertTrue(
+        printed(simulate(endless).afterCalm("Easy", it -> true))
+            .contains("was true whenever a calm phase began"));
+    var tooShort = simulate(endless).afterCalm("Never", it -> false).time(Duration.ofNanos(1));
+    assertTrue(printed(tooShort).contains("no walk reached its calm phase"));
+  }
+
+  @Test
+  void seedsAndWaitsDoNotCountAsStepsOfTheCode() {
+    var fuzz =
+        simulate((sim, it) -> it.count = sim.random().nextInt(2) + (int) sim.clock().millis());
+    assertTrue(printed(fuzz).contains("Warning: no walk took a step of the code"));
+  }
+
+  @Test
+  void aTimerOrAStepThatNeverRanIsNamedUnlessItsBudgetIsZero() {
+    var fuzz =
+        simulate((sim, it) -> {
+          var node = sim.node("a");
+          beat(node);
+          node.schedule("Compact", Duration.ofHours(1), () -> {});
+          node.step("Write", () -> {}).when(() -> false);
+          node.step("Wipe", () -> {}).costs(sim.budget("wipes", 0));
+        });
+    assertEquals("Warning: these timers and steps never ran: Compact, Write.", printed(fuzz));
+  }
+
+  private static void beat(SimulatedNode node) {
+    node.schedule("Heartbeat", Duration.ofSeconds(1), () -> beat(node));
+  }
+
+  @Test
+  void walksThatAPeriodicTimerKeepsGoingGiveNoWarning() {
+    assertEquals("", printed(simulate((sim, it) -> beat(sim.node("a")))));
+    var finite =
+        simulate((sim, it) -> sim.node("a").step("Go", () -> {}).costs(sim.budget("goes", 21)));
+    assertTrue(printed(finite).startsWith("Warning: every walk ended at the limit"));
+  }
+
+  @Test
+  void aDiagramShowsAChangeOfAnotherNodeUnderTheStepThatMadeIt() {
+    record Shown(int view) {}
+    var diagram =
+        simulate(
+                (sim, it) -> {
+                  sim.node("b").show(() -> new Shown(it.count));
+                  once(sim, () -> it.count++);
+                })
+            .replay("Go at a")
+            .toString();
+    assertTrue(
+        diagram.matches("(?s).*Go at a.*at b, view: 0 → 1.*b: Shown\\(view=1\\).*"), diagram);
+  }
+}
