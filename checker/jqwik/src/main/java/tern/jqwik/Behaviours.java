@@ -51,7 +51,7 @@ public final class Behaviours {
     public void close() {
       try (series) {
         if (series.hasPassed()) {
-          System.out.println(series.coverage());
+          series.report();
         }
       }
     }

@@ -2,11 +2,15 @@ package tern.spec;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.NamedStep;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Value;
 import tern.spec.LazyGraph.Edge;
@@ -19,7 +23,22 @@ public final class Behaviour {
   final Node start;
   final List<Edge> edges;
 
+  /// The calls that a text or a file gives, by the step's index. Several actions may satisfy one,
+  /// and only the driver shows which is meant.
+  final Map<Integer, ActionCall> stated;
+
+  /// The last failure of [#replayOn].
+  private volatile @Nullable Divergence failure;
+
+  /// The failure of a behaviour from which this one has been shrunk.
+  private volatile @Nullable Divergence longerFailure;
+
   Behaviour(TraceSeries series, Node start, List<Edge> edges) {
+    this(series, start, edges, Map.of());
+  }
+
+  Behaviour(TraceSeries series, Node start, List<Edge> edges, Map<Integer, ActionCall> stated) {
+    this.stated = stated;
     this.series = series;
     this.start = start;
     this.edges = edges;
@@ -36,15 +55,25 @@ public final class Behaviour {
 
   /// Performs each step with a new `driver`, and compares its result and the state after it with
   /// the spec. If the code takes another outcome that the spec allows, a later step may be
-  /// disabled. Another call of the same action then replaces it, if there is one.
+  /// disabled. Another call of the same action then replaces it, or else it is skipped with a
+  /// warning.
+  ///
+  /// The driver's methods run on another thread than the caller's, so whatever is tied to a thread
+  /// belongs in `init`.
   ///
   /// @throws AssertionError if the code differs from the spec, or does not return
   public void replayOn(Object driver) {
-    series.spec.graph.hold();
-    try {
-      Run.watched(() -> series.replay(this, driver));
-    } finally {
-      series.spec.graph.release();
+    try (var alone = series.spec.series()) {
+      var counting = series.isOpen() ? series : alone; // an open series reports when it ends
+      Run.watched(() -> counting.replay(this, driver));
+      alone.use.warnings().forEach(SpecCoverage::warn);
+    } catch (Divergence found) {
+      if (longerFailure != null && !found.isLike(longerFailure)) {
+        // jqwik does not shrink to an error of another class.
+        throw new AssertionError(found.getMessage(), found.getCause());
+      }
+      failure = found;
+      throw found;
     }
   }
 
@@ -61,10 +90,30 @@ public final class Behaviour {
         .toList();
   }
 
-  /// Returns shorter behaviours of the spec, for shrinking.
+  /// Returns shorter behaviours of the spec, for shrinking. If this one has failed, they throw an
+  /// error of the same class only if they fail in the same way.
   @Internal
   public Stream<Behaviour> shorter() {
-    return Shortening.candidates(this);
+    var wanted = failure != null ? failure : longerFailure; // jqwik also shrinks rejected samples
+    return Shortening.repeatableCandidates(this).peek(it -> it.longerFailure = wanted);
+  }
+
+  /// Whether the other behaviour has the same spec, initial state and steps.
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Behaviour that
+        && series.spec.equals(that.series.spec)
+        && start.equals(that.start)
+        && namedSteps().equals(that.namedSteps());
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(start, edges.stream().map(it -> List.of(it.call(), it.to)).toList());
+  }
+
+  private List<NamedStep> namedSteps() {
+    return edges.stream().map(it -> it.step).toList();
   }
 
   /// Returns the text that [Spec#behaviour(String)] reads.

@@ -135,6 +135,7 @@ final class Cover {
         unused -> {
           var place = new Place();
           place.untried.addAll(run.enabled());
+          series.use.countUncertain(run.uncertain());
           Collections.shuffle(place.untried, random);
           return place;
         });

@@ -24,13 +24,22 @@ final class Divergence extends AssertionError {
   /// The failing behaviour; null if it cannot be replayed safely.
   final transient @Nullable Behaviour behaviour;
 
-  private Divergence(String message, @Nullable Behaviour behaviour, @Nullable Throwable cause) {
+  /// The action or method that has failed, followed by the class of its exception, if any.
+  private final String kind;
+
+  private Divergence(
+      String message, @Nullable Behaviour behaviour, String kind, @Nullable Throwable cause) {
     super(message, cause);
     this.behaviour = behaviour;
+    this.kind = kind;
   }
 
   static Divergence of(
-      Behaviour behaviour, DriverClass driver, List<String> problems, @Nullable Throwable cause) {
+      Behaviour behaviour,
+      DriverClass driver,
+      String place,
+      List<String> problems,
+      @Nullable Throwable cause) {
     var graph = behaviour.series.spec.graph;
     var lines = new ArrayList<String>();
     lines.add(
@@ -60,7 +69,13 @@ final class Divergence extends AssertionError {
     driver
         .replay(behaviour.text(edge -> driver.command(edge).call()))
         .ifPresent(it -> lines.add("Replay: " + it));
-    return new Divergence(String.join("\n", lines), behaviour, cause);
+    var kind = cause == null ? place : place + " " + cause.getClass().getName();
+    return new Divergence(String.join("\n", lines), behaviour, kind, cause);
+  }
+
+  /// Whether both failures are in the same action, and are differences or the same exception.
+  boolean isLike(Divergence other) {
+    return kind.equals(other.kind);
   }
 
   /// Returns the new values that an edge gives to the spec's variables.
@@ -96,10 +111,10 @@ final class Divergence extends AssertionError {
   }
 
   Divergence withNote(String note) {
-    return new Divergence(getMessage() + "\n" + note, behaviour, getCause());
+    return new Divergence(getMessage() + "\n" + note, behaviour, kind, getCause());
   }
 
   Divergence withoutShrinking() {
-    return new Divergence(Objects.requireNonNull(getMessage()), null, getCause());
+    return new Divergence(Objects.requireNonNull(getMessage()), null, kind, getCause());
   }
 }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,6 +23,8 @@ import tern.checker.conform.JavaValues;
 import tern.checker.engine.Text;
 import tern.checker.engine.reflect.RecordType;
 import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.NamedStep;
+import tern.checker.tlc.SpecOutline;
 import tern.checker.value.Fn;
 import tern.checker.value.Value;
 import tern.spec.LazyGraph.Edge;
@@ -36,6 +39,15 @@ final class DriverClass {
   /// The number of states whose actions are matched before the first trace.
   private static final int PREVIEW = 100;
 
+  /// The exceptions of `Statistics.collect`, `Assume.that` and the like, which are no results.
+  private static final Pattern TEST_FRAMEWORK =
+      Pattern.compile("net\\.jqwik\\..*|org\\.opentest4j\\.TestAbortedException");
+
+  /// The result of a `void` method.
+  private static final String OK = "ok";
+
+  private static final Set<String> RESERVED = Set.of("init", "observe", "perform", "close");
+
   final JavaValues values = new JavaValues();
   private final Class<?> type;
   private final Spec.Source source;
@@ -45,6 +57,7 @@ final class DriverClass {
   private final @Nullable Method init;
   private final @Nullable Method close;
   private final Method observe;
+  private final StringLiterals literals;
 
   /// The initial states, grouped by the part of them that `init` receives.
   private final Map<Value, List<Node>> starts;
@@ -53,12 +66,24 @@ final class DriverClass {
   ///
   /// @param call the action with its inputs
   /// @param result the result that one edge of the spec expects; null if the action has none
-  record Command(Class<?> driver, Method method, ActionCall call, @Nullable Value result) {}
+  record Command(Class<?> driver, Method method, ActionCall call, @Nullable Value result) {
+    /// Whether the method is `perform`, which takes any action.
+    boolean isGeneral() {
+      return DriverClass.isGeneral(method);
+    }
+
+    /// Whether the spec expects a result that a method without a body would not give.
+    boolean hasInformativeResult() {
+      return result != null
+          && !(method.getReturnType() == void.class && result.equals(Value.of(OK)));
+    }
+  }
 
   DriverClass(Class<?> type, LazyGraph graph, Spec.Source source) {
     this.source = source;
     this.type = type;
     this.graph = graph;
+    this.literals = new StringLiterals(type);
     this.observables = graph.observables();
     findMethods();
     this.init = method("init");
@@ -102,8 +127,10 @@ final class DriverClass {
     while (!queue.isEmpty() && seen.size() < PREVIEW && method("perform") == null) {
       var node = queue.remove();
       for (var edge : seen.add(node) ? node.edges() : List.<Edge>of()) {
-        var unused = command(edge);
-        queue.addAll(edge.inside ? List.of(edge.to) : List.of());
+        if (performs(edge)) {
+          var unused = command(edge);
+          queue.addAll(edge.inside ? List.of(edge.to) : List.of());
+        }
       }
     }
   }
@@ -116,14 +143,44 @@ final class DriverClass {
   Optional<String> replay(String steps) {
     boolean plain =
         Stream.of(type.getDeclaredConstructors()).allMatch(it -> it.getParameterCount() == 0);
-    var driver = plain && !type.isAnonymousClass() ? "new " + name() + "()" : "driver";
+    var driver = plain && !type.isAnonymousClass() ? "new " + nameInPackage(type) + "()" : "driver";
     return Optional.of("SPEC.behaviour(%s).replayOn(%s);".formatted(Value.of(steps), driver))
         .filter(it -> source == Spec.Source.SPEC);
   }
 
+  private static String nameInPackage(Class<?> type) {
+    var outer = type.getDeclaringClass();
+    return (outer == null ? "" : nameInPackage(outer) + ".") + type.getSimpleName();
+  }
+
   /// Returns the spec's actions that have a method of their own.
   Stream<String> actions() {
-    return graph.outline().actions().stream().filter(it -> methods.containsKey(methodName(it)));
+    return graph.outline().actions().stream().filter(this::hasMethod);
+  }
+
+  /// Returns the operators that have a method of their own and look like actions, although the
+  /// next-state relation does not call them as such.
+  Stream<String> unlistedActions() {
+    var outline = graph.outline();
+    return outline.operators().entrySet().stream()
+        .filter(it -> mayBeAction(it.getValue()))
+        .map(Map.Entry::getKey)
+        .filter(it -> hasMethod(it) && !outline.actions().contains(it))
+        .filter(it -> !RESERVED.contains(methodName(it)));
+  }
+
+  /// Whether an operator is an action, or a query such as `Get(key, result)`.
+  private static boolean mayBeAction(SpecOutline.Operator operator) {
+    return operator.level() == 2 || (operator.level() == 1 && operator.arity() > 0);
+  }
+
+  private boolean hasMethod(String action) {
+    return methods.containsKey(methodName(action));
+  }
+
+  /// Whether the driver takes part in a step. A disjunct such as `UNCHANGED vars` needs no method.
+  boolean performs(Edge edge) {
+    return !edge.step.stutters() || edge.step.names().anyMatch(it -> hasMethod(it.name()));
   }
 
   /// Returns the initial states that `init` cannot tell from `start`.
@@ -151,33 +208,51 @@ final class DriverClass {
   Command command(Edge edge) {
     var known = edge.command;
     if (known == null || known.driver() != type) {
-      known = match(edge.calls);
+      known = match(edge.step);
       edge.command = known;
     }
     return known;
   }
 
-  private Command match(List<ActionCall> calls) {
-    for (var call : calls) {
-      var method = method(methodName(call.name()));
-      if (method != null) {
-        var command =
-            source == Spec.Source.QUINT_TRACE ? byName(method, call) : byPosition(method, call);
-        var unused = arguments(method, command.call().parameters());
-        return command;
+  /// Returns the call of the method that is named after the step, or else after one of its other
+  /// actions, or else the call of `perform`.
+  private Command match(NamedStep step) {
+    var former = step.formerAction();
+    var named = step.names().filter(it -> hasMethod(it.name())).findFirst();
+    if (named.isPresent()) {
+      try {
+        return bind(named.get());
+      } catch (UserError misfit) {
+        if (!hasMethod(former.name())) {
+          throw misfit;
+        }
+        return bind(former); // in a driver for version 1.1, the other method is a helper
       }
     }
-    var action = calls.getFirst();
+    var action = step.action();
     var perform = method("perform");
-    if (perform == null
-        || !List.of(perform.getParameterTypes()).equals(List.of(ActionCall.class))) {
+    if (perform == null || !isGeneral(perform)) {
       var wanted = methodName(action.name());
       var near = Suggestions.misspelt(wanted, methods.keySet()).map(it -> ", or rename " + it);
       throw misfit(
           "has no method for the action %s: add %s, neither private nor static%s"
               .formatted(action, wanted, near.orElse("")));
     }
-    return new Command(type, perform, action, null);
+    boolean usesFormerName =
+        !former.equals(action) && literals.has(former.name()) && !literals.has(action.name());
+    return new Command(type, perform, usesFormerName ? former : action, null);
+  }
+
+  private static boolean isGeneral(Method method) {
+    return method.getParameterCount() == 1 && method.getParameterTypes()[0] == ActionCall.class;
+  }
+
+  private Command bind(ActionCall call) {
+    var method = Objects.requireNonNull(method(methodName(call.name())));
+    var command =
+        source == Spec.Source.QUINT_TRACE ? byName(method, call) : byPosition(method, call);
+    var unused = arguments(method, command.call().parameters());
+    return command;
   }
 
   private Command byPosition(Method method, ActionCall call) {
@@ -257,16 +332,14 @@ final class DriverClass {
   /// Calls a command's method. Returns its result, which is `"ok"` if the method is `void`.
   @Nullable Object perform(Object driver, Command command) throws InvocationTargetException {
     var method = command.method();
-    boolean general =
-        method.getParameterCount() == 1 && method.getParameterTypes()[0] == ActionCall.class;
     var result =
         invoke(
             driver,
             method,
-            general
+            command.isGeneral()
                 ? new Object[] {command.call()}
                 : arguments(method, command.call().parameters()));
-    return method.getReturnType() == void.class ? "ok" : result;
+    return method.getReturnType() == void.class ? OK : result;
   }
 
   /// Returns the code's values by the names that they have in the spec.
@@ -299,12 +372,20 @@ final class DriverClass {
     }
   }
 
-  private static @Nullable Object invoke(Object driver, Method method, Object[] arguments)
+  private @Nullable Object invoke(Object driver, Method method, Object[] arguments)
       throws InvocationTargetException {
     try {
       return method.invoke(driver, arguments);
     } catch (IllegalAccessException e) {
       throw new IllegalStateException("only accessible methods are collected", e);
+    } catch (InvocationTargetException e) {
+      if (TEST_FRAMEWORK.matcher(e.getTargetException().getClass().getName()).matches()) {
+        throw new UserError(
+            "%s uses jqwik or an assumption in %s(), which does not run on the test's thread: move that call into the test"
+                .formatted(name(), method.getName()),
+            e.getTargetException());
+      }
+      throw e;
     }
   }
 
@@ -312,7 +393,7 @@ final class DriverClass {
     return type.isRecord() ? RecordType.of(type).names() : List.of();
   }
 
-  private static String methodName(String action) {
+  static String methodName(String action) {
     return Character.toLowerCase(action.charAt(0)) + action.substring(1);
   }
 

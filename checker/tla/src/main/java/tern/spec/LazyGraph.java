@@ -11,13 +11,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.SpecEvaluator;
 import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.CallChain;
+import tern.checker.tlc.NamedStep;
 import tern.checker.tlc.SpecOutline;
-import tern.checker.tlc.SpecStep;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Value;
 import tern.spec.DriverClass.Command;
@@ -32,21 +30,20 @@ final class LazyGraph {
 
   private final String name;
   private final Supplier<List<Value>> initial;
-  private final Function<Value, List<SpecStep>> steps;
+  private final Function<Value, List<NamedStep>> steps;
   private final @Nullable SpecEvaluator tlc;
   private final Map<Value, Node> nodes = new HashMap<>();
   private @Nullable List<Node> starts;
   private @Nullable SpecOutline outline;
-  private @Nullable List<String> disjuncts;
+  private @Nullable Set<String> listedActions;
+  private @Nullable List<String> tlcWarnings;
   private long bytes;
   private int generation;
   private int holders;
 
   /// A step of the spec.
   static final class Edge {
-    /// The actions that the step calls. The first describes it best.
-    final List<ActionCall> calls;
-
+    final NamedStep step;
     final Node from;
     final Node to;
 
@@ -56,15 +53,20 @@ final class LazyGraph {
     /// The cache of [DriverClass#command].
     @Nullable Command command;
 
-    private Edge(Node from, SpecStep step, CallChain chain, Node to) {
-      this.calls = Stream.concat(Stream.of(chain.mainCall()), chain.calls().stream()).toList();
+    private Edge(Node from, NamedStep step, Node to) {
+      this.step = step.withState(to.state); // drops the step's own copy of the state
       this.from = from;
       this.to = to;
       this.inside = step.withinConstraints();
     }
 
     ActionCall call() {
-      return calls.getFirst();
+      return step.action();
+    }
+
+    /// Whether a random behaviour may have this edge.
+    boolean canBeDrawn() {
+      return inside && !step.stutters();
     }
   }
 
@@ -109,7 +111,7 @@ final class LazyGraph {
   LazyGraph(SpecEvaluator tlc) {
     this.name = String.valueOf(tlc.module().getFileName());
     this.initial = tlc::starts;
-    this.steps = tlc::steps;
+    this.steps = tlc::namedSteps;
     this.tlc = tlc;
   }
 
@@ -117,7 +119,7 @@ final class LazyGraph {
   LazyGraph(String name, List<Value> initial, Function<Value, List<TraceStep>> steps) {
     this.name = name;
     this.initial = () -> initial;
-    this.steps = state -> steps.apply(state).stream().map(it -> new SpecStep(it, true)).toList();
+    this.steps = state -> steps.apply(state).stream().map(NamedStep::of).toList();
     this.tlc = null;
   }
 
@@ -151,15 +153,21 @@ final class LazyGraph {
     return outline;
   }
 
-  /// Returns the names of the actions into which TLC splits the next-state relation.
-  synchronized List<String> disjuncts() {
-    if (disjuncts == null) {
-      disjuncts =
-          tlc == null
-              ? List.of()
-              : tlc.service().actions().stream().map(ActionCall::name).distinct().toList();
+  /// Returns the names of the actions that the user wrote in `Next`; none for a spec in Java.
+  synchronized Set<String> listedActions() {
+    if (listedActions == null) {
+      listedActions = tlc == null ? Set.of() : tlc.service().listedActions();
     }
-    return disjuncts;
+    return listedActions;
+  }
+
+  /// Returns a sentence for each construct of the spec on which this TLC has a known bug.
+  synchronized List<String> tlcWarnings() {
+    if (tlcWarnings == null) {
+      tlcWarnings =
+          tlc == null ? List.of() : tlc.service().warnings().stream().map(it -> it + ".").toList();
+    }
+    return tlcWarnings;
   }
 
   /// Returns the names that [Node#values] accepts.
@@ -176,6 +184,14 @@ final class LazyGraph {
       tlc.config().assignments().forEach(it -> names.add(it.name().text()));
     }
     return names;
+  }
+
+  /// Whether one of the [#observables] has the same value in all states.
+  boolean isConstant(String name) {
+    var operator = outline().operators().get(name);
+    return operator != null
+        ? operator.level() == 0
+        : Fields.get(starts().getFirst().state, name).isEmpty();
   }
 
   /// Keeps TLC running, once it has started, until the matching call of [#release].
@@ -199,10 +215,8 @@ final class LazyGraph {
     }
     var edges = new LinkedHashMap<List<?>, Edge>();
     for (var step : steps.apply(node.state)) {
-      var to = node(step.step().state(), node.state);
-      for (var chain : step.chains()) {
-        edges.putIfAbsent(List.of(chain.mainCall(), to), new Edge(node, step, chain, to));
-      }
+      var to = node(step.state(), node.state);
+      edges.putIfAbsent(List.of(step.calls(), to), new Edge(node, step, to));
     }
     bytes += (long) EDGE_BYTES * edges.size();
     node.edges =

@@ -4,10 +4,11 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import tern.checker.conform.SpecEvaluator;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Text;
+import tern.tla.UserError;
+import tern.tla.log.LogOptions;
 import tern.tla.log.LogReport;
 import tern.tla.log.LogSearch;
 import tern.tla.log.SpecSearch;
@@ -17,6 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// The result of checking a log against a spec. Its `toString` is the report of `tern validate`.
 public final class LogResult {
+  private static final String WARNING = "Warning: ";
+
   /// One behaviour is enough to accept a log, so cheap searches that drop states come first.
   private static final List<Integer> WIDTHS = List.of(1, 16, 256, LogSearch.MOST_CANDIDATES);
 
@@ -38,7 +41,7 @@ public final class LogResult {
 
   private LogResult(String file, Verdict verdict, List<String> lines) {
     this.verdict = verdict;
-    this.lines = lines;
+    this.lines = new ArrayList<>(lines);
     json =
         JsonNodeFactory.instance
             .objectNode()
@@ -47,14 +50,12 @@ public final class LogResult {
   }
 
   /// Checks the log that `in` holds, and whose name is `file`.
-  ///
-  /// @param ignored the keys to skip wherever the log has them and the spec does not
   @Internal
-  public static LogResult of(SpecEvaluator spec, String file, InputStream in, Set<String> ignored) {
-    var log = TextFiles.readAtMost(file, in, Integer.MAX_VALUE);
+  public static LogResult of(SpecEvaluator spec, String file, InputStream in, LogOptions options) {
+    var log = read(file, in);
     var suspicion = "";
     for (int pass = 0; ; pass++) {
-      var search = SpecSearch.of(spec, file, log, ignored, WIDTHS.get(pass));
+      var search = SpecSearch.of(spec, file, log, options, WIDTHS.get(pass));
       try {
         var mismatch = search.run(steps -> {});
         var verdict =
@@ -63,11 +64,15 @@ public final class LogResult {
                 : search.violations().isEmpty() ? Verdict.ACCEPTED : Verdict.VIOLATED;
         if (verdict == Verdict.ACCEPTED || search.isExhaustive()) {
           var warnings = spec.service().warnings().stream().map(Object::toString).toList();
-          return of(
-              spec,
-              verdict,
-              new LogReport(
-                  file, search, mismatch, new LogReport.Tlc(spec.tlc().version(), warnings)));
+          var tlc = new LogReport.Tlc(spec.tlc().version(), warnings);
+          var result = of(spec, verdict, new LogReport(file, search, mismatch, tlc));
+          search.warning().ifPresent(result::warn);
+          if (verdict == Verdict.ACCEPTED && search.checkedSteps() < search.steps()) {
+            result.warn(file + ": a line without an action or a state matches any step");
+          } else if (verdict == Verdict.ACCEPTED && search.fewestSteps() == 0) {
+            result.warn(file + ": no line needs a step of the spec");
+          }
+          return result;
         }
         suspicion =
             mismatch
@@ -81,6 +86,22 @@ public final class LogResult {
     }
   }
 
+  private static byte[] read(String file, InputStream in) {
+    try {
+      return TextFiles.readAtMost(file, in, Integer.MAX_VALUE);
+    } catch (OutOfMemoryError e) {
+      throw new UserError(
+          file
+              + " does not fit in memory: enlarge the heap with TERN_OPTS=-Xmx..., or shorten the log",
+          e);
+    }
+  }
+
+  private void warn(String warning) {
+    lines.add(WARNING + warning);
+    json.withArrayProperty("warnings").add(warning);
+  }
+
   private static LogResult of(SpecEvaluator spec, Verdict verdict, LogReport report) {
     var summary =
         "%s, all allowed by %s (TLC %s)"
@@ -92,7 +113,7 @@ public final class LogResult {
     if (verdict == Verdict.ACCEPTED && !spec.invariants().isEmpty()) {
       notes.add("invariants that hold: " + String.join(", ", spec.invariants()));
     }
-    var properties = spec.config().names(Set.of("PROPERTY", "PROPERTIES"));
+    var properties = spec.properties();
     properties.forEach(it -> notes.add("not checked: PROPERTY " + it));
     var result = new LogResult(report.file(), verdict, report.lines(summary, notes));
     report.addCounts(result.json.put("agrees", report.mismatch().isEmpty()));
@@ -104,11 +125,15 @@ public final class LogResult {
     return verdict;
   }
 
-  /// Throws an [AssertionError] with the report unless the verdict is [Verdict#ACCEPTED].
+  /// Throws an [AssertionError] with the report unless the verdict is [Verdict#ACCEPTED]. Prints
+  /// any warnings on standard error, as a test that passes shows nothing else.
   public void requireAccepted() {
     if (verdict != Verdict.ACCEPTED) {
       throw new AssertionError(toString());
     }
+    lines.stream()
+        .filter(it -> it.regionMatches(true, 0, WARNING, 0, WARNING.length()))
+        .forEach(System.err::println);
   }
 
   /// Returns the output of `tern validate --json`.

@@ -25,6 +25,7 @@ import tern.checker.value.Value;
 import tern.spec.DriverClass.Command;
 import tern.spec.LazyGraph.Edge;
 import tern.spec.LazyGraph.Node;
+import tern.tla.log.PartialValue;
 
 /// One trace of a driver. It keeps every state of the spec that explains what the code has shown so
 /// far, so the code may take any outcome that the spec allows.
@@ -32,6 +33,7 @@ final class Run {
   private final TraceSeries series;
   private final Object driver;
   private final DriverClass methods;
+  private final DriverUse use;
   private List<Way> ways;
 
   /// The steps up to the call that is running, for a driver that throws or hangs.
@@ -48,6 +50,7 @@ final class Run {
     this.series = series;
     this.driver = driver;
     this.methods = series.spec.driverClass(driver);
+    this.use = series.use;
     this.current = new Way(start, null, null);
     this.ways = methods.startsLike(start).stream().map(it -> new Way(it, null, null)).toList();
   }
@@ -61,8 +64,13 @@ final class Run {
     try (closer) {
       run.require("init", () -> run.methods.init(driver, start));
       run.keepMatching(run.ways, way -> List.of(), null);
+      if (!run.states().contains(start)) {
+        run.use.countOtherStart();
+      }
       series.countTrace(run.methods, run.states());
       script.accept(run);
+      run.use.note(run.methods.values.doubts());
+      run.use.note(series.spec.graph.tlcWarnings());
     }
   }
 
@@ -85,6 +93,7 @@ final class Run {
       stack.setStackTrace(hang.getStackTrace());
       throw run.failure(
               run.current,
+              "hang",
               List.of(
                   "the call does not return (-Dtern.patience=MILLISECONDS allows more than 5 s)"),
               stack)
@@ -104,21 +113,38 @@ final class Run {
     return List.copyOf(calls);
   }
 
+  /// Returns the number of calls that are enabled in only some of [#states].
+  int uncertain() {
+    return ways.size() < 2
+        ? 0
+        : (int) ways.stream().flatMap(it -> calls(it).stream()).distinct().count()
+            - enabled().size();
+  }
+
   private List<ActionCall> calls(Way way) {
     return way.end.edges().stream()
-        .filter(it -> it.inside)
+        .filter(it -> it.inside && methods.performs(it))
         .map(it -> methods.command(it).call())
         .toList();
   }
 
-  /// Makes the call of an edge if it is enabled, and otherwise another call of its action.
+  /// Makes the call of an edge if it is enabled, and otherwise another call of its action. Skips
+  /// the step if there is none.
   void follow(Edge edge) {
+    if (!methods.performs(edge)) {
+      return;
+    }
     var call = methods.command(edge).call();
-    if (!take(call)) {
-      enabled().stream()
-          .filter(it -> it.name().equals(call.name()))
-          .findFirst()
-          .ifPresent(this::take);
+    if (take(call)) {
+      return;
+    }
+    var other = enabled().stream().filter(it -> it.name().equals(call.name())).findFirst();
+    if (other.isPresent()) {
+      take(other.get());
+    } else if (ways.stream().anyMatch(it -> calls(it).contains(call))) {
+      use.countUncertain(1);
+    } else {
+      use.countDisabled();
     }
   }
 
@@ -128,7 +154,7 @@ final class Run {
     for (var way : ways) {
       int before = allowed.size();
       for (var edge : way.end.edges()) {
-        if (methods.command(edge).call().equals(call)) {
+        if (methods.performs(edge) && methods.command(edge).call().equals(call)) {
           allowed.add(new Way(edge.to, edge, way));
         }
       }
@@ -145,6 +171,7 @@ final class Run {
   private void perform(List<Way> allowed) {
     current = allowed.getFirst();
     var command = command(current);
+    use.countCall(command);
     List<Way> matching;
     try {
       var result = watch(() -> methods.perform(driver, command));
@@ -152,7 +179,7 @@ final class Run {
     } catch (InvocationTargetException e) {
       var thrown = e.getCause();
       if (command.result() == null) {
-        throw failure(current, List.of("the call throws " + thrown), thrown);
+        throw failure(current, action(current), List.of("the call throws " + thrown), thrown);
       }
       var name = e.getTargetException().getClass().getSimpleName();
       matching = keepMatching(allowed, way -> resultDifferences(way, name), thrown);
@@ -164,6 +191,10 @@ final class Run {
     return methods.command(Objects.requireNonNull(way.edge));
   }
 
+  private String action(Way way) {
+    return way.edge == null ? ActionCall.INIT.name() : command(way).call().name();
+  }
+
   private List<Difference> resultDifferences(Way way, @Nullable Object result) {
     var expected = command(way).result();
     return expected == null ? List.of() : differences("result", expected, result);
@@ -173,6 +204,7 @@ final class Run {
   private List<Way> keepMatching(
       List<Way> allowed, Function<Way, List<Difference>> results, @Nullable Throwable thrown) {
     var seen = require("observe", () -> methods.observe(driver));
+    use.countObservation(seen.keySet(), series.spec.graph::isConstant);
     var matching = new ArrayList<Way>();
     for (var way : allowed) {
       if (results.apply(way).isEmpty() && differences(way.end, seen).isEmpty()) {
@@ -190,11 +222,11 @@ final class Run {
               Comparator.comparingInt((Way it) -> results.apply(it).size())
                   .thenComparingInt(it -> all.apply(it).size()));
       var lines = new ArrayList<>(all.apply(nearest).stream().map(Divergence::describe).toList());
-      if (allowed.size() > 1) {
-        lines.add(
-            Text.format("(the spec allows %,d outcomes, and this is the nearest)", allowed.size()));
+      long outcomes = allowed.stream().map(this::outcome).distinct().count();
+      if (outcomes > 1) {
+        lines.add(Text.format("(the spec allows %,d outcomes, and this is the nearest)", outcomes));
       }
-      throw failure(nearest, lines, thrown);
+      throw failure(nearest, action(nearest), lines, thrown);
     }
     current = matching.getFirst();
     var ends = new HashSet<Node>();
@@ -204,6 +236,10 @@ final class Run {
             ? matching.stream().filter(it -> ends.add(it.end)).toList()
             : List.of();
     return matching;
+  }
+
+  private List<?> outcome(Way way) {
+    return way.edge == null ? List.of(way.end) : List.of(way.end, command(way));
   }
 
   private List<Difference> differences(Node node, Map<String, ?> seen) {
@@ -217,6 +253,8 @@ final class Run {
   private List<Difference> differences(String name, Value expected, @Nullable Object object) {
     var actual = methods.values.toSpec(object, expected);
     return expected.equals(actual)
+            || (series.spec.source == Spec.Source.TLC_JSON_TRACE
+                && PartialValue.isJsonOf(expected, actual))
         ? List.of()
         : Diff.between(Value.record(Map.of(name, expected)), Value.record(Map.of(name, actual)));
   }
@@ -230,7 +268,7 @@ final class Run {
     try {
       return watch(call);
     } catch (InvocationTargetException e) {
-      throw failure(current, List.of(method + "() throws " + e.getCause()), e.getCause());
+      throw failure(current, method, List.of(method + "() throws " + e.getCause()), e.getCause());
     }
   }
 
@@ -244,7 +282,11 @@ final class Run {
     }
   }
 
-  private Divergence failure(Way last, List<String> problems, @Nullable Throwable cause) {
+  /// Returns the failure at the end of a way.
+  ///
+  /// @param place the action or the driver's method in which the failure has shown
+  private Divergence failure(
+      Way last, String place, List<String> problems, @Nullable Throwable cause) {
     series.countFailure();
     var edges = new ArrayDeque<Edge>();
     var way = last;
@@ -252,6 +294,6 @@ final class Run {
       edges.addFirst(way.edge);
     }
     return Divergence.of(
-        new Behaviour(series, way.end, List.copyOf(edges)), methods, problems, cause);
+        new Behaviour(series, way.end, List.copyOf(edges)), methods, place, problems, cause);
   }
 }

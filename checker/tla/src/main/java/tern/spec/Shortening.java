@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,23 +36,25 @@ final class Shortening {
     this.edges = whole.edges;
   }
 
-  /// Returns the failure of the shortest behaviour found, or a note if the failure does not recur.
+  /// Returns the failure of the shortest behaviour found that fails in the same way, or a note if
+  /// the failure does not recur.
   static Divergence minimise(Divergence first, Supplier<?> drivers) {
     if (first.behaviour == null) {
       return first;
     }
-    var best = failure(first.behaviour, drivers);
+    var best = failure(first.behaviour, drivers, first);
     if (best == null) {
       return first.withNote(
-          "The same steps passed on a second try. The driver is nondeterministic, or keeps state between traces, so the trace is not shrunk.");
+          "The same steps did not fail in the same way on a second try. The driver is nondeterministic, or keeps state between traces, so the trace is not shrunk.");
     }
     long deadline = System.nanoTime() + MAX_TIME.toNanos();
     for (var next = best; next != null && next.behaviour != null; ) {
       best = next;
       next =
-          candidates(next.behaviour)
+          new Shortening(next.behaviour)
+              .candidates(Shortening::shortcuts)
               .takeWhile(it -> System.nanoTime() < deadline)
-              .map(it -> failure(it, drivers))
+              .map(it -> failure(it, drivers, first))
               .filter(Objects::nonNull)
               .findFirst()
               .orElse(null);
@@ -59,35 +62,46 @@ final class Shortening {
     return best;
   }
 
-  private static @Nullable Divergence failure(Behaviour behaviour, Supplier<?> drivers) {
+  /// Replays a behaviour, and returns its failure if that is like `wanted`.
+  private static @Nullable Divergence failure(
+      Behaviour behaviour, Supplier<?> drivers, Divergence wanted) {
     try {
-      behaviour.replayOn(drivers.get());
+      Run.watched(() -> behaviour.series.replay(behaviour, drivers.get()));
       return null;
     } catch (Divergence failure) {
-      return failure;
+      return failure.isLike(wanted) ? failure : null;
+    } catch (RuntimeException other) {
+      return null; // such as a driver that cannot be created, which must not hide the failure
     }
   }
 
-  /// Returns prefixes, shortcuts through the graph, and what is left without a run of steps or
-  /// without two steps. The stream is lazy.
-  static Stream<Behaviour> candidates(Behaviour behaviour) {
-    var it = new Shortening(behaviour);
-    int n = behaviour.size();
+  /// Returns shorter behaviours that depend only on this one, and not on the cache. jqwik finds a
+  /// failed sample again by the positions of its candidates.
+  static Stream<Behaviour> repeatableCandidates(Behaviour behaviour) {
+    return new Shortening(behaviour).candidates(unused -> Stream.empty());
+  }
+
+  private Stream<List<Edge>> shortcuts() {
+    return Stream.iterate(edges.size() - 1, k -> k > 1, k -> k - 1).map(this::shortcut);
+  }
+
+  /// Returns prefixes, the given shortcuts, and what is left without a run of steps or without two
+  /// steps. The stream is lazy.
+  private Stream<Behaviour> candidates(Function<Shortening, Stream<List<Edge>>> shortcuts) {
+    int n = edges.size();
     var cuts = new ArrayList<Cut>();
     Cut.offer(n, () -> n, cuts::add);
-    var prefixes = Stream.iterate(n, k -> k > 0, k -> k / 2).map(k -> it.edges.subList(0, n - k));
-    var shortcuts = Stream.iterate(n - 1, k -> k > 1, k -> k - 1).map(it::shortcut);
-    var runs = cuts.stream().map(cut -> it.retake(cut.apply(it.edges)));
+    var prefixes = Stream.iterate(n, k -> k > 0, k -> k / 2).map(k -> edges.subList(0, n - k));
+    var runs = cuts.stream().map(cut -> retake(cut.apply(edges)));
     var pairs =
         IntStream.range(0, n > MAX_FOR_PAIRS ? 0 : n * n)
             .filter(k -> k / n < k % n)
             .mapToObj(k ->
-                it.retake(
-                    new Cut(k / n, k / n + 1).apply(new Cut(k % n, k % n + 1).apply(it.edges))));
-    return Stream.concat(Stream.concat(prefixes, shortcuts), Stream.concat(runs, pairs))
+                retake(new Cut(k / n, k / n + 1).apply(new Cut(k % n, k % n + 1).apply(edges))));
+    return Stream.concat(Stream.concat(prefixes, shortcuts.apply(this)), Stream.concat(runs, pairs))
         .filter(path -> path.size() < n)
-        .distinct()
-        .map(path -> new Behaviour(behaviour.series, behaviour.start, path));
+        .map(path -> new Behaviour(whole.series, whole.start, path))
+        .distinct();
   }
 
   /// Replaces the first `count` steps by a shortest known path to the same state.
@@ -95,7 +109,7 @@ final class Shortening {
     for (var queue = new ArrayDeque<>(shortest.isEmpty() ? List.of(whole.start) : List.of());
         !queue.isEmpty(); ) {
       for (var edge : queue.remove().cachedEdges()) {
-        if (edge.inside && shortest.putIfAbsent(edge.to, edge) == null) {
+        if (edge.canBeDrawn() && shortest.putIfAbsent(edge.to, edge) == null) {
           queue.add(edge.to);
         }
       }

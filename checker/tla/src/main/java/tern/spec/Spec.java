@@ -18,6 +18,8 @@ import tern.checker.tlc.TlcSpec;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Value;
 import tern.tla.UserError;
+import tern.tla.log.LogOptions;
+import tern.tla.log.LogOptions.Matching;
 import tern.tla.support.TextFiles;
 
 /// A TLA+ spec against which ordinary Java code is tested.
@@ -43,6 +45,9 @@ import tern.tla.support.TextFiles;
 /// | `init(settings)`, optional | receives a record of some variables, constants and state functions in the initial state |
 /// | `close()` of an [AutoCloseable] | runs after each trace |
 ///
+/// A step is named after the action in `Next`. If the driver has no method of that name, it may
+/// have one for an operator that the action calls, or for a disjunction that lists the action.
+///
 /// Values are converted as [tern.checker.conform.ByName] describes. The code may take any outcome
 /// that the spec allows for a call. A driver that does not fit the spec causes a [UserError], and
 /// so does a missing file.
@@ -54,13 +59,15 @@ public final class Spec {
   private static final int LENGTH = 200;
 
   final LazyGraph graph;
-  private final Source source;
+  final Source source;
   private final Map<Class<?>, DriverClass> drivers = new ConcurrentHashMap<>();
 
   /// The origin of a graph.
   enum Source {
     SPEC,
     TRACE,
+    /// A trace in TLC's JSON, which has lists for sets and strings for keys.
+    TLC_JSON_TRACE,
     /// A trace in which each action has one parameter, the record of the values picked in the step.
     QUINT_TRACE
   }
@@ -105,7 +112,8 @@ public final class Spec {
   /// Makes every call of the spec in every state that the code reaches, in an order that `seed`
   /// decides. Prints and returns the coverage.
   ///
-  /// @throws AssertionError if the code differs from the spec; the message shows a shrunk trace
+  /// @throws AssertionError if the code differs from the spec, with a shrunk trace, or if no step
+  ///   could be taken
   /// @throws UserError if the code reaches more than 100,000 states, or more than the cache holds
   public SpecCoverage cover(Supplier<?> drivers, long seed) {
     return search(
@@ -133,7 +141,7 @@ public final class Spec {
   /// spec, again and again in new orders, because a fault may hide in state that the driver does
   /// not observe. The others go to random behaviours. Prints and returns the coverage.
   ///
-  /// @throws AssertionError if the code differs from the spec; the message shows a shrunk trace
+  /// @throws AssertionError as [#cover(Supplier, long)] does
   public SpecCoverage test(Supplier<?> drivers, long steps, long seed) {
     if (steps < 1) {
       throw new IllegalArgumentException("steps must be at least 1: " + steps);
@@ -166,8 +174,13 @@ public final class Spec {
       } catch (Divergence failure) {
         throw Shortening.minimise(failure, drivers).withNote("Seed: " + seed);
       }
+      if (series.steps() == 0) {
+        throw new AssertionError(
+            "No step of %s was taken: check that its constants and constraints enable an action, and that observe() tells its initial states apart"
+                .formatted(graph.name()));
+      }
       var coverage = series.coverage();
-      System.out.println(coverage + " Seed: " + seed);
+      coverage.print(" Seed: " + seed);
       return coverage;
     }
   }
@@ -193,14 +206,23 @@ public final class Spec {
   /// @param ignoredKeys the keys to skip, such as that of a timestamp
   /// @throws tern.tla.trace.TraceFormatException if a line is malformed, or has an unknown name
   public LogResult validate(Path log, String... ignoredKeys) {
+    return validate(log, new LogOptions(Set.copyOf(List.of(ignoredKeys)), Matching.PARTIAL));
+  }
+
+  /// Like [#validate(Path, String...)], but compares each logged variable and parameter as a whole
+  /// value, and reads `null` as `[null |-> TRUE]`, as `tern validate --exact` does.
+  public LogResult validateExactly(Path log, String... ignoredKeys) {
+    return validate(log, new LogOptions(Set.copyOf(List.of(ignoredKeys)), Matching.EXACT));
+  }
+
+  private LogResult validate(Path log, LogOptions options) {
     var tlc = graph.tlc();
     if (tlc == null) {
       throw new UserError(graph.name() + " is written in Java, but a log needs a TLA+ module");
     }
-    var ignored = Set.copyOf(List.of(ignoredKeys));
     graph.hold();
     try {
-      return TextFiles.read(log, in -> LogResult.of(tlc, log.toString(), in, ignored));
+      return TextFiles.read(log, in -> LogResult.of(tlc, log.toString(), in, options));
     } finally {
       graph.release();
     }

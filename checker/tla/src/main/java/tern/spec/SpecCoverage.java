@@ -1,6 +1,8 @@
 package tern.spec;
 
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Text;
 
@@ -9,31 +11,39 @@ import tern.checker.engine.Text;
 /// An *edge* is a call in a state, such as `Borrow` in a full pool. An *outcome* is one result and
 /// next state that the spec allows for an edge. Correct code may leave outcomes untaken.
 public final class SpecCoverage {
+  private static final String WARNING = "Warning: ";
+
   private final String spec;
   private final Counts covered;
   private final @Nullable Counts offered;
   private final long traces;
   private final long steps;
-  private final List<String> neverRan;
+  private final Gaps gaps;
 
   record Counts(long states, long edges, long outcomes) {}
+
+  /// The parts of the spec and of the driver that a test has left unchecked.
+  ///
+  /// @param leftToPerform the actions that lack a method of their own, if others have one
+  /// @param omissions a sentence for each method or action that has not been tested
+  /// @param doubts a sentence for each other reason why the test may have missed a fault
+  record Gaps(
+      List<String> neverRan,
+      List<String> leftToPerform,
+      List<String> omissions,
+      List<String> doubts) {}
 
   /// Creates a report.
   ///
   /// @param offered what the spec offers in the covered states; null if counting has stopped
   SpecCoverage(
-      String spec,
-      Counts covered,
-      @Nullable Counts offered,
-      long traces,
-      long steps,
-      List<String> neverRan) {
+      String spec, Counts covered, @Nullable Counts offered, long traces, long steps, Gaps gaps) {
     this.spec = spec;
     this.covered = covered;
     this.offered = offered;
     this.traces = traces;
     this.steps = steps;
-    this.neverRan = neverRan;
+    this.gaps = gaps;
   }
 
   /// Returns the number of distinct states that the code has reached. States, edges and outcomes
@@ -68,11 +78,43 @@ public final class SpecCoverage {
   /// Returns the names of the actions that no trace has taken, sorted. For a spec in Java, only the
   /// actions that have been enabled are known.
   public List<String> neverRan() {
-    return neverRan;
+    return gaps.neverRan();
   }
 
+  /// Returns this coverage if every initial state, every action, every method of the driver that is
+  /// named after an action, and [every edge][#isComplete] has run.
+  ///
+  /// @throws AssertionError otherwise
+  public SpecCoverage requireComplete() {
+    if (steps == 0 || !isComplete() || !neverRan().isEmpty() || !gaps.omissions().isEmpty()) {
+      throw new AssertionError("The coverage is incomplete. " + this);
+    }
+    return this;
+  }
+
+  /// Prints the summary with a note after it, and the warnings on standard error.
+  void print(String note) {
+    System.out.println(summary() + note);
+    warnings().forEach(SpecCoverage::warn);
+  }
+
+  static void warn(String sentence) {
+    System.err.println(WARNING + sentence);
+  }
+
+  private Stream<String> warnings() {
+    return steps == 0
+        ? Stream.of("no behaviour had a step, so only initial states were compared.")
+        : Stream.concat(gaps.omissions().stream(), gaps.doubts().stream()).distinct();
+  }
+
+  /// Returns a line that sums up the coverage, followed by a line for each warning.
   @Override
   public String toString() {
+    return summary() + warnings().map(it -> "\n" + WARNING + it).collect(Collectors.joining());
+  }
+
+  private String summary() {
     var counts =
         offered == null
             ? Text.format(
@@ -84,12 +126,17 @@ public final class SpecCoverage {
                 offered.edges(),
                 outcomes(),
                 offered.outcomes());
-    return "%s: %s with %s covered %s. %s."
+    return "%s: %s with %s covered %s. %s.%s"
         .formatted(
             spec,
             Text.count(traces, "trace"),
             Text.count(steps, "step"),
             counts,
-            neverRan.isEmpty() ? "Every action ran" : "Never ran: " + String.join(", ", neverRan));
+            neverRan().isEmpty()
+                ? "Every action ran"
+                : "Never ran: " + String.join(", ", neverRan()),
+            gaps.leftToPerform().isEmpty()
+                ? ""
+                : " Left to perform(): " + String.join(", ", gaps.leftToPerform()) + ".");
   }
 }

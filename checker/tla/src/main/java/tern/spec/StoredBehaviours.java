@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ import tern.checker.value.Value;
 import tern.spec.LazyGraph.Edge;
 import tern.spec.LazyGraph.Node;
 import tern.tla.UserError;
+import tern.tla.log.PartialValue;
 import tern.tla.support.Excerpt;
 import tern.tla.trace.Fields;
 import tern.tla.trace.NamedCall;
@@ -37,18 +39,40 @@ final class StoredBehaviours {
   /// @param place the step's position, for an error message
   /// @param call the action with some leading parameters; null if it is unknown
   /// @param state some variables of the next state, or none
-  private record Step(String place, @Nullable ActionCall call, Value state) {
+  /// @param inJson whether the state is in TLC's JSON, which has lists for sets and strings for
+  ///   keys
+  private record Step(String place, @Nullable NamedCall call, Value state, boolean inJson) {
+    Step(String place, @Nullable ActionCall call, Value state) {
+      this(place, call == null ? null : named(call), state, false);
+    }
+
     boolean reaches(Node node) {
-      return Fields.mappings(node.state).entrySet().containsAll(Fields.mappings(state).entrySet());
+      var actual = Fields.mappings(node.state);
+      return Fields.mappings(state).entrySet().stream()
+          .allMatch(it -> {
+            var value = actual.get(it.getKey());
+            return value != null
+                && (value.equals(it.getValue())
+                    || (inJson && PartialValue.isJsonOf(it.getValue(), value)));
+          });
     }
 
     boolean is(Edge edge) {
-      return reaches(edge.to)
-          && (call == null
-              || edge.calls.stream()
-                  .anyMatch(it ->
-                      it.name().equals(call.name())
-                          && Collections.indexOfSubList(it.parameters(), call.parameters()) == 0));
+      return (call == null || edge.step.calls().stream().anyMatch(this::names)) && reaches(edge.to);
+    }
+
+    /// Whether the step has these leading parameters, or has all of them as one text, as in ITF.
+    boolean names(ActionCall other) {
+      return call != null
+          && call.action().equals(other.name())
+          && (Collections.indexOfSubList(
+                      other.parameters(), List.copyOf(call.parameters().values()))
+                  == 0
+              || call.plain().equals(named(other).plain()));
+    }
+
+    private static NamedCall named(ActionCall call) {
+      return NamedCall.of(call.name(), List.of(), call.parameters());
     }
   }
 
@@ -96,8 +120,9 @@ final class StoredBehaviours {
         steps.add(
             new Step(
                 file + ":" + step.line() + ": this step",
-                known ? inOrder(Objects.requireNonNull(call)) : null,
-                Objects.requireNonNullElse(step.state(), Value.tuple())));
+                known ? call : null,
+                Objects.requireNonNullElse(step.state(), Value.tuple()),
+                trace.format() == Trace.Format.TLC_JSON));
       }
       return find(spec, steps);
     }
@@ -106,10 +131,16 @@ final class StoredBehaviours {
   /// Reads a trace as a spec of its own, which has only the recorded steps.
   static Behaviour read(Path file) {
     var text = TraceReader.text(file);
-    var source = PICKS.matcher(text).find() ? Spec.Source.QUINT_TRACE : Spec.Source.TRACE;
+    var trace = trace(file, text);
+    var source =
+        PICKS.matcher(text).find()
+            ? Spec.Source.QUINT_TRACE
+            : trace.format() == Trace.Format.TLC_JSON
+                ? Spec.Source.TLC_JSON_TRACE
+                : Spec.Source.TRACE;
     var graph = new HashMap<Value, List<TraceStep>>();
     var steps = new ArrayList<Step>();
-    for (var step : trace(file, text).steps()) {
+    for (var step : trace.steps()) {
       var place = file + ":" + step.line() + ": this step";
       var state = step.state();
       var named = step.call();
@@ -163,13 +194,20 @@ final class StoredBehaviours {
             "%s is not an initial state of %s"
                 .formatted(steps.getFirst().place(), spec.graph.name()));
       }
+      var stated = new HashMap<Integer, ActionCall>();
       var layers = new ArrayDeque<Map<Node, Edge>>();
       for (var step : steps.subList(1, steps.size())) {
         var edges = reached.stream().flatMap(it -> it.edges().stream()).toList();
         var layer = new LinkedHashMap<Node, Edge>();
-        edges.stream().filter(step::is).forEach(it -> layer.putIfAbsent(it.to, it));
+        edges.stream()
+            .filter(step::is)
+            .sorted(Comparator.comparing(it -> !step.names(it.call()))) // its own name comes first
+            .forEach(it -> layer.putIfAbsent(it.to, it));
         boolean stutters = step.call() == null && reached.stream().allMatch(step::reaches);
         if (!layer.isEmpty()) {
+          if (step.call() != null) {
+            stated.put(layers.size(), inOrder(step.call()));
+          }
           layers.push(layer);
           reached = List.copyOf(layer.keySet());
         } else if (!stutters) {
@@ -192,7 +230,7 @@ final class StoredBehaviours {
         path.addFirst(Objects.requireNonNull(layer.get(at)));
         at = path.getFirst().from;
       }
-      return new Behaviour(series, at, List.copyOf(path));
+      return new Behaviour(series, at, List.copyOf(path), stated);
     }
   }
 }

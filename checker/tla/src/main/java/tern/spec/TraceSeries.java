@@ -25,12 +25,20 @@ public final class TraceSeries implements AutoCloseable {
   private static final double SPREAD = 30;
 
   final Spec spec;
+  final DriverUse use = new DriverUse();
   private final int generation;
   private final Set<Node> states = new HashSet<>();
   private final Set<Edge> outcomes = new HashSet<>();
+
+  /// The names of the steps that have been taken.
   private final Set<String> ran = new HashSet<>();
+
+  /// The names of all actions that these steps have called.
+  private final Set<String> called = new HashSet<>();
+
   private @Nullable DriverClass driver;
   private boolean failed;
+  private volatile boolean open = true;
   private long traces;
   private long steps;
 
@@ -71,7 +79,7 @@ public final class TraceSeries implements AutoCloseable {
     int rivals = 0; // the edges of the chosen action so far
     for (var edge : edges) {
       var name = edge.call().name();
-      if (edge.inside && !name.equals(action)) {
+      if (edge.canBeDrawn() && !name.equals(action)) {
         action = name;
         double weight = weights.apply(name);
         total += weight;
@@ -79,7 +87,7 @@ public final class TraceSeries implements AutoCloseable {
           chosen = edge;
           rivals = 1;
         }
-      } else if (edge.inside
+      } else if (edge.canBeDrawn()
           && chosen != null
           && name.equals(chosen.call().name())
           && random.nextInt(++rivals) == 0) {
@@ -90,7 +98,18 @@ public final class TraceSeries implements AutoCloseable {
   }
 
   void replay(Behaviour behaviour, Object driver) {
-    Run.of(this, behaviour.start, driver, run -> behaviour.edges.forEach(run::follow));
+    Run.of(
+        this,
+        behaviour.start,
+        driver,
+        run -> {
+          for (int i = 0; i < behaviour.size(); i++) {
+            var stated = behaviour.stated.get(i);
+            if (stated == null || !run.take(stated)) {
+              run.follow(behaviour.edges.get(i));
+            }
+          }
+        });
   }
 
   synchronized void countTrace(DriverClass driver, List<Node> starts) {
@@ -104,7 +123,8 @@ public final class TraceSeries implements AutoCloseable {
     steps++;
     for (var edge : edges) {
       if (!isExact() || outcomes.add(edge)) {
-        edge.calls.forEach(it -> ran.add(it.name()));
+        ran.add(edge.call().name());
+        edge.step.calls().forEach(it -> called.add(it.name()));
         states.addAll(isExact() && edge.inside ? List.of(edge.to) : List.of());
       }
     }
@@ -130,35 +150,59 @@ public final class TraceSeries implements AutoCloseable {
 
   /// Returns what the traces so far have covered.
   public synchronized SpecCoverage coverage() {
+    var methods = Objects.requireNonNull(driver, "no trace has been replayed");
     var taken = outcomes.stream().filter(it -> it.inside).toList();
     var offered =
         states.stream()
             .flatMap(it -> (isExact() ? it.edges() : it.cachedEdges()).stream())
-            .filter(it -> it.inside)
+            .filter(it -> it.inside && methods.performs(it))
             .toList();
-    var neverRan = new TreeSet<>(spec.graph.disjuncts());
+    var made = calls(methods, List.copyOf(outcomes));
+    made.retainAll(
+        calls(methods, isExact() ? offered : taken)); // an outcome may leave a constraint
+    var neverRan = new TreeSet<>(spec.graph.listedActions());
     offered.forEach(it -> neverRan.add(it.call().name()));
-    neverRan.addAll(driver == null ? List.of() : driver.actions().toList());
     neverRan.removeAll(ran);
+    methods.actions().filter(it -> !called.contains(it)).forEach(neverRan::add);
     return new SpecCoverage(
         spec.graph.name(),
-        new SpecCoverage.Counts(states.size(), calls(taken), taken.size()),
-        isExact() ? new SpecCoverage.Counts(states.size(), calls(offered), offered.size()) : null,
+        new SpecCoverage.Counts(states.size(), made.size(), counts(methods, taken).outcomes()),
+        isExact() ? counts(methods, offered) : null,
         traces,
         steps,
-        List.copyOf(neverRan));
+        new SpecCoverage.Gaps(
+            List.copyOf(neverRan),
+            use.leftToPerform(),
+            use.omissions(methods, offered),
+            use.warnings()));
   }
 
-  /// Counts the distinct pairs of a state and a call.
-  private long calls(List<Edge> edges) {
-    return edges.stream()
-        .map(it -> List.of(it.from, Objects.requireNonNull(driver).command(it).call()))
-        .distinct()
-        .count();
+  /// Counts the distinct pairs of a state and a call, and their outcomes.
+  private SpecCoverage.Counts counts(DriverClass methods, List<Edge> edges) {
+    return new SpecCoverage.Counts(
+        states.size(),
+        calls(methods, edges).size(),
+        edges.stream().map(it -> List.of(it.from, methods.command(it), it.to)).distinct().count());
+  }
+
+  private static Set<List<?>> calls(DriverClass methods, List<Edge> edges) {
+    var calls = new HashSet<List<?>>();
+    edges.forEach(it -> calls.add(List.of(it.from, methods.command(it).call())));
+    return calls;
+  }
+
+  /// Prints the coverage, and its warnings on standard error.
+  public void report() {
+    coverage().print("");
+  }
+
+  boolean isOpen() {
+    return open;
   }
 
   @Override
   public void close() {
+    open = false;
     spec.graph.release();
   }
 }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tern.spec.LogResult.Verdict;
 import tern.tla.trace.TraceFormatException;
 
@@ -66,9 +67,12 @@ final class LogResultTest {
   }
 
   private static LogResult validate(String log) throws IOException {
+    return spec.validate(write(log), "time");
+  }
+
+  private static Path write(String log) throws IOException {
     var file = Files.createTempDirectory(directory, "test").resolve("log");
-    return spec.validate(
-        Files.writeString(file, log.replace('\'', '"').replace(";", "\r\n")), "time");
+    return Files.writeString(file, log.replace('\'', '"').replace(";", "\r\n"));
   }
 
   private static String withoutDirectory(Throwable error) {
@@ -101,6 +105,97 @@ final class LogResultTest {
   void theVerdictIsThatOfTheBestMatchingBehaviour(Verdict verdict, String log) throws IOException {
     var result = validate(log);
     assertEquals(verdict, result.verdict(), result::toString);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'action':'Read','params':{'d':null}}",
+        "{'action':'Send','state':{'net':null}}",
+        "{'action':'Send','state':{'got':{}}}",
+        "{'action':'Send','state':{'got':{'0':null,'1':[]}}}",
+        "{'action':'Send','state':{'got':[null,[]]}}"
+      })
+  void nullAndAnEmptyObjectGiveAWarningOrAreComparedExactly(String line) throws IOException {
+    var log = write("{'action':'Turn','time':null};" + line + ";" + line);
+    var lenient = spec.validate(log, "time");
+    assertEquals(Verdict.ACCEPTED, lenient.verdict(), lenient::toString);
+    assertTrue(
+        lenient.toString().contains("\nWarning: " + log + ":2: null and {}"), lenient::toString);
+    assertTrue(lenient.json().contains("\"warnings\":[\""), lenient::json);
+    assertEquals(Verdict.REJECTED, spec.validateExactly(log, "time").verdict());
+  }
+
+  @Test
+  void onlyAnExactComparisonNoticesALostKey() throws IOException {
+    var lost = write("{'action':'Send','state':{'got':{'1':[]}}}");
+    assertEquals(Verdict.ACCEPTED, spec.validate(lost).verdict());
+    assertEquals(Verdict.REJECTED, spec.validateExactly(lost).verdict());
+    var whole = write("{'action':'Send','state':{'got':{'0':[],'1':[],'time':null}}}");
+    assertEquals(Verdict.ACCEPTED, spec.validateExactly(whole, "time").verdict());
+  }
+
+  @Test
+  void onlyAnExactComparisonNoticesADuplicateInASet() throws IOException {
+    var log = write("{'action':'Send','params':{'tags':['a','b','a']}}");
+    assertEquals(Verdict.ACCEPTED, spec.validate(log).verdict());
+    assertEquals(Verdict.REJECTED, spec.validateExactly(log).verdict());
+  }
+
+  @Test
+  void aLogThatShowsNoStepGivesAWarning() throws IOException {
+    var stuck = validate("{'state':{'dial':0}};{'state':{'dial':0}}").toString();
+    assertTrue(stuck.matches("(?s).*\nWarning: .*: no line needs a step of the spec"), stuck);
+    var blank = validate("{'action':'Send'};{'state':{}}").toString();
+    assertTrue(blank.matches("(?s).*\nWarning: .*: a line without an action or a state.*"), blank);
+  }
+
+  @Test
+  void aLineWithTheParametersOfAnActionDoesNotMatchItsNamesakeInAnInstance(@TempDir Path own)
+      throws IOException {
+    Files.writeString(
+        own.resolve("Disk.tla"),
+        "---- MODULE Disk ----\nVARIABLE n\nWrite(data) == n' = data\n====");
+    var store =
+        SmallSpecs.of(
+            own,
+            """
+            VARIABLE n
+            D == INSTANCE Disk
+            Init == n = 0
+            Write(value) == n = 0 /\\ n' = value
+            Flush == D!Write(1)
+            Next == Write(1) \\/ Flush
+            """);
+    var line = "{'action':'Write','params':{'value':1}};";
+    assertEquals(Verdict.REJECTED, store.validate(write(line + line)).verdict());
+    assertEquals(Verdict.ACCEPTED, store.validate(write(line + "{'action':'Write'}")).verdict());
+  }
+
+  @Test
+  void theParametersOfAnInstanceAreNotTakenForThoseOfItsAction(@TempDir Path own)
+      throws IOException {
+    Files.writeString(
+        own.resolve("Cell.tla"),
+        "---- MODULE Cell ----\nCONSTANT self\nVARIABLE n\nRead(result) == result = n /\\ n' = n\n====");
+    var cells =
+        SmallSpecs.of(
+            own,
+            """
+            VARIABLE n
+            Node(i) == INSTANCE Cell WITH self <- i
+            Init == n = 0
+            Next == \\E i \\in 1..2, v \\in 0..2 : Node(i)!Read(v)
+            """);
+    var read = "{'action':'Read','params':{'result':";
+    assertEquals(Verdict.ACCEPTED, cells.validate(write(read + "0}}")).verdict());
+    assertEquals(Verdict.REJECTED, cells.validate(write(read + "2}}")).verdict());
+  }
+
+  @Test
+  void aStringInPlaceOfANumberIsShownWithItsQuotes() throws IOException {
+    var result = validate("{'action':'Turn','params':{'d':'3'}}");
+    assertTrue(result.toString().contains("Turn(\"3\") is not enabled"), result::toString);
   }
 
   @Test

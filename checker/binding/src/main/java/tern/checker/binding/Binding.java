@@ -65,6 +65,11 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
   /// @param seconds the duration of the exploration
   CommandResult evaluate(StateGraph<S, E> graph, Limits limits, double seconds);
 
+  /// Begins the check of a search that is about to start.
+  default RunningCheck<S, E> beginCheck(Limits limits) {
+    return (graph, seconds) -> evaluate(graph, limits, seconds);
+  }
+
   /// Returns the constants of a class that `--set` can change, each as `NAME=VALUE`.
   default List<String> constants() {
     return List.of();

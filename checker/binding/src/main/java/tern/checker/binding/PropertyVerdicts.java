@@ -69,10 +69,19 @@ public record PropertyVerdicts<S, E>(
 
   @Override
   public String text(Paper paper, Detail detail, Set<String> printed) {
+    return violations(paper, printed) + summary();
+  }
+
+  /// Returns the diagrams of the violations, apart from those that have been printed.
+  public String violations(Paper paper, Set<String> printed) {
     var violations = result.violations().stream().map(it -> text(it, paper));
+    return violations.filter(it -> !printed.contains(it)).collect(joining());
+  }
+
+  /// Returns the text that follows the diagrams.
+  public String summary() {
     var others = Plain.of(String.join(", ", unchecked()));
-    return violations.filter(it -> !printed.contains(it)).collect(joining())
-        + result.summary()
+    return result.summary()
         + (result.holds() && !checked.isEmpty() ? passed() : "")
         + (others.isEmpty() ? "" : "; not checked: " + others)
         + (binding.leftOut().isEmpty() ? "" : "; left out: " + String.join(", ", binding.leftOut()))

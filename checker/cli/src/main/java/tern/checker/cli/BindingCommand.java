@@ -1,6 +1,7 @@
 package tern.checker.cli;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,9 +41,12 @@ abstract class BindingCommand extends Subcommand {
 
   private static final String VARIABLE = "TERN_CLASS_PATH";
 
+  /// The time after which a class that hangs while it is loaded is given up, without `--time`.
+  private static final Duration LOAD_TIME = Duration.ofMinutes(10);
+
   /// A pattern that extracts the model's name from the header of a JSON trace.
   private static final Pattern MODEL =
-      Pattern.compile("(?s).{0,10000}?\"model\"\\s*:\\s*\"([^\"]++)\"");
+      Pattern.compile("(?s).{0,10000}?\"model\"\\s*:\\s*\"((?:[^\"\\\\]++|\\\\.)++)\"");
 
   @Option(
       names = "--class-path",
@@ -109,7 +113,8 @@ abstract class BindingCommand extends Subcommand {
     if (isClass(name)) {
       var head =
           TraceReader.parse(file.toString(), text, new TraceSpec(Map.of(), _ -> false)).head();
-      var binding = load(name, models.set.over(head.set()));
+      var unescaped = model == null && head.model() != null ? head.model() : name;
+      var binding = load(unescaped, models.set.over(head.set()));
       return new OpenTrace(binding.parse(file.toString(), text), binding, null);
     }
     refuseClassOptions();
@@ -155,7 +160,8 @@ abstract class BindingCommand extends Subcommand {
     if (SourceFile.isNamedBy(name)) {
       classes = SourceFile.read(name).compile(classes, err()::println);
     }
-    return ClassBinding.load(name, classes, components);
+    var time = spec.commandLine().getParseResult().matchedOptionValue("--time", LOAD_TIME);
+    return ClassBinding.load(name, classes, components, time);
   }
 
   /// Refuses the options for Ceph's models, and blames later failures on the protocol `name`.

@@ -207,7 +207,7 @@ final class CheckCommand extends BindingCommand {
     var limits = time.limits(binding.limits());
     var explorer = new Explorer(CORES).catching().stopping(stop.earlyStop());
     var progress = new StatusLine();
-    var printer = new ViolationPrinter<>(this, binding, formats, progress);
+    var printer = new ViolationPrinter<>(this, binding, formats, progress, _ -> List.of());
     var check =
         new ClassCheck(
             binding,

@@ -12,6 +12,7 @@ import picocli.CommandLine.Parameters;
 import tern.checker.binding.Binding;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
+import tern.checker.binding.RunningCheck;
 import tern.checker.binding.report.Units;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
@@ -35,7 +36,7 @@ import tern.tla.support.StatusLine;
           + "action properties and assertions. It does not check the liveness of a Ceph model: "
           + "see tern liveness. If a limit stops the search, prints the limit and a command to "
           + "continue. For your own Java class, also checks liveness if the search is complete. For "
-          + "FILE.tla, TLC evaluates each state, and the result names what was left out.",
+          + "FILE.tla, TLC evaluates each state and checks each PROPERTY.",
       "Exit code: 0 no violation found, even if a limit cut the search of a Ceph model "
           + "short; 1 a violation found; 2 bad input, interrupted, or a limit cut the search of"
           + " your own Java class or FILE.tla short, or any search with --require-complete.",
@@ -145,14 +146,21 @@ final class ExploreCommand extends ProtocolCommand {
               size.get().transitions(),
               size.get().depth()));
     }
+    try (var check = binding.beginCheck(effectiveLimits)) {
+      return search(binding, check, effectiveLimits);
+    }
+  }
+
+  private <S, N, E> boolean search(
+      Binding<S, N, E> binding, RunningCheck<S, E> check, Limits effectiveLimits) {
     long begin = System.nanoTime();
     var progress = new StatusLine();
-    var printer = new ViolationPrinter<>(this, binding, formats, progress);
+    var printer = new ViolationPrinter<>(this, binding, formats, progress, check::newViolations);
     var graph =
         onSpark
             ? spark.explore(binding, effectiveLimits, this::note)
             : graph(binding, effectiveLimits, progress, printer);
-    var result = binding.evaluate(graph, effectiveLimits, (System.nanoTime() - begin) / 1e9);
+    var result = check.finish(graph, (System.nanoTime() - begin) / 1e9);
     boolean holds = printer.finish(result);
     var stop = graph.stopped();
     if (stop.isPresent() && !json) {
@@ -166,6 +174,9 @@ final class ExploreCommand extends ProtocolCommand {
       report.println(
           "The search is INCOMPLETE and found %s. Liveness was not checked."
               .formatted(holds ? "no violation so far" : "a violation"));
+      if (!holds && !onSpark && stop.get() != Stop.VIOLATION) {
+        report.println("To stop at the first violation, add --until first.");
+      }
     } else if ((onSpark || !binding.evaluatesLiveness())
         && !json
         && (holds || formats.printsDiagram())) {

@@ -30,6 +30,7 @@ final class FuzzReport {
   private final Output output;
   private final LongSupplier events;
   private final StatusLine progress = new StatusLine();
+  private final UntilHint hint = new UntilHint();
   private final long begin = System.nanoTime();
   private final List<String> lines = new ArrayList<>();
   private final List<ObjectNode> violations = new ArrayList<>();
@@ -72,6 +73,7 @@ final class FuzzReport {
 
   /// Shows the number of steps per second and `status` in the terminal's progress line.
   void show(Supplier<String> status) {
+    hint.goingOn();
     progress.show(() -> rate() + ", " + status.get());
   }
 
@@ -115,6 +117,7 @@ final class FuzzReport {
       TraceText trace,
       Supplier<List<ObjectNode>> steps) {
     progress.clear();
+    hint.violationFound();
     var files = output.files.orElse(null);
     if (files == null) {
       if (output.json) {

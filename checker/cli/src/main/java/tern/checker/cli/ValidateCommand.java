@@ -27,6 +27,8 @@ import tern.checker.tlc.TlcJar;
 import tern.harness.Plain;
 import tern.spec.LogResult;
 import tern.tla.UserError;
+import tern.tla.log.LogOptions;
+import tern.tla.log.LogOptions.Matching;
 import tern.tla.log.LogReport;
 import tern.tla.log.RejectedLine;
 import tern.tla.support.StatusLine;
@@ -87,6 +89,13 @@ final class ValidateCommand extends Subcommand {
   private List<Path> library = List.of();
 
   @Option(
+      names = "--exact",
+      description =
+          "With --spec: compare each logged variable and parameter as a whole value, and null as "
+              + "[null |-> TRUE] (default: an object may omit keys, and null matches any value).")
+  private boolean exact;
+
+  @Option(
       names = "--kernel-only",
       description =
           "Skip TLC, which is much slower than the kernel. Required for logs of more than "
@@ -129,9 +138,10 @@ final class ValidateCommand extends Subcommand {
   }
 
   private boolean onModule(Path root, String logName, InputStream in, TlcJar jar) {
-    allowOnly("--spec", "--config --library --ignore-key --json --tlc");
+    allowOnly("--spec", "--config --library --exact --ignore-key --json --tlc");
     try (var evaluator = SpecEvaluator.of(root, config, library, jar)) {
-      var result = LogResult.of(evaluator, logName, in, Set.copyOf(ignored));
+      var options = new LogOptions(Set.copyOf(ignored), exact ? Matching.EXACT : Matching.PARTIAL);
+      var result = LogResult.of(evaluator, logName, in, options);
       if (json) {
         print(result.json());
       }
@@ -146,7 +156,7 @@ final class ValidateCommand extends Subcommand {
   }
 
   private boolean onCeph(String logName, InputStream in, TlcJar jar) {
-    refuse(Set.of("--config", "--library")::contains, "%s needs --spec FILE.tla");
+    refuse(Set.of("--config", "--library", "--exact")::contains, "%s needs --spec FILE.tla");
     var log = TraceFile.log(logName, in, Set.copyOf(ignored));
     var header = log.header();
     var name = model != null ? model : header.head().model();

@@ -1,7 +1,9 @@
 package tern.checker.cli;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import tern.checker.binding.Binding;
 import tern.checker.binding.CommandResult;
 import tern.checker.engine.ExploreProgress;
@@ -19,12 +21,20 @@ final class ViolationPrinter<S, E> implements ExploreProgress {
   private final ExploreStatus line;
   private final Set<String> printed = new HashSet<>();
   private final FoundSoFar held = new FoundSoFar();
+  private final Function<Paper, List<String>> beside;
+  private final UntilHint hint = new UntilHint();
+  private boolean hasFoundBeside;
 
+  /// Creates a printer.
+  ///
+  /// @param beside returns the texts of the new violations that were not found by the search
   ViolationPrinter(
       BindingCommand command,
       Binding<S, ?, E> binding,
       FormatOptions formats,
-      StatusLine progress) {
+      StatusLine progress,
+      Function<Paper, List<String>> beside) {
+    this.beside = beside;
     this.command = command;
     this.binding = binding;
     this.formats = formats;
@@ -35,21 +45,41 @@ final class ViolationPrinter<S, E> implements ExploreProgress {
 
   @Override
   public void at(int states, int waiting, long transitions, int depth) {
+    for (var text : beside.apply(paper())) {
+      hasFoundBeside = true;
+      print(text);
+    }
     held.at(states);
+    hint.goingOn();
     line.at(states, waiting, transitions, depth);
+  }
+
+  @Override
+  public boolean knowsViolation() {
+    return hasFoundBeside;
   }
 
   @Override
   @SuppressWarnings("unchecked") // the graph is that of the binding
   public void found(String violation, StateGraph<?, ?> graph) {
-    boolean isText = !command.json && formats.printsDiagram();
-    var paper = isText ? formats.paper() : Paper.PLAIN;
-    var text = binding.violationText(violation, (StateGraph<S, E>) graph, paper);
-    if (!isText) {
-      text.ifPresent(held::add);
-    } else if (text.isPresent() && printed.add(text.get())) {
+    binding.violationText(violation, (StateGraph<S, E>) graph, paper()).ifPresent(this::print);
+  }
+
+  private boolean isText() {
+    return !command.json && formats.printsDiagram();
+  }
+
+  private Paper paper() {
+    return isText() ? formats.paper() : Paper.PLAIN;
+  }
+
+  private void print(String violation) {
+    hint.violationFound();
+    if (!isText()) {
+      held.add(violation);
+    } else if (printed.add(violation)) {
       progress.clear();
-      formats.print(_ -> text.get(), command.out());
+      formats.print(_ -> violation, command.out());
     }
   }
 

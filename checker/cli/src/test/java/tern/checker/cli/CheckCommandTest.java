@@ -273,6 +273,7 @@ class CheckCommandTest {
     assertEquals(1, outcome.status(), outcome.toString());
     var xml = Files.readString(file);
     assertTrue(xml.contains("<failure message=\"✗ Early does not hold after 1 step\""), xml);
+    assertTrue(xml.contains(">✗ Early does not hold after 1 step</failure>"), xml);
     assertTrue(
         xml.contains("<skipped message=\"Not compared with a TLA+ spec: --kernel-only"), xml);
   }

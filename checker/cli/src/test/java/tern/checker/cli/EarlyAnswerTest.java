@@ -30,6 +30,7 @@ class EarlyAnswerTest {
     var process = start("explore", ENDLESS);
     try {
       assertTrue(process.inputReader().lines().anyMatch(VIOLATION::equals));
+      assertTrue(process.errorReader().lines().anyMatch(it -> it.contains("--until first")));
       assertTrue(process.isAlive());
     } finally {
       process.destroyForcibly();
@@ -59,6 +60,13 @@ class EarlyAnswerTest {
     assertEquals(1, outcome.status(), outcome.err());
     assertEquals(1, outcome.out().lines().filter(VIOLATION::equals).count(), outcome.out());
     assertTrue(outcome.out().contains("depth 4, incomplete: 1 violated; not decided: Slow"));
+  }
+
+  @Test
+  void aLimitAfterAViolationNamesUntilFirst() {
+    var out = tern("explore", "cancel", "--max-states", "1000").out();
+
+    assertTrue(out.endsWith("To stop at the first violation, add --until first.\n"), out);
   }
 
   @Test

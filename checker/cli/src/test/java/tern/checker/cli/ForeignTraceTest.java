@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Step;
@@ -153,5 +154,13 @@ final class ForeignTraceTest {
               + " needs the trace's model, which the file does not name; add --model MODEL\n",
           run(2, "explain TMP/t " + option, QUINT));
     }
+  }
+
+  /// Comparing each visit of a state with all earlier ones would outlast the test's time limit.
+  @Test
+  @Tag("exhaustive")
+  void aLongTraceBetweenTwoStatesIsExplained() throws IOException {
+    var trace = "{\"states\":[" + "{\"x\":0},{\"x\":1},".repeat(40_000) + "{\"x\":0}]}";
+    assertTrue(run(0, "explain TMP/t", trace).contains("80000"));
   }
 }

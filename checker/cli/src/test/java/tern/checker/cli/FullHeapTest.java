@@ -4,10 +4,14 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -39,6 +43,21 @@ final class FullHeapTest {
       assertEquals(2, run.exitValue());
       assertEquals("", rows(text));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"State %d: <Inc>\nx = 1\n\n", "{\"x\":%d},"})
+  @Tag("exhaustive")
+  void aForeignTraceWithTooManyStepsIsRefused(String step, @TempDir Path directory)
+      throws Exception {
+    var steps =
+        IntStream.rangeClosed(1, 10_000).mapToObj(step::formatted).collect(Collectors.joining());
+    var text = step.startsWith("{") ? "{\"states\":[" + steps + "{\"x\":0}]}" : steps;
+    var trace = Files.writeString(directory.resolve("long"), text);
+    var run = TernProcess.start(List.of("-Xmx64m"), List.of("explain", trace.toString()));
+    assertEquals("", run.inputReader().readAllAsString());
+    assertTrue(run.errorReader().readAllAsString().contains("is too large to read whole"));
+    assertEquals(2, run.waitFor());
   }
 
   /// Returns the lines of output that mention the model, which leaves out a table's header.

@@ -97,6 +97,25 @@ final class OwnModuleTest {
   }
 
   @Test
+  @Tag("exhaustive")
+  void anInvariantForWhichTlcRunsOutOfTimeIsSkippedInAJunitReport() throws IOException {
+    home.replace(
+        "Home.tla",
+        "Number == 7",
+        "SlowInv == \\A a, b \\in 1..30000 : a + b + Cardinality(Held(mds[0])) > 0");
+    home.write(
+        "Home.cfg",
+        "SPECIFICATION Spec CONSTANTS Shape = \"one\" MaxExports = 1 INVARIANT SlowInv");
+    var report = home.file("report.xml");
+    var outcome =
+        tern("check", "--protocol", "seed", "--time", "8s", "--junit-xml", report.toString());
+    assertEquals(2, outcome.status(), outcome.toString());
+    assertTrue(
+        Files.readString(report).matches("(?s).*name=\"SlowInv\"[^<]*<skipped .*"),
+        outcome.toString());
+  }
+
+  @Test
   void aTraceCarriesTheTopology() throws IOException {
     var file = home.file("K1.tla");
     for (int i = 0; i < 2; i++) { // the second run may overwrite the first run's files

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tern.checker.engine.Bounded;
+import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
@@ -243,5 +244,22 @@ final class PageGraphTest {
     assertEquals(length + 1, graph.states.size());
     assertEquals("[true]", graph.facts(length - 1).get("properties").toString());
     assertEquals("[false]", graph.lastFacts().get("properties").toString());
+  }
+
+  @Test
+  void aProtocolMayHaveBothAPropertyOfStepsAndALivenessProperty() {
+    var machine =
+        new Machine<Integer>(
+            List.of(0),
+            n -> n < 2 ? List.of(new Step<>("Add", n + 1)) : List.of(),
+            List.of(
+                Property.everyStep("Rises", (a, b) -> b > a),
+                Property.eventually("Ends", n -> n == 2)),
+            List.of());
+    var graph = new PageGraph<>(machine);
+    graph.start(List.of());
+
+    assertTrue(graph.json("Rising", "").contains("\"packed\""));
+    assertTrue(graph.search(List.of(), "", Limits.NONE).contains("\"holds\""));
   }
 }

@@ -6,10 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tern.checker.binding.userclass.ClassBinding;
+import tern.checker.conform.SpecEvaluator;
+import tern.checker.tlc.TlcJar;
+import tern.harness.page.PageGraph;
 
 /// Tests the commands that take a TLA+ spec without a Java class.
 final class SpecAsProtocolTest {
@@ -30,6 +36,15 @@ final class SpecAsProtocolTest {
       Twice == 2 * x
       Broken == x < 3 \\/ <<1>>[x] = 1
       Asserting == Assert(x < 3, "too large") /\\ Next
+      Stays == [](x < 7)
+      Returns == []<>(x = 0)
+      Obvious == <>TRUE
+      Unreadable == <>(<<1>>[x] = 2)
+      Restart == IF x > 1 THEN Add(0 - x) ELSE Add(1)
+      Cycle == Init /\\ [][Restart]_x /\\ WF_x(Restart)
+      Count == x' = x + 1
+      Shallow == TLCGet("level") < 6
+      ASSUME TLCSet(1, 0)
       ====
       """;
 
@@ -60,11 +75,116 @@ final class SpecAsProtocolTest {
     configure("SPECIFICATION Spec CONSTRAINT Small INVARIANT Small PROPERTY Ends VIEW Twice");
     assertPrints(
         1,
-        "Small does not hold after 3 steps.*\n5 states.*left out: PROPERTY Ends, VIEW Twice, fairness, deadlock",
+        "Small does not hold after 3 steps.*\n5 states.*left out: VIEW Twice, the ASSUME at Sum.tla:24:8\n",
         "explore",
         spec,
         "--set",
         "Most=4");
+  }
+
+  @Test
+  void eachPropertyIsCheckedAndADeadlockIsAWarning() throws IOException {
+    configure("SPECIFICATION Spec PROPERTIES Ends Stays Returns");
+    assertPrints(
+        1,
+        "✗ Stays does not hold after 4 steps.*✗ Returns does not hold if the behaviour stops"
+            + ".*x = 8\nNo step is enabled after 4 steps.\nWarning: TLC would fail.*: 2 violated",
+        "explore",
+        spec);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aCounterexampleWithALoopIsSavedAndReplayed() throws IOException {
+    configure("SPECIFICATION Cycle PROPERTY Ends");
+    var trace = directory.resolve("loop.ndjson").toString();
+    assertPrints(1, "", "explore", spec, "--format", "ndjson", "--output", trace);
+    assertTrue(Files.readString(Path.of(trace)).matches("(?s).*\"repeated\":3.*Restart.*"));
+    assertPrints(0, "all allowed", "replay", trace);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aPropertyThatTlcCannotDecideGivesAWarningAndHidesNoOther() throws IOException {
+    configure("SPECIFICATION Spec PROPERTIES Obvious Unreadable Ends CHECK_DEADLOCK FALSE");
+    assertPrints(
+        0,
+        "Warning: PROPERTY Obvious is not decided.*Warning: PROPERTY Unreadable is not decided"
+            + ".*the property holds \\(Ends\\); not checked: Obvious, Unreadable",
+        "explore",
+        spec);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aViolatedPropertyOfAnEndlessSpecStopsTheSearchWithUntilFirst() throws IOException {
+    configure("INIT Init NEXT Count PROPERTY Stays");
+    assertPrints(
+        1,
+        "✗ Stays does not hold after 7 steps.*Stopped by --until first",
+        "explore",
+        spec,
+        "--until",
+        "first");
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void whatTheBundledTlcCannotDoIsRefusedWithARemedy() throws IOException {
+    configure("INIT Init NEXT Count CONSTRAINT Shallow");
+    assertPrints(2, "TLCGet\\(level\\).*bound a variable instead", "explore", spec);
+    Files.writeString(Path.of(spec), SPEC.replace("Twice ==", "Twice ≜"));
+    assertPrints(2, "Sum.tla:13:7: this TLC cannot read the character ≜.*--tlc", "explore", spec);
+  }
+
+  @Test
+  void aMisspeltKeywordAfterSymmetryOrViewIsRefused() throws IOException {
+    for (var keyword : List.of("SYMMETRY", "VIEW")) {
+      configure("SPECIFICATION Spec " + keyword + " Twice INVARIENT Small");
+      assertPrints(2, "not INVARIENT, did you mean INVARIANT", "explore", spec);
+    }
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void filesThatNameAStepAfterItsHelperStillWork() throws IOException {
+    configure("SPECIFICATION Cycle INVARIANT Small");
+    var trace =
+        Files.writeString(
+            directory.resolve("old.ndjson"),
+            """
+            {"tern":1,"model":"%s"}
+            {"action":"Add","params":{"_1":1}}
+            """
+                .formatted(spec));
+    assertPrints(0, "1  Restart", "explain", trace.toString());
+    var steps =
+        Files.writeString(
+            directory.resolve("old.steps"),
+            "{\"ternSteps\":1,\"model\":\"%s\",\"set\":{\"Most\":\"1\"}}\nAdd(1)\nAdd(1)\n"
+                .formatted(spec));
+    assertPrints(1, "2  Restart.*Small", "fuzz", "--replay", steps.toString());
+    try (var tlc = SpecEvaluator.of(Path.of(spec), null, List.of(), TlcJar.bundled())) {
+      var page = new PageGraph<>(ClassBinding.ofSpec(spec, tlc, new TreeMap<>(), "").system());
+      assertEquals(List.of("Restart", "Restart"), page.exact(List.of("Add(1)", "Restart")));
+    }
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void theJsonOfTlcIsReplayedAlthoughItHasListsForSetsAndStringsForKeys() throws IOException {
+    var module = directory.resolve("Clock.tla");
+    Files.writeString(directory.resolve("Clock.cfg"), "INIT Init NEXT Next");
+    Files.writeString(
+        module,
+        "---- MODULE Clock ----\nVARIABLE c\nInit == c = [i \\in {0} |-> {}]\nNext == c' = [i \\in {0} |-> {1}]\n====\n");
+    for (int element : List.of(1, 2)) {
+      var json =
+          "{\"action\":[],\"state\":[[1,{\"c\":{\"0\":[]}}],[2,{\"c\":{\"0\":[%s]}}]]}"
+              .formatted(element);
+      var trace = Files.writeString(directory.resolve("tlc.json"), json);
+      assertPrints(element - 1, "step", "replay", trace.toString(), "--model", module.toString());
+    }
   }
 
   @Test

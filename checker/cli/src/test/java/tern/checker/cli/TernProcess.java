@@ -1,6 +1,7 @@
 package tern.checker.cli;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,17 +17,23 @@ final class TernProcess {
   /// @param options the options for the JVM
   /// @param words the arguments for Tern
   static Process start(List<String> options, List<String> words) throws IOException {
+    return start(Path.of(""), options, words);
+  }
+
+  /// Starts the process in a working directory.
+  static Process start(Path directory, List<String> options, List<String> words)
+      throws IOException {
     var command = new ArrayList<String>();
     command.add(JavaLauncher.PATH);
     command.addAll(options);
     command.addAll(
         List.of(
-            "-Dtern.home=" + System.getProperty("tern.home", ".."),
+            "-Dtern.home=" + Path.of(System.getProperty("tern.home", "..")).toAbsolutePath(),
             "-cp",
             System.getProperty("java.class.path"),
             Main.class.getName()));
     command.addAll(words);
-    var builder = new ProcessBuilder(command);
+    var builder = new ProcessBuilder(command).directory(directory.toAbsolutePath().toFile());
     // Java would announce these options on standard error.
     builder.environment().keySet().removeIf(it -> it.matches(".*JAVA.*_OPTIONS"));
     var process = builder.start();

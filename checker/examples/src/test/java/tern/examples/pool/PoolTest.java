@@ -18,7 +18,7 @@ class PoolTest {
 
   @Example
   void thePoolTakesEveryEdgeOfTheSpec() {
-    SPEC.cover(PoolDriver::new);
+    SPEC.cover(PoolDriver::new).requireComplete();
   }
 
   @Provide

@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.engine.reflect.RecordType;
 import tern.checker.tlc.ActionCall;
+import tern.checker.value.Fn;
 import tern.checker.value.Value;
+import tern.checker.value.ValueJson;
 import tern.harness.Address;
 import tern.harness.SpecTag;
 import tern.harness.World;
@@ -48,7 +50,11 @@ import tern.tla.trace.Fields;
 /// [SameGraph] also infers from the spec's values that a record is a tuple there, or that its tag
 /// has another field or text.
 public final class ByName<S, E> implements Translation<S, E> {
+  /// The fields of a value of one of Quint's sum types.
+  private static final List<Value> VARIANT = List.of(Value.of("tag"), Value.of("value"));
+
   private final Map<Class<?>, RecordLayout> layouts;
+  private final Set<String> merged = ConcurrentHashMap.newKeySet();
   private final Mode mode;
   private final Consumer<Object> observer;
 
@@ -217,7 +223,7 @@ public final class ByName<S, E> implements Translation<S, E> {
           when isWhole(number) && new BigInteger(number.toString()).bitLength() < 32 ->
           Value.of(number.intValue());
       case String text -> mode.isTotal() ? encodable(text) : Value.of(text);
-      case Enum<?> constant -> Value.of(constant.toString());
+      case Enum<?> constant -> constant(Value.of(constant.toString()), samples);
       case Address address -> Value.of(address.toString());
       case World<?> world -> function(world.variables(), samples);
       case Record record -> record(record, samples);
@@ -229,6 +235,14 @@ public final class ByName<S, E> implements Translation<S, E> {
       case Traversable<?> list -> Value.tuple(values(list, samples));
       case null, default -> foreign(object);
     };
+  }
+
+  /// Translates an enum constant, which Quint writes as a variant without a value.
+  private Value constant(Value name, SpecSamples samples) {
+    boolean isVariant =
+        mode == Mode.TOTAL_INFERRING
+            && samples.get().anyMatch(it -> it instanceof Fn fn && fn.keys().equals(VARIANT));
+    return isVariant ? Value.record(Map.of("tag", name, "value", Value.tuple())) : name;
   }
 
   private static boolean isWhole(@Nullable Object object) {
@@ -247,7 +261,7 @@ public final class ByName<S, E> implements Translation<S, E> {
               : "cannot translate " + named(object) + " to a TLA+ value");
     }
     return switch (object) {
-      case null -> Value.record(Map.of("null", Value.of(true)));
+      case null -> ValueJson.NULL;
       case Optional<?> optional -> Value.set(values(optional.stream().toList(), SpecSamples.NONE));
       case Option<?> option -> Value.set(values(option, SpecSamples.NONE));
       case Tuple tuple -> Value.tuple(values(tuple.toSeq(), SpecSamples.NONE));
@@ -274,7 +288,15 @@ public final class ByName<S, E> implements Translation<S, E> {
     return Value.set(members);
   }
 
+  /// Returns the kinds of part, such as the members of a set, of which two have become one value.
+  Set<String> merged() {
+    return Set.copyOf(merged);
+  }
+
   private void requireNew(boolean isNew, String parts, Value value) {
+    if (!isNew) {
+      merged.add(parts);
+    }
     if (!isNew && !mode.isTotal()) {
       throw new IllegalArgumentException(
           "two %s are both translated to %s: each needs a value of its own"

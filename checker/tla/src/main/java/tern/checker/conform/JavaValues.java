@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
@@ -35,6 +36,7 @@ public final class JavaValues {
       List.of(ArrayList::new, io.vavr.collection.Vector::ofAll, io.vavr.collection.List::ofAll);
   private static final List<Function<List<Object>, Object>> SETS =
       List.of(LinkedHashSet::new, io.vavr.collection.HashSet::ofAll);
+  private static final Pattern INTEGER = Pattern.compile("-?[1-9]\\d*");
 
   private final Map<Class<?>, RecordLayout> layouts = new ConcurrentHashMap<>();
   private final ByName<Object, Object> names = ByName.inferring(layouts);
@@ -44,6 +46,21 @@ public final class JavaValues {
   /// @param sample a value of the spec, which shows how the spec writes records
   public Value toSpec(@Nullable Object object, Value sample) {
     return object instanceof Value value ? value : names.value(object, () -> Stream.of(sample));
+  }
+
+  /// Returns a sentence for each conversion so far that may have hidden a difference.
+  public List<String> doubts() {
+    var guesses =
+        layouts.entrySet().stream()
+            .filter(it -> it.getValue().tag() != null)
+            .filter(it -> !ByName.tag(it.getKey()).equalsIgnoreCase(it.getValue().tag()))
+            .map(it ->
+                "took %s for the tag \"%s\": if that is right, declare it with @SpecTag."
+                    .formatted(it.getKey().getSimpleName(), it.getValue().tag()));
+    var merges =
+        names.merged().stream()
+            .map("two %s have the same TLA+ value, and were compared as one."::formatted);
+    return Stream.concat(guesses, merges).toList();
   }
 
   /// Returns a new object of this type whose TLA+ value is `value`. A record may leave out fields.
@@ -80,12 +97,23 @@ public final class JavaValues {
         Map.class.isAssignableFrom(raw) || io.vavr.collection.Map.class.isAssignableFrom(raw);
     return switch (value) {
       case Bool it -> Stream.of(it.truth());
-      case Str it -> Stream.of(it.text());
+      case Str it -> texts(it.text());
       case Int it -> numbers(it.number());
       case SetOf it -> collections(SETS, argument.apply(0), it.elements());
       case Tuple it when !isMap -> collections(SEQUENCES, argument.apply(0), it.elements());
       default -> isMap || raw == Object.class ? maps(argument, value) : Stream.empty();
     };
+  }
+
+  /// Returns a string, and the integer for which it stands if that is too large for TLC.
+  private static Stream<Object> texts(String text) {
+    var number = INTEGER.matcher(text).matches() ? new BigInteger(text) : BigInteger.ZERO;
+    if (number.bitLength() < Integer.SIZE) {
+      return Stream.of(text);
+    }
+    return number.bitLength() < Long.SIZE
+        ? Stream.of(text, number, number.longValue())
+        : Stream.of(text, number);
   }
 
   private static Stream<Object> numbers(int number) {

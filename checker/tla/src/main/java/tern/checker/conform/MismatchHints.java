@@ -21,6 +21,9 @@ import tern.checker.value.Value;
 final class MismatchHints {
   private static final Pattern MISSING_MODULE =
       Pattern.compile("Cannot find source file for module (\\w+)");
+  private static final Pattern UNICODE =
+      Pattern.compile(
+          "Lexical error at line (\\d+), column (\\d+)\\.\\s+Encountered: \"\\\\u(2[1-2]\\p{XDigit}{2})");
 
   private MismatchHints() {}
 
@@ -66,8 +69,20 @@ final class MismatchHints {
         .toList();
   }
 
-  /// Returns `failure`, or an exception that also says what to do if a module is missing.
+  /// Returns `failure`, or an exception that also says what to do about a missing module or a
+  /// Unicode operator.
   static TlcException explained(TlcException failure) {
+    var unicode = UNICODE.matcher(failure.fault().message());
+    if (unicode.find() && !failure.fault().spots().isEmpty()) {
+      var module = failure.fault().spots().getLast().module();
+      var spot =
+          new Fault.Spot(
+              module, Integer.parseInt(unicode.group(1)), Integer.parseInt(unicode.group(2)));
+      var message =
+          "this TLC cannot read the character %s: write the spec in ASCII, or name a current tla2tools.jar with --tlc or a TlcJar"
+              .formatted((char) Integer.parseInt(unicode.group(3), 16));
+      return new TlcException(new Fault(Fault.Kind.PARSE, message, List.of(spot)), null);
+    }
     var missing = MISSING_MODULE.matcher(failure.fault().message());
     if (!missing.find()) {
       return failure;

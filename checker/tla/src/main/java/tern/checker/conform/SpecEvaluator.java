@@ -7,13 +7,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
+import tern.checker.tlc.NamedStep;
+import tern.checker.tlc.Progress;
 import tern.checker.tlc.SpecService;
 import tern.checker.tlc.SpecStep;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
+import tern.checker.tlc.TlcOptions;
+import tern.checker.tlc.TlcRun;
 import tern.checker.tlc.TlcSpec;
 import tern.checker.value.Value;
 import tern.tla.UserError;
@@ -26,6 +32,11 @@ import tern.tla.syntax.ParsedSpec;
 /// question, and again with the first one after [#close].
 @Internal
 public final class SpecEvaluator implements AutoCloseable {
+  /// The keywords whose entries have no effect on a search.
+  private static final Set<String> UNCHECKED =
+      Stream.concat(ConfigFile.IGNORED.stream(), Stream.of("_POSSIBLE", "_PERIODIC", "_RL_REWARD"))
+          .collect(Collectors.toSet());
+
   private final Path module;
   private final ConfigFile config;
   private final List<Path> library;
@@ -110,33 +121,69 @@ public final class SpecEvaluator implements AutoCloseable {
         .toList();
   }
 
-  /// Returns the parts of the spec and of its configuration that a check of single states misses.
-  public List<String> leftOut() {
-    var parts = new ArrayList<String>();
-    config.entries().stream()
-        .filter(it -> !it.tokens().isEmpty())
-        .filter(it ->
-            it.keyword().text().startsWith("PROPERT")
-                || ConfigFile.IGNORED.contains(it.keyword().text()))
-        .forEach(it -> parts.add(it.toString()));
-    var parsed = parsed();
-    var used = new HashSet<String>();
-    config
-        .names(Set.of("SPECIFICATION", "INIT", "NEXT"))
-        .forEach(it -> used.addAll(parsed.usedBy(it)));
-    if (used.stream().anyMatch(it -> it.matches("[WS]F_.*"))) {
+  /// Returns the names of the configuration's temporal properties.
+  public List<String> properties() {
+    return config.names(Set.of("PROPERTY", "PROPERTIES")).stream().distinct().toList();
+  }
+
+  /// Whether the configuration lacks `CHECK_DEADLOCK`. TLC then checks for one, but Tern does not.
+  public boolean isSilentOnDeadlock() {
+    return config.entries(Set.of("CHECK_DEADLOCK")).isEmpty();
+  }
+
+  /// Returns the parts of the spec and of its configuration that random walks miss.
+  public List<String> leftOutOfWalks() {
+    var parts = new ArrayList<>(entries(Set.of("PROPERTY", "PROPERTIES")));
+    if (used(parsed()).stream().anyMatch(it -> it.matches("[WS]F_.*"))) {
       parts.add("fairness");
     }
+    parts.addAll(leftOut());
+    if (isSilentOnDeadlock()) {
+      parts.add("deadlock (add CHECK_DEADLOCK TRUE)");
+    }
+    return parts;
+  }
+
+  /// Returns the parts of the spec and of its configuration that even a complete search misses.
+  public List<String> leftOut() {
+    var parts = new ArrayList<>(entries(UNCHECKED));
+    service().skippedAssumptions().forEach(it -> parts.add("the ASSUME at " + it));
+    var parsed = parsed();
+    var used = used(parsed);
     ScopeFinder.RANDOM.stream()
         .filter(it -> used.contains(it) && parsed.declarations(it).isEmpty())
         .forEach(it -> parts.add("the other results of " + it));
     config
         .names(Set.of("ACTION_CONSTRAINT", "ACTION_CONSTRAINTS"))
         .forEach(it -> parts.add("the steps that violate " + it));
-    if (config.entries(Set.of("CHECK_DEADLOCK")).isEmpty()) {
-      parts.add("deadlock (add CHECK_DEADLOCK TRUE)");
-    }
     return parts;
+  }
+
+  private List<String> entries(Set<String> keywords) {
+    return config.entries(keywords).stream()
+        .filter(it -> !it.tokens().isEmpty())
+        .map(Object::toString)
+        .toList();
+  }
+
+  /// Returns the names that the behaviour of the spec uses.
+  private Set<String> used(ParsedSpec parsed) {
+    var used = new HashSet<String>();
+    config
+        .names(Set.of("SPECIFICATION", "INIT", "NEXT"))
+        .forEach(it -> used.addAll(parsed.usedBy(it)));
+    return used;
+  }
+
+  /// Starts a run of TLC that checks these temporal properties, and nothing else. It must end
+  /// before [#close].
+  synchronized TlcRun check(List<String> properties, Consumer<Progress> listener) {
+    var others =
+        config.without(UNCHECKED).without(ConfigFile.CHECKS).without(Set.of("CHECK_DEADLOCK"));
+    var text = others.text() + "\nPROPERTIES " + String.join(" ", properties) + "\n";
+    var files = running();
+    var spec = new TlcSpec(files.apart().module(), text, files.modules().places());
+    return TlcRun.start(tlc, spec, TlcOptions.workers(1), listener);
   }
 
   /// Returns the distinct initial states that satisfy each `CONSTRAINT`.
@@ -155,8 +202,17 @@ public final class SpecEvaluator implements AutoCloseable {
     return service().submitDetailed(List.of(state)).await().getFirst();
   }
 
+  /// Returns each way of taking one of the [#steps], under its name.
+  public List<NamedStep> namedSteps(Value state) {
+    return service().namedSteps(List.of(state)).getFirst();
+  }
+
   /// Returns the running TLC.
-  public synchronized SpecService service() {
+  public SpecService service() {
+    return running().service();
+  }
+
+  private synchronized Running running() {
     if (running == null) {
       var apart = ApartFromClasses.of(module);
       var modules = SpecLibrary.of(module, library, tlc);
@@ -168,7 +224,7 @@ public final class SpecEvaluator implements AutoCloseable {
         throw MismatchHints.explained(e);
       }
     }
-    return running.service();
+    return running;
   }
 
   @Override

@@ -22,6 +22,9 @@ import tools.jackson.databind.node.ObjectNode;
 /// is an array, a record an object, a set `{"#set": [...]}`, and any other function `{"#map":
 /// [[key, value], ...]}`. Reading also accepts ITF's `{"#tup": [...]}` and `{"#bigint": "..."}`.
 public final class ValueJson {
+  /// The value for which `null` stands where it is a value.
+  @Internal public static final Value NULL = Value.record(Map.of("null", Value.of(true)));
+
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final Pattern INTEGER = Pattern.compile("-?[0-9]+");
 
@@ -32,8 +35,11 @@ public final class ValueJson {
   /// value is read as a string.
   private final Consumer<String> unsupported;
 
-  private ValueJson(Consumer<String> unsupported) {
+  private final boolean acceptsNull;
+
+  private ValueJson(Consumer<String> unsupported, boolean acceptsNull) {
     this.unsupported = unsupported;
+    this.acceptsNull = acceptsNull;
   }
 
   /// Converts a value to JSON.
@@ -70,20 +76,29 @@ public final class ValueJson {
   /// Reads the value that begins at the current token of any JSON parser.
   @Internal
   public static Value fromTokens(JsonTokens json) {
-    return new ValueJson(
-            error -> {
-              throw new IllegalArgumentException(error);
-            })
-        .read(json);
+    return new ValueJson(ValueJson::refuse, false).read(json);
+  }
+
+  /// Like [#fromTokens], but reads `null` as [#NULL].
+  @Internal
+  public static Value nullable(JsonTokens json) {
+    return new ValueJson(ValueJson::refuse, true).read(json);
+  }
+
+  private static void refuse(String error) {
+    throw new IllegalArgumentException(error);
   }
 
   /// Like [#fromTokens], but reads a large integer or an `#unserializable` value as its text.
   @Internal
   public static Value lenient(JsonTokens json) {
-    return new ValueJson(unused -> {}).read(json);
+    return new ValueJson(unused -> {}, false).read(json);
   }
 
   private Value read(JsonTokens json) {
+    if (acceptsNull && json.currentToken() == JsonToken.VALUE_NULL) {
+      return NULL;
+    }
     return switch (json.currentToken()) {
       case VALUE_TRUE -> Value.of(true);
       case VALUE_FALSE -> Value.of(false);

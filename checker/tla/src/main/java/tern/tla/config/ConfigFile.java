@@ -166,7 +166,7 @@ public final class ConfigFile {
               + Keywords.hint(keyword.text()));
     }
     switch (keyword.text()) {
-      case "SPECIFICATION", "INIT", "NEXT", "ALIAS" -> {
+      case "SPECIFICATION", "INIT", "NEXT", "ALIAS", "SYMMETRY", "VIEW" -> {
         var name = take();
         if (!name.isName()) {
           throw error(name, "expected a name after " + keyword.text() + ", not " + name.shown());

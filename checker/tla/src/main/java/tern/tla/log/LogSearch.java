@@ -37,6 +37,11 @@ public abstract class LogSearch<L extends LogSearch.Line<S>, S, P> {
 
     @Nullable NamedCall call();
 
+    /// Returns the line's action and parameters, for a message.
+    default String callText() {
+      return String.valueOf(call());
+    }
+
     boolean hasState();
 
     /// Returns the differences between the line's state (left) and a state of the model (right).
@@ -145,7 +150,7 @@ public abstract class LogSearch<L extends LogSearch.Line<S>, S, P> {
     var allowed = candidates.stream().flatMap(it -> enabled(it.state())).distinct().toList();
     if (possible.isEmpty()) {
       return new RejectedLine(
-          line.line(), step, line.call() + " is not enabled", allowed, List.of());
+          line.line(), step, line.callText() + " is not enabled", allowed, List.of());
     }
     var nearest =
         Collections.min(

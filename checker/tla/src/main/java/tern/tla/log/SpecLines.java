@@ -4,11 +4,16 @@ import static java.util.stream.Collectors.toMap;
 
 import java.io.InputStream;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.SpecEvaluator;
+import tern.checker.value.Value;
+import tern.checker.value.ValueJson;
 import tern.tla.support.Excerpt;
 import tern.tla.support.Suggestions;
 import tern.tla.syntax.Declaration;
@@ -18,6 +23,9 @@ import tern.tla.trace.NamedCall;
 import tern.tla.trace.TraceFormatException;
 import tern.tla.trace.TraceSpec;
 import tern.tla.trace.ValueSchema;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Reads the lines of a log of any spec, and checks their names.
 final class SpecLines {
@@ -26,18 +34,33 @@ final class SpecLines {
   private final ParsedSpec parsed;
   private final List<String> variables;
   private final Set<String> actions = new TreeSet<>(Set.of(NamedCall.INIT));
+  private final boolean exact;
   private final PartialValue values;
 
-  SpecLines(SpecEvaluator spec, String file, InputStream in, Set<String> ignored) {
+  /// The first line with a `null` or `{}` that has been taken to match any value; 0 for none.
+  private int firstAmbiguous;
+
+  SpecLines(SpecEvaluator spec, String file, InputStream in, LogOptions options) {
     this.file = file;
+    exact = options.matching() == LogOptions.Matching.EXACT;
     parsed = spec.parsed();
     variables = spec.service().variables();
     actions.addAll(spec.service().outline().actions());
     var forms =
         variables.stream().collect(toMap(it -> it, it -> (ValueSchema) ValueSchema.Atom.OTHER));
     var known = new TraceSpec(forms, actions::contains, this::parameters);
-    log = new LogReader(file, in, known, ignored, LogReader.Header.OPTIONAL);
-    values = new PartialValue(ignored, PartialValue.Keys.SOME);
+    log = new LogReader(file, in, known, options.ignored(), LogReader.Header.OPTIONAL);
+    values =
+        new PartialValue(options.ignored(), exact ? PartialValue.Keys.ALL : PartialValue.Keys.SOME);
+  }
+
+  /// Returns a warning if a line so far has a value that may not mean what it has been taken for.
+  Optional<String> warning() {
+    return firstAmbiguous == 0
+        ? Optional.empty()
+        : Optional.of(
+            "%s:%s: null and {} match any value; to compare them as values, use --exact or validateExactly"
+                .formatted(file, firstAmbiguous));
   }
 
   private List<String> parameters(String action) {
@@ -48,7 +71,7 @@ final class SpecLines {
 
   /// Returns a line that has neither an action nor a state.
   SpecLine blank(int line) {
-    return new SpecLine(file, line, null, List.of(), null, values);
+    return new SpecLine(file, line, null, List.of(), true, null, values);
   }
 
   /// Returns the next line, or null at the end of the log. Throws [TraceFormatException] if the
@@ -78,7 +101,59 @@ final class SpecLines {
           .filter(it -> !log.ignored().contains(it))
           .forEach(it -> require(line, "the spec has no variable ", it, variables));
     }
-    return new SpecLine(file, line.number(), call, parameters, state, values);
+    var nulls = parameters.stream().filter(line.nullParameters()::contains).toList();
+    if (exact) {
+      call = call == null ? null : withNulls(call, parameters, nulls);
+      state = state == null ? null : withNulls(state);
+    } else if (firstAmbiguous == 0 && (!nulls.isEmpty() || (state != null && hasGap(state)))) {
+      firstAmbiguous = line.number();
+    }
+    return new SpecLine(file, line.number(), call, parameters, fitsInstances(call), state, values);
+  }
+
+  /// Whether a module that the root only instantiates may have an action with a call's parameters.
+  private boolean fitsInstances(@Nullable NamedCall call) {
+    var own = call == null ? null : parsed.find(call.action()).orElse(null);
+    return call == null
+        || own == null
+        || parsed.declarations(call.action()).stream()
+            .filter(it -> !it.equals(own))
+            .anyMatch(it -> it.parameterNames().containsAll(call.parameters().keySet()));
+  }
+
+  /// Whether a part of the JSON is `null` or `{}`.
+  private boolean hasGap(JsonNode json) {
+    var parts =
+        json.isArray()
+            ? json.valueStream()
+            : json.propertyStream()
+                .filter(
+                    it -> variables.contains(it.getKey()) || !log.ignored().contains(it.getKey()))
+                .map(Map.Entry::getValue);
+    return parts.anyMatch(it -> it.isNull() || (it.isObject() && it.isEmpty()) || hasGap(it));
+  }
+
+  /// Returns a call in which the parameters `nulls` have the value of `null`.
+  private static NamedCall withNulls(NamedCall call, List<String> order, List<String> nulls) {
+    var given = new LinkedHashMap<String, Value>();
+    for (var name : order) {
+      var value = nulls.contains(name) ? ValueJson.NULL : call.parameters().get(name);
+      if (value != null) {
+        given.put(name, value);
+      }
+    }
+    return new NamedCall(call.action(), given);
+  }
+
+  /// Replaces each `null` by the JSON of its value.
+  private static JsonNode withNulls(JsonNode json) {
+    if (json instanceof ObjectNode object) {
+      object.properties().forEach(it -> it.setValue(withNulls(it.getValue())));
+    }
+    for (int i = 0; json instanceof ArrayNode array && i < array.size(); i++) {
+      array.set(i, withNulls(array.get(i)));
+    }
+    return json.isNull() ? ValueJson.toJson(ValueJson.NULL) : json;
   }
 
   private void require(

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,9 +40,9 @@ public final class SpecSearch extends LogSearch<SpecLine, Value, ActionCall> {
   /// Creates a search that tracks at most `width` states, and drops others unless that is the
   /// maximum.
   public static SpecSearch of(
-      SpecEvaluator spec, String file, byte[] log, Set<String> ignored, int width) {
+      SpecEvaluator spec, String file, byte[] log, LogOptions options, int width) {
     return new SpecSearch(
-        spec, new SpecLines(spec, file, new ByteArrayInputStream(log), ignored), width);
+        spec, new SpecLines(spec, file, new ByteArrayInputStream(log), options), width);
   }
 
   private SpecSearch(SpecEvaluator spec, SpecLines lines, int width) {
@@ -57,6 +57,11 @@ public final class SpecSearch extends LogSearch<SpecLine, Value, ActionCall> {
     if (candidates.isEmpty()) {
       throw new UserError(spec.module() + " has no initial state");
     }
+  }
+
+  /// Returns a warning if the log so far has an ambiguous value.
+  public Optional<String> warning() {
+    return lines.warning();
   }
 
   /// Whether the search has dropped no state.
@@ -88,22 +93,16 @@ public final class SpecSearch extends LogSearch<SpecLine, Value, ActionCall> {
   protected List<Candidate<Value, ActionCall>> successors(SpecLine line) {
     var next = new ArrayList<Candidate<Value, ActionCall>>();
     var steps =
-        spec.service()
-            .submitDetailed(candidates.stream().map(Candidate::state).toList())
-            .await()
-            .iterator();
+        spec.service().namedSteps(candidates.stream().map(Candidate::state).toList()).iterator();
     violated.clear();
     for (var from : candidates) {
       if (line.call() == null) {
         next.add(from);
       }
       steps.next().stream()
-          .sorted(Comparator.comparing(it -> it.step().state().equals(from.state())))
-          .forEach(step ->
-              step.chains().stream()
-                  .filter(chain -> chain.calls().stream().anyMatch(line::names))
-                  .findFirst()
-                  .ifPresent(chain -> next.add(from.after(chain.mainCall(), step.step().state()))));
+          .filter(it -> line.namesOneOf(it.calls()))
+          .sorted(Comparator.comparing(it -> it.state().equals(from.state())))
+          .forEach(it -> next.add(from.after(it.action(), it.state())));
     }
     return next;
   }
@@ -138,9 +137,7 @@ public final class SpecSearch extends LogSearch<SpecLine, Value, ActionCall> {
 
   @Override
   protected Stream<String> enabled(Value state) {
-    return spec.steps(state).stream()
-        .flatMap(it -> it.chains().stream())
-        .map(it -> it.mainCall().toString());
+    return spec.namedSteps(state).stream().map(it -> it.action().toString());
   }
 
   @Override

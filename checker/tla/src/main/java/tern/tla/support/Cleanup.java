@@ -1,6 +1,7 @@
 package tern.tla.support;
 
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -75,6 +76,21 @@ public final class Cleanup {
           "cannot create a temporary directory in %s: %s"
               .formatted(System.getProperty("java.io.tmpdir"), TextFiles.reason(e)),
           e);
+    }
+  }
+
+  /// Has a shell delete a temporary directory when this JVM ends, so that not even `kill -9` leaves
+  /// it behind. The shell waits for the end of its input, which is a pipe from this JVM.
+  public static void deleteEvenIfKilled(Path directory) {
+    try {
+      var unused =
+          start(
+              new ProcessBuilder(
+                      "/bin/sh", "-c", "read -r _; rm -rf -- \"$0\"", directory.toString())
+                  .redirectOutput(Redirect.DISCARD)
+                  .redirectError(Redirect.DISCARD));
+    } catch (IOException ignored) {
+      // Without a shell, only the shutdown hook deletes the directory.
     }
   }
 

@@ -32,7 +32,9 @@ public final class LogReader {
   ///
   /// @param number the step's line number
   /// @param state the state after the step, as the log has it
-  public record Line(int number, @Nullable NamedCall call, @Nullable JsonNode state) {}
+  /// @param nullParameters the parameters that the log gives as `null`, which `call` leaves out
+  public record Line(
+      int number, @Nullable NamedCall call, @Nullable JsonNode state, Set<String> nullParameters) {}
 
   /// Whether a log in NDJSON must begin with a header.
   public enum Header {
@@ -107,10 +109,12 @@ public final class LogReader {
   private Contents streamed(Function<NdjsonTrace, Trace> header) {
     var json = new Tokens();
     var trace = new NdjsonTrace(file, json.tokens, spec, ignored);
+    NdjsonTrace.StepFactory<JsonNode, Line> lines =
+        (number, call, state) -> new Line(number, call, state, trace.nullParameters());
     return new Contents(
         json.read(() -> header.apply(trace)),
         trace.loops(),
-        () -> json.<@Nullable Line>read(() -> trace.next(json.parser::readValueAsTree, Line::new)));
+        () -> json.<@Nullable Line>read(() -> trace.next(json.parser::readValueAsTree, lines)));
   }
 
   /// Reads a log in another format than NDJSON.
@@ -147,7 +151,8 @@ public final class LogReader {
 
   private static Line line(RecordedStep step, ValueSchema form) {
     var state = step.state();
-    return new Line(step.line(), step.call(), state == null ? null : ItfValue.of(form, state));
+    return new Line(
+        step.line(), step.call(), state == null ? null : ItfValue.of(form, state), Set.of());
   }
 
   /// The JSON tokens of the log, from the current position of its stream.

@@ -1,6 +1,7 @@
 package tern.tla.trace;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,7 @@ public final class NdjsonTrace {
   private final JsonTokens json;
   private final TraceSpec spec;
   private final @Nullable Set<String> ignored;
+  private final Set<String> nullParameters = new HashSet<>();
   private @Nullable JsonMember repeated;
 
   /// Creates a step from its line number, its action and its state.
@@ -143,6 +145,7 @@ public final class NdjsonTrace {
       return null;
     }
     int line = json.line();
+    nullParameters.clear();
     String action = null;
     Map<String, Value> parameters = new LinkedHashMap<>();
     Map<String, JsonTree> skipped = new LinkedHashMap<>();
@@ -171,6 +174,11 @@ public final class NdjsonTrace {
     }
     return steps.create(
         line, action == null ? null : new NamedCall(action, ordered(action, parameters)), state);
+  }
+
+  /// Returns the parameters that the last step has given as `null`, which its call leaves out.
+  Set<String> nullParameters() {
+    return Set.copyOf(nullParameters);
   }
 
   /// Adds the skipped parameters that the action declares to `parameters`. The action may follow
@@ -219,12 +227,11 @@ public final class NdjsonTrace {
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = json.text();
       if (json.nextToken() == JsonToken.VALUE_NULL) {
-        continue;
-      }
-      if (isIgnored(name)) {
+        nullParameters.add(name);
+      } else if (isIgnored(name)) {
         skipped.put(name, JsonTree.read(json));
       } else {
-        parameters.put(name("not a valid parameter name: ", name), ValueJson.fromTokens(json));
+        parameters.put(name("not a valid parameter name: ", name), ValueJson.nullable(json));
       }
     }
   }

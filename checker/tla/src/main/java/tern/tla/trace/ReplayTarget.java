@@ -28,6 +28,11 @@ public interface ReplayTarget {
     return state;
   }
 
+  /// Whether `recorded` is what the trace would have for `state`.
+  default boolean fits(Value recorded, Value state) {
+    return recorded(state).equals(recorded);
+  }
+
   /// Whether a trace may name `call` for a step that leaves `state` unchanged.
   default boolean mayStutter(Value state, NamedCall call) {
     return true;

@@ -163,8 +163,9 @@ final class TlcJsonTrace {
       steps.add(new RecordedStep(step.line(), calls.get(number), step.state()));
     });
     Trace trace = new Trace(file, 1, TraceHeader.UNKNOWN, steps);
-    return loopTo >= 1 && loopFrom == steps.size()
-        ? LoopClosing.close(trace, loopTo - 1, loopLine, calls.get(0))
-        : trace;
+    if (loopTo >= 1 && loopFrom == steps.size()) {
+      trace = LoopClosing.close(trace, loopTo - 1, loopLine, calls.get(0));
+    }
+    return new Trace(file, 1, trace.head(), trace.steps(), trace.repeated(), Trace.Format.TLC_JSON);
   }
 }

@@ -20,6 +20,8 @@ public record Trace(
   /// Whether a file is in Tern's own format, or in one that a model checker writes.
   public enum Format {
     NDJSON,
+    /// TLC's JSON, which has lists for sets and strings for the keys of functions.
+    TLC_JSON,
     OTHER
   }
 

@@ -2,6 +2,7 @@ package tern.tla.trace;
 
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import tern.checker.engine.Text;
 import tern.tla.support.TextFiles;
 
@@ -11,6 +12,8 @@ public final class TraceReader {
   private static final int HEAP_PER_BYTE = 8;
 
   private static final int HEAP_PER_STEP = 8192;
+
+  private static final Pattern STEP = Pattern.compile("\"action\"|\nState \\d");
 
   private TraceReader() {}
 
@@ -33,11 +36,8 @@ public final class TraceReader {
       throw tooLarge(file, heap);
     }
     String text = TextFiles.decode(file, bytes);
-    long steps = 0;
-    for (int i = text.indexOf("\"action\""); i >= 0; i = text.indexOf("\"action\"", i + 1)) {
-      steps++;
-    }
-    if (steps > heap / HEAP_PER_STEP) {
+    // This count is quick, but misses the steps of some formats.
+    if (STEP.matcher(text).results().count() > heap / HEAP_PER_STEP) {
       throw tooLarge(file, heap);
     }
     return text;
@@ -46,7 +46,7 @@ public final class TraceReader {
   private static TraceFormatException tooLarge(String file, long heap) {
     return new TraceFormatException(
         Text.format(
-            "%s is too large to read whole: a heap of %,d MiB holds at most %,d MiB and %,d steps; enlarge it with TERN_OPTS=-Xmx..., or use tern validate, which streams NDJSON",
+            "%s is too large to read whole: a heap of %,d MiB holds at most %,d MiB and %,d steps; enlarge it with TERN_OPTS=-Xmx..., or use tern validate, which streams the NDJSON of Ceph's models",
             file, heap >> 20, Math.min(1024, (heap >> 20) / HEAP_PER_BYTE), heap / HEAP_PER_STEP));
   }
 
@@ -54,6 +54,10 @@ public final class TraceReader {
   /// only some of its steps.
   public static Trace parse(String file, String text, TraceSpec spec) {
     Trace trace = parseSteps(file, text, spec);
+    long heap = Runtime.getRuntime().maxMemory();
+    if (trace.steps().size() > heap / HEAP_PER_STEP) {
+      throw tooLarge(file, heap);
+    }
     checkForm(trace);
     return trace;
   }

@@ -160,7 +160,7 @@ public final class TraceReplay {
   }
 
   private boolean fits(Value expected, Value state) {
-    return machine.recorded(state).equals(expected);
+    return machine.fits(expected, state);
   }
 
   private List<Difference> differences(Value expected, Value state) {

@@ -20,7 +20,7 @@ final class TraceReaderTest {
     assertEquals(STEP.repeat(1024), read(STEP.repeat(1024)));
     for (var text : new String[] {STEP.repeat(1025), " ".repeat((1 << 20) + 1)}) {
       assertEquals(
-          "t is too large to read whole: a heap of 8 MiB holds at most 1 MiB and 1,024 steps; enlarge it with TERN_OPTS=-Xmx..., or use tern validate, which streams NDJSON",
+          "t is too large to read whole: a heap of 8 MiB holds at most 1 MiB and 1,024 steps; enlarge it with TERN_OPTS=-Xmx..., or use tern validate, which streams the NDJSON of Ceph's models",
           assertThrows(TraceFormatException.class, () -> read(text)).getMessage());
     }
   }

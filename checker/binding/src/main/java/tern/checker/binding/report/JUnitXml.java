@@ -103,11 +103,13 @@ public final class JUnitXml {
       }
       case FAILURE, ERROR, SKIPPED -> {
         line(3);
-        xml.writeEmptyElement(property.outcome().name().toLowerCase(Locale.ROOT));
+        xml.writeStartElement(property.outcome().name().toLowerCase(Locale.ROOT));
         attribute("message", property.message());
         if (property.outcome() != Outcome.SKIPPED) {
           attribute("type", property.outcome() == Outcome.ERROR ? "timeout" : "difference");
         }
+        xml.writeCharacters(Plain.of(property.message())); // some servers show only the content
+        xml.writeEndElement();
         line(2);
       }
     }

@@ -19,6 +19,7 @@ import tern.checker.binding.FuzzTarget;
 import tern.checker.binding.GoalSearch;
 import tern.checker.binding.PageStart;
 import tern.checker.binding.PropertyVerdicts;
+import tern.checker.binding.RunningCheck;
 import tern.checker.binding.TraceView;
 import tern.checker.binding.report.DotGraph;
 import tern.checker.binding.report.DotGraph.Mark;
@@ -32,6 +33,7 @@ import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Thrown;
 import tern.checker.engine.diff.Change;
+import tern.checker.engine.guard.Watchdog;
 import tern.checker.tlc.TlcJar;
 import tern.checker.value.Diff;
 import tern.checker.value.Value;
@@ -74,15 +76,24 @@ public record ClassBinding(
     set = Collections.unmodifiableSortedMap(new TreeMap<>(set));
   }
 
-  @SuppressWarnings("unchecked") // values are only passed between the class's own methods
   public static ClassBinding load(String name, ClassPath classPath, SortedMap<String, String> set) {
+    return load(name, classPath, set, Limits.NONE.time());
+  }
+
+  /// Loads a class, and gives up after `time` if its constructor or its definition hangs.
+  @SuppressWarnings("unchecked") // values are only passed between the class's own methods
+  public static ClassBinding load(
+      String name, ClassPath classPath, SortedMap<String, String> set, Duration time) {
     var type = classPath.load(name);
     if (!NodeSystem.class.isAssignableFrom(type)) {
       throw new UserError(
           name + " is not a protocol: it must implement StateMachine or NodeSystem");
     }
+    var watchdog = new Watchdog(time);
     var protocol =
-        (NodeSystem<Object, Object, Object, Object>) ProtocolFactory.create(name, type, set);
+        (NodeSystem<Object, Object, Object, Object>)
+            watchdog.call(() -> ProtocolFactory.create(name, type, set));
+    watchdog.run(() -> Check.all(protocol, List.of())); // an actor system defines itself here
     var doubts = Check.of(protocol).doubts(); // throws if the protocol is not pure
     return new ClassBinding(name, classPath, set, protocol, false, doubts);
   }
@@ -254,6 +265,13 @@ public record ClassBinding(
     return graph.isExcerpt() || symmetry
         ? safety(check, graph)
         : verdicts(properties(), check, graph);
+  }
+
+  @Override
+  public RunningCheck<Object, Object> beginCheck(Limits limits) {
+    return machine().isPresent()
+        ? new SpecCheck(this, machine().get(), limits)
+        : Binding.super.beginCheck(limits);
   }
 
   @Override

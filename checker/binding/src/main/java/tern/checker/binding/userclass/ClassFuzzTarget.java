@@ -120,11 +120,12 @@ final class ClassFuzzTarget implements FuzzTarget {
       json.put("bounded", true);
     }
     ResultJson.addIfAny(json, "notChecked", liveness);
-    ResultJson.addIfAny(json, "leftOut", plain.leftOut());
+    var leftOut = plain.machine().map(it -> it.spec().leftOutOfWalks()).orElse(List.of());
+    ResultJson.addIfAny(json, "leftOut", leftOut);
     var bound = plain.machine().isPresent() ? "the spec's constraints" : "the class's bound";
     return Stream.of(
             "Not searched: " + (bounded ? "states beyond " + bound : ""),
-            "Left out: " + String.join(", ", plain.leftOut()),
+            "Left out: " + String.join(", ", leftOut),
             "Not reached: " + String.join(", ", unreached),
             "Liveness is not checked: " + String.join(", ", liveness))
         .filter(line -> !line.endsWith(": "))

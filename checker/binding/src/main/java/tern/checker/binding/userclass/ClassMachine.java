@@ -1,6 +1,7 @@
 package tern.checker.binding.userclass;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -14,6 +15,7 @@ import tern.checker.engine.Step;
 import tern.checker.value.SpecState;
 import tern.checker.value.Value;
 import tern.harness.Walk;
+import tern.tla.log.PartialValue;
 import tern.tla.trace.NamedCall;
 import tern.tla.trace.ReplayTarget;
 import tern.tla.trace.Trace;
@@ -28,12 +30,14 @@ import tern.tla.trace.ValuePath;
 final class ClassMachine implements ReplayTarget {
   private final BiFunction<Object, Integer, Value> translation;
   private final Value initial;
+  private final boolean inTlcJson;
   private final @Nullable SpecMachine spec;
   private ByName<Object, Object> names = ClassSteps.NAMES;
   private boolean ofSpec;
   private boolean ofModelChecker;
   private Value current;
   private int followed;
+  private boolean hasMerged;
   private List<Candidate> candidates;
   private @Nullable List<Candidate> successors;
 
@@ -52,12 +56,16 @@ final class ClassMachine implements ReplayTarget {
   /// otherwise in the first initial state.
   ClassMachine(ClassBinding protocol, @Nullable Value begin) {
     var own = ClassSteps.translation(protocol, begin);
-    this(protocol, begin, (state, _) -> own.apply(state));
+    this(protocol, begin, (state, _) -> own.apply(state), false);
   }
 
   /// Creates a machine on which `trace` can be replayed.
   ClassMachine(ClassBinding protocol, Trace trace) {
-    this(protocol, trace.steps().getFirst().state(), ClassSteps.translation(protocol, trace));
+    this(
+        protocol,
+        trace.steps().getFirst().state(),
+        ClassSteps.translation(protocol, trace),
+        trace.format() == Trace.Format.TLC_JSON);
     this.ofSpec = ClassSteps.isOfSpec(trace);
     this.ofModelChecker = ofSpec && trace.format() != Trace.Format.NDJSON;
   }
@@ -65,12 +73,18 @@ final class ClassMachine implements ReplayTarget {
   private ClassMachine(
       ClassBinding protocol,
       @Nullable Value begin,
-      BiFunction<Object, Integer, Value> translation) {
+      BiFunction<Object, Integer, Value> translation,
+      boolean inTlcJson) {
     var starts = Walk.all(protocol.system());
+    this.inTlcJson = inTlcJson;
     this.translation = translation;
     this.spec = protocol.machine().orElse(null);
     var values = starts.stream().map(walk -> translation.apply(walk.state(), 0)).toList();
-    this.initial = begin != null && values.contains(begin) ? begin : values.getFirst();
+    this.initial =
+        values.stream()
+            .filter(it -> begin != null && fits(begin, it))
+            .findFirst()
+            .orElse(values.getFirst());
     this.current = initial;
     this.candidates =
         starts.stream()
@@ -101,6 +115,11 @@ final class ClassMachine implements ReplayTarget {
   }
 
   @Override
+  public boolean fits(Value recorded, Value state) {
+    return recorded.equals(state) || (inTlcJson && PartialValue.isJsonOf(recorded, state));
+  }
+
+  @Override
   public String text(NamedCall call) {
     return call.plain();
   }
@@ -119,12 +138,20 @@ final class ClassMachine implements ReplayTarget {
     if (call == null) {
       return successors;
     }
-    if (spec != null && ofModelChecker) { // TLC may name an action that calls the step's own
-      var reached = spec.successors(new SpecState(current), call);
-      return successors.stream().filter(it -> reached.contains(it.step.next())).toList();
-    }
     var equal = successors.stream().filter(it -> call.equals(it.move.call())).toList();
-    return equal.isEmpty() ? successors.stream().filter(it -> matches(call, it)).toList() : equal;
+    var named =
+        equal.isEmpty() ? successors.stream().filter(it -> matches(call, it)).toList() : equal;
+    if (spec == null) {
+      return named;
+    }
+    // TLC and version 1.1 may name a step after another of the actions that it calls.
+    var others =
+        new HashSet<>(
+            spec.successors((SpecState) candidates.getFirst().step.next(), call, ofModelChecker));
+    named.forEach(it -> others.remove(it.step.next()));
+    return Stream.concat(
+            named.stream(), successors.stream().filter(it -> others.remove(it.step.next())))
+        .toList();
   }
 
   /// Whether a step matches `call`, in which a spec may write records with its own tuples and tags.
@@ -165,6 +192,7 @@ final class ClassMachine implements ReplayTarget {
   @Override
   public void follow(@Nullable NamedCall call, Value next) {
     var fitting = named(call).stream().filter(it -> it.move.next().equals(next)).toList();
+    hasMerged |= fitting.stream().map(it -> it.step.next()).distinct().count() > 1;
     boolean mayStutter = next.equals(current) && (call == null || fitting.isEmpty());
     var distinct = new LinkedHashMap<Object, Candidate>();
     Stream.concat(fitting.stream(), mayStutter ? candidates.stream() : Stream.of())
@@ -173,6 +201,11 @@ final class ClassMachine implements ReplayTarget {
     successors = null;
     current = next;
     followed++;
+  }
+
+  /// Whether a step so far has fitted several Java states, which have the same TLA+ value.
+  boolean hasMerged() {
+    return hasMerged;
   }
 
   /// Returns a path of Java states and events that fits the steps followed so far. It leaves out
@@ -196,7 +229,8 @@ final class ClassMachine implements ReplayTarget {
   /// Converts a behaviour of the class's [TranslatedGraph] to a path of its Java states and events.
   static Path<Object, Object> path(ClassBinding binding, ValuePath behaviour) {
     var machine =
-        new ClassMachine(binding, behaviour.initial(), (state, _) -> ClassSteps.stateInDiff(state));
+        new ClassMachine(
+            binding, behaviour.initial(), (state, _) -> ClassSteps.stateInDiff(state), false);
     machine.names = ClassSteps.DIFF_NAMES;
     behaviour.moves().forEach(move -> machine.follow(move.call(), move.next()));
     return machine.path(_ -> true, 0);

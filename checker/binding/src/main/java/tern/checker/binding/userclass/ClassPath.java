@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tern.tla.UserError;
 import tern.tla.support.TextFiles;
 
@@ -16,7 +17,8 @@ import tern.tla.support.TextFiles;
 /// jars, where `lib/*` stands for all jars in `lib`.
 ///
 /// @param text the class path as the user gave it
-public record ClassPath(String text, List<Path> entries) {
+/// @param resources further directories for resources, such as the root of a source file
+public record ClassPath(String text, List<Path> entries, List<Path> resources) {
   private static final String IDENTIFIER =
       "\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*";
   private static final Pattern NAME = Pattern.compile(IDENTIFIER + "(?:\\." + IDENTIFIER + ")*");
@@ -26,6 +28,11 @@ public record ClassPath(String text, List<Path> entries) {
 
   public ClassPath {
     entries = List.copyOf(entries);
+    resources = List.copyOf(resources);
+  }
+
+  public ClassPath(String text, List<Path> entries) {
+    this(text, entries, List.of());
   }
 
   public static ClassPath parse(String text) {
@@ -121,12 +128,13 @@ public record ClassPath(String text, List<Path> entries) {
   }
 
   private URL[] urls() {
-    var urls = new URL[entries.size()];
+    var places = Stream.concat(entries.stream(), resources.stream()).toList();
+    var urls = new URL[places.size()];
     for (int i = 0; i < urls.length; i++) {
       try {
-        urls[i] = entries.get(i).toUri().toURL();
+        urls[i] = places.get(i).toUri().toURL();
       } catch (MalformedURLException e) {
-        throw new UserError(entries.get(i) + " is not a valid class path entry", e);
+        throw new UserError(places.get(i) + " is not a valid class path entry", e);
       }
     }
     return urls;

@@ -48,40 +48,46 @@ record ClassTraceFile(ClassBinding binding) {
   /// Returns a path as NDJSON. The text has the states only if the actions do not determine them.
   String ndjson(Path<Object, Object> path, TraceEnd end) {
     var behaviour = behaviour(path, end);
+    boolean needsStates = needsStates(behaviour);
     var moves =
         behaviour.moves().stream().map(it -> new ValuePath.Move(escaped(it.call()), it.next()));
     return visible(
         NdjsonTrace.write(
             binding.head(),
             new ValuePath(behaviour.initial(), moves.toList(), behaviour.repeated()),
-            needsStates(behaviour)));
+            needsStates));
   }
 
+  /// Replays a behaviour, and returns whether its actions alone would be ambiguous. Warns if it is
+  /// ambiguous even with its states.
   private boolean needsStates(ValuePath behaviour) {
-    if (binding.system().starts().size() > 1 || behaviour.moves().isEmpty()) {
-      return true;
-    }
+    boolean needed = binding.system().starts().size() > 1 || behaviour.moves().isEmpty();
     var machine = new ClassMachine(binding, behaviour.initial());
     for (int i = 0; i < behaviour.moves().size(); i++) {
       var move = behaviour.moves().get(i);
       // A reader takes a first action named Init for the initial state.
-      if ((i == 0 && move.call() != null && move.call().action().equals(NamedCall.INIT))
-          || machine.moves(behaviour.state(i), move.call()).size() > 1) {
-        return true;
-      }
+      needed =
+          needed
+              || (i == 0 && move.call() != null && move.call().action().equals(NamedCall.INIT))
+              || machine.moves(behaviour.state(i), move.call()).size() > 1;
       machine.follow(move.call(), move.next());
     }
-    return false;
+    if (machine.hasMerged()) {
+      System.err.println(
+          "Warning: two outcomes of a step look the same in a trace file, so it may replay the other one. Rename any record component called type, which the record's tag replaces.");
+    }
+    return needed;
   }
 
   /// Returns a path in Apalache's Informal Trace Format.
   String itf(Path<Object, Object> path, TraceEnd end) {
+    var behaviour = behaviour(path, end);
+    var _ = needsStates(behaviour); // for its warning
     var variables =
         hasVariables(path)
             ? ClassSchemas.ofVariables(path.initial())
             : Map.<String, ValueSchema>of(ClassSteps.WHOLE, ValueSchema.Atom.OTHER);
-    return visible(
-        ItfTrace.write(binding.head(), behaviour(path, end), variables, NamedCall::plain));
+    return visible(ItfTrace.write(binding.head(), behaviour, variables, NamedCall::plain));
   }
 
   private static ValuePath behaviour(Path<Object, Object> path, TraceEnd end) {

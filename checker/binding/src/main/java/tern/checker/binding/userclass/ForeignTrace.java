@@ -5,8 +5,10 @@ import static java.util.stream.Collectors.joining;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,11 +32,11 @@ public final class ForeignTrace {
   private ForeignTrace() {}
 
   private record Recording(
-      String title, Object initial, Map<Object, List<Step<Object, Object>>> exits)
+      String title, Object initial, Map<Object, Set<Step<Object, Object>>> exits)
       implements StateMachine<Object, Object> {
     @Override
     public List<Step<Object, Object>> steps(Object state) {
-      return exits.getOrDefault(state, List.of()).stream().distinct().toList();
+      return List.copyOf(exits.getOrDefault(state, Set.of()));
     }
 
     @Override
@@ -47,26 +49,38 @@ public final class ForeignTrace {
   public static TraceView view(Trace trace, String text) {
     var behaviour = ValuePath.of(trace);
     var steps = new ArrayList<Step<Object, Object>>();
-    var exits = new HashMap<Object, List<Step<Object, Object>>>();
     for (var move : behaviour.moves()) {
-      var from = new SpecState(behaviour.state(steps.size()));
       steps.add(new Step<>(label(move.call()), new SpecState(move.next())));
-      exits.computeIfAbsent(from, _ -> new ArrayList<>()).add(steps.getLast());
     }
-    var name = new File(trace.file()).getName().replaceFirst("(?<=.)\\..*", "");
-    var protocol = new Recording(name, new SpecState(behaviour.initial()), exits);
-    @SuppressWarnings("unchecked") // a state machine has no messages
-    var system = (NodeSystem<Object, Object, Object, Object>) (NodeSystem<?, ?, ?, ?>) protocol;
-    var verdict =
-        VERDICT.matcher(text).results().limit(1).map(it -> "✗ TLC reports: " + it.group()).toList();
-    return new ClassTrace(
-        new ClassBinding(name, ClassPath.parse("."), new TreeMap<>(), system, false, List::of),
-        new Path<>(protocol.initial, steps),
+    return recorded(
+        new File(trace.file()).getName().replaceFirst("(?<=.)\\..*", ""),
+        new Path<>(new SpecState(behaviour.initial()), steps),
         trace.repeated().isEmpty()
             ? new TraceEnd.Finite()
             : TraceEnd.forever(trace.repeated().getAsInt()),
-        !verdict.isEmpty(),
-        verdict);
+        VERDICT
+            .matcher(text)
+            .results()
+            .limit(1)
+            .map(it -> "✗ TLC reports: " + it.group())
+            .toList());
+  }
+
+  /// Returns the view of a path, which violates something if it has a verdict.
+  static TraceView recorded(
+      String name, Path<Object, Object> path, TraceEnd end, List<String> verdict) {
+    var exits = new HashMap<Object, Set<Step<Object, Object>>>();
+    var from = path.initial();
+    for (var step : path.steps()) {
+      exits.computeIfAbsent(from, _ -> new LinkedHashSet<>()).add(step);
+      from = step.next();
+    }
+    NodeSystem<?, ?, ?, ?> protocol = new Recording(name, path.initial(), exits);
+    @SuppressWarnings("unchecked") // a state machine has no messages
+    var system = (NodeSystem<Object, Object, Object, Object>) protocol;
+    var binding =
+        new ClassBinding(name, ClassPath.parse("."), new TreeMap<>(), system, false, List::of);
+    return new ClassTrace(binding, path, end, !verdict.isEmpty(), verdict);
   }
 
   /// Returns the title of a step, with the names of its parameters if the trace records them.

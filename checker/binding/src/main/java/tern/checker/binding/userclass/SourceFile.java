@@ -5,8 +5,10 @@ import static java.util.stream.Collectors.joining;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -33,6 +35,7 @@ public record SourceFile(Path path, String home) {
   private static final Pattern PACKAGE =
       Pattern.compile("(?s)(?:\\s|//[^\\r\\n]*|/\\*.*?\\*/)*+package\\s+([^;\\s]+)");
   private static final String OPTIONS = "-g -parameters -proc:none -nowarn -Xprefer:source";
+  private static final String PREVIEW = "--enable-preview";
 
   /// Whether a command-line argument names a source file.
   public static boolean isNamedBy(String word) {
@@ -75,12 +78,15 @@ public record SourceFile(Path path, String home) {
                 Stream.of(System.getProperty("java.class.path")), libraries.entries().stream())
             .map(Object::toString)
             .collect(joining(File.pathSeparator));
-    var options =
-        Stream.concat(
-            Stream.of(OPTIONS.split(" ")), Stream.of("-cp", visible, "-d", classes.toString()));
+    Cleanup.deleteEvenIfKilled(classes);
+    var options = new ArrayList<>(List.of(OPTIONS.split(" ")));
+    options.addAll(List.of("-cp", visible, "-d", classes.toString()));
+    if (ManagementFactory.getRuntimeMXBean().getInputArguments().contains(PREVIEW)) {
+      options.addAll(List.of(PREVIEW, "--source", String.valueOf(Runtime.version().feature())));
+    }
     var messages = new StringWriter();
     try (var files = new Sources(javac.getStandardFileManager(null, null, null))) {
-      var task = javac.getTask(messages, files, null, options.toList(), null, List.of(unit()));
+      var task = javac.getTask(messages, files, null, options, null, List.of(unit()));
       task.setLocale(Locale.ROOT); // English, like Tern's own messages
       if (!task.call()) {
         errors.accept(Plain.of(messages.toString().strip(), "\t\r\n"));
@@ -95,7 +101,7 @@ public record SourceFile(Path path, String home) {
               .formatted(path, unit().className));
     }
     var entries = Stream.concat(Stream.of(classes), libraries.entries().stream());
-    return new ClassPath(libraries.text(), entries.toList());
+    return new ClassPath(libraries.text(), entries.toList(), List.of(directory("")));
   }
 
   private Unit unit() {

@@ -5,18 +5,23 @@ import static java.util.stream.Collectors.toSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tern.checker.conform.SpecEvaluator;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.Renamed;
+import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.checker.engine.Trusted;
 import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.SpecStep;
+import tern.checker.tlc.NamedStep;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Bool;
@@ -29,7 +34,8 @@ import tern.tla.trace.NamedCall;
 
 /// A TLA+ spec as a protocol. TLC evaluates its steps, and the invariants and constraints of its
 /// configuration.
-final class SpecMachine implements StateMachine<SpecState, NamedCall>, Bounded<SpecState>, Trusted {
+final class SpecMachine
+    implements StateMachine<SpecState, NamedCall>, Bounded<SpecState>, Trusted, Renamed {
   private static final int MOST_REMEMBERED = 100_000;
 
   private final SpecEvaluator spec;
@@ -43,6 +49,11 @@ final class SpecMachine implements StateMachine<SpecState, NamedCall>, Bounded<S
   /// The predicates that are false in each of the recent states.
   private final Map<SpecState, List<String>> falses = new ConcurrentHashMap<>();
 
+  private final boolean warnsOfDeadlock;
+
+  /// The first states without a step that have been expanded, if [#warnsOfDeadlock].
+  private final Set<SpecState> deadlocks = ConcurrentHashMap.newKeySet();
+
   /// Starts TLC.
   ///
   /// @param options the command-line options that have configured `spec`, each after a space
@@ -50,6 +61,7 @@ final class SpecMachine implements StateMachine<SpecState, NamedCall>, Bounded<S
     this.spec = spec;
     this.options = options;
     this.constraints = spec.constraints();
+    this.warnsOfDeadlock = spec.isSilentOnDeadlock();
     this.predicates = Stream.concat(spec.invariants().stream(), constraints.stream()).toList();
     this.starts =
         ask(() -> spec.service().initialStates()).stream().distinct().map(SpecState::new).toList();
@@ -85,16 +97,54 @@ final class SpecMachine implements StateMachine<SpecState, NamedCall>, Bounded<S
   /// Leaves out a step that an `ACTION_CONSTRAINT` cuts off, unless it violates an invariant.
   @Override
   public List<Step<SpecState, NamedCall>> steps(SpecState state) {
+    var steps = steps(state, NamedStep::action);
+    if (steps.isEmpty()
+        && deadlocks.size() < MOST_REMEMBERED
+        && warnsOfDeadlock
+        && allSteps(state).isEmpty()) {
+      deadlocks.add(state);
+    }
+    return steps;
+  }
+
+  /// Returns the number of the first state of `graph` that TLC would report as a deadlock, unless
+  /// the configuration says whether that is an error.
+  Optional<Integer> firstDeadlock(StateGraph<?, ?> graph) {
+    return IntStream.range(0, deadlocks.isEmpty() ? 0 : graph.expanded())
+        .filter(it ->
+            graph.state(it) instanceof SpecState state
+                && deadlocks.contains(state)
+                && isWithinConstraints(state))
+        .boxed()
+        .findFirst();
+  }
+
+  private List<Step<SpecState, NamedCall>> steps(
+      SpecState state, Function<NamedStep, ActionCall> name) {
     return allSteps(state).stream()
-        .filter(it -> it.withinConstraints() || !falses(new SpecState(it.step().state())).isEmpty())
-        .map(it -> it.step().innermost())
-        .map(it -> new Step<>(call(it.action()), new SpecState(it.state())))
+        .filter(it -> it.withinConstraints() || !falses(new SpecState(it.state())).isEmpty())
+        .map(it -> new Step<>(call(name.apply(it)), new SpecState(it.state())))
         .distinct()
         .toList();
   }
 
-  private List<SpecStep> allSteps(SpecState state) {
-    return ask(() -> spec.steps(state.variables()));
+  private List<NamedStep> allSteps(SpecState state) {
+    return ask(() -> spec.namedSteps(state.variables()));
+  }
+
+  @Override
+  public StateMachine<SpecState, NamedCall> withFormerNames() {
+    return new StateMachine<>() {
+      @Override
+      public SpecState initial() {
+        return starts.getFirst();
+      }
+
+      @Override
+      public List<Step<SpecState, NamedCall>> steps(SpecState state) {
+        return SpecMachine.this.steps(state, NamedStep::formerAction);
+      }
+    };
   }
 
   @Override
@@ -102,23 +152,26 @@ final class SpecMachine implements StateMachine<SpecState, NamedCall>, Bounded<S
     return event.action();
   }
 
-  private static NamedCall call(ActionCall action) {
+  static NamedCall call(ActionCall action) {
     return NamedCall.of(action.name(), List.of(), action.parameters());
   }
 
-  /// Returns the names of the actions into which TLC splits the next-state relation.
+  /// Returns the names of the actions of the next-state relation, as TLC and as the user see it.
   Set<String> actions() {
-    return spec.service().actions().stream().map(ActionCall::name).collect(toSet());
+    var split = spec.service().actions().stream().map(ActionCall::name);
+    return Stream.concat(split, spec.service().listedActions().stream()).collect(toSet());
   }
 
-  /// Returns the states to which `action` leads, as a step's own action or as one that calls it.
-  Set<SpecState> successors(SpecState state, NamedCall action) {
+  /// Returns the states to which the steps lead that a trace may have named `action`.
+  ///
+  /// @param ofModelChecker whether a step may have the name of any action that it calls, and not
+  ///   only the one that version 1.1 gave it
+  Set<SpecState> successors(SpecState state, NamedCall action, boolean ofModelChecker) {
     return allSteps(state).stream()
         .filter(it ->
-            it.chains().stream()
-                .flatMap(chain -> chain.calls().stream())
+            (ofModelChecker ? it.names() : Stream.of(it.formerAction()))
                 .anyMatch(own -> action.matches(call(own))))
-        .map(it -> new SpecState(it.step().state()))
+        .map(it -> new SpecState(it.state()))
         .collect(toSet());
   }
 
@@ -185,7 +238,12 @@ final class SpecMachine implements StateMachine<SpecState, NamedCall>, Bounded<S
         e.setStackTrace(new StackTraceElement[0]); // the message has the position that matters
         throw e;
       }
-      throw new InvalidProtocolException(e.fault().toString().replaceFirst("\\.$", ""), "");
+      var problem = e.fault().toString().replaceFirst("\\.$", "");
+      throw new InvalidProtocolException(
+          problem,
+          problem.contains("TLCGet(level)")
+              ? "Tern evaluates each state alone, so bound a variable instead, or use --max-depth"
+              : "");
     }
   }
 }

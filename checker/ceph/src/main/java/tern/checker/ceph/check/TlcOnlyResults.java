@@ -44,7 +44,7 @@ record TlcOnlyResults(
       var verdict = spec.check(asked, states).verdict();
       if (verdict instanceof Verdict.Cancelled) {
         open.add(asked);
-        open.forEach(left -> left.forEach(named -> reports.add(unconfirmed(named))));
+        open.forEach(left -> left.forEach(named -> reports.add(undecided(named))));
         return new TlcOnlyResults(reports, violations, /* complete= */ false);
       }
       if (verdict instanceof Verdict.Holds) {
@@ -57,7 +57,7 @@ record TlcOnlyResults(
         continue;
       }
       var named = suspects.getFirst();
-      reports.add(unconfirmed(named));
+      reports.add(violated(named));
       violations.add(
           new Counterexample(named.name(), ManifestCheck.trace(behaviour(verdict, named))));
       add(open, asked.stream().filter(other -> !other.equals(named)).toList());
@@ -113,8 +113,7 @@ record TlcOnlyResults(
     return new PropertyReport(named.name(), kind(named), /* holds= */ true, states);
   }
 
-  /// Reports a property that is violated, or for which TLC ran out of time.
-  private static PropertyReport unconfirmed(Named named) {
+  private static PropertyReport violated(Named named) {
     return new PropertyReport(named.name(), kind(named), /* holds= */ false, /* states= */ 0);
   }
 

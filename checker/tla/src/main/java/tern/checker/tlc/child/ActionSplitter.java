@@ -2,6 +2,7 @@ package tern.checker.tlc.child;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.FormalParamNode;
@@ -43,7 +44,9 @@ final class ActionSplitter {
     ActionSplitter splitter = new ActionSplitter(tool);
     Action next = tool.getNextStateSpec();
     if (next != null) {
-      splitter.split(next.pred, new Scope(next.con, next.con, next.getOpDef()));
+      Scope top = new Scope(next.con, next.con, next.getOpDef(), List.of());
+      boolean isNamed = next.getOpDef() != null && Branches.isAction(next.getOpDef());
+      splitter.split(next.pred, isNamed ? top.in(next.getOpDef()) : top);
     }
     return splitter.actions;
   }
@@ -55,17 +58,20 @@ final class ActionSplitter {
   ///   body can see. They are kept separately because TLC searches bindings linearly, so a shorter
   ///   list is faster
   /// @param inside the enclosing operator, or null if there is none
-  private record Scope(Context bound, Context outside, @Nullable OpDefNode inside) {
+  /// @param enclosing the names of the operators that have been split, apart from `Next`
+  private record Scope(
+      Context bound, Context outside, @Nullable OpDefNode inside, List<String> enclosing) {
     Scope let() {
-      return new Scope(bound, bound, inside);
+      return new Scope(bound, bound, inside, enclosing);
     }
 
     Scope exists(Context binding) {
-      return new Scope(binding, outside, inside);
+      return new Scope(binding, outside, inside, enclosing);
     }
 
     Scope in(OpDefNode operator) {
-      return new Scope(bound, outside, operator);
+      var names = Stream.concat(enclosing.stream(), Stream.of(name(operator)));
+      return new Scope(bound, outside, operator, names.filter(it -> !it.equals(UNNAMED)).toList());
     }
   }
 
@@ -128,7 +134,7 @@ final class ActionSplitter {
     Context bound = scope.outside();
     for (int i = 0; i < arguments.length; i++) {
       if (arguments[i].getLevel() != 0) {
-        actions.add(new NamedAction(name, List.of(), new Action(call, scope.bound(), operator)));
+        add(name, List.of(), new Action(call, scope.bound(), operator), scope);
         return;
       }
       IValue value = tool.eval(arguments[i], scope.bound(), TLCState.Empty);
@@ -136,13 +142,21 @@ final class ActionSplitter {
       parameters.add(value);
       bound = bound.cons(formals[i], value);
     }
-    actions.add(new NamedAction(name, parameters, new Action(operator.getBody(), bound, operator)));
+    add(name, parameters, new Action(operator.getBody(), bound, operator), scope);
   }
 
   private void whole(SemanticNode node, Scope scope) {
-    OpDefNode inside = scope.inside();
-    String name = inside == null ? UNNAMED : inside.getName().toString();
-    actions.add(new NamedAction(name, List.of(), new Action(node, scope.bound(), inside)));
+    add(name(scope.inside()), List.of(), new Action(node, scope.bound(), scope.inside()), scope);
+  }
+
+  private void add(String name, List<IValue> parameters, Action action, Scope scope) {
+    List<String> enclosing = scope.enclosing().stream().filter(it -> !it.equals(name)).toList();
+    actions.add(new NamedAction(name, parameters, action, enclosing));
+  }
+
+  /// Returns the name of a disjunct that stands directly in this operator, or in none.
+  static String name(@Nullable OpDefNode operator) {
+    return operator == null ? UNNAMED : operator.getName().toString();
   }
 
   /// Whether the operator is a next-state relation with a single disjunct, such as `Next == Tick`.

@@ -123,7 +123,7 @@ final class InnerActions {
 
   private static void add(
       List<NamedAction> calls, String name, List<IValue> parameters, Action outer) {
-    spellings(name).forEach(it -> calls.add(new NamedAction(it, parameters, outer)));
+    spellings(name).forEach(it -> calls.add(new NamedAction(it, parameters, outer, List.of())));
   }
 
   /// Returns an action's name, and for `I!Send` of an instance also `Send`, which Java allows.

@@ -1,5 +1,6 @@
 package tern.checker.tlc.child;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -59,23 +60,26 @@ final class LoadedSpec {
   }
 
   /// Throws a [FaultException] if an `ASSUME` is false. Skips those that use `TLCGet` or `TLCSet`,
-  /// which need a running model checker.
-  void requireAssumptions() {
+  /// which need a running model checker, and returns their positions.
+  List<Fault.Spot> requireAssumptions() {
+    List<Fault.Spot> skipped = new ArrayList<>();
     ExprNode[] assumptions = tool.getAssumptions();
     for (int i = 0; i < assumptions.length; i++) {
       ExprNode assumption = assumptions[i];
-      boolean skipped =
-          tool.getAssumptionIsAxiom()[i]
-              || new SpecTree(tool, List.of(assumption))
-                  .calls().stream()
-                      .anyMatch(
-                          it -> it.getOperator().getName().toString().matches("(.*!)?TLC[GS]et"));
-      if (!skipped && !Evaluation.guarded(tool, -1, it -> it.isValid(assumption))) {
-        var spot = TlcErrors.spot(assumption.getLocation());
+      if (tool.getAssumptionIsAxiom()[i]) {
+        continue;
+      }
+      var spot = TlcErrors.spot(assumption.getLocation());
+      if (new SpecTree(tool, List.of(assumption))
+          .calls().stream()
+              .anyMatch(it -> it.getOperator().getName().toString().matches("(.*!)?TLC[GS]et"))) {
+        skipped.add(spot);
+      } else if (!Evaluation.guarded(tool, -1, it -> it.isValid(assumption))) {
         throw new FaultException(
             new Fault(Kind.ASSUMPTION, "this assumption is false", List.of(spot)));
       }
     }
+    return skipped;
   }
 
   ITool tool() {
@@ -159,6 +163,20 @@ final class LoadedSpec {
     TlcEncoder encoder = new TlcEncoder();
     encoder.begin(out);
     actions.forEach(action -> action.write(out, encoder));
+  }
+
+  /// Writes the roles of the operators in the next-state relation, and those around each action.
+  void writeRoles(ByteWriter out) {
+    var roles = OperatorRoles.of(tool);
+    out.writeCount(roles.size());
+    roles.forEach((name, role) -> {
+      out.writeString(name);
+      out.writeString(role.name());
+    });
+    for (NamedAction action : actions) {
+      out.writeCount(action.enclosing().size());
+      action.enclosing().forEach(out::writeString);
+    }
   }
 
   /// Writes the operators of the root module, the names that steps can have, and whether the

@@ -9,7 +9,8 @@ import tlc2.value.IValue;
 /// traces.
 ///
 /// @param parameters the values of the parameters, in declaration order
-record NamedAction(String name, List<IValue> parameters, Action action) {
+/// @param enclosing the parameterless operators that were split to reach it, outermost first
+record NamedAction(String name, List<IValue> parameters, Action action, List<String> enclosing) {
 
   void write(ByteWriter out, TlcEncoder encoder) {
     out.writeString(name);

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.FrameStream;
 import tern.checker.tlc.wire.KnownBugSite;
 import tern.checker.tlc.wire.ReplyKind;
@@ -20,6 +21,7 @@ final class Service {
   private final SpecLocation head;
   private final LoadedSpec spec;
   private final int threads;
+  private final List<Fault.Spot> skippedAssumptions;
   private final BlockingQueue<ByteReader> requests = new LinkedBlockingQueue<>();
 
   Service(FrameStream frames, FrameQueue inbox, SpecLocation head, ByteReader job) {
@@ -30,13 +32,16 @@ final class Service {
     Messages.listen();
     this.spec = LoadedSpec.read(head, threads);
     ModelValues.declare(spec.tool(), head);
-    spec.requireAssumptions();
+    this.skippedAssumptions = spec.requireAssumptions();
   }
 
   void run() throws IOException {
     ByteWriter ready = new ByteWriter();
     ready.writeByte(ReplyKind.READY);
     spec.writeHead(ready);
+    spec.writeRoles(ready);
+    ready.writeCount(skippedAssumptions.size());
+    skippedAssumptions.forEach(it -> it.write(ready));
     KnownBugSite.write(KnownBugScanner.of(spec.tool(), head, List.of()), ready);
     frames.send(ready);
     for (int i = 0; i < threads; i++) {

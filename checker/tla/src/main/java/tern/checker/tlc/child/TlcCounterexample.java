@@ -55,7 +55,8 @@ record TlcCounterexample(List<TLCState> states, int loop) {
     for (NamedAction action : spec.actions()) {
       StateVec successors = spec.tool().getNextStates(action.action(), from);
       for (int i = 0; i < successors.size(); i++) {
-        if (successors.elementAt(i).equals(to)) {
+        // TLC's equals fails on values of different types.
+        if (successors.elementAt(i).fingerPrint() == to.fingerPrint()) {
           return inner == null ? action : inner.main(action, from, to);
         }
       }

@@ -1,0 +1,22 @@
+package tern.checker.binding;
+
+import java.util.List;
+import tern.checker.engine.StateGraph;
+import tern.harness.Paper;
+
+/// The check of a protocol while its states are explored. A part of it may run beside the search.
+public interface RunningCheck<S, E> extends AutoCloseable {
+  /// Returns the verdicts on the properties, once the search has ended.
+  ///
+  /// @param seconds the duration of the search
+  CommandResult finish(StateGraph<S, E> graph, double seconds);
+
+  /// Returns the texts of the violations that have been found beside the search since the last
+  /// call.
+  default List<String> newViolations(Paper paper) {
+    return List.of();
+  }
+
+  @Override
+  default void close() {}
+}

@@ -1,0 +1,163 @@
+package tern.checker.binding.userclass;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import tern.checker.binding.CommandResult;
+import tern.checker.binding.Detail;
+import tern.checker.binding.PropertyVerdicts;
+import tern.checker.binding.RunningCheck;
+import tern.checker.binding.TraceView;
+import tern.checker.conform.TemporalCheck;
+import tern.checker.conform.TemporalCheck.Answer;
+import tern.checker.engine.Limits;
+import tern.checker.engine.StateGraph;
+import tern.checker.engine.Stop;
+import tern.checker.engine.Text;
+import tern.harness.Paper;
+import tern.harness.Property;
+import tern.harness.Result;
+import tern.harness.Violation;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Implements `tern explore` for a TLA+ spec. The search checks the invariants and looks for a
+/// deadlock, while TLC checks each `PROPERTY`.
+final class SpecCheck implements RunningCheck<Object, Object> {
+  private final ClassBinding binding;
+  private final SpecMachine machine;
+  private final Limits limits;
+  private final TemporalCheck tlc;
+  private final Map<String, SpecCounterexample> counterexamples = new HashMap<>();
+  private final Set<String> announced = new HashSet<>();
+
+  SpecCheck(ClassBinding binding, SpecMachine machine, Limits limits) {
+    this.binding = binding;
+    this.machine = machine;
+    this.limits = limits;
+    this.tlc = new TemporalCheck(machine.spec(), limits.time());
+  }
+
+  @Override
+  public List<String> newViolations(Paper paper) {
+    var texts = new ArrayList<String>();
+    tlc.answers()
+        .forEach((name, answer) -> {
+          if (answer instanceof Answer.Violated violated && announced.add(name)) {
+            texts.add(counterexample(name, violated).view().diagram(paper, Detail.BRIEF) + "\n");
+          }
+        });
+    return texts;
+  }
+
+  private SpecCounterexample counterexample(String name, Answer.Violated violated) {
+    return counterexamples.computeIfAbsent(
+        name, _ -> SpecCounterexample.of(binding, name, violated.behaviour()));
+  }
+
+  @Override
+  public CommandResult finish(StateGraph<Object, Object> graph, double seconds) {
+    var searched = binding.evaluate(graph, limits, seconds);
+    if (graph.stopped().equals(Optional.of(Stop.VIOLATION))) {
+      tlc.close();
+    }
+    var answers = tlc.await(graph.complete() ? Long.MAX_VALUE : graph.size());
+    var deadlock =
+        machine
+            .firstDeadlock(graph)
+            .map(it ->
+                binding.view(graph.path(it), deadlockLine(graph.path(it).length()), List.of()));
+    return new Verdicts(merge(searched, answers, deadlock.isPresent()), answers, deadlock);
+  }
+
+  private static String deadlockLine(int steps) {
+    return "No step is enabled after %s.".formatted(Text.count(steps, "step"));
+  }
+
+  /// Adds TLC's answers and the warnings to the verdicts of the search.
+  private PropertyVerdicts<Object, Object> merge(
+      PropertyVerdicts<Object, Object> searched, Map<String, Answer> answers, boolean deadlocks) {
+    var result = searched.result();
+    var declared = new ArrayList<>(searched.declared());
+    var checked = new ArrayList<>(searched.checked());
+    var violations = new ArrayList<>(result.violations());
+    var warnings = new ArrayList<>(result.warnings());
+    var views = new HashMap<Violation<Object, Object>, TraceView>();
+    answers.forEach((name, answer) -> {
+      declared.add(Property.eventually(name, _ -> true)); // only its name is used
+      if (answer instanceof Answer.Undecided(var reason)) {
+        warnings.add("PROPERTY %s is not decided: %s".formatted(name, reason));
+      } else {
+        checked.add(declared.getLast());
+      }
+      if (answer instanceof Answer.Violated violated) {
+        var found = counterexample(name, violated);
+        violations.add(found.violation());
+        views.put(found.violation(), found.view());
+      }
+    });
+    machine.spec().service().warnings().forEach(it -> warnings.add(it.toString()));
+    if (deadlocks) {
+      warnings.add(
+          "TLC would fail with this deadlock; say CHECK_DEADLOCK TRUE or FALSE in the .cfg file");
+    }
+    var merged =
+        new Result<>(
+            result.graph(), checked.size(), violations, result.undecided(), "", warnings, 0);
+    return new PropertyVerdicts<>(
+        binding,
+        declared,
+        checked,
+        searched.check(),
+        merged,
+        it -> views.containsKey(it) ? views.get(it) : searched.view().apply(it));
+  }
+
+  @Override
+  public void close() {
+    tlc.close();
+  }
+
+  /// The verdicts, with the trace to a deadlock of which they warn.
+  private record Verdicts(
+      PropertyVerdicts<Object, Object> verdicts,
+      Map<String, Answer> answers,
+      Optional<TraceView> deadlock)
+      implements CommandResult {
+    @Override
+    public boolean holds() {
+      return verdicts.holds();
+    }
+
+    @Override
+    public String text(Paper paper, Detail detail, Set<String> printed) {
+      return verdicts.violations(paper, printed)
+          + deadlock.map(it -> it.diagram(paper, detail)).orElse("")
+          + verdicts.summary();
+    }
+
+    @Override
+    public Optional<TraceView> counterexample() {
+      return verdicts.counterexample();
+    }
+
+    @Override
+    public ObjectNode json() {
+      var json = verdicts.json();
+      json.withArray("properties")
+          .valueStream()
+          .filter(it -> answers.containsKey(it.path("name").asString()))
+          .forEach(it -> ((ObjectNode) it).put("kind", "temporal"));
+      json.put("livenessChecked", !answers.isEmpty() && !json.has("notChecked"));
+      deadlock.ifPresent(it ->
+          json.putObject("deadlock")
+              .put("steps", it.length())
+              .putArray("trace")
+              .addAll(it.steps()));
+      return json;
+    }
+  }
+}

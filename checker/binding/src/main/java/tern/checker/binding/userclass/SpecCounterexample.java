@@ -1,0 +1,63 @@
+package tern.checker.binding.userclass;
+
+import java.util.ArrayList;
+import java.util.List;
+import tern.checker.binding.TraceView;
+import tern.checker.engine.Path;
+import tern.checker.engine.Step;
+import tern.checker.engine.Text;
+import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.Behaviour;
+import tern.checker.tlc.TraceStep;
+import tern.checker.value.SpecState;
+import tern.harness.Plain;
+import tern.harness.TraceEnd;
+import tern.harness.Violation;
+
+/// TLC's counterexample to a `PROPERTY` of a spec, with the steps named as in the search.
+record SpecCounterexample(Violation<Object, Object> violation, TraceView view) {
+  static SpecCounterexample of(ClassBinding binding, String property, Behaviour behaviour) {
+    var machine = binding.machine().orElseThrow();
+    var all = new ArrayList<>(behaviour.steps());
+    var loop = behaviour.loop();
+    if (loop != null && !loop.action().equals(ActionCall.STUTTER)) {
+      all.add(new TraceStep(loop.action(), all.get(loop.backTo()).state()));
+    }
+    var steps = new ArrayList<Step<Object, Object>>();
+    boolean isSearched = true; // false if a constraint cuts off a step
+    for (int i = 1; i < all.size(); i++) {
+      var next = new SpecState(all.get(i).state());
+      var own =
+          machine.steps(new SpecState(all.get(i - 1).state())).stream()
+              .filter(it -> it.next().equals(next))
+              .findFirst();
+      isSearched &= own.isPresent();
+      steps.add(
+          new Step<>(own.map(Step::event).orElse(SpecMachine.call(all.get(i).action())), next));
+    }
+    var whole = new Path<Object, Object>(new SpecState(all.getFirst().state()), steps);
+    int stem = loop == null ? steps.size() : loop.backTo();
+    var end = loop == null ? new TraceEnd.Finite() : TraceEnd.forever(steps.size() - stem);
+    var what = "✗ " + Plain.of(property + " does not hold " + place(end, stem));
+    return new SpecCounterexample(
+        new Violation<>(
+            property,
+            what,
+            new Path<>(whole.initial(), steps.subList(0, stem)),
+            steps.subList(stem, steps.size()),
+            what + "\n"),
+        isSearched
+            ? new ClassTrace(binding, whole, end, true, List.of(what))
+            : ForeignTrace.recorded(binding.simpleName(), whole, end, List.of(what)));
+  }
+
+  private static String place(TraceEnd end, int stem) {
+    var after = "after " + Text.count(stem, "step");
+    return switch (end) {
+      case TraceEnd.Finite _ -> after;
+      case TraceEnd.Stays _ -> "if the behaviour stops " + after;
+      case TraceEnd.Repeats(int steps) ->
+          "in a loop of %s, %s".formatted(Text.count(steps, "step"), after);
+    };
+  }
+}

@@ -1,0 +1,167 @@
+package tern.checker.conform;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Internal;
+import tern.checker.tlc.Behaviour;
+import tern.checker.tlc.TlcResult;
+import tern.checker.tlc.TlcRun;
+import tern.checker.tlc.Verdict;
+import tern.tla.support.Excerpt;
+
+/// Has TLC check each `PROPERTY` of a spec's configuration, in the background.
+///
+/// One run is enough if they all hold. TLC stops at the first violation, so it then runs again on
+/// the other properties, or on each alone if it has not said which is violated.
+@Internal
+public final class TemporalCheck implements AutoCloseable {
+  /// The maximum length of a quoted error of TLC, which may contain whole states.
+  private static final int MAX_ERROR = 250;
+
+  private final SpecEvaluator spec;
+  private final List<String> properties;
+  private final Map<String, Answer> answers = new ConcurrentHashMap<>();
+
+  /// Completes when every property has an answer, or when the others are given up.
+  private final CompletableFuture<Boolean> over = new CompletableFuture<>();
+
+  private volatile long maxStates = Long.MAX_VALUE;
+  private @Nullable TlcRun running;
+
+  /// TLC's answer for one property.
+  public sealed interface Answer {
+    record Holds() implements Answer {}
+
+    record Violated(Behaviour behaviour) implements Answer {}
+
+    record Undecided(String reason) implements Answer {}
+  }
+
+  /// Starts the check, which gives up after `time`.
+  public TemporalCheck(SpecEvaluator spec, Duration time) {
+    this.spec = spec;
+    this.properties = spec.properties();
+    var unused = over.completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS);
+    Thread.ofPlatform().daemon().name("tlc-properties").start(this::checkAll);
+  }
+
+  /// Returns the answers so far, in the order of the configuration.
+  public Map<String, Answer> answers() {
+    var sorted = new LinkedHashMap<String, Answer>();
+    properties.forEach(name -> sorted.computeIfAbsent(name, answers::get));
+    return sorted;
+  }
+
+  /// Waits for the check to end, and returns an answer for every property.
+  ///
+  /// @param maxStates the number of states beyond which a run of TLC is given up
+  public Map<String, Answer> await(long maxStates) {
+    this.maxStates = maxStates;
+    over.join();
+    close();
+    var limit = new Answer.Undecided("a limit was reached");
+    properties.forEach(name -> answers.putIfAbsent(name, limit));
+    return answers();
+  }
+
+  private void checkAll() {
+    try {
+      var open = new ArrayDeque<>(List.of(properties));
+      while (!open.isEmpty() && !over.isDone()) {
+        var asked = open.remove();
+        if (!asked.isEmpty()) {
+          open.addAll(record(asked, run(asked)));
+        }
+      }
+    } catch (RuntimeException e) {
+      properties.forEach(name -> answers.putIfAbsent(name, undecided(e.getMessage())));
+    } finally {
+      over.complete(true);
+    }
+  }
+
+  private TlcResult run(List<String> asked) {
+    TlcRun run;
+    synchronized (this) {
+      if (over.isDone()) {
+        return new TlcResult(new Verdict.Cancelled(), 0, 0, 0, 0, 0);
+      }
+      run = spec.check(asked, progress -> cancelBeyondLimit(progress.distinct()));
+      running = run;
+    }
+    try (run) {
+      return run.await();
+    }
+  }
+
+  private synchronized void cancelBeyondLimit(long states) {
+    if (states > maxStates && running != null) {
+      running.cancel();
+    }
+  }
+
+  /// Records the answers that a run gives, and returns the groups of properties to check next.
+  private List<List<String>> record(List<String> asked, TlcResult result) {
+    var verdict = result.verdict();
+    if (verdict instanceof Verdict.Cancelled) {
+      return List.of();
+    }
+    var answer = answer(result);
+    var named =
+        switch (verdict) {
+          case Verdict.InvariantViolated it -> List.of(it.name());
+          case Verdict.StepPropertyViolated it -> List.of(it.name());
+          case Verdict.TemporalViolated it -> it.names().stream().distinct().toList();
+          default -> List.<String>of();
+        };
+    if (asked.size() == 1 || answer instanceof Answer.Holds) {
+      asked.forEach(name -> answers.put(name, answer));
+      return List.of();
+    }
+    if (answer instanceof Answer.Violated && named.size() == 1 && asked.containsAll(named)) {
+      answers.put(named.getFirst(), answer);
+      return List.of(asked.stream().filter(it -> !named.contains(it)).toList());
+    }
+    return asked.stream().map(List::of).toList();
+  }
+
+  private static Answer answer(TlcResult result) {
+    var answer =
+        switch (result.verdict()) {
+          case Verdict.Holds unused -> new Answer.Holds();
+          case Verdict.InvariantViolated it -> new Answer.Violated(it.behaviour());
+          case Verdict.StepPropertyViolated it -> new Answer.Violated(it.behaviour());
+          case Verdict.TemporalViolated it -> new Answer.Violated(it.behaviour());
+          case Verdict.Failed it -> undecided(it.fault());
+          default -> undecided("TLC gave no verdict");
+        };
+    if (result.warnings().isEmpty() || answer instanceof Answer.Undecided) {
+      return answer;
+    }
+    var finding = answer instanceof Answer.Holds ? "no violation" : "a violation";
+    return undecided(
+        "TLC finds %s, but its issue %s applies"
+            .formatted(finding, result.warnings().getFirst().issue()));
+  }
+
+  private static Answer undecided(@Nullable Object reason) {
+    return new Answer.Undecided(
+        Excerpt.of(String.valueOf(reason), MAX_ERROR).replaceFirst("\\.$", ""));
+  }
+
+  /// Stops TLC. The properties without an answer stay undecided.
+  @Override
+  public synchronized void close() {
+    over.complete(true);
+    if (running != null) {
+      running.cancel();
+    }
+  }
+}

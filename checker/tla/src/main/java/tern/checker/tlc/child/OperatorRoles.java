@@ -1,0 +1,234 @@
+package tern.checker.tlc.child;
+
+import static tern.checker.tlc.child.SpecTree.opcode;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.tlc.wire.OperatorRole;
+import tla2sany.semantic.LabelNode;
+import tla2sany.semantic.LetInNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SubstInNode;
+import tlc2.tool.Action;
+import tlc2.tool.ITool;
+import tlc2.tool.ToolGlobals;
+import tlc2.util.Context;
+
+/// Finds the actions that the user has written in the next-state relation.
+///
+/// Each operator that `Next` calls is an action, unless it is a *group*, whose calls count as those
+/// of `Next`. A group is a further relation such as `MCNext`, or a disjunction of operators that
+/// are no shared helpers. So a PlusCal process is a group of labels, but `Poll(r) == TakeHead(r) \/
+/// Refuse(r)` is an action if `Remove(r)` may also be a `TakeHead(r)`.
+final class OperatorRoles {
+  private static final String NEXT = "Next";
+  private static final String PLUSCAL_END = "Terminating";
+  private static final int EXISTS = ToolGlobals.OPCODE_be;
+  private static final Set<Integer> AND = Set.of(ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land);
+  private static final Set<Integer> OR =
+      Set.of(ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor, EXISTS);
+  private static final Set<Integer> CHOICES =
+      Set.of(
+          ToolGlobals.OPCODE_dl,
+          ToolGlobals.OPCODE_lor,
+          EXISTS,
+          ToolGlobals.OPCODE_ite,
+          ToolGlobals.OPCODE_case,
+          ToolGlobals.OPCODE_pair);
+  private static final Set<Integer> CONNECTIVES =
+      Stream.concat(CHOICES.stream(), AND.stream()).collect(Collectors.toSet());
+
+  private final ITool tool;
+  private final Map<String, OperatorRole> roles = new TreeMap<>();
+
+  /// The operator that the configuration names as the next-state relation, if it names one.
+  private final @Nullable OpDefNode root;
+
+  /// For each operator, the operators that offer it as an alternative.
+  private final Map<OpDefNode, Set<OpDefNode>> choosers = new HashMap<>();
+
+  /// For each operator, the operators that call it, as an alternative or as a conjunct.
+  private final Map<OpDefNode, Set<OpDefNode>> callers = new HashMap<>();
+
+  private OperatorRoles(ITool tool, Action next) {
+    this.tool = tool;
+    OpDefNode named = next.getOpDef();
+    this.root = named != null && Branches.isAction(named) ? named : callee(next.pred).orElse(null);
+    Stream<SemanticNode> calls = new SpecTree(tool, List.of(next.pred)).nodes();
+    Stream.concat(Stream.ofNullable(root), calls.flatMap(it -> callee(it).stream()))
+        .distinct()
+        .forEach(this::noteCalls);
+  }
+
+  /// Returns the roles by the operators' names. A helper has none.
+  static Map<String, OperatorRole> of(ITool tool) {
+    Action next = tool.getNextStateSpec();
+    if (next == null) {
+      return Map.of();
+    }
+    OperatorRoles found = new OperatorRoles(tool, next);
+    if (found.root != null) {
+      found.add(found.root);
+    } else { // the specification has the relation itself, as in [][A \/ B]_vars
+      found.addRelation(ActionSplitter.name(next.getOpDef()), next.pred);
+    }
+    return found.roles;
+  }
+
+  private void noteCalls(OpDefNode caller) {
+    SemanticNode body = caller.getBody();
+    note(
+        choosers,
+        caller,
+        isNext(caller) || caller.equals(root) ? alternatives(body) : parts(body, CHOICES));
+    note(callers, caller, parts(body, CONNECTIVES));
+  }
+
+  private void note(
+      Map<OpDefNode, Set<OpDefNode>> users, OpDefNode user, List<SemanticNode> calls) {
+    for (OpDefNode it : callees(calls)) {
+      users.computeIfAbsent(it.getSource(), unused -> new HashSet<>()).add(user.getSource());
+    }
+  }
+
+  /// Whether several operators use one of `siblings`, not counting the siblings themselves.
+  private static boolean isShared(
+      Map<OpDefNode, Set<OpDefNode>> users, OpDefNode operator, List<OpDefNode> siblings) {
+    var others = new HashSet<>(users.getOrDefault(operator.getSource(), Set.of()));
+    siblings.forEach(it -> others.remove(it.getSource()));
+    return others.size() > 1;
+  }
+
+  private void add(OpDefNode operator) {
+    String name = operator.getName().toString();
+    if (roles.putIfAbsent(name, OperatorRole.ACTION) != null) {
+      return;
+    }
+    if (isRelation(operator)) {
+      addRelation(name, operator.getBody());
+    } else if (name.equals(PLUSCAL_END) && changesNothing(operator.getBody())) {
+      addGroup(name, List.of());
+    } else if (isGroup(operator)) {
+      addGroup(name, parts(operator.getBody(), OR));
+    }
+  }
+
+  /// Adds a relation, in which a disjunct such as `UNCHANGED vars` is no step of its own.
+  private void addRelation(String name, SemanticNode body) {
+    addGroup(name, alternatives(body).stream().filter(it -> !changesNothing(it)).toList());
+  }
+
+  private void addGroup(String name, List<SemanticNode> disjuncts) {
+    List<OpDefNode> members = callees(disjuncts);
+    boolean hasSteps = members.size() < disjuncts.size();
+    roles.put(name, hasSteps ? OperatorRole.GROUP_WITH_STEPS : OperatorRole.GROUP);
+    members.forEach(this::add);
+  }
+
+  /// Whether an operator is a next-state relation. An action may be called `ReadNext`, so such a
+  /// name counts only if the operator lists several actions that are no shared helpers.
+  private boolean isRelation(OpDefNode operator) {
+    boolean isRoot = operator.equals(root);
+    boolean hasSuffix = operator.getName().toString().endsWith(NEXT);
+    if (isNext(operator) || (isRoot && hasSuffix)) {
+      return true;
+    }
+    return (isRoot || hasSuffix)
+        && parts(operator.getBody(), AND).stream().anyMatch(it -> breadth(it) > 1)
+        && (isRoot || !areHelpers(callees(alternatives(operator.getBody()))));
+  }
+
+  private static boolean isNext(OpDefNode operator) {
+    return operator.getSource().getName().toString().equals(NEXT);
+  }
+
+  private boolean isGroup(OpDefNode operator) {
+    List<SemanticNode> disjuncts = parts(operator.getBody(), OR);
+    List<OpDefNode> members = callees(disjuncts);
+    if (members.size() == disjuncts.size() && members.stream().allMatch(OperatorRoles::isNext)) {
+      return !members.isEmpty();
+    }
+    boolean lists =
+        operator.getSource().getArity() == 0
+            ? !members.isEmpty() && !disjuncts.equals(parts(operator.getBody(), Set.of()))
+            : Set.copyOf(members).size() > 1 && members.size() == disjuncts.size();
+    return lists && !areHelpers(members);
+  }
+
+  /// Whether another operator offers one of these as an alternative, or others call them all.
+  private boolean areHelpers(List<OpDefNode> operators) {
+    return operators.stream().anyMatch(it -> isShared(choosers, it, operators))
+        || operators.stream().allMatch(it -> isShared(callers, it, operators));
+  }
+
+  /// Returns the alternatives of a relation. A conjunction stands for its first conjunct that calls
+  /// an action, or for the broadest if the other conjuncts are common to all steps.
+  private List<SemanticNode> alternatives(SemanticNode relation) {
+    List<SemanticNode> choices = parts(relation, CHOICES);
+    Comparator<SemanticNode> order =
+        Comparator.comparingInt(it -> choices.size() == 1 ? breadth(it) : 0);
+    return choices.stream()
+        .flatMap(choice -> {
+          List<SemanticNode> conjuncts = parts(choice, AND);
+          List<SemanticNode> calling =
+              conjuncts.stream().filter(it -> !callees(parts(it, CHOICES)).isEmpty()).toList();
+          return calling.isEmpty() || conjuncts.equals(List.of(choice))
+              ? Stream.of(choice)
+              : alternatives(Collections.max(calling, order)).stream();
+        })
+        .toList();
+  }
+
+  /// Counts the actions that a disjunction calls. A further disjunction counts as two.
+  private int breadth(SemanticNode formula) {
+    return callees(parts(formula, OR)).stream()
+        .mapToInt(it -> isNext(it) || callees(parts(it.getBody(), OR)).size() > 1 ? 2 : 1)
+        .sum();
+  }
+
+  private static boolean changesNothing(SemanticNode formula) {
+    return parts(formula, AND).stream()
+        .allMatch(
+            it -> it instanceof OpApplNode call && opcode(call) == ToolGlobals.OPCODE_unchanged);
+  }
+
+  /// Splits a formula at the given built-in operators, and returns the parts that are actions.
+  private static List<SemanticNode> parts(@Nullable SemanticNode formula, Set<Integer> operators) {
+    return switch (formula) {
+      case null -> List.of(); // the condition of OTHER
+      case LetInNode let -> parts(let.getBody(), operators);
+      case LabelNode label -> parts(label.getBody(), operators);
+      case SubstInNode instance -> parts(instance.getBody(), operators);
+      case OpApplNode call when operators.contains(opcode(call)) ->
+          Stream.of(call.getArgs()).flatMap(it -> parts(it, operators).stream()).toList();
+      default -> Branches.isAction(formula) ? List.of(formula) : List.of();
+    };
+  }
+
+  private List<OpDefNode> callees(List<SemanticNode> formulas) {
+    return formulas.stream().flatMap(it -> callee(it).stream()).toList();
+  }
+
+  /// Returns the action that a formula calls, if the formula is such a call.
+  private Optional<OpDefNode> callee(SemanticNode formula) {
+    return formula instanceof OpApplNode call
+            && opcode(call) == 0
+            && tool.lookup(call.getOperator(), Context.Empty, false) instanceof OpDefNode operator
+            && Branches.isAction(operator)
+            && operator.getBody() != null
+        ? Optional.of(operator)
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,38 @@
+package tern.spec;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The names that occur in the compiled code of a driver, of its superclasses and of their nested
+/// types. They show by which names its `perform` knows the actions.
+final class StringLiterals {
+  /// The tag of a text in the constant pool of a class file (JVMS 4.4.7).
+  private static final char UTF8 = 1;
+
+  private final String classFiles;
+
+  StringLiterals(Class<?> driver) {
+    classFiles =
+        Stream.<Class<?>>iterate(driver, it -> it != Object.class, Class::getSuperclass)
+            .flatMap(it -> Stream.concat(Stream.of(it), Stream.of(it.getDeclaredClasses())))
+            .map(StringLiterals::classFile)
+            .collect(Collectors.joining());
+  }
+
+  /// Whether the code has an action's name as a string, or as the name of a constant or method.
+  boolean has(String name) {
+    return classFiles.contains("" + UTF8 + (char) 0 + (char) name.length() + name);
+  }
+
+  private static String classFile(Class<?> type) {
+    try (var in = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
+      return in == null ? "" : new String(in.readAllBytes(), ISO_8859_1);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,287 @@
+package tern.spec;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static tern.spec.SmallSpecs.warnings;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.TraceStep;
+import tern.checker.value.Value;
+
+/// Tests that a pass which has checked little or nothing says so.
+@Isolated // reads standard error
+@SuppressWarnings("unused") // the drivers' methods are found by reflection
+final class DriverWarningsTest {
+  /// A coin that is tossed, and that can be collected only if it shows heads.
+  private static final Spec COIN =
+      Spec.of(
+          "Coin",
+          List.of(side("none")),
+          state ->
+              state.equals(side("heads"))
+                  ? List.of(step("Collect", "none"))
+                  : List.of(step("Toss", "heads"), step("Toss", "tails")));
+
+  static class Coin {
+    final String lands;
+    String side = "none";
+
+    Coin(String lands) {
+      this.lands = lands;
+    }
+
+    void toss() {
+      side = lands;
+    }
+
+    void collect() {
+      side = "none";
+    }
+
+    Map<String, ?> observe() {
+      return Map.of("side", side);
+    }
+  }
+
+  static class Bit {
+    static final String SPEC = "VARIABLE n \n Init == n = 0 \n Flip == n' = 1 - n \n";
+    int n;
+
+    void flip() {
+      n = 1 - n;
+    }
+
+    Map<String, ?> observe() {
+      return Map.of("n", n);
+    }
+  }
+
+  private static Value side(String side) {
+    return Value.record(Map.of("side", Value.of(side)));
+  }
+
+  private static TraceStep step(String action, String side) {
+    return new TraceStep(new ActionCall(action, List.of()), side(side));
+  }
+
+  private static void assertWarns(List<String> beginnings, Runnable test) {
+    var lines = warnings(test);
+    assertEquals(beginnings.size(), lines.size(), lines::toString);
+    for (int i = 0; i < lines.size(); i++) {
+      assertTrue(lines.get(i).startsWith("Warning: " + beginnings.get(i)), lines::toString);
+    }
+  }
+
+  @Test
+  void aCompleteCoverHasNoWarning() {
+    assertWarns(List.of(), () -> COIN.cover(() -> new Coin("heads"), 1).requireComplete());
+  }
+
+  @Test
+  void coverAndTestFailWithoutAStepButAnEmptyBehaviourReplays() {
+    var stuck = Spec.of("Stuck", List.of(side("none")), state -> List.of());
+    assertThrows(AssertionError.class, () -> stuck.cover(() -> new Coin("heads"), 1));
+    assertThrows(AssertionError.class, () -> stuck.test(() -> new Coin("heads"), 10, 1));
+    assertWarns(List.of(), () -> stuck.behaviour("").replayOn(new Coin("heads")));
+  }
+
+  @Test
+  void aMethodThatNeverRanIsNamedAndMakesTheCoverageIncomplete() {
+    assertWarns(
+        List.of("MailboxDriver.burn never ran"),
+        () ->
+            assertThrows(
+                AssertionError.class,
+                MailboxDriver.SPEC.cover(MailboxDriver::new, 1)::requireComplete));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Get(r) == r = n /\\ UNCHANGED n \n Next == Flip",
+        "Get(r) == r = n \n Next == Flip \\/ \\E r \\in 0..1 : Get(r) /\\ UNCHANGED n"
+      })
+  void aMethodWhoseOperatorIsNoActionOfNextIsNamed(String definitions, @TempDir Path directory)
+      throws IOException {
+    class Wrong extends Bit {
+      int get() {
+        return 42;
+      }
+    }
+    var spec = SmallSpecs.of(directory, Bit.SPEC + definitions + "\n");
+    assertWarns(
+        List.of("Wrong.get never ran: Next must call Get"),
+        () -> assertThrows(AssertionError.class, spec.cover(Wrong::new, 1)::requireComplete));
+  }
+
+  @Test
+  void theSummaryNamesTheActionsThatAreLeftToPerform(@TempDir Path directory) throws IOException {
+    class Misnamed extends Bit {
+      int getValue() {
+        return 42;
+      }
+
+      void perform(ActionCall call) {}
+    }
+    var get = "Get(r) == r = n /\\ UNCHANGED n \n Next == Flip \\/ \\E r \\in 0..1 : Get(r)\n";
+    var summary = SmallSpecs.of(directory, Bit.SPEC + get).cover(Misnamed::new, 1).toString();
+    assertTrue(summary.endsWith("Every action ran. Left to perform(): Get."), summary);
+  }
+
+  @Test
+  void aReplayThatBeginsInAnotherInitialStateIsReported() {
+    var spec = Spec.of("Coin", List.of(side("none"), side("heads")), state -> List.of());
+    assertWarns(
+        List.of("the code never began in some of the spec's initial states"),
+        () -> spec.behaviour("[side |-> \"heads\"]").replayOn(new Coin("heads")));
+  }
+
+  @Test
+  void aHelperThatTakesOverABranchOfAnActionIsNamed(@TempDir Path directory) throws IOException {
+    class Helped extends Bit {
+      void offer(int unused) {}
+    }
+    var offer =
+        """
+        Refuse == n = 1 /\\ UNCHANGED n
+        Offer(x) == Flip \\/ Refuse
+        Next == Offer(1)
+        """;
+    var spec = SmallSpecs.of(directory, Bit.SPEC + offer);
+    assertWarns(
+        List.of("Helped performs some steps of Offer by flip()"), () -> spec.cover(Helped::new, 1));
+  }
+
+  @Test
+  void twoMembersOfASetThatBecomeOneValueAreReported() {
+    var one = Value.record(Map.of("ids", Value.set(Value.of(2))));
+    class Twice {
+      Map<String, ?> observe() {
+        return Map.of("ids", Set.<Number>of(2, 2L));
+      }
+    }
+    assertWarns(
+        List.of("two members of a set have the same TLA+ value"),
+        () -> Spec.of("Ids", List.of(one), state -> List.of()).behaviour("").replayOn(new Twice()));
+  }
+
+  @Test
+  void aKnownBugOfTlcIsReportedByACoverAndByAnAcceptedLog(@TempDir Path directory)
+      throws IOException {
+    var unused = SmallSpecs.of(directory, Bit.SPEC + "Spec == Init /\\ [][Flip]_n /\\ [](n = 0)\n");
+    Files.writeString(directory.resolve("Small.cfg"), "SPECIFICATION Spec");
+    var spec = Spec.of(directory.resolve("Small.tla"));
+    var log = Files.writeString(directory.resolve("log"), "{\"action\":\"Flip\"}");
+    assertWarns(List.of("Small.tla:6: this TLC can be wrong"), () -> spec.cover(Bit::new, 1));
+    var printed = warnings(() -> spec.validate(log).requireAccepted());
+    assertTrue(printed.toString().contains("this TLC can be wrong"), printed::toString);
+  }
+
+  @Test
+  void aResultThatATraceOfQuintLacksIsReported(@TempDir Path directory) throws IOException {
+    class Returning {
+      int flip() {
+        return 77;
+      }
+
+      Map<String, ?> observe() {
+        return Map.of("n", 0);
+      }
+    }
+    var state = "{\"n\":0,\"mbt::actionTaken\":\"flip\",\"mbt::nondetPicks\":{}}";
+    var trace = directory.resolve("trace.itf.json");
+    Files.writeString(trace, "{\"vars\":[\"n\"],\"states\":[" + state + "," + state + "]}");
+    assertWarns(
+        List.of("the result of flip is ignored"),
+        () -> Behaviour.read(trace).replayOn(new Returning()));
+  }
+
+  sealed interface Request {}
+
+  record Ping(int seq) implements Request {}
+
+  @Test
+  void aTagThatDiffersFromTheNameOfItsRecordIsReported() {
+    var pong = Value.record(Map.of("type", Value.of("Pong"), "seq", Value.of(1)));
+    var spec = Spec.of("Echo", List.of(Value.record(Map.of("out", pong))), state -> List.of());
+    class Echo {
+      Map<String, ?> observe() {
+        return Map.of("out", new Ping(1));
+      }
+    }
+    assertWarns(
+        List.of("took Ping for the tag \"Pong\""), () -> spec.behaviour("").replayOn(new Echo()));
+  }
+
+  @Test
+  void neitherTheEndOfPlusCalNorAnOutcomeBeyondAConstraintMakesACoverIncomplete(
+      @TempDir Path directory) throws IOException {
+    var unused =
+        SmallSpecs.of(
+            directory,
+            """
+            VARIABLE n
+            Init == n = 0
+            Flip == n' \\in {1 - n, 0}
+            Terminating == n = 0 /\\ UNCHANGED n
+            Next == Flip \\/ Terminating
+            Bound == n = 0
+            """);
+    Files.writeString(directory.resolve("Small.cfg"), "INIT Init NEXT Next CONSTRAINT Bound");
+    assertEquals(
+        1, Spec.of(directory.resolve("Small.tla")).cover(Bit::new, 1).requireComplete().edges());
+  }
+
+  @Test
+  void aStepThatTheCodeHasDisabledIsReportedAsSkipped() {
+    assertWarns(
+        List.of("skipped 1 step, because the code had taken another outcome"),
+        () -> COIN.behaviour("Toss, Collect").replayOn(new Coin("tails")));
+  }
+
+  @Test
+  void aDriverThatObservesNothingIsReportedWithTheStepsThatItMisses() {
+    class Blind extends Coin {
+      Blind() {
+        super("heads");
+      }
+
+      @Override
+      Map<String, ?> observe() {
+        return Map.of();
+      }
+    }
+    assertWarns(
+        List.of("nothing was compared", "skipped 2 steps that only some"),
+        () -> COIN.cover(Blind::new, 1));
+  }
+
+  @Test
+  void anIgnoredResultOfPerformIsReported() {
+    class Returning {
+      final Coin coin = new Coin("tails");
+
+      String perform(ActionCall call) {
+        coin.toss();
+        return "junk";
+      }
+
+      Map<String, ?> observe() {
+        return coin.observe();
+      }
+    }
+    assertWarns(List.of("the result of perform is ignored"), () -> COIN.cover(Returning::new, 1));
+  }
+}
