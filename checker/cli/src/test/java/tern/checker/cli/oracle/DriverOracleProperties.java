@@ -1,0 +1,161 @@
+package tern.checker.cli.oracle;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import net.jqwik.api.Data;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.FromData;
+import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
+import net.jqwik.api.Tuple.Tuple1;
+import tern.checker.cli.oracle.Machine.Edge;
+import tern.checker.cli.oracle.Machine.Outcome;
+import tern.spec.Spec;
+
+/// Tests `Spec.cover` on random machines, each printed as TLA+ in a random style.
+@Tag("larger-when-exhaustive")
+class DriverOracleProperties {
+  private static final String DEFINITIONS =
+      """
+      Two == 2
+      AnyInit == at \\in 0..1 /\\ box = <<>>
+      """;
+
+  @Data
+  Iterable<Tuple1<Long>> seeds() {
+    return Seeds.of(3, 15);
+  }
+
+  @Property
+  @FromData("seeds")
+  void coverTakesExactlyTheEdgesOfTheMachineAndFailsIfAnyIsWrong(@ForAll long seed)
+      throws IOException {
+    var machine = Machine.of(seed);
+    try (var files = new MachineSpec(machine, new SplittableRandom(~seed), DEFINITIONS)) {
+      var spec = Spec.of(files.configure("INIT Init NEXT Next").module());
+      try (var _ = spec.series()) { // keeps TLC running
+        requireCoverOfAllEdges(spec, machine, files);
+        for (var edge : machine.reachable()) {
+          for (var wrong : mistakes(machine, edge)) {
+            requireFailure(
+                spec, machine.with(edge, wrong), edge + " gives " + wrong + "\n" + files);
+          }
+        }
+        requireNamesOfActions(spec, machine, files);
+        requireWarningsOfWeakDrivers(spec, machine, files);
+      }
+    }
+  }
+
+  @Property
+  @FromData("seeds")
+  @Tag("exhaustive")
+  void aCoverThatMissesAnInitialStateIsIncomplete(@ForAll long seed) throws IOException {
+    var machine = Machine.of(seed);
+    try (var files = new MachineSpec(machine, new SplittableRandom(~seed), DEFINITIONS)) {
+      var spec = Spec.of(files.configure("INIT AnyInit NEXT Next").module());
+      var coverage = spec.cover(() -> new MachineDriver(machine), 1);
+      assertTrue(coverage.toString().contains("never began"), files::toString);
+      assertThrows(AssertionError.class, coverage::requireComplete);
+    }
+  }
+
+  /// Requires a warning or an error for drivers that check less than they seem to.
+  private static void requireWarningsOfWeakDrivers(Spec spec, Machine machine, MachineSpec files) {
+    class Forgetful extends MachineDriver {
+      Forgetful() {
+        super(machine);
+      }
+
+      @Override
+      Map<String, ?> observe() {
+        return at == 0 ? super.observe() : Map.of("Two", 2);
+      }
+    }
+    class Constant extends Forgetful {
+      @Override
+      Map<String, ?> observe() {
+        return Map.of("Two", 2);
+      }
+    }
+    var edges = machine.reachable();
+    assertEquals(
+        edges.stream().anyMatch(it -> machine.outcome(it).to() != 0),
+        spec.cover(Forgetful::new, 1).toString().contains("sometimes leaves out"),
+        files::toString);
+    assertEquals(
+        edges.stream().noneMatch(it -> it.action().hasResult),
+        spec.cover(Constant::new, 1).toString().contains("nothing was compared"),
+        files::toString);
+    if (edges.stream().anyMatch(it -> it.action() == Machine.Action.Offer)) {
+      var failure =
+          assertThrows(
+              Throwable.class,
+              () -> spec.cover(() -> new PartialDriver(machine), 1).requireComplete(),
+              files::toString);
+      assertTrue(
+          failure.toString().matches("(?s).*(no method for|in the same way).*"),
+          failure + "\n" + files);
+    }
+  }
+
+  private static void requireCoverOfAllEdges(Spec spec, Machine machine, MachineSpec files) {
+    var coverage = spec.cover(() -> new MachineDriver(machine), 1);
+    var edges = machine.reachable();
+    assertEquals(edges.size(), coverage.edges(), files::toString);
+    assertEquals(edges.size(), coverage.outcomes(), files::toString);
+    assertTrue(coverage.isComplete(), files::toString);
+    for (var action : Machine.Action.values()) {
+      boolean isDefined = machine.actions().contains(action) || action == files.forgotten();
+      boolean isEnabled = edges.stream().anyMatch(it -> it.action() == action);
+      boolean isWarnedOf = coverage.toString().matches("(?is).*\\." + action + " never ran.*");
+      assertEquals(
+          isDefined && !isEnabled, isWarnedOf, () -> action + " in " + coverage + "\n" + files);
+    }
+    if (edges.stream().map(Edge::action).distinct().count() == machine.actions().size()
+        && machine.actions().stream().allMatch(files::namesItsSteps)) {
+      assertEquals(List.of(), coverage.neverRan(), files::toString);
+    }
+  }
+
+  /// Returns an outcome with a wrong state, and one with a wrong result if the action has one.
+  private static List<Outcome> mistakes(Machine machine, Edge edge) {
+    var right = machine.outcome(edge);
+    var mistakes = new ArrayList<Outcome>();
+    mistakes.add(new Outcome(right.result(), (right.to() + 1) % machine.states().size()));
+    if (edge.action().hasResult) {
+      mistakes.add(new Outcome(3 - right.result(), right.to()));
+    }
+    return mistakes;
+  }
+
+  /// Requires that `cover` fails, and that the `Replay` line of its message fails too.
+  private static void requireFailure(Spec spec, Machine wrong, String context) {
+    var failure =
+        assertThrows(
+            AssertionError.class, () -> spec.cover(() -> new MachineDriver(wrong), 1), context);
+    var steps =
+        String.valueOf(failure.getMessage()).replaceFirst("(?s).*behaviour\\(\"(.*)\"\\).*", "$1");
+    assertThrows(
+        AssertionError.class,
+        () -> spec.behaviour(steps).replayOn(new MachineDriver(wrong)),
+        context);
+  }
+
+  private static void requireNamesOfActions(Spec spec, Machine machine, MachineSpec files) {
+    for (var edge : machine.edgesFrom(0)) {
+      var action = edge.action();
+      if (files.namesItsSteps(action)) {
+        var step = spec.behaviour(action + (action.hasInput ? "(" + edge.input() + ")" : ""));
+        assertEquals(action.name(), step.steps().getLast().action().name(), files::toString);
+      }
+    }
+  }
+}

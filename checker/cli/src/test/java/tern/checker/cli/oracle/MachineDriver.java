@@ -1,0 +1,14 @@
+package tern.checker.cli.oracle;
+
+import tern.checker.cli.oracle.Machine.Action;
+
+/// A driver that behaves as a [Machine] does.
+class MachineDriver extends PartialDriver {
+  MachineDriver(Machine machine) {
+    super(machine);
+  }
+
+  void offer(int x) {
+    call(Action.Offer, x);
+  }
+}

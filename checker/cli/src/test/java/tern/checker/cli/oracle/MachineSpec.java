@@ -1,0 +1,182 @@
+package tern.checker.cli.oracle;
+
+import static java.util.stream.Collectors.joining;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import tern.checker.cli.oracle.Machine.Action;
+import tern.checker.cli.oracle.Machine.Box;
+import tern.tla.support.Cleanup;
+
+/// A [Machine] as a TLA+ spec in a random style, in a temporary directory. The variable `at` is the
+/// number of the state, and `box` its [Box].
+public final class MachineSpec implements AutoCloseable {
+  private static final String HEAD = "EXTENDS Integers, TLC\nVARIABLES at, box\n";
+  private static final String VARS = "vars == <<at, box>>\n";
+
+  private final Machine machine;
+  private final RandomGenerator random;
+  private final Path directory = Cleanup.temporaryDirectory();
+  private final Set<Action> lists = EnumSet.noneOf(Action.class);
+  private final StringBuilder text = new StringBuilder();
+
+  /// Writes the spec's modules. The root module defines `Init`, `Next` and `vars`.
+  ///
+  /// @param definitions further definitions for the root module
+  public MachineSpec(Machine machine, RandomGenerator random, String definitions)
+      throws IOException {
+    this.machine = machine;
+    this.random = random;
+    var core = core();
+    var vars = VARS + "Init == C!Init\n";
+    var root =
+        switch (random.nextInt(8)) {
+          case 0 -> "INSTANCE Core\n" + VARS + next("");
+          case 1 -> "C == INSTANCE Core\n" + vars + next("C!");
+          case 2 -> "C == INSTANCE Core\n" + vars + wrappers() + next("");
+          case 3 -> {
+            core += next("");
+            yield "C == INSTANCE Core\n" + vars + "Next == C!Next\n";
+          }
+          default -> core + next("");
+        };
+    if (root.contains("INSTANCE")) {
+      write("Core", core);
+    }
+    write("Root", root + forgottenAction() + definitions);
+  }
+
+  public Path module() {
+    return directory.resolve("Root.tla");
+  }
+
+  /// Writes the configuration.
+  public MachineSpec configure(String config) throws IOException {
+    Files.writeString(directory.resolve("Root.cfg"), config);
+    text.append(config);
+    return this;
+  }
+
+  /// Whether Tern must name the steps of an action after it.
+  boolean namesItsSteps(Action action) {
+    return !lists.contains(action);
+  }
+
+  private void write(String name, String body) throws IOException {
+    var module = "---- MODULE %s ----\n%s%s====\n".formatted(name, HEAD, body);
+    Files.writeString(directory.resolve(name + ".tla"), module);
+    text.append(module);
+  }
+
+  private String core() {
+    var boxes = machine.boxes().stream().map(MachineSpec::box).collect(joining(", "));
+    var lines = new ArrayList<String>();
+    lines.add("LOCAL " + VARS + "Boxes == <<" + boxes + ">>");
+    lines.add("Init == at = 0 /\\ box = Boxes[1]");
+    lines.add("Go(t) == at' = t /\\ box' = Boxes[t + 1]\n" + ActionText.HELPERS);
+    for (var action : machine.actions()) {
+      var printed = new ActionText(machine, action, random);
+      lines.add(printed.definition());
+      if (printed.onlyListsCalls()) {
+        lists.add(action);
+      }
+    }
+    return String.join("\n", lines) + "\n";
+  }
+
+  /// Defines an action that the machine lacks and `Next` does not call, or a query of that name.
+  private String forgottenAction() {
+    var body = random.nextBoolean() || !forgotten().hasInput ? "at' = at" : "at = x";
+    return ActionText.call(forgotten().name(), forgotten()) + " == " + body + "\n";
+  }
+
+  /// Returns the action that is defined although `Next` does not call it.
+  Action forgotten() {
+    return EnumSet.complementOf(EnumSet.copyOf(machine.actions())).iterator().next();
+  }
+
+  private String wrappers() {
+    return machine.actions().stream()
+        .map(it -> ActionText.call(it.name(), it))
+        .map(call -> call + " == C!" + call + "\n")
+        .collect(joining());
+  }
+
+  /// Returns `Next`, with any operators that group its actions.
+  private String next(String prefix) {
+    var groups = new StringBuilder();
+    var disjuncts = new ArrayList<String>();
+    var shared = new ArrayList<String>();
+    var grouped = new ArrayList<String>();
+    for (var action : machine.actions()) {
+      var call = ActionText.call(prefix + action, action);
+      var withResult = action.hasResult ? "(\\E r \\in %s : %s)".formatted(values(), call) : call;
+      switch (random.nextInt(4)) {
+        case 0 -> shared.add(withResult);
+        case 1 -> grouped.add(withInput(action, withResult));
+        default -> disjuncts.add(withInput(action, withResult));
+      }
+    }
+    if (!shared.isEmpty()) {
+      disjuncts.add("(\\E x \\in %s : %s)".formatted(values(), String.join(" \\/ ", shared)));
+    }
+    if (!grouped.isEmpty()) {
+      groups.append("Others == ").append(String.join(" \\/ ", grouped)).append("\n");
+      disjuncts.add("Others");
+      // A group that shares an action with another one counts as an action.
+      lists.addAll(
+          machine.delegations().isEmpty() && grouped.size() > 1 ? List.of() : machine.actions());
+    }
+    if (random.nextInt(3) == 0) {
+      disjuncts.add(
+          Machine.pick(List.of("UNCHANGED vars", "(at = 1 /\\ UNCHANGED <<at, box>>)"), random));
+    }
+    var choice = String.join(" \\/ ", disjuncts);
+    return groups
+        + "Next == "
+        + (random.nextInt(4) == 0 ? "at >= 0 /\\ (" + choice + ")" : choice)
+        + "\n";
+  }
+
+  private String withInput(Action action, String formula) {
+    return action.hasInput ? "(\\E x \\in %s : %s)".formatted(values(), formula) : formula;
+  }
+
+  /// Returns the set of inputs or results, which TLC cannot split at if it depends on the state.
+  private String values() {
+    return random.nextInt(3) == 0 ? "{v \\in 1..2 : at >= 0}" : "1..2";
+  }
+
+  private static String box(Box box) {
+    var slots =
+        box.slots().entrySet().stream()
+            .map(it -> "\"%s\" :> %s".formatted(it.getKey(), it.getValue()));
+    return "[tags |-> %s, slots |-> %s, trail |-> <<%s>>]"
+        .formatted(
+            set(box.tags()),
+            box.slots().isEmpty() ? "<<>>" : slots.collect(joining(" @@ ")),
+            box.trail().stream().map(String::valueOf).collect(joining(", ")));
+  }
+
+  public static String set(Collection<Integer> numbers) {
+    return numbers.stream().map(String::valueOf).collect(joining(", ", "{", "}"));
+  }
+
+  /// Returns the text of the spec's files.
+  @Override
+  public String toString() {
+    return text.toString();
+  }
+
+  @Override
+  public void close() {
+    Cleanup.delete(directory);
+  }
+}
