@@ -33,7 +33,7 @@
 
   <properties>
     <!-- Tern's version. -->
-    <revision>1.1</revision>
+    <revision>1.2</revision>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <error-prone.version>2.50.0</error-prone.version>
@@ -279,7 +279,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- These two install a relocation POM, so that a project that depends on version 1.0 gets this version. -->
+      <!-- These two install relocation POMs, so that a project that depends on an earlier version gets this version. -->
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
         <executions>
@@ -304,12 +304,21 @@
         <artifactId>maven-install-plugin</artifactId>
         <executions>
           <execution>
-            <id>relocation</id>
+            <id>relocation-1.0</id>
             <phase>install</phase>
             <goals><goal>install-file</goal></goals>
             <configuration>
-              <file>${project.build.directory}/relocation.pom</file>
-              <pomFile>${project.build.directory}/relocation.pom</pomFile>
+              <file>${project.build.directory}/relocation-1.0.pom</file>
+              <pomFile>${project.build.directory}/relocation-1.0.pom</pomFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>relocation-1.1</id>
+            <phase>install</phase>
+            <goals><goal>install-file</goal></goals>
+            <configuration>
+              <file>${project.build.directory}/relocation-1.1.pom</file>
+              <pomFile>${project.build.directory}/relocation-1.1.pom</pomFile>
             </configuration>
           </execution>
         </executions>

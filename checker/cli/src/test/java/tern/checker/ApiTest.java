@@ -98,7 +98,7 @@ final class ApiTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"ae8c1ad", "cd61b71b", "3c3f7c36"})
+  @ValueSource(strings = {"ae8c1ad", "cd61b71b", "3c3f7c36", "8bbea781"})
   void theStableApiIsCompatibleWith(String release) throws IOException {
     var pinned = Files.readString(PINS.resolve(release + ".txt"));
     var breaks = new ArrayList<String>();

@@ -234,6 +234,33 @@ final class ReleasedFilesTest {
     assertContains(tern(status, command).out(), result);
   }
 
+  /// The files name their models by relative paths, so each command runs in their directory.
+  @ParameterizedTest
+  @CsvSource({
+    "replay trace/swarm.ndjson trace/no-owner.ndjson, 0, 38 steps.*94 steps",
+    "replay trace/spec.ndjson trace/spec.itf.json, 0, 3 steps.*2 steps",
+    "replay trace/source.ndjson trace/source.itf.json, 0, 4 steps.*4 steps",
+    "fuzz --replay steps/ceph.steps, 1, ExportSucceedsProp",
+    "fuzz --replay steps/source.steps, 1, Once",
+    "validate log/rejected.ndjson --spec program/Slots.tla --ignore-key time, 1, rejected.ndjson:5:",
+    "fuzz drain --events 1 --random-seed 1 --corpus corpus, 1, StoppedReplicasInv: [^:]*at event 0",
+    "fuzz program/Payments.java --events 1 --corpus corpus, 1, Once: [^:]*at event 0",
+    "fuzz program/Slots.tla --set Size=3 --events 1 --corpus corpus, 1, Roomy: [^:]*at event 0",
+    "explore --resume checkpoint/drain.ckpt, 1, 621 states",
+  })
+  @Tag("exhaustive")
+  void aFileOfVersionOneOneGivesItsResult(String command, int status, String pattern)
+      throws Exception {
+    var process =
+        TernProcess.start(
+            copy.resolve("8bbea781"),
+            List.of("-XX:TieredStopAtLevel=1"),
+            List.of(command.split(" ", -1)));
+    var out = process.inputReader().readAllAsString();
+    assertEquals(status, process.waitFor(), out);
+    assertTrue(out.matches("(?s).*" + pattern + ".*"), out);
+  }
+
   @Test
   void theTraceAndTheCorpusOfActorsOpen() throws IOException {
     compile("3c3f7c36/program/Tally.java").close();

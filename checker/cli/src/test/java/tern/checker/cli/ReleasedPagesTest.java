@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -19,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Opens the lessons and saved traces of a released version, with stand-ins for the built pages.
 @Isolated
 final class ReleasedPagesTest {
-  private static final String RELEASED = "src/test/resources/released/3c3f7c36/";
+  private static final String RELEASED = "src/test/resources/released/";
   private static final String PAGE =
       "<script type=\"application/json\" id=\"data\">{\"glossary\":[]}</script>";
 
@@ -37,7 +38,13 @@ final class ReleasedPagesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"page/actors.json", "page/simulation.json"})
+  @ValueSource(
+      strings = {
+        "3c3f7c36/page/actors.json",
+        "3c3f7c36/page/simulation.json",
+        "8bbea781/page/rpc.json",
+        "8bbea781/page/raft.json"
+      })
   void theTraceOfAFailedTestIsEmbeddedWhole(String name) throws IOException {
     page(RELEASED + name);
     assertEquals(
@@ -47,15 +54,25 @@ final class ReleasedPagesTest {
 
   @Test
   void aLessonOnCephHasTheSameSolutions() throws IOException {
-    var said = page("--lesson " + RELEASED + "lesson/2-cancel.md");
+    var said = page("--lesson " + RELEASED + "3c3f7c36/lesson/2-cancel.md");
     assertTrue(said.matches("(?s).*takes 7 steps.*\\(no\\).*"), said);
   }
 
   @Test
   void aLessonOnAClassHasTheSameSolutions() throws IOException {
-    String[] options = {"-d", directory.toString(), RELEASED + "program/Tally.java"};
+    String[] options = {"-d", directory.toString(), RELEASED + "3c3f7c36/program/Tally.java"};
     assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, options));
-    var said = page("Tally --class-path TMP --lesson " + RELEASED + "lesson/1-tally.md");
+    var said = page("Tally --class-path TMP --lesson " + RELEASED + "3c3f7c36/lesson/1-tally.md");
     assertTrue(said.matches("(?s).*takes 4 steps.*\\(no\\).*takes 4 steps.*"), said);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void theLessonsOnASourceFileAndOnAnExampleHaveTheSameSolutions() throws IOException {
+    var said =
+        page(
+            "@program/Payments.java --lesson @lesson/1-payments.md @lesson/2-raft.md"
+                .replace("@", RELEASED + "8bbea781/"));
+    assertTrue(said.matches("(?s).*takes 3 steps.*\\(no\\).*takes 4 steps.*takes 7 steps.*"), said);
   }
 }
