@@ -400,6 +400,7 @@
     <profile>
       <id>full</id>
       <modules>
+        <module>checker/proof</module>
         <module>checker/spark</module>
       </modules>
       <properties>
@@ -448,9 +449,12 @@
         </plugins>
       </build>
     </profile>
-    <!-- `-Pexhaustive` adds the slow tests, and the page that some of them read. For InlineSmallCode, see checker/tern. -->
+    <!-- `-Pexhaustive` adds the slow tests, the proof, and the page that some tests read. For InlineSmallCode, see checker/tern. -->
     <profile>
       <id>exhaustive</id>
+      <modules>
+        <module>checker/proof</module>
+      </modules>
       <properties>
         <excludedGroups/>
         <tests.long-compiler>-XX:InlineSmallCode=1000</tests.long-compiler>
@@ -475,6 +479,13 @@
         <page.skip>false</page.skip>
         <distribution.skip>false</distribution.skip>
       </properties>
+    </profile>
+    <!-- `mvn -Pproof -Dquick test` runs only the proof of spec/ManyMigrationsProof.tla, and the tests of its translation. -->
+    <profile>
+      <id>proof</id>
+      <modules>
+        <module>checker/proof</module>
+      </modules>
     </profile>
     <!-- `-Pspark` adds the optional module for Apache Spark. -->
     <profile>
