@@ -12,6 +12,7 @@ import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.Flush;
+import tern.kernel.Internal;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.Message;
@@ -30,7 +31,8 @@ public final class Enabled {
   private Enabled() {}
 
   /// Returns the candidate events of the whole cluster.
-  static Vector<Event> candidates(Rules rules, Cluster cluster) {
+  @Internal
+  public static Vector<Event> candidates(Rules rules, Cluster cluster) {
     Vector<Event> all = Vector.empty();
     for (var m : cluster.mds().values()) {
       var r = m.rank();
