@@ -14,7 +14,7 @@
 (* the importer's Finish or Abort ends the doubt. After a crash, a rank    *)
 (* with an ambiguous journal asks all others, and takes the dirfrag unless *)
 (* one claims it. That is right only if no later attempt has begun, which  *)
-(* the rules for rejoin ensure.                                            *)
+(* the guards of Begin ensure.                                             *)
 (***************************************************************************)
 EXTENDS Naturals
 
@@ -117,8 +117,8 @@ TakeFinish(m) ==
     /\ Set(phase, m.to, "idle") /\ Set(todo, m.to, "Finish")
     /\ UNCHANGED <<log, peer, lives, waits, data>>
 
-(* The oldest entry becomes durable, even if its rank is down. A durable   *)
-(* Start is acknowledged, and a durable Export ends the migration.         *)
+(* The oldest entry becomes durable, even if its rank is down. If the      *)
+(* migration is still going on, the rank then sends its Ack or Finish.     *)
 Log(r) ==
     /\ todo[r] # "-"
     /\ Set(log, r, IF todo[r] = "Finish" THEN "owned"
@@ -138,8 +138,9 @@ Update(r) ==
 
 ---------------------------------------------------------------------------
 (* Failures. Rank r concludes, rightly or not, that an incarnation of q    *)
-(* has died. An importer that has not sent its Ack aborts. One that has is *)
-(* unsure, because the exporter may have given the dirfrag up.             *)
+(* has died. An exporter stops waiting, but cannot take back an Export. An *)
+(* importer that has not sent its Ack aborts. One that has is unsure,      *)
+(* because the exporter may have given the dirfrag up.                     *)
 Suspect(r, q) ==
     /\ phase[r] # "down" /\ r # q
     /\ knows' = [knows EXCEPT ![r] = [@ EXCEPT ![q] = @ + 1]]
@@ -188,10 +189,11 @@ EndResolve(q) ==
     /\ phase[q] = "resolving" /\ missing[q] = {} /\ Settle(q, "Finish")
     /\ UNCHANGED <<log, peer, lives, unheard, msgs, data>>
 
-(* Rejoin: a rank says that it has no import in doubt. The second conjunct *)
-(* is the repair AwaitReversal. Ceph acknowledges while its Abort may      *)
-(* still be lost in a crash, which would revive the import after the owner *)
-(* has begun another export.                                               *)
+(* Rejoin: a rank says that it has no import in doubt, and only such a     *)
+(* rank ends its own recovery. The second conjunct is the repair           *)
+(* AwaitReversal. Ceph acknowledges before its Abort is durable, so the    *)
+(* owner may begin another export while this journal is still ambiguous.   *)
+(* If a crash then loses the Abort, both importers may take the dirfrag.   *)
 Settled(r) == phase[r] = "idle" /\ todo[r] \notin {"Start, Abort", "Abort"}
 
 SendRejoinAck(r, q) ==
@@ -202,14 +204,16 @@ TakeRejoinAck(m) ==
     /\ Due(m, {"RejoinAck"}) /\ Set(unheard, m.to, unheard[m.to] \ {m.from})
     /\ UNCHANGED <<journals, parts, lives, missing, msgs, data>>
 
-(* The monitor makes a rank active. A clean stop needs no action of its    *)
-(* own. The monitor stops only a rank with an empty journal and no         *)
-(* migration, so a stop is Crash, Boot and EndRecovery at once. Each map   *)
-(* that shows the rank as stopped or starting then serves as the resolve   *)
-(* and the rejoin ack of that empty incarnation.                           *)
+(* The monitor makes a rank active. *)
 EndRecovery(r) ==
     /\ Settled(r) /\ Set(ready, r, inc[r])
     /\ UNCHANGED <<journals, parts, inc, knows, waits, msgs, data>>
+
+(* A clean stop needs no action of its own. The monitor stops only a rank  *)
+(* that owns nothing, has no entry pending and is in no migration. So a    *)
+(* stop is Crash, Boot and EndRecovery at once. Until the rank is active   *)
+(* again, the monitor answers for it: each cluster map that it publishes   *)
+(* counts as a NotMine and a RejoinAck from the new incarnation.           *)
 
 (* It is always safe to lose a message, to wait for more ranks, or to      *)
 (* forget a former peer or a recovery.                                     *)

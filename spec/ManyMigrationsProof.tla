@@ -7,11 +7,11 @@
 (* the owner begins no other: it is still exporting, or awaits the         *)
 (* importer's recovery, or has crashed and awaits the importer's rejoin    *)
 (* ack. So only one journal is ambiguous. The exporter gives the dirfrag   *)
-(* up only while that journal is ambiguous and has no Abort on its way. A  *)
-(* resolve leaves only a rank without an open export, so it stays true     *)
-(* until it arrives. The importer therefore finishes if the exporter has   *)
-(* given up, and aborts otherwise. No rank writes while an export may      *)
-(* still commit, so the importer's copy is current.                        *)
+(* up only while that journal is ambiguous and has no Abort pending. It    *)
+(* sends a resolve only once its export can no longer commit, so the       *)
+(* importer learns the final outcome. The importer therefore finishes if   *)
+(* the exporter has given up, and aborts otherwise. No rank writes while   *)
+(* an export may still commit, so the importer's copy is current.          *)
 (*                                                                         *)
 (* z3 proves the three theorems at the end, for every set Ranks.           *)
 (***************************************************************************)
@@ -81,7 +81,7 @@ OneOffer ==
         /\ \A q \in Ranks : ~Doubts(q)
         /\ \A n \in msgs : Offers(n) => m = n
 
-(* Once the exporter may give the dirfrag up, the importer cannot. *)
+(* Once the exporter has submitted its Export, the importer cannot abort. *)
 ImporterStays ==
     (~Owned \/ \E p \in Ranks : todo[p] = "Export") =>
         \E q \in Ranks : log[q] = "ambiguous" /\ todo[q] # "Abort"
@@ -144,7 +144,7 @@ ResolvesAreTrue ==
     \A m \in msgs : Decides(m) =>
         IF m.type = "Mine" THEN log[m.from] = "owned" /\ ~MayCommit(m.from, m.to) ELSE log[m.from] # "owned"
 
-(* Whether p has crashed and needs a rejoin ack that q has yet to send. *)
+(* Whether p has crashed, and needs a rejoin ack that is not on its way. *)
 Unheard(p, q) ==
     /\ phase[p] = "down" \/ (phase[p] = "idle" /\ q \in unheard[p])
     /\ \A m \in msgs : m.from = q /\ m.to = p /\ m.type = "RejoinAck" => m.receiver < inc[p]
@@ -179,7 +179,8 @@ THEOREM Initially == Init => TypeOK /\ Inv
 THEOREM Preserved == TypeOK /\ Inv /\ Next => TypeOK' /\ Inv'
 THEOREM Safe == TypeOK /\ Inv => OneOwnerInv /\ AcknowledgedInv
 
-(* Bounds the state for TLC, to one crash. The theorems do not use it. *)
+(* Bounds the state for TLC: one update, one crash, one message in flight, *)
+(* and no needless waiting. The theorems do not use it.                    *)
 Small ==
     /\ version <= 1
     /\ \A r \in Ranks, q \in Ranks : knows[r][q] <= 2 /\ (r # q => inc[r] + inc[q] <= 3)
