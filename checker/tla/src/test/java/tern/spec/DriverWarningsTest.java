@@ -208,6 +208,24 @@ final class DriverWarningsTest {
         () -> Behaviour.read(trace).replayOn(new Returning()));
   }
 
+  @Test
+  void aMethodThatServesSeveralInstancesIsReported(@TempDir Path directory) throws IOException {
+    Files.writeString(
+        directory.resolve("Cell.tla"),
+        "---- MODULE Cell ----\nCONSTANT self\nVARIABLE n\nFlip == n' = self\nNext == Flip\n====");
+    var cells =
+        """
+        VARIABLE n
+        Node(i) == INSTANCE Cell WITH self <- i
+        Init == n = 0
+        Next == \\E i \\in 0..1 : Node(i)!Next
+        """;
+    var spec = SmallSpecs.of(directory, cells);
+    assertWarns(
+        List.of("Bit performs Node(0)!Flip and Node(1)!Flip in the same way"),
+        () -> spec.cover(Bit::new, 1));
+  }
+
   sealed interface Request {}
 
   record Ping(int seq) implements Request {}

@@ -42,11 +42,16 @@ public record NamedStep(
   public String qualifiedName() {
     var name = action().name();
     return calls.subList(0, named).stream()
-        .map(ActionCall::name)
-        .filter(it -> it.contains("!"))
+        .filter(it -> it.name().contains("!"))
         .findFirst()
-        .map(it -> it.substring(0, it.lastIndexOf('!') + 1) + name)
+        .map(it -> instance(it) + "!" + name)
         .orElse(name);
+  }
+
+  /// Returns the instance of a call. The parameters of `Node!Next` can only be those of `Node`.
+  private static String instance(ActionCall call) {
+    var name = call.name().substring(0, call.name().lastIndexOf('!'));
+    return call.name().endsWith("!Next") ? new ActionCall(name, call.parameters()).toString() : name;
   }
 
   /// Whether the step's action is one of those that the named operator lists.
