@@ -170,18 +170,7 @@ public final class MachineWalker<S, N, M, E> implements Subject {
         at == null
             ? shared.starts.stream().map(it -> INIT + " #" + (it.listed + 1)).toList()
             : choices.formerNames(at.enabled);
-    return former.contains(stored) || at == null ? former.indexOf(stored) : renamed(stored, at);
-  }
-
-  /// Returns the index of a step that has the effect of the one that was once called `stored`.
-  private int renamed(String stored, Position<N, E> from) {
-    var moves = Renamed.former(shared.system).map(it -> it.moves(0, from.saved.value));
-    for (var old : choices.sorted(moves.orElse(List.of()))) {
-      if (Subject.written(old.choice.name()).equals(Subject.written(stored))) {
-        return from.enabled.stream().map(it -> it.move.next()).toList().indexOf(old.move.next());
-      }
-    }
-    return -1;
+    return former.indexOf(stored);
   }
 
   @Override

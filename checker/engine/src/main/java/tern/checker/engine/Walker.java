@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,9 @@ public final class Walker<S, N, M, E> implements Subject {
     private final HeapMonitor heap =
         new HeapMonitor(Math.min(Runtime.getRuntime().maxMemory() / 2, 2L << 30));
     private WalkCache<S, N, M, E> tables;
+
+    /// Returns a walker at the given nodes that uses the former names, if the system is [Renamed].
+    private Function<List<N>, Optional<Walker<S, N, M, E>>> former = nodes -> Optional.empty();
 
     Shared(
         List<Question<S, N>> questions,
@@ -93,9 +97,15 @@ public final class Walker<S, N, M, E> implements Subject {
       List<Question<S, N>> questions,
       Outline<N, M, E> outline,
       StepTexts<E> texts) {
-    return new Walker<>(
-        new Shared<>(
-            questions, () -> new WalkCache<>(Guard.of(system), questions, outline, texts), null));
+    var shared =
+        new Shared<S, N, M, E>(
+            questions, () -> new WalkCache<>(Guard.of(system), questions, outline, texts), null);
+    shared.former =
+        nodes ->
+            Renamed.former(system)
+                .map(it -> Guard.from(it, nodes, List.of(), List.of()))
+                .map(it -> sorting(it, List.of(), outline, texts));
+    return new Walker<>(shared);
   }
 
   private Walker(Shared<S, N, M, E> shared) {
@@ -179,7 +189,20 @@ public final class Walker<S, N, M, E> implements Subject {
         hasBegun()
             ? order.formerNames(enabled)
             : IntStream.range(0, steps()).mapToObj(this::listedStart).toList();
-    return former.indexOf(stored);
+    return former.contains(stored) || !hasBegun() ? former.indexOf(stored) : renamed(stored);
+  }
+
+  /// Returns the index of a step that has the effect of the one that was once called `stored`.
+  private int renamed(String stored) {
+    var former = shared.former.apply(nodes()).orElse(null);
+    int step = former == null ? -1 : former.resolve(stored);
+    if (former == null || step < 0) {
+      return -1;
+    }
+    former.take(step);
+    var cache = shared.tables.cache;
+    var successors = enabled.stream().map(it -> cache.nodes(it.next(cache, at.cells)));
+    return successors.toList().indexOf(former.nodes());
   }
 
   @Override
