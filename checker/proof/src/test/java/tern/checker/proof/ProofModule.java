@@ -53,7 +53,7 @@ final class ProofModule {
   ProofModule(Path file) {
     var log = new ByteArrayOutputStream();
     var spec = new SpecObj(file.toString(), new SimpleFilenameToStream("" + file.getParent()));
-    synchronized (SANY.class) { // the parser has global state
+    synchronized (ProofModule.class) { // the parser has global state
       try {
         SANY.frontEndMain(spec, file.toString(), new PrintStream(log, true, UTF_8));
       } catch (FrontEndException e) {
@@ -145,7 +145,7 @@ final class ProofModule {
   }
 
   private static boolean consistsOfNames(SemanticNode node) {
-    return isConjunction(node) || operator(node).equals("'")
+    return (isConjunction(node) || operator(node).equals("'"))
         ? operands(node).stream().allMatch(ProofModule::consistsOfNames)
         : isName(node);
   }

@@ -51,7 +51,9 @@ public record NamedStep(
   /// Returns the instance of a call. The parameters of `Node!Next` can only be those of `Node`.
   private static String instance(ActionCall call) {
     var name = call.name().substring(0, call.name().lastIndexOf('!'));
-    return call.name().endsWith("!Next") ? new ActionCall(name, call.parameters()).toString() : name;
+    return call.name().endsWith("!Next")
+        ? new ActionCall(name, call.parameters()).toString()
+        : name;
   }
 
   /// Whether the step's action is one of those that the named operator lists.

@@ -40,7 +40,7 @@ final class AbstractStepsTest {
       ---- MODULE Confirm ----
       EXTENDS ManyMigrationsProof, TLC
       VARIABLES pair, done
-      Pairs == <<%s>>
+      Pairs == <<PAIRS>>
       Has(s) == /\\ log = s.log /\\ todo = s.todo /\\ phase = s.phase /\\ peer = s.peer
                 /\\ inc = s.inc /\\ knows = s.knows /\\ ready = s.ready /\\ msgs = s.msgs
                 /\\ missing = s.missing /\\ unheard = s.unheard
@@ -110,7 +110,7 @@ final class AbstractStepsTest {
   private Verdict confirm(Stream<Step> steps) throws IOException {
     var pairs = steps.map(it -> "<<%s, %s>>".formatted(it.from().value(), it.to().value()));
     var module = directory.resolve("Confirm.tla");
-    Files.writeString(module, MODULE.formatted(pairs.collect(joining(",\n"))));
+    Files.writeString(module, MODULE.replace("PAIRS", pairs.collect(joining(",\n"))));
     var spec = new TlcSpec(module, CONFIG, List.of(Models.SPEC));
     return TlcRun.run(TlcJar.bundled(), spec, TlcOptions.workers(1)).verdict();
   }
