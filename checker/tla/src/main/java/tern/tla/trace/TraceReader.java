@@ -54,12 +54,16 @@ public final class TraceReader {
   /// only some of its steps.
   public static Trace parse(String file, String text, TraceSpec spec) {
     Trace trace = parseSteps(file, text, spec);
+    checkForm(trace);
+    return trace;
+  }
+
+  /// Throws [TraceFormatException] if a trace has too many steps to be replayed in this heap.
+  public static void requireRoom(String file, Trace trace) {
     long heap = Runtime.getRuntime().maxMemory();
     if (trace.steps().size() > heap / HEAP_PER_STEP) {
       throw tooLarge(file, heap);
     }
-    checkForm(trace);
-    return trace;
   }
 
   /// Parses the trace in `text`, the contents of `file`. Unlike `parse`, accepts a trace in which

@@ -152,6 +152,7 @@ record ClassTraceFile(ClassBinding binding) {
     actions.remove("Next"); // TLC also gives this name to steps that the class names more closely
     var spec = new TraceSpec(ClassSchemas.ofVariables(binding.initial()), actions::contains);
     var trace = TraceReader.parse(file, text, spec);
+    TraceReader.requireRoom(file, trace);
     if (binding.system() instanceof SpecMapping && ClassSteps.isOfSpec(trace)) {
       // The spec's actions are not the class's events, so the states alone determine the steps.
       var variables =
