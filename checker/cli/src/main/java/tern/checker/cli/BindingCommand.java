@@ -106,6 +106,7 @@ abstract class BindingCommand extends Subcommand {
     StepsFile.refuseAsTrace(file, text);
     if (model == null && isForeign(text)) {
       var trace = TraceReader.parse(file.toString(), text, new TraceSpec(Map.of(), _ -> true));
+      TraceReader.requireRoom(file.toString(), trace);
       return new OpenTrace(trace, null, ForeignTrace.view(trace, text));
     }
     var header = MODEL.matcher(text);
