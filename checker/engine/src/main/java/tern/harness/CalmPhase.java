@@ -21,7 +21,7 @@ final class CalmPhase<S> {
   private int steps = 10_000;
   private Duration time = ChronoUnit.FOREVER.getDuration();
 
-  /// What has happened in any phase. Copies share it.
+  /// The events that have occurred in any calm phase. Copies share this set.
   private Set<Seen> seen = ConcurrentHashMap.newKeySet();
 
   private enum Seen {
