@@ -19,7 +19,7 @@ final class SwarmTest {
     var models =
         LongStream.range(0, 200)
             .mapToObj(seed ->
-                ModelOptions.with(RandomModel.BASE, new RandomModel(seed).constants()).model())
+                ModelOptions.with(RandomModel.BASE, RandomModel.wide(seed).constants()).model())
             .toList();
     for (var kind : Budget.Kind.values()) {
       assertTrue(models.stream().anyMatch(it -> it.bounds().left(kind) > 0), kind.toString());

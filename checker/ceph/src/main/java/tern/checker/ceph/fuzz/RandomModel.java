@@ -3,9 +3,11 @@ package tern.checker.ceph.fuzz;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import tern.checker.ceph.codec.ModelCodec;
+import tern.checker.ceph.model.ModelFile;
 import tern.kernel.Dir;
 import tern.kernel.Rank;
 import tern.kernel.Rules;
@@ -15,28 +17,54 @@ import tern.kernel.cluster.Budget.Kind;
 import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Shape;
 import tern.kernel.session.Client;
+import tern.tla.config.Config;
 
-/// A model with a random tree, placement, settings and budgets, for swarm testing. Most models
-/// combine many features. A *deep* one has few features, and two to four failures.
+/// A model with a random tree, placement, settings and budgets, for swarm testing.
 public final class RandomModel {
   /// The model file to which the [#constants] apply.
   public static final String BASE = "handover";
 
+  private enum Style {
+    /// Few directories, exports and features, and two to four failures.
+    DEEP,
+    /// Many exports of nested directories among at least three ranks, and few other features.
+    NESTED,
+    /// Many features at once.
+    MIXED
+  }
+
   private final SplittableRandom random;
-  private final boolean deep;
+  private final Style style;
   private final Vector<Rank> ranks;
   private final Model model;
 
-  /// Draws the model that belongs to a seed.
-  public RandomModel(long seed) {
-    random = new SplittableRandom(seed);
-    deep = chance(0.25);
-    ranks = Vector.range(0, deep ? oneOf(3, 3, 3, 4) : oneOf(2, 3, 3, 3, 4)).map(Rank::new);
-    var shape = tree(deep ? oneOf(1, 1, 2) : oneOf(1, 1, 2, 2, 3, 4));
-    for (int client = deep ? oneOf(0, 0, 0, 1) : oneOf(0, 0, 0, 1, 2, 3); client > 0; client--) {
+  private RandomModel(SplittableRandom random, Style style) {
+    this.random = random;
+    this.style = style;
+    boolean mixed = style == Style.MIXED;
+    ranks = Vector.range(0, mixed ? oneOf(2, 3, 3, 3, 4) : oneOf(3, 3, 3, 4)).map(Rank::new);
+    var shape =
+        tree(
+            switch (style) {
+              case DEEP -> oneOf(1, 1, 2);
+              case NESTED -> oneOf(2, 2, 3);
+              case MIXED -> oneOf(1, 1, 2, 2, 3, 4);
+            });
+    for (int client = mixed ? oneOf(0, 0, 1, 1, 2, 3) : oneOf(0, 0, 0, 1); client > 0; client--) {
       shape = withClient(shape, new Client("c" + client));
     }
-    model = Model.of(deep ? shape : withFeatures(shape), budget(), TreeSet.empty());
+    model = Model.of(style == Style.DEEP ? shape : withFeatures(shape), budget(), TreeSet.empty());
+  }
+
+  /// Draws a model for a few walks, which has many exports.
+  public static RandomModel wide(long seed) {
+    var random = new SplittableRandom(seed);
+    return new RandomModel(random, random.nextInt(3) == 0 ? Style.MIXED : Style.NESTED);
+  }
+
+  /// Draws a model for a long search, which has few exports and features, but several failures.
+  public static RandomModel deep(long seed) {
+    return new RandomModel(new SplittableRandom(seed), Style.DEEP);
   }
 
   /// Returns the topology and the budgets, as values of `--set` for the model [#BASE].
@@ -47,9 +75,14 @@ public final class RandomModel {
     return constants;
   }
 
-  /// Returns the number of events for which this model should be fuzzed.
-  public long events() {
-    return deep ? 100_000 : 5_000;
+  /// Returns the kernel's model for `config`, a configuration of `base`, with the drawn constants
+  /// in place of all except those in `fixed`.
+  public Model over(ModelFile base, Config config, Set<String> fixed) {
+    var changed = config;
+    for (var constant : constants().entrySet()) {
+      changed = fixed.contains(constant.getKey()) ? changed : changed.set(constant.toString());
+    }
+    return base.model(changed);
   }
 
   /// Draws directories with their owners and replicas. Every export is allowed.
@@ -58,7 +91,8 @@ public final class RandomModel {
     var owners = TreeMap.of(Dir.ROOT, Rank.ROOT);
     var roots = owners;
     for (int i = 0; i < size; i++) {
-      var above = any(parent.keySet().toVector());
+      var candidates = parent.keySet().toVector();
+      var above = style == Style.NESTED && i == 1 ? candidates.last() : any(candidates);
       var d = new Dir((above.equals(Dir.ROOT) ? "" : above.path()) + "/" + (char) ('a' + i));
       var inherited = owners.get(above).get();
       var owner = chance(0.6) ? any(ranks) : inherited;
@@ -115,14 +149,22 @@ public final class RandomModel {
 
   private Budget budget() {
     var budget = Budget.NONE;
-    for (var kind : some(Vector.of(Kind.values()), (deep ? 5 : oneOf(5, 20, 40)) / 100.0)) {
+    int percent = style == Style.MIXED ? oneOf(5, 20, 40) : 5;
+    for (var kind : some(Vector.of(Kind.values()), percent / 100.0)) {
       budget = budget.with(kind, random.nextInt(1, 7));
     }
-    int failures = deep ? oneOf(2, 3, 4) : oneOf(0, 0, 1, 2, 3, 5);
-    int stops = deep ? oneOf(0, 0, 1) : oneOf(0, 0, 0, 1, 2, 3);
+    int failures =
+        switch (style) {
+          case DEEP -> oneOf(2, 3, 4);
+          case NESTED -> oneOf(0, 1, 2, 3);
+          case MIXED -> oneOf(0, 0, 1, 2, 3, 5);
+        };
+    int stops = style == Style.MIXED ? oneOf(0, 0, 0, 1, 2, 3) : oneOf(0, 0, 1);
+    boolean deep = style == Style.DEEP;
     return budget
         .with(Kind.EXPORTS, deep ? oneOf(2, 3, 4) : random.nextInt(4, 15))
-        .with(Kind.TRIMS, oneOf(0, 0, 4))
+        .with(Kind.TRIMS, deep ? oneOf(0, 0, 4) : oneOf(0, 8))
+        .with(Kind.LOOKUPS, deep ? budget.lookups() : oneOf(0, 0, 8))
         .with(Kind.FAILURES, failures)
         .with(Kind.STANDBYS, failures)
         .with(Kind.STOPS, stops)

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import tern.checker.ceph.fuzz.StepSource;
 import tern.checker.engine.Subject;
 import tern.kernel.Assertion;
 import tern.kernel.Effect;

@@ -23,7 +23,8 @@ final class Models {
   /// Returns a model as `tern fuzz --swarm` draws them.
   static Model random(long seed, boolean reef) {
     var base = ModelFile.find(DIRECTORY, RandomModel.BASE);
-    var constants = new RandomModel(seed).constants().entrySet().stream().map(String::valueOf);
+    var drawn = seed % 2 == 0 ? RandomModel.wide(seed) : RandomModel.deep(seed);
+    var constants = drawn.constants().entrySet().stream().map(String::valueOf);
     return base.model(base.changed(constants.toList(), Protocol.SOUND, List.of())).withReef(reef);
   }
 

@@ -14,7 +14,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
-import tern.checker.ceph.fuzz.RandomModel;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Model;
 
@@ -26,6 +25,7 @@ class RefinementProperties {
   private static final int SHARDS = Integer.getInteger("refinement.shards", 16);
   private static final long STEPS = Long.getLong("refinement.steps", EXHAUSTIVE ? 50_000 : 4_000);
   private static final int TRIES = 5;
+  private static final int STEPS_OF_MODEL = 1_000;
 
   @Provide
   Arbitrary<Long> seeds() {
@@ -47,7 +47,7 @@ class RefinementProperties {
     long left = STEPS / (2 * TRIES);
     for (long seed = first; left > 0; seed++) {
       var name = "Models.random(%dL, %s)".formatted(seed, reef);
-      long steps = Math.min(left, new RandomModel(seed).events() / 10);
+      long steps = Math.min(left, STEPS_OF_MODEL);
       new Refinement(name, Models.random(seed, reef)).checkWalks(seed, steps);
       left -= steps;
     }

@@ -61,7 +61,7 @@ final class ReplayModel implements AutoCloseable {
   /// Returns a model as `tern fuzz --swarm` draws them. Its name is the call of this method.
   static ReplayModel random(long seed, Protocol protocol) {
     var constants =
-        new RandomModel(seed).constants().entrySet().stream().map(String::valueOf).toList();
+        RandomModel.wide(seed).constants().entrySet().stream().map(String::valueOf).toList();
     return new ReplayModel(
         "ReplayModel.random(" + seed + "L, Protocol." + protocol.name() + ")",
         Specs.model(RandomModel.BASE).changed(constants, protocol, List.of()));

@@ -1,6 +1,8 @@
-package tern.checker.ceph.generated;
+package tern.checker.ceph.fuzz;
 
 import io.vavr.collection.Vector;
+import java.util.ArrayList;
+import java.util.List;
 import tern.kernel.Event;
 import tern.kernel.MdsMap;
 import tern.kernel.Rank;
@@ -12,9 +14,35 @@ import tern.kernel.cluster.Network;
 import tern.kernel.session.Client;
 
 /// A source of protocol steps, such as a channel or a rank's local tasks.
-sealed interface StepSource {
+public sealed interface StepSource {
   /// Returns a few candidate events, which include every enabled event of this source.
   Vector<? extends Event> events(Cluster cluster);
+
+  /// Returns all sources of a cluster.
+  static List<StepSource> all(Cluster cluster) {
+    var all = new ArrayList<StepSource>(List.of(new OfMonitor()));
+    for (var r : cluster.mds().keySet()) {
+      all.add(new Own(r));
+      cluster.mds().keySet().forEach(p -> all.add(new Channel(p, r)));
+      if (!cluster.clients().isEmpty()) {
+        all.addAll(List.of(new Timeouts(r), new Blacklist(r)));
+      }
+      cluster.clients().keySet().forEach(c -> all.addAll(List.of(new Up(c, r), new Down(c, r))));
+    }
+    return all;
+  }
+
+  /// Whether a step at rank `q` can enable a step of this source, if that step neither concerns the
+  /// monitor nor halts the rank.
+  default boolean dependsOn(Rank q) {
+    return switch (this) {
+      case Channel(var p, var r) -> p.equals(q) || r.equals(q);
+      case AtRank at -> at.r().equals(q);
+      case Timeouts(var r) -> r.equals(q);
+      case Down(_, var r) -> r.equals(q);
+      case OfMonitor _ -> false;
+    };
+  }
 
   /// A source whose steps happen at a rank.
   sealed interface AtRank extends StepSource {
