@@ -40,7 +40,8 @@ SetDirAuth(t, d, auth) ==
         frozenRoot == m.cache[d].freeze = d /\ m.cache[d].frozen
         freezing == m.cache[d].freeze = d /\ ~m.cache[d].frozen
         foreign == old = Inherit /\ auth # Inherit /\ m.cache[d].freeze # NoDir /\ ~freezing
-        checked == Check(Check(t, ~foreign, "SetDirAuthFreeze"),
+        mergesAgain == KeepFrozenRoot /\ ~m.cache[d].auth /\ auth = AuthorityOf(m, d)
+        checked == Check(Check(t, foreign => mergesAgain, "SetDirAuthFreeze"),
                          turns /\ IsInodeAuth(m, d) => ~frozenRoot, "SetDirAuthFrozen")
         set(x) == [x EXCEPT !.mds.cache[d].dirAuth = auth]
     IN Then(checked, LAMBDA x :

@@ -32,8 +32,22 @@ GatherCaps(r, d) ==
        /\ Act(r, SendAll(Begin(m), DOMAIN m.cache[d].replicas, gather))
 
 ---------------------------------------------------------------------------
-(* Sends the caps on the file in d to the authority (export_caps). The     *)
-(* sender keeps no record of this, so a second MGatherCaps makes it send   *)
+LOCAL AwaitCapExports == "AwaitCapExports" \in Repairs
+
+(* With the repair AwaitCapExports, a replica holder sets the flag         *)
+(* `importing` of its caps from their export to the answer.                *)
+LOCAL InTransit(t, d, flag) ==
+    LET caps == CapsOn(t.mds, d)
+    IN IF AwaitCapExports THEN WithCaps(t, d, [c \in DOMAIN caps |-> [caps[c] EXCEPT !.importing = flag]]) ELSE t
+
+LOCAL IsInTransit(m, d) == AwaitCapExports /\ \E c \in DOMAIN CapsOn(m, d) : CapsOn(m, d)[c].importing
+
+LOCAL CapsAck(d, imported, capIds) ==
+    [type |-> "MExportCapsAck", epoch |-> 0, sender |-> 0, receiver |-> 0, dir |-> d,
+     imported |-> imported, capIds |-> capIds]
+
+(* Sends the caps on the file in d to the authority (export_caps).         *)
+(* Nautilus keeps no record of this, so a second MGatherCaps makes it send *)
 (* the same caps again.                                                    *)
 ExportCaps(t, d) ==
     LET m == t.mds
@@ -43,7 +57,7 @@ ExportCaps(t, d) ==
         capped == Check(t, CapsOn(m, d) # Empty, "ExportCapsNone")
         foreign == Check(capped, ~m.cache[d].auth, "ExportCapsAuth")
         single == Check(foreign, ~IsAmbiguous(AuthorityOf(m, d)), "ExportCapsAmbiguous")
-    IN IF dest \in Ranks THEN Send(single, dest, export) ELSE single
+    IN IF dest \in Ranks THEN Send(InTransit(single, d, TRUE), dest, export) ELSE single
 
 (***************************************************************************)
 (* HandleGatherCaps(r, p)      WHO: a replica holder                       *)
@@ -57,6 +71,7 @@ LOCAL HandleGather(t, from, message) ==
         d == message.dir
     IN IF d \notin Held(m) THEN t
        ELSE IF CapsOn(m, d) = Empty \/ m.cache[d].auth \/ IsAmbiguous(AuthorityOf(m, d)) THEN t
+       ELSE IF IsInTransit(m, d) THEN t
        ELSE ExportCaps(t, d)
 
 HandleGatherCaps(r, p) == /\ Receive(r, p, "MGatherCaps", HandleGather)
@@ -78,7 +93,7 @@ LOCAL HandleCaps(t, from, message) ==
         pinned == Check(PinImportingCaps(prepared, {d}), clients_ # {}, "HandleExportCapsNone")
     IN IF d \notin Held(m) THEN Check(t, FALSE, "HandleExportCapsInode")
        ELSE IF ~m.cache[d].auth THEN Check(t, FALSE, "HandleExportCapsAuth")
-       ELSE IF ~CanAuthPin(m, d) THEN t
+       ELSE IF ~CanAuthPin(m, d) THEN (IF AwaitCapExports THEN Send(t, from, CapsAck(d, Empty, Empty)) ELSE t)
        ELSE Submit(pinned, entry)
 
 HandleExportCaps(r, p) == /\ Receive(r, p, "MExportCaps", HandleCaps)
@@ -112,11 +127,10 @@ LOCAL LoggedCaps(t, entry) ==
         taken == UnpinImportingCaps(FoldClients(take, opened, DOMAIN entry.sessions), {d})
         imported(cap) ==
             [capId |-> cap.capId, issueSeq |-> cap.seq, mseq |-> cap.mseq, instance |-> t.mds.incarnation]
-        ack == [type |-> "MExportCapsAck", epoch |-> 0, sender |-> 0, receiver |-> 0, dir |-> d,
-                imported |-> [c \in unmet |-> IF c \in DOMAIN entry.sessions
-                                              THEN imported(CapsOn(taken.mds, d)[c]) ELSE NoImportedCap(t.mds)],
-                capIds |-> [c \in unmet |-> entry.caps[c].capId]]
-    IN AuthUnpinOn(IF unmet = {} THEN taken ELSE Send(taken, entry.from, ack), d)
+        ack == CapsAck(d, [c \in unmet |-> IF c \in DOMAIN entry.sessions
+                                           THEN imported(CapsOn(taken.mds, d)[c]) ELSE NoImportedCap(t.mds)],
+                       [c \in unmet |-> entry.caps[c].capId])
+    IN AuthUnpinOn(IF unmet = {} /\ ~AwaitCapExports THEN taken ELSE Send(taken, entry.from, ack), d)
 
 LoggedImportCaps(r) == /\ Complete(r, {"ESessions"}, LoggedCaps)
 
@@ -138,7 +152,7 @@ LOCAL HandleCapsAck(t, from, message) ==
             IN WithCaps(TellCounted(x, c, export), d, Drop(caps, {c}))
     IN IF d \notin Held(t.mds) THEN t
        ELSE IF t.mds.cache[d].auth THEN Check(t, IgnoreLateCapsAck, "HandleExportCapsAckAuth")
-       ELSE FoldClients(tell, t, {c \in DOMAIN message.imported : is(c)})
+       ELSE FoldClients(tell, InTransit(t, d, FALSE), {c \in DOMAIN message.imported : is(c)})
 
 HandleExportCapsAck(r, p) == /\ Receive(r, p, "MExportCapsAck", HandleCapsAck)
 

@@ -77,7 +77,7 @@ HandleNotifyAck(t, from, message) ==
         e == m.exports[d]
         warned == [t EXCEPT !.mds.exports[d].warningAckWaiting = @ \ {from}]
         notified == [t EXCEPT !.mds.exports[d].notifyAckWaiting = @ \ {from}]
-    IN IF d \notin Held(m) THEN Check(t, FALSE, "HandleExportNotifyAckDir")
+    IN IF d \notin Held(m) THEN Check(t, IgnoreAckForMissingDir, "HandleExportNotifyAckDir")
        ELSE IF d \notin DOMAIN m.exports
        THEN IF d \in DOMAIN m.imports /\ m.imports[d].state = "ABORTING"
             THEN ImportAbortHeard(t, d, from) ELSE t

@@ -125,11 +125,11 @@ ImportEndsProp == \A r \in Ranks, d \in Dirs : []<>(d \notin DOMAIN mds[r].impor
 (* Without it: the cluster stays degraded, and nothing can migrate.        *)
 RecoveryEndsProp == \A r \in Ranks : []<>(monitor.map.state[r] \notin Recovering)
 
-(* Whether rank r is stopping and can write, and no exhausted budget keeps *)
-(* it from making progress.                                                *)
+(* Whether rank r is stopping, and no exhausted budget keeps it from       *)
+(* making progress.                                                        *)
 LOCAL MustStop(r) ==
     LET m == mds[r]
-    IN /\ monitor.map.state[r] = "stopping" /\ ~m.readonly
+    IN /\ monitor.map.state[r] = "stopping"
        /\ budget.drains = 0 => ~\E d \in Held(m) : MayDrain(m, d) \/ MayTrimEmptyImport(m, d)
        /\ budget.standbys = 0 => ~SomeIn(monitor.map, {"failed"})
 

@@ -20,11 +20,19 @@ LOCAL ForgetBystander(t, d, who) ==
        ELSE IF e.state = "CANCELLING" /\ last THEN CancelHeard(unnotified, d)
        ELSE unnotified
 
+(* Whether the flush of the export of d waits for a client that has not    *)
+(* connected, as it may with the repair FlushUnconnected.                  *)
+LOCAL AwaitsUnconnected(m, d) ==
+    \E c \in DOMAIN Sessions(m) :
+        ~Sessions(m)[c].connected /\ \E f \in Sessions(m)[c].flushes : f.dir = d /\ f.tid = m.exports[d].tid
+
 LOCAL ExportWithout(t, d, who) ==
     LET e == t.mds.exports[d]
     IN IF d \notin DOMAIN t.mds.exports THEN t
        ELSE IF e.peer = who \/ e.state \in {"LOCKING", "DISCOVERING", "FREEZING", "PREPPING"}
        THEN ExportTryCancel(t, d, TRUE)     \* does nothing if the export is CANCELLING
+       ELSE IF e.state = "WARNING" /\ AwaitsUnconnected(t.mds, d)
+       THEN ExportTryCancel(ForgetBystander(t, d, who), d, TRUE)
        ELSE ForgetBystander(t, d, who)
 
 LOCAL ImportWithoutBystander(t, d, who) ==
@@ -77,6 +85,14 @@ HandleMdsFailureOrStop(t, who) ==
     IN IF EndRequestsOfStopped THEN EndSlaveRequestsOf(ended, who) ELSE ended
 
 ---------------------------------------------------------------------------
+(* Stops waiting for the failed rank `who` to answer the caps that this    *)
+(* rank has exported to it (repair AwaitCapExports).                       *)
+LOCAL ForgetCapExports(t, who) ==
+    LET m == t.mds
+        theirs == {d \in DOMAIN m.sessionMap.caps \cap Held(m) : ~m.cache[d].auth /\ AuthorityOf(m, d)[1] = who}
+        keep(x, d) == WithCaps(x, d, [c \in DOMAIN CapsOn(m, d) |-> [CapsOn(m, d)[c] EXCEPT !.importing = FALSE]])
+    IN IF "AwaitCapExports" \in Repairs THEN FoldDown(keep, t, theirs) ELSE t
+
 (* Handles the failure of rank `who` (MDCache::handle_mds_failure). This   *)
 (* rank expects a new resolve and a new rejoin from it. It ends the failed *)
 (* rank's requests, and its own requests stop waiting for that rank.       *)
@@ -89,7 +105,8 @@ LOCAL HandleMdsFailure(t, who) ==
         forgotten == IF ForgetRejoinedCaps
                      THEN [again EXCEPT !.mds.sessionMap.rejoin.capImports = ForgetCapImports(@, who)]
                      ELSE again
-        ended == ForgetSlave(EndSlaveRequestsOf(HandleMdsFailureOrStop(forgotten, who), who), who)
+        handled == HandleMdsFailureOrStop(ForgetCapExports(forgotten, who), who)
+        ended == ForgetSlave(EndSlaveRequestsOf(handled, who), who)
     IN LoseTableQueries(KickOpenInoPeers(ended, who), who)
 
 (* Whether rank q was up in the old map, and has another incarnation in    *)
@@ -100,9 +117,13 @@ LOCAL Joined(old, q) == ~UpIn(old, q)
 (* The states in which other ranks may next see a rank that had stopped. *)
 LOCAL Comeback == {"starting", "active"} \cup (IF AcceptStopping THEN {"stopping"} ELSE {})
 
+(* Stops waiting for the rejoin ack of a rank that has stopped and started *)
+(* again between two maps (repair ForgetStopped).                          *)
+LOCAL ForgetAck(t, q) == IF ForgetStopped THEN [t EXCEPT !.mds.recovery.rejoinAckGather = @ \ {q}] ELSE t
+
 LOCAL SeeReplaced(t, q) ==
     CASE t.mds.map.state[q] \in {"replay", "resolve"} -> HandleMdsFailure(t, q)
-      [] t.mds.map.state[q] \in Comeback -> HandleMdsFailureOrStop(t, q)
+      [] t.mds.map.state[q] \in Comeback -> HandleMdsFailureOrStop(ForgetAck(t, q), q)
       [] OTHER -> Check(t, FALSE, "HandleMdsMapIncarnation")
 
 LOCAL SeeJoined(t, q) ==

@@ -37,6 +37,7 @@ OwesShutdown(r) ==
           \/ \E d \in Dirs : MayTrimDirfrag(m, d) \/ MayTrimInode(m, d)
           \/ budget.drains > 0 /\ \E d \in Held(m) : MayDrain(m, d) \/ MayTrimEmptyImport(m, d)
           \/ MayAskToStop(m)
+          \/ "RespawnReadonly" \in Repairs /\ m.readonly /\ \E d \in Held(m) : m.cache[d].auth
 
 (* Whether rank r can handle a client's reconnect or its timeout, or find  *)
 (* that a client is gone or blacklisted.                                   *)

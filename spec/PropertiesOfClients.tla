@@ -11,13 +11,26 @@ LOCAL Up_ == {r \in Ranks : ~mds[r].halted /\ State(mds[r]) \in Serving}
 (* state.                                                                  *)
 LOCAL OnReplica(d) == {r \in Ranks : \E c \in Clients : d \in Elsewhere(c, r)}
 
+(* Whether m is active, and still has the session that c began with: it is *)
+(* open since the initial state or the last replay, and no import has      *)
+(* opened it.                                                              *)
+LOCAL HasFirstSession(m, c) ==
+    /\ ~m.halted /\ State(m) = "active" /\ HasSession(m, c)
+    /\ Sessions(m)[c].state = "open" /\ Sessions(m)[c].stateSeq = 1 /\ ~m.sessionMap.durable[c]
+
+(* Whether m is journaling caps on d that a replica holder has exported,   *)
+(* and so has yet to answer.                                               *)
+LOCAL LogsCapsOn(m, d) == \E i \in DOMAIN m.journal : m.journal[i].kind = "ESessions" /\ m.journal[i].dir = d
+
 (* In a quiescent state, a mounted client and the owner of a directory     *)
 (* agree on the client's cap: it has the same id, the same migration       *)
 (* count, and no other issuer. A client that began with an auth cap still  *)
-(* has one. Exempt are clients whose session is closing or has queued      *)
-(* messages, and caps that replica holders issued initially. A client may  *)
-(* have no cap if its cap moved to an incarnation that had already been    *)
-(* replaced, or if a replica holder stops or has stopped.                  *)
+(* has one. Exempt are caps that replica holders issued initially, and     *)
+(* clients whose session is being killed or has queued messages, which     *)
+(* EvictionInv and SessionsAgreeInv check. A client may have no cap if it  *)
+(* was told that the cap has ended: with an incarnation that had been      *)
+(* replaced, or with its session at a replica holder. It then asks for a   *)
+(* new cap when it needs one.                                              *)
 (* Without it: a client writes with a cap that no rank knows, or cannot    *)
 (* write.                                                                  *)
 CapsInv ==
@@ -28,13 +41,13 @@ CapsInv ==
                 issuers == {r \in Up_ : c \in DOMAIN CapsOn(mds[r], d)}
                 agrees(r) ==
                     LET cap == CapsOn(mds[r], d)[c]
-                    IN /\ d \in Held(mds[r]) /\ ~cap.importing
+                    IN /\ d \in Held(mds[r])
+                       /\ cap.importing => \E q \in Up_ \ {r} : LogsCapsOn(mds[q], d)
                        /\ mds[r].cache[d].auth \/ r \in OnReplica(d)
                        /\ cap.capId = known[r].capId /\ cap.mseq = known[r].mseq
             IN /\ Cardinality(issuers \ OnReplica(d)) <= 1
                /\ issuers = {} => \/ d \in clients[c].unheard
-                                 \/ \E r \in OnReplica(d) :
-                                        mds[r].halted \/ State(mds[r]) # "active" \/ MayHaveRestarted(mds[r])
+                                 \/ \E r \in Ranks : d \in Elsewhere(c, r) /\ ~HasFirstSession(mds[r], c)
                /\ issuers \ OnReplica(d) # {} /\ d \in Tree.clients[c].caps => d \in DOMAIN clients[c].authCap
                /\ DOMAIN known = issuers
                /\ \A r \in issuers : agrees(r)
@@ -74,9 +87,7 @@ SessionsAgreeInv ==
                 /\ Sessions(mds[r])[c].outbox = <<>>
                 /\ r \in DOMAIN clients[c].sessions /\ clients[c].sessions[r] = "open"
 
-(* No live client is evicted, unless it must be fenced: a recovering rank  *)
-(* that owns a subtree cannot know whether a client has connected to a     *)
-(* session that an import opened.                                          *)
+(* No live client is evicted.                                              *)
 (* Without it: a client loses its mount and any data that it has not       *)
 (* written back.                                                           *)
 EvictionInv == \A r \in Ranks : mds[r].sessionMap.evicted = {}

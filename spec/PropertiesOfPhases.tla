@@ -71,19 +71,21 @@ LOCAL Undisturbed ==
            IN /\ m.map.epoch = FirstMap.epoch /\ ~m.halted /\ ~m.readonly /\ m.locked = Empty
               /\ \A d \in ExportsOf(m, {"DISCOVERING", "FREEZING"}) : ~m.exports[d].remoteWaiters
 
-(* Whether a step cancels no export, apart from one in PREPPING in a model *)
-(* with locks.                                                             *)
-LOCAL CancelsNothing ==
-    LET phases == {"LOCKING", "DISCOVERING", "FREEZING", "WARNING", "EXPORTING"}
-                      \cup (IF MaxLocks = 0 THEN {"PREPPING"} ELSE {})
-    IN \A r \in Ranks :
-           ExportsOf(mds[r], phases) \subseteq DOMAIN mds'[r].exports \ ExportsOf(mds'[r], {"CANCELLING"})
+LOCAL IsImported(ranks, d) == \E q \in Ranks : d \in DOMAIN ranks[q].imports
 
-(* The first export in a cluster is not cancelled unless something         *)
-(* interferes: a second export, a new map, a halted or read-only rank, a   *)
-(* lock, or a request that waits for the freeze. The importer may release  *)
-(* a lock before its refusal arrives, so in a model with locks an export   *)
-(* in PREPPING is exempt.                                                  *)
+(* Whether a step refuses no export, and cancels none that was not         *)
+(* refused.                                                                *)
+LOCAL CancelsNothing ==
+    \A r \in Ranks :
+        LET accepted == {d \in ExportsOf(mds[r], {"PREPPING"}) : IsImported(mds, d)}
+            required == ExportsOf(mds[r], {"LOCKING", "DISCOVERING", "FREEZING", "WARNING", "EXPORTING"}) \cup accepted
+        IN /\ required \subseteq DOMAIN mds'[r].exports \ ExportsOf(mds'[r], {"CANCELLING"})
+           /\ \A d \in accepted : IsImported(mds', d)
+
+(* The first export in a cluster is neither cancelled nor refused unless   *)
+(* something interferes: a second export, a new map, a halted or read-only *)
+(* rank, a lock, or a request that waits for the freeze. The exporter may  *)
+(* cancel after a refusal, even if its cause has passed.                   *)
 (* Without it: exports fail without a cause, and no subtree migrates.      *)
 ExportSucceedsProp == [][Undisturbed /\ ~CancelsNothing => ~Undisturbed']_mds
 =============================================================================

@@ -40,34 +40,23 @@ LOCAL Injected ==
     \E r \in Up_ : \E d \in DOMAIN mds[r].imports :
         mds[r].imports[d].state = "PREPPED" /\ Waits(mds[r], "Connection", d)
 
-(* Whether the flush of an export waits for a client that has not          *)
-(* connected, as it may with the repair FlushUnconnected. Such a session   *)
-(* goes stale in Ceph after a minute. The model has no clock, and assumes  *)
-(* that a client connects first (Expects, in module Sessions).             *)
-LOCAL AwaitsTimeout ==
-    \E r \in Up_ : \E c \in DOMAIN Sessions(mds[r]) :
-        LET session == Sessions(mds[r])[c]
-        IN ~session.connected /\ \E f \in session.flushes : f.dir \in DOMAIN mds[r].exports
-
 (* When no fair action is enabled, the system is quiescent: no migration,  *)
-(* recovery or request of an export is in progress. There are three        *)
-(* exceptions. If a rank has failed permanently, or has halted at the end  *)
-(* of its stop, an import may wait for its resolve and a recovery may wait *)
-(* for a failed rank, but no export remains. An import that                *)
-(* mds_inject_migrator_session_race delays may wait forever. A flush may   *)
-(* wait for a client that never connects, since Ceph ends it when the      *)
-(* session times out.                                                      *)
+(* recovery or request of an export is in progress. There are two          *)
+(* exceptions, which Ceph ends when a daemon or client arrives. If a       *)
+(* failed rank has no standby, or has halted at the end of its stop, an    *)
+(* import may wait for its resolve and a recovery may wait for that rank,  *)
+(* but no export remains. An import that mds_inject_migrator_session_race  *)
+(* delays may wait for a client to connect.                                *)
 (* Without it: a subtree stays frozen forever, or can never freeze.        *)
-RestInv == (Alive /\ ~Owes) => (Quiet \/ Stranded \/ Injected \/ AwaitsTimeout)
+RestInv == (Alive /\ ~Owes) => (Quiet \/ Stranded \/ Injected)
 
 (* When no fair action is enabled and the system is quiescent, a rank that *)
-(* is still stopping has a subtree that it could export: only the model's  *)
-(* budgets prevent that export. A read-only rank is exempt, since it       *)
-(* cannot journal an export.                                               *)
+(* is still stopping has a subtree that it could export. Ceph exports it   *)
+(* in the next pass, of which the model has only a few.                    *)
 (* Without it: a rank never stops.                                         *)
 StopEndsInv ==
     \A r \in Up_ :
-        (State(mds[r]) = "stopping" /\ ~mds[r].readonly /\ Quiet /\ Alive /\ ~Owes) =>
+        (State(mds[r]) = "stopping" /\ Quiet /\ Alive /\ ~Owes) =>
             \E d \in Held(mds[r]) : MayDrain(mds[r], d) \/ MayTrimEmptyImport(mds[r], d)
 
 (* In a quiescent state, every dirfrag has an owner, and no dirfrag is     *)
@@ -96,26 +85,23 @@ QuietSubtreesInv ==
     Quiet =>
         \A r \in Up_ : \A d \in Held(mds[r]) \ {Root} :
             mds[r].cache[d].dirAuth = InodeAuthority(mds[r], d) =>
-                /\ Tree.settings.thrashExports \/ (MaxRepins > 0 /\ mds[r].cache[d].auth)
+                /\ Tree.settings.thrashExports \/ mds[r].cache[d].auth
                 /\ "AUXSUBTREE" \in mds[r].cache[d].state
 
-(* Whether m, or a rank that m should have rejoined, may have been started *)
-(* again after a stop. The state does not record a past stop, so this      *)
-(* holds for every later incarnation in a model with restarts.             *)
+(* Whether m may have been started again after a stop. No property uses    *)
+(* this; it is for modules that extend the spec.                           *)
 MayHaveRestarted(m) == MaxRestarts > 0 /\ m.incarnation > 1
 
-(* In a quiescent state, the replica map of a dirfrag's owner lists every  *)
-(* rank that holds a replica. It may list further ranks only after a rank  *)
-(* was stopped and started again, since replicas need not be declared      *)
-(* then.                                                                   *)
-(* Without it: a replica holder is not notified when the subtree migrates. *)
+(* In a quiescent state, the replica map of a dirfrag's owner lists        *)
+(* exactly the serving ranks that hold a replica.                          *)
+(* Without it: a replica holder is not notified when the subtree migrates, *)
+(* or a lock waits forever for a rank that holds no replica.               *)
 ReplicaMapInv ==
     LET listed(r, d) == DOMAIN mds[r].cache[d].replicas \cap Up_
         holders(r, d) == {q \in Up_ \ {r} : d \in Held(mds[q])}
     IN Quiet =>
         \A d \in Dirs : \A r \in Up_ : d \in Held(mds[r]) /\ mds[r].cache[d].auth =>
-            /\ holders(r, d) \subseteq listed(r, d)
-            /\ \A q \in listed(r, d) \ holders(r, d) : MayHaveRestarted(mds[q])
+            listed(r, d) = holders(r, d)
 
 (* In a quiescent state, each replica has the nonce (version number) that  *)
 (* its owner has recorded for it.                                          *)
@@ -127,11 +113,10 @@ NoncesInv ==
             LET replicas == mds[r].cache[d].replicas
             IN q \in DOMAIN replicas => replicas[q] = mds[q].cache[d].nonce
 
-(* In a quiescent state, no rank waits for a resolve, a rejoin or a        *)
-(* client's reconnect, and no rank still records caps that were reported   *)
-(* during a recovery. Missing rejoin acks are exempt, since they matter    *)
-(* only to a rank in rejoin. A discover is pending only if the rank that   *)
-(* was asked has stopped, and is not active again yet.                     *)
+(* In a quiescent state, no rank waits for a resolve, a rejoin, a rejoin   *)
+(* ack, a client's reconnect or the reply to a discover, and no rank still *)
+(* records caps that were reported during a recovery. A rank counts its    *)
+(* own ack as missing until the sessions of a rejoin are durable.          *)
 (* Without it: the next recovery waits for a message that never arrives,   *)
 (* or an inode stays pinned forever.                                       *)
 QuietRecoveryInv ==
@@ -140,17 +125,18 @@ QuietRecoveryInv ==
             LET recovery == mds[r].recovery
                 sessions == mds[r].sessionMap
             IN /\ recovery.resolveGather = {} /\ recovery.rejoinGather = {}
+               /\ recovery.rejoinAckGather \subseteq IF OpensRejoined(mds[r]) THEN {r} ELSE {}
                /\ ~recovery.resolvesPending /\ ~recovery.rejoinsPending /\ OpenInos(mds[r]) = Empty
                /\ ~SnapTableOf(mds[r]).awaited
                /\ sessions.reconnectGather = {} /\ sessions.reconnected = Empty
                /\ sessions.rejoin = NoRejoin
-               /\ \A q \in DOMAIN Discovers(mds[r]) : mds[r].map.state[q] \notin Serving
+               /\ Discovers(mds[r]) = Empty
 
-(* When no fair action is enabled and the system is quiescent, no active   *)
+(* When no fair action is enabled and the system is quiescent, no serving  *)
 (* rank has a waiter.                                                      *)
 (* Without it: a request or a look-up is never answered.                   *)
 WaitersInv ==
-    \A r \in Up_ : (State(mds[r]) = "active" /\ mds[r].waiting # <<>> /\ Quiet /\ Alive) => Owes
+    \A r \in Up_ : (mds[r].waiting # <<>> /\ Quiet /\ Alive) => Owes
 
 (* In a quiescent state, no replica map lists a rank that has stopped.     *)
 (* Without it: a lock waits forever for the stopped rank's answer, and     *)

@@ -48,9 +48,37 @@ LOCAL Deny(t, c) ==
     IN Then(closed, LAMBDA x : IF ~Reef /\ MayFindIdle(x.mds, c) /\ Sessions(x.mds)[c].importing = 0
                                THEN LogEnd(x, c, "killing") ELSE x)
 
+(* Whether the repair ReadmitClient replaces the denial. A client that is  *)
+(* being evicted is still denied, and so is any client of a rank that has  *)
+(* finished stopping.                                                      *)
+LOCAL Readmits(m, c) ==
+    /\ "ReadmitClient" \in Repairs /\ ~m.askedToStop /\ c \notin Blacklist(m)
+    /\ HasSession(m, c) => Sessions(m)[c].state # "killing"
+
+LOCAL Reopen(t, c) ==
+    LET known == IF HasSession(t.mds, c) THEN Sessions(t.mds)[c] ELSE NewSession
+        enter(state) == [t EXCEPT !.mds.sessionMap.sessions =
+                            Put(@, c, [known EXCEPT !.state = state, !.stateSeq = @ + 1, !.connected = TRUE])]
+        entry == [kind |-> "ESession", client |-> c, open |-> TRUE, stateSeq |-> known.stateSeq + 1]
+    IN CASE known.state \in {"opening", "open"} -> t
+         [] known.state = "stale" -> enter("open")
+         [] OTHER -> Submit(enter("opening"), entry)
+
+(* Opens a session, and tells the client that its caps have ended with the *)
+(* previous incarnation. A cap that this incarnation has issued on the     *)
+(* same file replaces the old one instead.                                 *)
+LOCAL Readmit(t, c, caps) ==
+    LET issued(d) == c \in DOMAIN CapsOn(t.mds, d) /\ ~CapsOn(t.mds, d)[c].importing
+        previous == [capId |-> 0, seq |-> 0, mseq |-> 0, rank |-> t.mds.rank, instance |-> t.mds.incarnation - 1]
+        revoke(x, d) ==
+            TellCounted(x, c, [type |-> "CapExport", dir |-> d, capId |-> caps[d], mseq |-> 0, peer |-> previous])
+    IN FoldDown(revoke, Reopen(t, c), {d \in DOMAIN caps : ~issued(d)})
+
 LOCAL HandleReconnect(t, c, message) ==
     LET accepted == Accept(t, c)
-    IN IF c \in t.mds.sessionMap.reconnectGather THEN Back(accepted, c, message) ELSE Deny(accepted, c)
+    IN IF c \in t.mds.sessionMap.reconnectGather THEN Back(accepted, c, message)
+       ELSE IF Readmits(t.mds, c) THEN Readmit(accepted, c, message.caps)
+       ELSE Deny(accepted, c)
 
 HandleClientReconnect(r, c) ==
     /\ ReceiveCall(r, c, {"ClientReconnect"}, AtLeastReconnect, HandleReconnect)
@@ -64,14 +92,15 @@ HandleClientReconnect(r, c) ==
 (*                                                                         *)
 (* The journal does not say whether a client has connected to a session    *)
 (* that an import opened. If the rank owns a subtree, the client may be    *)
-(* cut off with a cap in it, and must be fenced. EvictionInv allows that   *)
-(* eviction, so the rank does not record it.                               *)
+(* cut off with a cap in it, and must be fenced. With the repair           *)
+(* SpareForcedSessions, Silence is a live client's answer that it has no   *)
+(* session, so the rank kills that session without an eviction.            *)
 (***************************************************************************)
 LOCAL Evict(t, c, lives) ==
     LET forced == t.mds.sessionMap.durable[c]
         owns == \E d \in Held(t.mds) : t.mds.cache[d].auth
-        recorded == IF lives /\ ~(forced /\ owns) THEN [t EXCEPT !.mds.sessionMap.evicted = @ \cup {c}] ELSE t
-        ended == IF SpareForcedSessions /\ forced /\ ~owns THEN LogEnd(t, c, "closing")
+        recorded == IF lives THEN [t EXCEPT !.mds.sessionMap.evicted = @ \cup {c}] ELSE t
+        ended == IF SpareForcedSessions /\ forced THEN LogEnd(t, c, IF owns THEN "killing" ELSE "closing")
                  ELSE LogEnd(recorded, c, "killing")
     IN IF c \in t.mds.sessionMap.reconnectGather THEN ReconnectGathered(ended, c) ELSE t
 

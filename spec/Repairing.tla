@@ -33,8 +33,8 @@ SkipDownBystander == "SkipDownBystander" \in Repairs
 (* marked stopped.                                                         *)
 AwaitMigrations == "AwaitMigrations" \in Repairs
 
-(* An exporter ignores an ack for a dirfrag that has left its cache, since *)
-(* that attempt has ended.                                                 *)
+(* A rank ignores an ack for a dirfrag that has left its cache, since that *)
+(* attempt has ended.                                                      *)
 IgnoreAckForMissingDir == "IgnoreAckForMissingDir" \in Repairs
 
 (* An importer declines discovers while a rank is failed or recovering,    *)
@@ -55,7 +55,8 @@ IgnoreResumedDiscover == "IgnoreResumedDiscover" \in Repairs
 MatchImportStart == "MatchImportStart" \in Repairs
 
 (* A recovery does not wait for stopped ranks, since they send no resolve  *)
-(* or rejoin unless they start again and fail. Reef computes the recovery  *)
+(* or rejoin unless they start again and fail. No rank waits for the       *)
+(* rejoin ack of one that has started again. Reef computes the recovery    *)
 (* set later, and needs FinishEmptyResolve instead.                        *)
 ForgetStopped == "ForgetStopped" \in Repairs
 
@@ -104,10 +105,10 @@ ResendFlush == "ResendFlush" \in Repairs
 (* import still marks a session.                                           *)
 AwaitImportedSessions == "AwaitImportedSessions" \in Repairs
 
-(* A recovering rank that owns no subtree closes a session that only an    *)
-(* import has opened, instead of evicting a client that fails to reconnect *)
-(* to it. The client may never have learned of the session, and needs no   *)
-(* fencing.                                                                *)
+(* A recovering rank does not evict a client for a session that only an    *)
+(* import has opened. A client without a session says so when it is asked  *)
+(* to reconnect, and the rank ends the session. If the rank owns no        *)
+(* subtree, it needs no answer, since there is nothing to fence.           *)
 SpareForcedSessions == "SpareForcedSessions" \in Repairs
 
 (* A client does not accept a cap at an incarnation that has been          *)
@@ -198,7 +199,9 @@ ReplaceStaleCap == "ReplaceStaleCap" \in Repairs
 AnswerWhenActive == "AnswerWhenActive" \in Repairs
 
 (* The flush before an export also waits for a client that has yet to      *)
-(* connect and learn of an earlier import.                                 *)
+(* connect and learn of an earlier import. If a rank fails or stops        *)
+(* meanwhile, the export is cancelled, since the client may be waiting for *)
+(* that rank.                                                              *)
 FlushUnconnected == "FlushUnconnected" \in Repairs
 
 (* A rank defers a request to close a session that an import marks, until  *)
@@ -238,8 +241,10 @@ SkipOwnDiscover == "SkipOwnDiscover" \in Repairs
 (* EImportFinish is durable, so the recovery cannot end before that.       *)
 AwaitReversal == "AwaitReversal" \in Repairs
 
-(* A rank removes a stopped rank from its replica maps, including those    *)
-(* that it imports, since the last cache expires of that rank may be lost. *)
+(* A rank removes a stopped rank from its replica maps, since the last     *)
+(* cache expires of that rank may be lost. An importer takes over a        *)
+(* serving holder only if that is still a bystander of the import: any     *)
+(* other has stopped since, or has dropped the subtree's root.             *)
 DropStoppedReplicas == "DropStoppedReplicas" \in Repairs
 
 (* A rank handles each pending discover to a stopped rank as if it had     *)
@@ -250,8 +255,34 @@ RedirectDiscovers == "RedirectDiscovers" \in Repairs
 (* replica's authority.                                                    *)
 AwaitRejoinAck == "AwaitRejoinAck" \in Repairs
 
-(* A rank does not merge a frozen subtree into its parent's subtree.       *)
+(* A rank does not merge a frozen subtree into its parent's subtree. It    *)
+(* lets a resolve split a frozen replica into parts of the same owner,     *)
+(* since they merge again in that step.                                    *)
 KeepFrozenRoot == "KeepFrozenRoot" \in Repairs
+
+(* The following repairs have no operator, since a new name could clash    *)
+(* with one in a module that extends the spec. An action tests for them    *)
+(* with `"Name" \in Repairs`.                                              *)
+
+(* WakeAfterReversal: A rank wakes the waiters that a reversed import has  *)
+(* left behind: a look-up of a dirfrag that the import has cached, when    *)
+(* the reply arrives, and data that mds_inject_migrator_session_race has   *)
+(* delayed.                                                                *)
+
+(* ReadmitClient: A rank answers a late reconnect with an open session,    *)
+(* and revokes only the caps that it does not know. A denial would also    *)
+(* close a session that an import opens meanwhile.                         *)
+
+(* ExpireWhileImporting: An importer that trims a replica before the data  *)
+(* arrive sends the exporter an expire, since the export may still be      *)
+(* cancelled.                                                              *)
+
+(* AwaitCapExports: A stopping rank closes no session until the authority  *)
+(* has answered the caps that it has exported, since it may have to notify *)
+(* their clients. The authority therefore always answers.                  *)
+
+(* RespawnReadonly: A read-only rank that must export a subtree in order   *)
+(* to stop restarts instead, so that a daemon that can write takes over.   *)
 
 AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "EraseDeclinedImport",
                "FinishImportOfStopped", "SkipDownBystander", "AwaitMigrations",
@@ -269,5 +300,6 @@ AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "E
                "AnswerWhenActive", "FlushUnconnected", "DeferClose", "KillBlacklisted",
                "IgnoreLateSnapUpdate", "MatchDecline", "EndRejoinOnce", "FinishEmptyResolve",
                "IgnoreRepeatedReply", "SkipOwnDiscover", "AwaitReversal", "DropStoppedReplicas",
-               "RedirectDiscovers", "AwaitRejoinAck", "KeepFrozenRoot"}
+               "RedirectDiscovers", "AwaitRejoinAck", "KeepFrozenRoot", "WakeAfterReversal",
+               "ReadmitClient", "ExpireWhileImporting", "AwaitCapExports", "RespawnReadonly"}
 =============================================================================

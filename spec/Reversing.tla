@@ -93,7 +93,8 @@ LOCAL Aborting(e) ==
 (* Reverses an import in PREPPED, before any data have been decoded. *)
 ImportReversePrepped(t, d) ==
     LET bounds == Bounds(t.mds, d)
-        unpinned == ImportRemovePins(t, d, bounds)
+        woken == IF "WakeAfterReversal" \in Repairs THEN Wake(t, "Connection", d) ELSE t
+        unpinned == ImportRemovePins(woken, d, bounds)
         theirs == AdjustSubtreeAuth(unpinned, d, Sole(t.mds.imports[d].peer))
         aborting == Then(theirs, LAMBDA x : [x EXCEPT !.mds.imports[d] = Aborting(@)])
     IN KillAt(ImportNotifyAbort(aborting, d, bounds), "ImportAborting")

@@ -74,6 +74,8 @@ MayTerminate(m) ==
     /\ \E c \in DOMAIN Sessions(m) : Sessions(m)[c].state \in {"opening", "open", "stale"}
     /\ AwaitImportedSessions =>
            m.imports = Empty /\ \A c \in DOMAIN Sessions(m) : Sessions(m)[c].importing = 0
+    /\ "AwaitCapExports" \in Repairs =>
+           \A d \in DOMAIN m.sessionMap.caps : \A c \in DOMAIN CapsOn(m, d) : ~CapsOn(m, d)[c].importing
 
 ShutdownSessions(r) ==
     /\ Stopping(r) /\ Idle(r)
@@ -86,7 +88,8 @@ ShutdownSessions(r) ==
 (* CEPH: MDCache::shutdown_pass                                            *)
 (* The cache and the journal are empty, and no session is left. The rank   *)
 (* requests the state stopped, and asserts that no migration is in         *)
-(* progress.                                                               *)
+(* progress. With the repair RespawnReadonly, a read-only rank that still  *)
+(* owns a subtree halts instead.                                           *)
 (***************************************************************************)
 LOCAL Finished(m) == DOMAIN m.exports = {} /\ DOMAIN m.imports = {}
 
@@ -96,9 +99,10 @@ MayAskToStop(m) ==
 
 ShutdownPass(r) ==
     LET m == mds[r]
+        respawns == "RespawnReadonly" \in Repairs /\ m.readonly /\ \E d \in Held(m) : m.cache[d].auth
+        asked == Check(Begin([m EXCEPT !.askedToStop = TRUE]), Finished(m), "ShutdownPassMigration")
     IN /\ Stopping(r) /\ Idle(r)
-       /\ MayAskToStop(m)
-       /\ Act(r, AskFor(Check(Begin([m EXCEPT !.askedToStop = TRUE]), Finished(m), "ShutdownPassMigration"),
-                        "stopped"))
+       /\ When(MayAskToStop(m) \/ respawns)
+       /\ Act(r, IF respawns THEN [Begin(m) EXCEPT !.killed = TRUE] ELSE AskFor(asked, "stopped"))
        /\ UNCHANGED budget
 =============================================================================

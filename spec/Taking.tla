@@ -14,8 +14,10 @@ EXTENDS Importing, Emptying
 (***************************************************************************)
 LOCAL Decode(t, d, from, replicas, empty) ==
     LET rank == t.mds.rank
-        stopped == {q \in Ranks : DropStoppedReplicas /\ t.mds.map.state[q] \in {"stopped", "starting"}}
-        taken(y) == Put(Drop(replicas[y], {rank} \cup stopped), from, 1)
+        left(q) == \/ t.mds.map.state[q] \in {"stopped", "starting"}
+                   \/ t.mds.map.state[q] \in Serving /\ q \notin t.mds.imports[d].bystanders
+        former == {q \in Ranks : DropStoppedReplicas /\ left(q)}
+        taken(y) == Put(Drop(replicas[y], {rank} \cup former), from, 1)
         items(y) == IF y \in empty THEN {"EMPTY"} ELSE {}
         open(x, y) ==
             IF y \in Held(x.mds) THEN x

@@ -42,7 +42,8 @@ LOCAL TakesExpires(m, q) ==
 LOCAL SendExpire(t, con, d) ==
     LET m == t.mds
         auth == AuthorityOf(m, con)
-        silent == auth[2] = m.rank /\ "IMPORTING" \in m.cache[con].state
+        silent == /\ auth[2] = m.rank /\ "IMPORTING" \in m.cache[con].state
+                  /\ "ExpireWhileImporting" \notin Repairs
         to == IF silent THEN {} ELSE {auth[1], auth[2]} \ {m.rank, Unknown}
     IN SendAll(t, {q \in to : TakesExpires(m, q)}, Expire(con, d, m.cache[d].nonce))
 

@@ -30,8 +30,8 @@ public enum Repair {
       "A stopping rank waits for its migrations to end before it asks to be marked " + "stopped.",
       "MDCache::shutdown_pass"),
   IgnoreAckForMissingDir(
-      "An exporter ignores an ack for a dirfrag that has left its cache, since that "
-          + "attempt has ended.",
+      "A rank ignores an ack for a dirfrag that has left its cache, since that attempt has "
+          + "ended.",
       "handle_export_discover_ack, handle_export_prep_ack"),
   DeclineWhileDegraded(
       "An importer declines discovers while a rank is failed or recovering, since the "
@@ -52,8 +52,9 @@ public enum Repair {
       "import_logged_start"),
   ForgetStopped(
       "A recovery does not wait for stopped ranks, since they send no resolve or rejoin "
-          + "unless they start again and fail. Reef computes the recovery set later, and needs "
-          + "FinishEmptyResolve instead.",
+          + "unless they start again and fail. No rank waits for the rejoin ack of one that has "
+          + "started again. Reef computes the recovery set later, and needs FinishEmptyResolve "
+          + "instead.",
       "MDSRankDispatcher::handle_mds_map"),
   MatchResumedPrep(
       "An importer ignores a resumed look-up of bounds if the exporter has restarted since "
@@ -100,9 +101,10 @@ public enum Repair {
           + "marks a session.",
       "Server::terminate_sessions"),
   SpareForcedSessions(
-      "A recovering rank that owns no subtree closes a session that only an import has "
-          + "opened, instead of evicting a client that fails to reconnect to it. The client may "
-          + "never have learned of the session, and needs no fencing.",
+      "A recovering rank does not evict a client for a session that only an import has "
+          + "opened. A client without a session says so when it is asked to reconnect, and the "
+          + "rank ends the session. If the rank owns no subtree, it needs no answer, since there "
+          + "is nothing to fence.",
       "Server::reconnect_tick"),
   MatchCapExport(
       "A client does not accept a cap at an incarnation that has been replaced, since the "
@@ -185,8 +187,9 @@ public enum Repair {
       "A rank that becomes active answers the rejoins whose acks it has delayed.",
       "MDSRank::active_start"),
   FlushUnconnected(
-      "The flush before an export also waits for a client that has yet to connect and "
-          + "learn of an earlier import.",
+      "The flush before an export also waits for a client that has yet to connect and learn"
+          + " of an earlier import. If a rank fails or stops meanwhile, the export is cancelled, "
+          + "since the client may be waiting for that rank.",
       "Server::flush_client_sessions"),
   DeferClose(
       "A rank defers a request to close a session that an import marks, until the last "
@@ -225,8 +228,10 @@ public enum Repair {
           + "EImportFinish is durable, so the recovery cannot end before that.",
       "MDCache::handle_cache_rejoin"),
   DropStoppedReplicas(
-      "A rank removes a stopped rank from its replica maps, including those that it "
-          + "imports, since the last cache expires of that rank may be lost.",
+      "A rank removes a stopped rank from its replica maps, since the last cache expires of"
+          + " that rank may be lost. An importer takes over a serving holder only if that is "
+          + "still a bystander of the import: any other has stopped since, or has dropped the "
+          + "subtree's root.",
       "MDSRankDispatcher::handle_mds_map, decode_import_dir"),
   RedirectDiscovers(
       "A rank handles each pending discover to a stopped rank as if it had failed, and "
@@ -236,8 +241,33 @@ public enum Repair {
       "A rank trims no replica while it waits for the rejoin ack of that replica's authority.",
       "MDCache::trim"),
   KeepFrozenRoot(
-      "A rank does not merge a frozen subtree into its parent's subtree.",
-      "MDCache::try_subtree_merge_at");
+      "A rank does not merge a frozen subtree into its parent's subtree. It lets a resolve "
+          + "split a frozen replica into parts of the same owner, since they merge again in that "
+          + "step.",
+      "MDCache::try_subtree_merge_at, CDir::set_dir_auth"),
+  WakeAfterReversal(
+      "A rank wakes the waiters that a reversed import has left behind: a look-up of a "
+          + "dirfrag that the import has cached, when the reply arrives, and data that "
+          + "mds_inject_migrator_session_race has delayed.",
+      "MDCache::add_replica_dir, handle_mds_failure_or_stop"),
+  ReadmitClient(
+      "A rank answers a late reconnect with an open session, and revokes only the caps that"
+          + " it does not know. A denial would also close a session that an import opens "
+          + "meanwhile.",
+      "Server::handle_client_reconnect"),
+  ExpireWhileImporting(
+      "An importer that trims a replica before the data arrive sends the exporter an "
+          + "expire, since the export may still be cancelled.",
+      "MDCache::trim_dirfrag"),
+  AwaitCapExports(
+      "A stopping rank closes no session until the authority has answered the caps that it "
+          + "has exported, since it may have to notify their clients. The authority therefore "
+          + "always answers.",
+      "MDCache::shutdown_pass, handle_export_caps"),
+  RespawnReadonly(
+      "A read-only rank that must export a subtree in order to stop restarts instead, so "
+          + "that a daemon that can write takes over.",
+      "MDCache::shutdown_pass");
 
   private final String sentence;
   private final String ceph;

@@ -109,6 +109,12 @@ public record Step(
         : this;
   }
 
+  /// Ends the rank's daemon here, as a kill point would.
+  @Internal
+  public Step halt() {
+    return isOver() ? this : withKilled(true);
+  }
+
   /// Changes the rank's state. TLA+: `[t EXCEPT !.mds = ...]`.
   public Step with(UnaryOperator<Mds> change) {
     return isOver() ? this : withMds(change.apply(mds));

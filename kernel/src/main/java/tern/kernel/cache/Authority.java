@@ -88,12 +88,20 @@ public final class Authority {
         !before.isSubtreeRoot() && turns && before.inFreeze() && !(ownFreeze && !before.frozen());
     boolean stuck = turns && ownFreeze && before.frozen() && isInodeAuth(t.tree(), m, d);
     var set =
-        t.check(!foreign, Assertion.SetDirAuthFreeze)
+        t.check(!foreign || mergesAgain(t, d, auth), Assertion.SetDirAuthFreeze)
             .check(!stuck, Assertion.SetDirAuthFrozen)
             .with(y -> y.withDirfrag(d, f -> f.withDirAuth(auth)));
     return before.dirAuth().isAmbiguous() && !auth.isAmbiguous()
         ? set.wake(Waiter.On.SingleAuth, d)
         : set;
+  }
+
+  /// Whether the repair `KeepFrozenRoot` lets the frozen replica `d` become a subtree root, because
+  /// its authority stays the same and the caller merges it again.
+  private static boolean mergesAgain(Step t, Dir d, DirAuth auth) {
+    return t.rules().repairs(Repair.KeepFrozenRoot)
+        && !t.mds().dirfrag(d).auth()
+        && auth.equals(authorityOf(t.tree(), t.mds(), d));
   }
 
   /// Makes a dirfrag a subtree root with the given authority. The nearest subtree roots below it

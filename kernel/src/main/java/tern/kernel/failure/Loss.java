@@ -15,6 +15,7 @@ import tern.kernel.pinning.RemotePinning;
 import tern.kernel.recovery.Opening;
 import tern.kernel.recovery.Recovery;
 import tern.kernel.recovery.TableQueries;
+import tern.kernel.session.CapExports;
 
 /// Updates a rank's migrations and requests after another rank has failed or stopped.
 public final class Loss {
@@ -27,6 +28,7 @@ public final class Loss {
     boolean forgets = t.rules().repairs(Repair.ForgetRejoinedCaps);
     return t.with(m -> m.withRecovery(without(m.recovery(), who)))
         .with(m -> forgets ? m.withSessionMap(m.sessionMap().withoutRejoined(who)) : m)
+        .then(x -> CapExports.forgetCapExports(x, who))
         .then(x -> handleMdsFailureOrStop(x, who))
         .then(x -> RemotePinning.endSlaveRequestsOf(x, who))
         .then(x -> RemotePinning.forgetSlave(x, who))

@@ -14,6 +14,7 @@ import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
 import tern.kernel.Step;
+import tern.kernel.Waiter;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.EarlyTrimming;
 import tern.kernel.cache.Trimming;
@@ -32,8 +33,9 @@ public final class Abort {
   /// `Migrator::handle_mds_failure_or_stop`.
   public static Step importReversePrepped(Step t, Dir d, Import.Prepped e) {
     var bounds = bounds(t.tree(), t.mds(), d);
+    var woken = t.rules().repairs(Repair.WakeAfterReversal) ? t.wake(Waiter.On.Connection, d) : t;
     var theirs =
-        adjustSubtreeAuth(Abandon.importRemovePins(t, d, e, bounds), d, DirAuth.sole(e.peer()));
+        adjustSubtreeAuth(Abandon.importRemovePins(woken, d, e, bounds), d, DirAuth.sole(e.peer()));
     return importNotifyAbort(theirs, d, aborting(e), bounds).killAt(KillPoint.ImportAborting);
   }
 

@@ -99,7 +99,7 @@ public final class Take {
     var logging = new Import.LoggingStart(e.peer(), e.tid(), e.bounds(), e.bystanders(), caps);
     var mine = adjustSubtreeAuth(t, d, new DirAuth(m.rank(), from));
     var opened =
-        decode(mine, from, message)
+        decode(mine, from, message, e.bystanders())
             .check(message.bounds().forAll(m::holds), Assertion.HandleExportDirBound);
     var verified = verifySubtreeBounds(opened, d, message.bounds());
     return Caps.pin(Sessions.prepareForceOpenSessions(verified, Caps.clients(caps)), caps)
@@ -110,20 +110,26 @@ public final class Take {
 
   /// Makes the received dirfrags authoritative, and caches the inodes in them. TLA+: `Decode`.
   /// Ceph: `Migrator::decode_import_dir`.
-  private static Step decode(Step t, Rank from, Message.MExportDir message) {
+  private static Step decode(Step t, Rank from, Message.MExportDir message, TreeSet<Rank> bystanders) {
     var came = message.replicas();
-    var unlisted = stopped(t).add(t.mds().rank());
+    var unlisted = formerHolders(t, bystanders).add(t.mds().rank());
     return FastPaths.deferToUnfreeze(t.with(m -> takeDirs(m, from, message, unlisted)), came)
         .with(m -> FastPaths.addInodesIn(t.tree(), m, came));
   }
 
   /// Returns the ranks that the repair `DropStoppedReplicas` removes from imported replica maps. A
-  /// starting rank has stopped before, and has no replica yet.
-  private static TreeSet<Rank> stopped(Step t) {
-    var states = t.mds().map().state();
-    return t.rules().repairs(Repair.DropStoppedReplicas)
-        ? TreeSet.ofAll(states.filterValues(s -> s == STOPPED || s == STARTING).keySet())
-        : TreeSet.empty();
+  /// starting rank has stopped before, and has no replica yet. A serving rank that is no bystander
+  /// has stopped since the prep, or had dropped the subtree's root and so everything in it.
+  private static TreeSet<Rank> formerHolders(Step t, TreeSet<Rank> bystanders) {
+    var map = t.mds().map();
+    if (!t.rules().repairs(Repair.DropStoppedReplicas)) {
+      return TreeSet.empty();
+    }
+    return TreeSet.ofAll(map.state().keysIterator())
+        .filter(q ->
+            map.stateOf(q) == STOPPED
+                || map.stateOf(q) == STARTING
+                || (map.isActiveOrStopping(q) && !bystanders.contains(q)));
   }
 
   /// One imported dirfrag: its previous cache entry, and the data that the exporter sent for it.

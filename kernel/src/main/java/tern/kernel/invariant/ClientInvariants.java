@@ -18,9 +18,11 @@ public final class ClientInvariants {
 
   /// In a quiescent state, a mounted client and the owner of a directory agree on the client's cap:
   /// it has the same id, the same migration count, and no other issuer. A client that began with an
-  /// auth cap still has one. Exempt are clients whose session is closing or has queued messages,
-  /// and caps that replica holders issued initially. A client may have no cap if its cap moved to
-  /// an incarnation that had already been replaced, or if a replica holder stops or has stopped.
+  /// auth cap still has one. Exempt are caps that replica holders issued initially, and clients
+  /// whose session is being killed or has queued messages, which EvictionInv and SessionsAgreeInv
+  /// check. A client may have no cap if it was told that the cap has ended: with an incarnation
+  /// that had been replaced, or with its session at a replica holder. It then asks for a new cap
+  /// when it needs one.
   ///
   /// Without it: a client writes with a cap that no rank knows, or cannot write.
   static boolean capsInv(
@@ -44,13 +46,22 @@ public final class ClientInvariants {
     var issuers = ranks.filterValues(issuer -> issuer.issues(c, d));
     boolean lost =
         k.unheard().contains(d)
-            || ranks.exists(rank -> others.contains(rank._1) && !rank._2.active());
+            || model
+                .shape()
+                .clients()
+                .get(c)
+                .get()
+                .elsewhere()
+                .exists(at -> at._2.contains(d) && !ranks.get(at._1).get().first().contains(c));
     int owners = issuers.count(issuer -> !others.contains(issuer._1));
     boolean hadAuthCap = model.shape().clients().get(c).get().caps().contains(d);
     return owners <= 1
         && (owners == 0 || !hadAuthCap || k.authCap().containsKey(d))
         && (!issuers.isEmpty() || lost)
         && known.keySet().equals(issuers.keySet())
+        && issuers.forAll(issuer ->
+            !issuer._2.caps().get(d).get().get(c).get().importing()
+                || ranks.remove(issuer._1).exists(q -> q._2.up() && q._2.logging().contains(d)))
         && issuers.forAll(issuer ->
             agrees(issuer._2, c, d, known.get(issuer._1).get(), others.contains(issuer._1)));
   }
@@ -59,7 +70,6 @@ public final class ClientInvariants {
     var cap = issuer.caps().get(d).get().get(c).get();
     return issuer.held().contains(d)
         && (issuer.auth().contains(d) || elsewhere)
-        && !cap.importing()
         && cap.capId() == known.capId()
         && cap.mseq() == known.mseq();
   }
@@ -79,8 +89,7 @@ public final class ClientInvariants {
                         || client._2.sessions().get(rank._1).contains(Standing.OPEN))));
   }
 
-  /// No live client is evicted, unless it must be fenced: a recovering rank that owns a subtree
-  /// cannot know whether a client has connected to a session that an import opened.
+  /// No live client is evicted.
   ///
   /// Without it: a client loses its mount and any data that it has not written back.
   static boolean evictionInv(Model model, Mds m) {

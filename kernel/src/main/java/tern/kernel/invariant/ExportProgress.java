@@ -16,10 +16,18 @@ import tern.kernel.exporting.Export;
 /// @param begun whether the rank has begun an export
 /// @param running the roots of the exports that have not been cancelled
 /// @param required those of `running` that must still be running after the next step
+/// @param prepping those of `running` that the importer may refuse
+/// @param imports the roots of the imports
 record ExportProgress(
-    boolean undisturbed, boolean begun, TreeSet<Dir> running, TreeSet<Dir> required) {
+    boolean undisturbed,
+    boolean begun,
+    TreeSet<Dir> running,
+    TreeSet<Dir> required,
+    TreeSet<Dir> prepping,
+    TreeSet<Dir> imports) {
   private static final ExportProgress DISTURBED =
-      new ExportProgress(false, false, TreeSet.empty(), TreeSet.empty());
+      new ExportProgress(
+          false, false, TreeSet.empty(), TreeSet.empty(), TreeSet.empty(), TreeSet.empty());
 
   static ExportProgress of(Model model, Mds m) {
     int attempts = m.lastTid(); // attempts are numbered from 1
@@ -36,33 +44,40 @@ record ExportProgress(
             true,
             attempts == 1,
             roots(m, export -> !(export instanceof Export.Cancelling)),
-            roots(m, export -> mustContinue(model, export)));
+            roots(m, ExportProgress::mustContinue),
+            roots(m, Export.Prepping.class::isInstance),
+            TreeSet.ofAll(m.imports().keySet()));
   }
 
   private static TreeSet<Dir> roots(Mds m, Predicate<Export> test) {
     return TreeSet.ofAll(m.exports().filterValues(test).keySet());
   }
 
-  private static boolean mustContinue(Model model, Export export) {
+  private static boolean mustContinue(Export export) {
     return switch (export) {
       case Export.Locking _, Export.Freezable _, Export.Warning _, Export.Exporting _ -> true;
-      case Export.Prepping _ -> model.bounds().locks() == 0;
-      case Export.LoggingFinish _, Export.Notifying _, Export.Cancelling _ -> false;
+      case Export.Prepping _, Export.LoggingFinish _, Export.Notifying _, Export.Cancelling _ -> false;
     };
   }
 
-  /// The first export in a cluster is not cancelled unless something interferes: a second export, a
-  /// new map, a halted or read-only rank, a lock, or a request that waits for the freeze. The
-  /// importer may release a lock before its refusal arrives, so in a model with locks an export in
-  /// PREPPING is exempt.
+  /// The first export in a cluster is neither cancelled nor refused unless something interferes: a
+  /// second export, a new map, a halted or read-only rank, a lock, or a request that waits for the
+  /// freeze. The exporter may cancel after a refusal, even if its cause has passed.
   ///
   /// Without it: exports fail without a cause, and no subtree migrates.
   static boolean exportSucceedsProp(
       Model model, TreeMap<Rank, ExportProgress> before, TreeMap<Rank, ExportProgress> after) {
     return !isUndisturbed(before)
         || !isUndisturbed(after)
-        || before.forAll(
-            entry -> entry.apply((r, old) -> after.get(r).get().running.containsAll(old.required)));
+        || before.forAll(rank -> {
+          var accepted = rank._2.prepping.filter(d -> isImported(before, d));
+          return after.get(rank._1).get().running.containsAll(rank._2.required.addAll(accepted))
+              && accepted.forAll(d -> isImported(after, d));
+        });
+  }
+
+  private static boolean isImported(TreeMap<Rank, ExportProgress> ranks, Dir d) {
+    return ranks.exists(rank -> rank._2.imports.contains(d));
   }
 
   /// Whether exactly one export has begun, and nothing interferes with it. TLA+: `Undisturbed`.

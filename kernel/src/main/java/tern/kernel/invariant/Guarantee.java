@@ -5,7 +5,7 @@ import io.vavr.control.Option;
 import tern.kernel.Internal;
 
 /// A promise of the protocol to the users of a file system, with the properties that check it.
-/// Every other property checks bookkeeping, such as counters and replica maps.
+/// Every other property checks bookkeeping, such as nonces and the numbers of caps.
 @Internal
 public enum Guarantee {
   ONE_OWNER(
@@ -20,7 +20,8 @@ public enum Guarantee {
       "OwnershipProp",
       "HandoverProp"),
   NO_LOST_UPDATE(
-      "no lost update", "JournalAuthInv", "FrozenUntouchedInv", "CommittedExportInv", "FencingInv"),
+      "no lost update", "JournalAuthInv", "FrozenUntouchedInv", "CommittedExportInv", "FencingInv",
+ "EvictionInv"),
   NO_ABORT("no abort", "NoAssertionInv", "AuditInv"),
   NO_HANG(
       "no hang",
@@ -32,7 +33,17 @@ public enum Guarantee {
       "UnmountInv",
       "QueueMovesInv",
       "ExportMovesInv",
-      "ExportSucceedsProp");
+      "ExportSucceedsProp",
+      "QuietViewInv",
+      "QuietRecoveryInv",
+      "ReplicaMapInv",
+      "BlacklistInv",
+      "PinsAccountedInv",
+      "FlagsAccountedInv",
+      "SessionsAccountedInv",
+      "QueueAccountedInv",
+      "AttemptsInv",
+      "DeferredInv");
 
   private final String label;
 

@@ -157,10 +157,10 @@ public final class Invariants {
               eachUp(CacheInvariants::cacheTreeInv)),
           inv(
               "ReplicaMapInv",
-              "In a quiescent state, the replica map of a dirfrag's owner lists every rank "
-                  + "that holds a replica. It may list further ranks only after a rank was "
-                  + "stopped and started again, since replicas need not be declared then.",
-              "a replica holder is not notified when the subtree migrates.",
+              "In a quiescent state, the replica map of a dirfrag's owner lists exactly the"
+                  + " serving ranks that hold a replica.",
+              "a replica holder is not notified when the subtree migrates, or a lock waits "
+                  + "forever for a rank that holds no replica.",
               quiet(ReplicaView::of, QuietInvariants::replicaMapInv)),
           inv(
               "StoppedReplicasInv",
@@ -180,13 +180,14 @@ public final class Invariants {
               quiet(OwnerView::of, QuietInvariants::quietOwnerInv)),
           inv(
               "CapsInv",
-              "In a quiescent state, a mounted client and the owner of a directory agree "
-                  + "on the client's cap: it has the same id, the same migration count, and no "
-                  + "other issuer. A client that began with an auth cap still has one. Exempt "
-                  + "are clients whose session is closing or has queued messages, and caps that "
-                  + "replica holders issued initially. A client may have no cap if its cap "
-                  + "moved to an incarnation that had already been replaced, or if a replica "
-                  + "holder stops or has stopped.",
+              "In a quiescent state, a mounted client and the owner of a directory agree on"
+                  + " the client's cap: it has the same id, the same migration count, and no "
+                  + "other issuer. A client that began with an auth cap still has one. Exempt are"
+                  + " caps that replica holders issued initially, and clients whose session is "
+                  + "being killed or has queued messages, which EvictionInv and SessionsAgreeInv "
+                  + "check. A client may have no cap if it was told that the cap has ended: with "
+                  + "an incarnation that had been replaced, or with its session at a replica "
+                  + "holder. It then asks for a new cap when it needs one.",
               "a client writes with a cap that no rank knows, or cannot write.",
               new Check.OfClients<>(CapView::of, ClientInvariants::capsInv)),
           inv(
@@ -209,9 +210,7 @@ public final class Invariants {
               eachRank(ClientInvariants::fencingInv)),
           inv(
               "EvictionInv",
-              "No live client is evicted, unless it must be fenced: a recovering rank "
-                  + "that owns a subtree cannot know whether a client has connected to a "
-                  + "session that an import opened.",
+              "No live client is evicted.",
               "a client loses its mount and any data that it has not written back.",
               eachRank(ClientInvariants::evictionInv)),
           inv(
@@ -245,26 +244,24 @@ public final class Invariants {
           inv(
               "RestInv",
               "When no fair action is enabled, the system is quiescent: no migration, "
-                  + "recovery or request of an export is in progress. There are three "
-                  + "exceptions. If a rank has failed permanently, or has halted at the end of "
-                  + "its stop, an import may wait for its resolve and a recovery may wait for a "
-                  + "failed rank, but no export remains. An import that "
-                  + "mds_inject_migrator_session_race delays may wait forever. A flush may wait "
-                  + "for a client that never connects, since Ceph ends it when the session "
-                  + "times out.",
+                  + "recovery or request of an export is in progress. There are two exceptions, "
+                  + "which Ceph ends when a daemon or client arrives. If a failed rank has no "
+                  + "standby, or has halted at the end of its stop, an import may wait for its "
+                  + "resolve and a recovery may wait for that rank, but no export remains. An "
+                  + "import that mds_inject_migrator_session_race delays may wait for a client to"
+                  + " connect.",
               "a subtree stays frozen forever, or can never freeze.",
               new Check.AtRest(RestInvariants::restInv)),
           inv(
               "StopEndsInv",
               "When no fair action is enabled and the system is quiescent, a rank that is "
-                  + "still stopping has a subtree that it could export: only the model's "
-                  + "budgets prevent that export. A read-only rank is exempt, since it cannot "
-                  + "journal an export.",
+                  + "still stopping has a subtree that it could export. Ceph exports it in the "
+                  + "next pass, of which the model has only a few.",
               "a rank never stops.",
               new Check.OfRankAtRest(RestInvariants::stopEndsInv)),
           inv(
               "WaitersInv",
-              "When no fair action is enabled and the system is quiescent, no active rank "
+              "When no fair action is enabled and the system is quiescent, no serving rank "
                   + "has a waiter.",
               "a request or a look-up is never answered.",
               new Check.OfRankAtRest(RestInvariants::waitersInv)),
@@ -278,13 +275,12 @@ public final class Invariants {
               quiet(ExportResult::of, ExportResult::exportMovesInv)),
           inv(
               "QuietRecoveryInv",
-              "In a quiescent state, no rank waits for a resolve, a rejoin or a client's "
-                  + "reconnect, and no rank still records caps that were reported during a "
-                  + "recovery. Missing rejoin acks are exempt, since they matter only to a rank "
-                  + "in rejoin. A discover is pending only if the rank that was asked has "
-                  + "stopped, and is not active again yet.",
-              "the next recovery waits for a message that never arrives, or an inode "
-                  + "stays pinned forever.",
+              "In a quiescent state, no rank waits for a resolve, a rejoin, a rejoin ack, a"
+                  + " client's reconnect or the reply to a discover, and no rank still records "
+                  + "caps that were reported during a recovery. A rank counts its own ack as "
+                  + "missing until the sessions of a rejoin are durable.",
+              "the next recovery waits for a message that never arrives, or an inode stays "
+                  + "pinned forever.",
               quiet(QuietInvariants::hasRecovered, QuietInvariants::quietRecoveryInv)),
           inv(
               "NoncesInv",
@@ -296,7 +292,8 @@ public final class Invariants {
           inv(
               "QuietSubtreesInv",
               "In a quiescent state, no subtree root has the same authority as its parent, "
-                  + "except the auxiliary subtrees that export pins and mds_thrash_exports create.",
+                  + "except the auxiliary subtrees that export pins and mds_thrash_exports "
+                  + "create.",
               "the subtree map grows with every migration.",
               quiet(QuietInvariants::hasMerged, QuietInvariants::quietSubtreesInv)),
           inv(
@@ -333,11 +330,10 @@ public final class Invariants {
                   Ownership::durable, JournalOrder::isInitial, JournalOrder::handoverProp)),
           prop(
               "ExportSucceedsProp",
-              "The first export in a cluster is not cancelled unless something "
-                  + "interferes: a second export, a new map, a halted or read-only rank, a "
-                  + "lock, or a request that waits for the freeze. The importer may release a "
-                  + "lock before its refusal arrives, so in a model with locks an export in "
-                  + "PREPPING is exempt.",
+              "The first export in a cluster is neither cancelled nor refused unless "
+                  + "something interferes: a second export, a new map, a halted or read-only "
+                  + "rank, a lock, or a request that waits for the freeze. The exporter may "
+                  + "cancel after a refusal, even if its cause has passed.",
               "exports fail without a cause, and no subtree migrates.",
               steps(ExportProgress::of, ExportProgress::exportSucceedsProp)),
           prop(

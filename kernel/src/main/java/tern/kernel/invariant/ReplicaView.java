@@ -13,8 +13,7 @@ import tern.kernel.cluster.Model;
 ///
 /// @param holds the dirfrags in the rank's cache
 /// @param replicas for each dirfrag that the rank owns, the ranks in its replica map
-/// @param undeclared whether the rank may have restarted without reporting its replicas
-record ReplicaView(TreeSet<Dir> holds, TreeMap<Dir, TreeSet<Rank>> replicas, boolean undeclared) {
+record ReplicaView(TreeSet<Dir> holds, TreeMap<Dir, TreeSet<Rank>> replicas) {
   static Option<ReplicaView> of(Model model, Mds m) {
     return Option.when(
         ServingRanks.isUp(m),
@@ -23,7 +22,6 @@ record ReplicaView(TreeSet<Dir> holds, TreeMap<Dir, TreeSet<Rank>> replicas, boo
                 TreeSet.ofAll(m.cache().keySet()),
                 m.cache()
                     .filterValues(dirfrag -> dirfrag.auth())
-                    .map((d, dirfrag) -> Tuple.of(d, TreeSet.ofAll(dirfrag.replicas().keySet()))),
-                ServingRanks.mayHaveRestarted(model, m)));
+                    .map((d, dirfrag) -> Tuple.of(d, TreeSet.ofAll(dirfrag.replicas().keySet())))));
   }
 }

@@ -2,7 +2,6 @@ package tern.kernel.invariant;
 
 import io.vavr.collection.Iterator;
 import tern.kernel.Event;
-import tern.kernel.Internal;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Waiter;
@@ -12,7 +11,6 @@ import tern.kernel.cluster.Enabled;
 import tern.kernel.cluster.Instance;
 import tern.kernel.cluster.Model;
 import tern.kernel.importing.Import;
-import tern.kernel.session.Session;
 import tern.kernel.stopping.Shutdown;
 
 /// The invariants of states in which no fair action is enabled: the protocol must not be stuck.
@@ -20,30 +18,28 @@ public final class RestInvariants {
   private RestInvariants() {}
 
   /// When no fair action is enabled, the system is quiescent: no migration, recovery or request of
-  /// an export is in progress. There are three exceptions. If a rank has failed permanently, or has
-  /// halted at the end of its stop, an import may wait for its resolve and a recovery may wait for
-  /// a failed rank, but no export remains. An import that mds_inject_migrator_session_race delays
-  /// may wait forever. A flush may wait for a client that never connects, since Ceph ends it when
-  /// the session times out.
+  /// an export is in progress. There are two exceptions, which Ceph ends when a daemon or client
+  /// arrives. If a failed rank has no standby, or has halted at the end of its stop, an import may
+  /// wait for its resolve and a recovery may wait for that rank, but no export remains. An import
+  /// that mds_inject_migrator_session_race delays may wait for a client to connect.
   ///
   /// Without it: a subtree stays frozen forever, or can never freeze.
   static boolean restInv(Model model, Cluster cluster) {
     return !cluster.isAlive()
         || QuietInvariants.isQuiet(cluster)
         || (hasLost(cluster) && cluster.mds().valuesIterator().forAll(RestInvariants::onlyWaits))
-        || cluster.mds().valuesIterator().exists(RestInvariants::isHeldUp)
+        || cluster.mds().valuesIterator().exists(RestInvariants::isInjected)
         || owes(model, cluster);
   }
 
   /// When no fair action is enabled and the system is quiescent, a rank that is still stopping has
-  /// a subtree that it could export: only the model's budgets prevent that export. A read-only rank
-  /// is exempt, since it cannot journal an export.
+  /// a subtree that it could export. Ceph exports it in the next pass, of which the model has only
+  /// a few.
   ///
   /// Without it: a rank never stops.
   static boolean stopEndsInv(Model model, Mds m) {
     return !ServingRanks.isUp(m)
         || m.state() != State.STOPPING
-        || m.readonly()
         || Shutdown.mayGiveAway(model.rules(), m);
   }
 
@@ -61,22 +57,6 @@ public final class RestInvariants {
     return !ServingRanks.isUp(m)
         || (m.exports().isEmpty()
             && m.imports().keySet().forAll(m.ambiguousImports()::containsKey));
-  }
-
-  /// Whether `RestInv` lets a migration at this rank wait for a client to connect. With the repair
-  /// `FlushUnconnected`, a flush may do so. Such a session goes stale in Ceph after a minute; the
-  /// model has no clock, and assumes that a client connects first. TLA+: `Injected`,
-  /// `AwaitsTimeout`.
-  @Internal
-  public static boolean isHeldUp(Mds m) {
-    var flushes =
-        m.sessionMap()
-            .sessions()
-            .valuesIterator()
-            .filter(s -> !s.connected())
-            .flatMap(Session::flushes);
-    return isInjected(m)
-        || (ServingRanks.isUp(m) && flushes.exists(f -> m.exports().containsKey(f.dir())));
   }
 
   /// Whether an import at this rank is waiting for a client to connect, a delay that Ceph's debug
@@ -129,10 +109,10 @@ public final class RestInvariants {
     };
   }
 
-  /// When no fair action is enabled and the system is quiescent, no active rank has a waiter.
+  /// When no fair action is enabled and the system is quiescent, no serving rank has a waiter.
   ///
   /// Without it: a request or a look-up is never answered.
   static boolean waitersInv(Model model, Mds m) {
-    return !ServingRanks.isUp(m) || m.state() != State.ACTIVE || m.waiting().isEmpty();
+    return !ServingRanks.isUp(m) || m.waiting().isEmpty();
   }
 }

@@ -161,7 +161,7 @@ public final class Sessions {
   private static Step openSession(Step t, Client c) {
     var known = t.mds().sessionMap().known(c);
     if (known.state() == Session.State.STALE) {
-      return change(t, c, s -> s.enter(Session.State.OPEN));
+      return reopen(t, c);
     }
     boolean stopping = t.mds().state() == MdsMap.State.STOPPING;
     if (t.rules().reef() && known.state() == Session.State.OPEN && !stopping) {
@@ -173,6 +173,17 @@ public final class Sessions {
     }
     if (t.mds().sessionMap().blacklist().contains(c)) {
       return t.owe(new Effect.Say(c, new Call.SessionClose()));
+    }
+    return reopen(t, c);
+  }
+
+  /// Renews a stale session, or starts to open one that is neither opening nor open. TLA+: `Reopen`.
+  static Step reopen(Step t, Client c) {
+    var known = t.mds().sessionMap().known(c);
+    if (known.state().opens()) {
+      return known.state() == Session.State.STALE
+          ? change(t, c, s -> s.enter(Session.State.OPEN))
+          : t;
     }
     var opening = known.enter(Session.State.OPENING);
     return with(t, map -> map.put(c, opening.connected() ? opening : opening.accepted()))

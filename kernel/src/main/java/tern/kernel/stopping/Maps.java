@@ -140,7 +140,7 @@ public final class Maps {
   }
 
   private static Step comeBack(Step t, MdsMap before, Rank q) {
-    return before.isUp(q) ? Loss.handleMdsFailureOrStop(t, q) : t;
+    return before.isUp(q) ? Loss.handleMdsFailureOrStop(StoppedPeers.forgetAck(t, q), q) : t;
   }
 
   private static Step failOnState(Step t, MdsMap before, Rank q) {

@@ -9,6 +9,7 @@ import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
 import tern.kernel.Rules;
+import tern.kernel.Step;
 import tern.kernel.Transition;
 import tern.kernel.Turn;
 import tern.kernel.cache.Authority;
@@ -18,6 +19,7 @@ import tern.kernel.cache.Trimming;
 import tern.kernel.exporting.EmptyImport;
 import tern.kernel.exporting.Queueing;
 import tern.kernel.exporting.Refusals;
+import tern.kernel.session.Cap;
 import tern.kernel.session.Sessions;
 
 /// The steps in which a stopping rank gives up its subtrees, replicas and sessions.
@@ -83,18 +85,31 @@ public final class Shutdown {
     return !m.cache().exists(held -> held._2.auth())
         && !Sessions.opens(m).isEmpty()
         && !(rules.repairs(Repair.AwaitImportedSessions)
-            && (!m.imports().isEmpty() || Sessions.isMarked(m)));
+            && (!m.imports().isEmpty() || Sessions.isMarked(m)))
+        && !(rules.repairs(Repair.AwaitCapExports)
+            && m.sessionMap().caps().exists(caps -> caps._2.values().exists(Cap::importing)));
   }
 
   /// Asks the monitor to mark the rank as stopped, once its cache and journal are empty. Asserts
   /// that no migration is left. TLA+: `ShutdownPass`. Ceph: `MDCache::shutdown_pass`.
   public static Transition shutdownPass(Turn turn) {
+    var rules = turn.rules();
     return stopping(turn)
-        .when("MayAskToStop(m)", m -> mayAskToStop(turn.rules(), m))
-        .act(t ->
-            t.with(m -> m.withAskedToStop(true))
-                .check(x -> isFinished(x.mds()), Assertion.ShutdownPassMigration)
-                .owe(new Effect.Ask(State.STOPPED)));
+        .when("MayAskToStop(m)", m -> mayAskToStop(rules, m) || respawns(rules, m))
+        .act(t -> respawns(rules, t.mds()) ? t.halt() : askToStop(t));
+  }
+
+  private static Step askToStop(Step t) {
+    return t.with(m -> m.withAskedToStop(true))
+        .check(x -> isFinished(x.mds()), Assertion.ShutdownPassMigration)
+        .owe(new Effect.Ask(State.STOPPED));
+  }
+
+  /// Whether the repair `RespawnReadonly` halts the rank, because it cannot export its subtrees.
+  private static boolean respawns(Rules rules, Mds m) {
+    return rules.repairs(Repair.RespawnReadonly)
+        && m.readonly()
+        && m.cache().exists(held -> held._2.auth());
   }
 
   /// Whether `d` is the root of a subtree that this rank owns alone and may export now. TLA+:

@@ -11,7 +11,7 @@ import tern.kernel.Step;
 import tern.kernel.cache.Discovery;
 import tern.kernel.cache.PendingDiscover;
 
-/// The repairs by which a rank's cache stops waiting for ranks that have stopped.
+/// The repairs by which a rank stops waiting for ranks that have stopped.
 final class StoppedPeers {
   private StoppedPeers() {}
 
@@ -31,6 +31,16 @@ final class StoppedPeers {
     boolean replaced = before.isUp(q) && before.incarnationOf(q) != now.incarnationOf(q);
     return now.stateOf(q) == State.STOPPED
         || (replaced && (now.stateOf(q) == State.STARTING || now.isActiveOrStopping(q)));
+  }
+
+  /// Stops waiting for the rejoin ack of a rank that has stopped and started again between two maps
+  /// (repair `ForgetStopped`). TLA+: `ForgetAck`.
+  static Step forgetAck(Step t, Rank q) {
+    var recovery = t.mds().recovery();
+    return t.rules().repairs(Repair.ForgetStopped)
+        ? t.with(
+            m -> m.withRecovery(recovery.withRejoinAckGather(recovery.rejoinAckGather().remove(q))))
+        : t;
   }
 
   /// Handles each pending request for replicas to a stopped rank as if that rank had replied with

@@ -379,7 +379,7 @@ public final class ClusterSystem implements NodeSystem<Cluster, Member, Input, E
   /// `mds_inject_migrator_session_race` and the repair `FlushUnconnected` cause such a wait.
   @Override
   public boolean isHeldUp(Member value) {
-    return value instanceof Member.AtRank at && RestInvariants.isHeldUp(at.mds());
+    return value instanceof Member.AtRank at && RestInvariants.isInjected(at.mds());
   }
 
   @Override

@@ -28,7 +28,7 @@ public record TraceHeader(
     @Nullable String violates,
     int revision) {
   /// The current revision of Ceph's model. It rises with each release that corrects the model.
-  public static final int REVISION = 2;
+  public static final int REVISION = 3;
 
   public static final TraceHeader UNKNOWN =
       new TraceHeader(null, null, List.of(), new TreeMap<>(), null);

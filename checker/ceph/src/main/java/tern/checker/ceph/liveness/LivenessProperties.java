@@ -106,12 +106,11 @@ public final class LivenessProperties {
     return tasks;
   }
 
-  /// Whether a rank is stopping and can write, and no bound of the model prevents it from
+  /// Whether a rank is stopping, and no bound of the model prevents it from
   /// finishing. TLA+: `MustStop`.
   private static boolean mustStop(Model model, Cluster cluster, Mds m) {
     var map = cluster.monitor().map();
     return map.stateOf(m.rank()) == MdsMap.State.STOPPING
-        && !m.readonly()
         && (cluster.budget().drains() > 0 || !Shutdown.mayGiveAway(model.rules(), m))
         && (cluster.budget().standbys() > 0 || !map.state().containsValue(MdsMap.State.FAILED));
   }

@@ -1,9 +1,11 @@
 package tern.checker.ceph.waiting;
 
 import java.util.Locale;
+import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.Rank;
+import tern.kernel.Waiter;
 
 /// An unfinished operation of one rank, such as an export or a recovery. Two values are equal if
 /// they denote the same operation in the same phase.
@@ -35,6 +37,10 @@ record Activity(
     /// A deferred request (`MDiscover`) for a replica of an inode. This kind of activity appears
     /// only inside a [Chain].
     DISCOVER("discover of the inode of %s", "%s's discover of the inode of %s"),
+    /// A look-up of a path that belongs to no migration.
+    LOOKUP("look-up of %s", "%s's look-up of %s"),
+    /// Any other parked callback that belongs to no migration in progress, such as a request.
+    WAITER("parked request at %s", "%s's parked request at %s"),
     /// An import that journal replay has left ambiguous: the rank does not know whether it has
     /// authority.
     DOUBT("ambiguous import of %s", "%s's ambiguous import of %s"),
@@ -69,6 +75,16 @@ record Activity(
   /// Returns an activity of a rank that concerns one directory and has no phases.
   static Activity of(Kind kind, Mds m, Dir d) {
     return new Activity(kind, m.rank(), m.incarnation(), d, Rank.NONE, 0, "");
+  }
+
+  /// Returns the activity of a waiter that belongs to no migration. Its phase names the callback.
+  static Activity ofWaiter(Mds m, Waiter waiter) {
+    if (waiter.context() instanceof Context.EndLookUp(var d)) {
+      return of(Kind.LOOKUP, m, d);
+    }
+    var callback = waiter.context().getClass().getSimpleName();
+    return new Activity(
+        Kind.WAITER, m.rank(), m.incarnation(), waiter.dirs().head(), Rank.NONE, 0, callback);
   }
 
   /// Returns the activity of answering a request from rank `to` that rank `m` has deferred.

@@ -3,6 +3,7 @@ package tern.checker.ceph.waiting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
@@ -26,6 +27,7 @@ final class PendingActivities {
       tasks.addAll(new ExportPins(view).grants(r));
       recovery(view, m, tasks);
       m.delayedExpires().keySet().forEach(d -> tasks.add(expires(view, m, d)));
+      tasks.addAll(waiters(view, m));
     }
     return tasks;
   }
@@ -41,6 +43,38 @@ final class PendingActivities {
     view.mds(r).exports().keySet().forEach(d -> tasks.add(ExportWaits.of(view, r, d).task()));
     view.mds(r).imports().keySet().forEach(d -> tasks.add(ImportWaits.of(view, r, d).task()));
     return tasks;
+  }
+
+  /// Returns a task for each waiter that the waits of no migration or leftover request show.
+  private static List<PendingActivity> waiters(ClusterView view, Mds m) {
+    var tasks = new ArrayList<PendingActivity>();
+    for (var waiter : m.waiting().reject(it -> belongsToTask(m, it.context())).distinct()) {
+      var activity = Activity.ofWaiter(m, waiter);
+      var waits =
+          waiter.dirs().toJavaStream().map(d -> new ContextWaits(view).condition(activity, waiter.on(), d));
+      tasks.add(new PendingActivity(activity, waits.toList()));
+    }
+    return tasks;
+  }
+
+  private static boolean belongsToTask(Mds m, Context context) {
+    return switch (context) {
+      case Context.DispatchExportDir(var d, var tid, _) ->
+          exports(m, d, tid) || m.remoteRequests().aborted().containsKey(tid);
+      case Context.ExportFrozen(var d, var tid) -> exports(m, d, tid);
+      case Context.ResumeExportDiscover(var from, var it) -> imports(m, it.dir(), from, it.tid());
+      case Context.ResumeExportPrep(var from, var it) -> imports(m, it.dir(), from, it.tid());
+      case Context.RetryExportDir(var from, var it) -> imports(m, it.dir(), from, it.tid());
+      default -> false;
+    };
+  }
+
+  private static boolean exports(Mds m, Dir d, int tid) {
+    return m.exports().get(d).exists(it -> it.tid() == tid);
+  }
+
+  private static boolean imports(Mds m, Dir d, Rank from, int tid) {
+    return m.imports().get(d).exists(it -> it.peer().equals(from) && it.tid() == tid);
   }
 
   /// Adds the tasks that a rank has because of its own recovery or that of another rank.

@@ -31,9 +31,16 @@ record SubtreesToDrain(StopWaits stop) {
         stop.activity(),
         d + ", for which it has authority, to be exported",
         () -> blocker(d),
-        mayDrain()
-            ? "the rank may not export this subtree"
-            : "the model's budget of exports by stopping ranks (MaxDrains) is used up");
+        reason());
+  }
+
+  private String reason() {
+    if (stop.m().readonly()) {
+      return "the rank is read-only, and cannot export";
+    }
+    return mayDrain()
+        ? "the rank may not export this subtree"
+        : "the model's budget of exports by stopping ranks (MaxDrains) is used up";
   }
 
   /// Whether the model's budget allows a stopping rank to start another export.
@@ -51,6 +58,7 @@ record SubtreesToDrain(StopWaits stop) {
     var drain = Shutdown.mayDrain(view.model().rules(), m, d);
     return (drain ? view.step(new Event.ShutdownExport(r)) : Optional.<Blocker>empty())
         .or(() -> view.step(new Event.ShutdownTrimEmptyImport(r, d)))
+        .or(() -> view.step(new Event.ShutdownPass(r))) // a read-only rank may restart
         .or(() ->
             Blocker.behind(stop.migrations(x -> x.equals(d) || x.equals(m.dirfrag(d).freeze()))))
         .or(() -> mayDrain() && m.map().isDegraded() ? degraded() : Optional.empty());

@@ -47,7 +47,9 @@ final class FindingsTest {
   /// leave the client without an auth cap, and the denial of `denied-cap` also leaves the rank with
   /// a session that the client has closed. The second reply of `answered-twice` can also lack only
   /// its dirfrag, and the abort loses the replica that the reply carries. Two candidates are the
-  /// first sign of `no-owner`. The client of `late-cap` can also wait forever for its session.
+  /// first sign of `no-owner`. The client of `late-cap` can also wait forever for its session. A
+  /// stopped rank also leaves a survivor without its rejoin ack, and the discover of
+  /// `stopped-owner` stays pending.
   private static final Set<String> SECOND_SYMPTOMS =
       Set.of(
           "AwaitReversal SingleCandidateInv",
@@ -55,7 +57,9 @@ final class FindingsTest {
           "MatchCapImport ClientCapsInv",
           "AwaitInstance SessionsAgreeInv",
           "IgnoreRepeatedReply HandleDiscoverReplyDir",
-          "IgnoreRepeatedReply ReplicaMapInv");
+          "IgnoreRepeatedReply ReplicaMapInv",
+          "ForgetStopped QuietRecoveryInv",
+          "RedirectDiscovers QuietRecoveryInv");
 
   /// The findings that their own repair prevents only together with a second one.
   private static final Map<String, List<Repair>> SECOND_REPAIRS =

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -117,7 +118,8 @@ final class EveryStateTest {
           assertVerdict(owed, verdicts.canEnd(state, waits.get(i).key()), reported.get(i), text);
         }
         assertEveryActivityIsListed(view);
-        if (!Invariants.named("RestInv").holds(model, state)) {
+        if (Stream.of("RestInv", "WaitersInv")
+            .anyMatch(name -> !Invariants.named(name).holds(model, state))) {
           assertTrue(
               reported.stream().anyMatch(it -> it.ending().verdict() != Verdict.SOMEBODY), text);
         }

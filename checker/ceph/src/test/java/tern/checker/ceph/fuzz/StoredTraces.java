@@ -1,0 +1,67 @@
+package tern.checker.ceph.fuzz;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tern.checker.ceph.codec.SmallModel;
+import tern.checker.ceph.format.TraceFile;
+import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.ceph.model.ModelFile;
+import tern.kernel.Repair;
+import tern.kernel.cluster.Model;
+import tern.tla.trace.TraceHeader;
+
+/// The stored counterexamples: findings, open violations, and violations that have been repaired.
+final class StoredTraces {
+  static final Path MODELS = SmallModel.SPEC.resolve("models");
+  static final Path TESTS = Path.of("src/test/resources/traces");
+
+  private StoredTraces() {}
+
+  static List<Path> findings() {
+    return in(SmallModel.SPEC.resolve("findings"));
+  }
+
+  static List<Path> open() {
+    return in(SmallModel.SPEC.resolve("open"));
+  }
+
+  static List<Path> repaired() {
+    var lostOwner = Stream.of("two-candidates", "stale-owner", "no-owner-late-start");
+    return Stream.concat(
+            in(TESTS.resolve("repaired")).stream(),
+            lostOwner.map(it -> TESTS.resolve(it + ".ndjson")))
+        .toList();
+  }
+
+  /// Returns the properties and assertions that have an open violation.
+  static Set<String> openViolations() {
+    return open().stream()
+        .map(it -> String.valueOf(TraceFile.read(it).head().violates()))
+        .collect(Collectors.toSet());
+  }
+
+  /// Returns the model of a trace, with all repairs except `without`.
+  static Model model(TraceHeader head, Repair... without) {
+    var file = ModelFile.find(MODELS, String.valueOf(head.model()));
+    var changes = head.set().entrySet().stream().map(Object::toString).toList();
+    var sound = file.model(file.changed(changes, Protocol.SOUND, List.of()));
+    return sound
+        .repairedBy(sound.repairs().removeAll(List.of(without)))
+        .withReef(sound.reef() || Protocol.REEF.toString().equals(head.protocol()));
+  }
+
+  /// Lists a directory's traces. Git keeps no empty directory, so it may be missing.
+  private static List<Path> in(Path directory) {
+    try (var files = Files.exists(directory) ? Files.list(directory) : Stream.<Path>empty()) {
+      return files.filter(it -> it.toString().endsWith(".ndjson")).sorted().toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
