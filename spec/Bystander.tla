@@ -4,6 +4,7 @@
 (* between two other ranks.                                                *)
 (***************************************************************************)
 EXTENDS Freezing, Network
+LOCAL Msg == INSTANCE MdsMessages
 
 (***************************************************************************)
 (* HandleExportNotify(r, p)      WHO: bystander                            *)
@@ -23,8 +24,7 @@ LOCAL Believe(t, message) ==
        ELSE TrySubtreeMerge(verified, d)
 
 LOCAL HandleNotify(t, from, message) ==
-    LET ack == [type |-> "MExportDirNotifyAck", epoch |-> 0, sender |-> 0, receiver |-> 0,
-                dir |-> message.dir, tid |-> message.tid, newAuth |-> message.newAuth]
+    LET ack == Msg!MExportDirNotifyAck(message.dir, message.tid, message.newAuth)
         believed == Believe(t, message)
     IN IF State(t.mds) \notin {"active", "stopping"} THEN t
        ELSE IF message.wantsAck THEN Send(believed, from, ack) ELSE believed

@@ -8,16 +8,10 @@
 (* cannot be cancelled.                                                    *)
 (***************************************************************************)
 EXTENDS Discovery, Trimming, Resolves, ExportQueue, RemotePinning
-
-LOCAL ExportDirCancel(d, tid) ==
-    [type |-> "MExportDirCancel", epoch |-> 0, sender |-> 0, receiver |-> 0, dir |-> d, tid |-> tid]
+LOCAL Msg == INSTANCE MdsMessages
 
 Notify(d, tid, wantsAck, oldAuth, newAuth, bounds) ==
-    [type |-> "MExportDirNotify", epoch |-> 0, sender |-> 0, receiver |-> 0, dir |-> d, tid |-> tid,
-     wantsAck |-> wantsAck, oldAuth |-> oldAuth, newAuth |-> newAuth, bounds |-> bounds]
-
-Flag(t, d, flag) == Then(t, LAMBDA x : [x EXCEPT !.mds.cache[d].state = @ \cup {flag}])
-Unflag(t, d, flag) == Then(t, LAMBDA x : [x EXCEPT !.mds.cache[d].state = @ \ {flag}])
+    Msg!MExportDirNotify(d, tid, wantsAck, oldAuth, newAuth, bounds)
 
 UnpinBounds(t, d) ==
     LET unpin(x, b) == Unflag(x, b, "EXPORTBOUND") IN FoldDown(unpin, t, Bounds(t.mds, d))
@@ -76,7 +70,7 @@ CancelExport(t, d, notifyPeer) ==
     LET export == t.mds.exports[d]
         untold == {"LOCKING", "EXPORTING"}
         tell(x) == IF notifyPeer /\ export.state \notin untold
-                   THEN Tell(x, export.peer, ExportDirCancel(d, export.tid)) ELSE x
+                   THEN Tell(x, export.peer, Msg!MExportDirCancel(d, export.tid)) ELSE x
         end(x) == IF x.mds.exports[d].state = "CANCELLING" THEN x ELSE ExportCancelFinish(x, d)
         finished == Then(tell(Revert(t, d, export.state)), end)
     IN Unlock(finished, d, export)

@@ -11,6 +11,7 @@
 (* subtree. So the auth bit stands in for the mark.                        *)
 (***************************************************************************)
 EXTENDS Freezing, Sessions
+LOCAL Msg == INSTANCE MdsMessages
 
 (***************************************************************************)
 (* GatherCaps(r, d)      WHO: authority                                    *)
@@ -23,7 +24,7 @@ EXTENDS Freezing, Sessions
 (***************************************************************************)
 GatherCaps(r, d) ==
     LET m == mds[r]
-        gather == [type |-> "MGatherCaps", epoch |-> 0, sender |-> 0, receiver |-> 0, dir |-> d]
+        gather == Msg!MGatherCaps(d)
     IN /\ Spend("gathers")
        /\ ServesClients(r)
        /\ d \in Held(m)
@@ -42,18 +43,13 @@ LOCAL InTransit(t, d, flag) ==
 
 LOCAL IsInTransit(m, d) == AwaitCapExports /\ \E c \in DOMAIN CapsOn(m, d) : CapsOn(m, d)[c].importing
 
-LOCAL CapsAck(d, imported, capIds) ==
-    [type |-> "MExportCapsAck", epoch |-> 0, sender |-> 0, receiver |-> 0, dir |-> d,
-     imported |-> imported, capIds |-> capIds]
-
 (* Sends the caps on the file in d to the authority (export_caps).         *)
 (* Nautilus keeps no record of this, so a second MGatherCaps makes it send *)
 (* the same caps again.                                                    *)
 ExportCaps(t, d) ==
     LET m == t.mds
         dest == AuthorityOf(m, d)[1]
-        export == [type |-> "MExportCaps", epoch |-> 0, sender |-> 0, receiver |-> 0, dir |-> d,
-                   caps |-> ExportedCaps(m, {d})[d]]
+        export == Msg!MExportCaps(d, ExportedCaps(m, {d})[d])
         capped == Check(t, CapsOn(m, d) # Empty, "ExportCapsNone")
         foreign == Check(capped, ~m.cache[d].auth, "ExportCapsAuth")
         single == Check(foreign, ~IsAmbiguous(AuthorityOf(m, d)), "ExportCapsAmbiguous")
@@ -93,7 +89,8 @@ LOCAL HandleCaps(t, from, message) ==
         pinned == Check(PinImportingCaps(prepared, {d}), clients_ # {}, "HandleExportCapsNone")
     IN IF d \notin Held(m) THEN Check(t, FALSE, "HandleExportCapsInode")
        ELSE IF ~m.cache[d].auth THEN Check(t, FALSE, "HandleExportCapsAuth")
-       ELSE IF ~CanAuthPin(m, d) THEN (IF AwaitCapExports THEN Send(t, from, CapsAck(d, Empty, Empty)) ELSE t)
+       ELSE IF ~CanAuthPin(m, d)
+       THEN (IF AwaitCapExports THEN Send(t, from, Msg!MExportCapsAck(d, Empty, Empty)) ELSE t)
        ELSE Submit(pinned, entry)
 
 HandleExportCaps(r, p) == /\ Receive(r, p, "MExportCaps", HandleCaps)
@@ -115,8 +112,7 @@ LOCAL Taken(t, d, c, from, e) ==
         peer == [capId |-> e.capId, seq |-> e.seq, mseq |-> e.mseq - 1, rank |-> from,
                  instance |-> e.instance]
     IN TellCounted(WithCaps(counted, d, Put(caps, c, cap)), c,
-                   [type |-> "CapImport", dir |-> d, capId |-> cap.capId, seq |-> cap.seq,
-                    mseq |-> cap.mseq, peer |-> peer, release |-> TRUE])
+                   Msg!CapImport(d, cap.capId, cap.seq, cap.mseq, peer, TRUE))
 
 LOCAL LoggedCaps(t, entry) ==
     LET d == entry.dir
@@ -127,9 +123,8 @@ LOCAL LoggedCaps(t, entry) ==
         taken == UnpinImportingCaps(FoldClients(take, opened, DOMAIN entry.sessions), {d})
         imported(cap) ==
             [capId |-> cap.capId, issueSeq |-> cap.seq, mseq |-> cap.mseq, instance |-> t.mds.incarnation]
-        ack == CapsAck(d, [c \in unmet |-> IF c \in DOMAIN entry.sessions
-                                           THEN imported(CapsOn(taken.mds, d)[c]) ELSE NoImportedCap(t.mds)],
-                       [c \in unmet |-> entry.caps[c].capId])
+        answer(c) == IF c \in DOMAIN entry.sessions THEN imported(CapsOn(taken.mds, d)[c]) ELSE NoImportedCap(t.mds)
+        ack == Msg!MExportCapsAck(d, [c \in unmet |-> answer(c)], [c \in unmet |-> entry.caps[c].capId])
     IN AuthUnpinOn(IF unmet = {} /\ ~AwaitCapExports THEN taken ELSE Send(taken, entry.from, ack), d)
 
 LoggedImportCaps(r) == /\ Complete(r, {"ESessions"}, LoggedCaps)
@@ -147,8 +142,7 @@ LOCAL HandleCapsAck(t, from, message) ==
                     instance |-> i.instance]
         tell(x, c) ==
             LET caps == CapsOn(x.mds, d)
-                export == [type |-> "CapExport", dir |-> d, capId |-> caps[c].capId, mseq |-> caps[c].mseq,
-                           peer |-> peer(message.imported[c])]
+                export == Msg!CapExport(d, caps[c].capId, caps[c].mseq, peer(message.imported[c]))
             IN WithCaps(TellCounted(x, c, export), d, Drop(caps, {c}))
     IN IF d \notin Held(t.mds) THEN t
        ELSE IF t.mds.cache[d].auth THEN Check(t, IgnoreLateCapsAck, "HandleExportCapsAckAuth")
@@ -168,7 +162,7 @@ HandleExportCapsAck(r, p) == /\ Receive(r, p, "MExportCapsAck", HandleCapsAck)
 LOCAL IsPinned(m, d) ==
     \E i \in DOMAIN m.journal : m.journal[i].kind = "ESessions" /\ m.journal[i].dir = d
 
-LOCAL Defers(m, d) == IsFrozen(m, d) \/ (IsFreezing(m, d) /\ ~IsPinned(m, d))
+LOCAL DefersRelease(m, d) == IsFrozen(m, d) \/ (IsFreezing(m, d) /\ ~IsPinned(m, d))
 
 LOCAL Release(t, c, message) ==
     LET d == message.dir
@@ -176,7 +170,7 @@ LOCAL Release(t, c, message) ==
         retry == [kind |-> "RetryCapRelease", client |-> c, message |-> message]
     IN IF d \notin Held(t.mds) \/ c \notin DOMAIN caps THEN t
        ELSE IF caps[c].capId # message.capId THEN t
-       ELSE IF Defers(t.mds, d) THEN WaitFor(t, "Unfreeze", {FreezeRoot(t.mds, d)}, retry)
+       ELSE IF DefersRelease(t.mds, d) THEN WaitFor(t, "Unfreeze", {FreezeRoot(t.mds, d)}, retry)
        ELSE IF caps[c].seq # message.seq THEN t
        ELSE WithCaps(t, d, Drop(caps, {c}))
 

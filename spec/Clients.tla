@@ -18,11 +18,12 @@
 (*   blacklisted  whether the client is barred from the cluster            *)
 (***************************************************************************)
 EXTENDS CapExports
+LOCAL Msg == INSTANCE MdsMessages
 
 LOCAL Pushes(k, r) == IF "pushes" \in DOMAIN k THEN k.pushes[r] ELSE 0
 LOCAL WithPushes(k, r, n) == IF "pushes" \in DOMAIN k THEN [k EXCEPT !.pushes[r] = n] ELSE k
 
-LOCAL RequestClose(k, r) == [type |-> "RequestClose", seq |-> Pushes(k, r)]
+LOCAL RequestClose(k, r) == Msg!RequestClose(Pushes(k, r))
 
 LOCAL AddCap(k, d, r, cap) ==
     [k EXCEPT !.caps = Put(@, d, Put(IF d \in DOMAIN @ THEN @[d] ELSE Empty, r, cap)),
@@ -84,7 +85,7 @@ ClientHandleSession(c, r) ==
         next == CASE type = "SessionOpen" -> [counted EXCEPT !.sessions[r] = "open"]
                   [] type = "SessionClose" -> Closed(k, r)
                   [] OTHER -> k
-        said == CASE type = "FlushMsg" -> Speak(Take(c, r), c, r, [type |-> "FlushMsgAck", seq |-> message.seq])
+        said == CASE type = "FlushMsg" -> Speak(Take(c, r), c, r, Msg!FlushMsgAck(message.seq))
                   [] type = "SessionOpen" /\ IsUnmounting(k) -> Speak(Take(c, r), c, r, RequestClose(next, r))
                   [] OTHER -> Take(c, r)
     IN /\ Takes(c, r, {"SessionOpen", "SessionClose", "FlushMsg"})
@@ -173,8 +174,7 @@ LOCAL Capped(k, r, message) ==
 LOCAL GivesBack(k, r, message) ==
     message.type = "CapImport" /\ r \in DOMAIN k.sessions /\ message.release /\ HasExported(k, message)
 
-LOCAL CapRelease(k, d, p) ==
-    [type |-> "CapRelease", dir |-> d, capId |-> k.caps[d][p].capId, seq |-> k.caps[d][p].seq]
+LOCAL CapRelease(k, d, p) == Msg!CapRelease(d, k.caps[d][p].capId, k.caps[d][p].seq)
 
 (* Whether the client must delay a CapExport (repair AwaitInstance): the   *)
 (* message names an incarnation that has yet to ask this client to         *)
@@ -197,7 +197,7 @@ LOCAL HasNoAddress(p) == ~UpIn(monitor.map, p)
 (* releases any cap that arrives.                                          *)
 LOCAL AnswerUnmounting(c, k, r, message) ==
     LET again == Speak(Take(c, r), c, r, RequestClose(k, r))
-        release == [type |-> "CapRelease", dir |-> message.dir, capId |-> message.capId, seq |-> message.seq]
+        release == Msg!CapRelease(message.dir, message.capId, message.seq)
     IN IF message.type = "CapImport" THEN Speak(again, c, r, release) ELSE again
 
 ClientHandleCaps(c, r) ==
@@ -211,7 +211,7 @@ ClientHandleCaps(c, r) ==
         dies == AboutOtherCap(k, r, message) \/ (opens /\ HasNoAddress(p) /\ ~OpenWhenUp)
         aborted == IF opens THEN [k EXCEPT !.sessions = Put(@, p, "OpenMdsSessionAddress")]
                    ELSE [k EXCEPT !.sessions = Put(@, r, "AddUpdateCapId")]
-        asked == IF opens THEN Speak(Take(c, r), c, p, [type |-> "RequestOpen"]) ELSE Take(c, r)
+        asked == IF opens THEN Speak(Take(c, r), c, p, Msg!RequestOpen) ELSE Take(c, r)
     IN /\ Takes(c, r, {"CapExport", "CapImport", "CapGrant"})
        /\ ~Awaits(k, message)
        /\ clients' = [clients EXCEPT ![c] = IF leaves THEN k ELSE IF dies THEN aborted ELSE next]
@@ -235,8 +235,8 @@ ClientReconnect(c, r) ==
         dirs == {d \in DOMAIN k.caps : r \in DOMAIN k.caps[d]}
         anew(d) == [k.caps[d] EXCEPT ![r].seq = 0, ![r].mseq = 0]
         says == IF r \in DOMAIN k.sessions
-                THEN [type |-> "ClientReconnect", caps |-> [d \in dirs |-> k.caps[d][r].capId]]
-                ELSE [type |-> "Silence"]
+                THEN Msg!ClientReconnect([d \in dirs |-> k.caps[d][r].capId])
+                ELSE Msg!Silence
     IN /\ Takes(c, r, {"Reconnect"})
        /\ clients' = [clients EXCEPT ![c] =
               [WithPushes(k, r, 0) EXCEPT
@@ -260,7 +260,7 @@ ClientConnect(c, r) ==
     /\ ~IsUnmounting(clients[c])
     /\ r \notin DOMAIN clients[c].sessions
     /\ clients' = [clients EXCEPT ![c].sessions = Put(@, r, "opening")]
-    /\ calls' = Speak(Speak(calls, c, r, [type |-> "Accept"]), c, r, [type |-> "RequestOpen"])
+    /\ calls' = Speak(Speak(calls, c, r, Msg!Accept), c, r, Msg!RequestOpen)
     /\ UNCHANGED <<mds, net, maps, monitor, budget>>
 
 (***************************************************************************)
@@ -325,6 +325,6 @@ DropCall(c, r) ==
 ResetSession(c, r) ==
     /\ Takes(c, r, {"FlushMsg"})
     /\ Spend("resets")
-    /\ calls' = Speak(Take(c, r), c, r, [type |-> "Accept"])
+    /\ calls' = Speak(Take(c, r), c, r, Msg!Accept)
     /\ UNCHANGED <<mds, net, maps, monitor, clients>>
 =============================================================================

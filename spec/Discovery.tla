@@ -5,9 +5,10 @@
 (* to its replica map and replies.                                         *)
 (***************************************************************************)
 EXTENDS Freezing, Network, Repairing
+LOCAL Msg == INSTANCE MdsMessages
 
 LOCAL SendDiscover(t, to, request) ==
-    Send(t, to, [type |-> "MDiscover", epoch |-> 0, sender |-> 0, receiver |-> 0] @@ request)
+    Send(t, to, Msg!MDiscover(request.base, request.wantsBaseDir, request.want))
 
 LOCAL AskedOf(m, q) == OptionalField(Discovers(m), q, <<>>)
 
@@ -136,9 +137,7 @@ LOCAL Answer(m, d, want, addDir, dirs, inodes) ==
        ELSE Answer(m, next, want, TRUE, more, inodes \cup {next})
 
 LOCAL DiscoverReply(message, nonces, inodes, hint, error) ==
-    [type |-> "MDiscoverReply", epoch |-> 0, sender |-> 0, receiver |-> 0, base |-> message.base,
-     wantsBaseDir |-> message.wantsBaseDir, want |-> message.want,
-     dirs |-> nonces, inodes |-> inodes, hint |-> hint, error |-> error]
+    Msg!MDiscoverReply(message.base, message.wantsBaseDir, message.want, nonces, inodes, hint, error)
 
 LOCAL HandleDiscoverMessage(t, from, message) ==
     LET m == t.mds
@@ -178,11 +177,11 @@ HandleDiscover(r, p) == /\ Receive(r, p, "MDiscover", HandleDiscoverMessage)
 (* The subtree has unfrozen, or this rank is active again. It handles the  *)
 (* waiting request if the requesting incarnation is still up.              *)
 (***************************************************************************)
-LOCAL Retry(t, c) ==
+LOCAL DiscoverAgain(t, c) ==
     IF IsUp(t.mds, c.from) /\ t.mds.map.incarnation[c.from] = c.message.sender
     THEN HandleDiscoverMessage(t, c.from, c.message) ELSE t
 
-RetryDiscover(r) == /\ RunContext(r, "RetryDiscover", Retry)
+RetryDiscover(r) == /\ RunContext(r, "RetryDiscover", DiscoverAgain)
 
 ---------------------------------------------------------------------------
 (* Repeats the request for d after a reply that has only a hint, or an     *)
@@ -217,9 +216,7 @@ LOCAL AskForDentryAgain(t, d, want) ==
 
 (* Gives up the replicas of dirfrags in a reply that this rank cannot use. *)
 LOCAL ExpireReply(t, from, message) ==
-    LET expire(x, d) ==
-            Send(x, from, [type |-> "MCacheExpire", epoch |-> 0, sender |-> 0, receiver |-> 0,
-                           container |-> d, dir |-> d, nonce |-> message.dirs[d]])
+    LET expire(x, d) == Send(x, from, Msg!MCacheExpire(d, d, message.dirs[d]))
     IN FoldDown(expire, t, DOMAIN message.dirs)
 
 (***************************************************************************)

@@ -16,6 +16,7 @@
 (*                  the ranks whose ack is missing; from PREPPING on       *)
 (***************************************************************************)
 EXTENDS Cancelling, Repairing, KillPoints
+LOCAL Msg == INSTANCE MdsMessages
 
 RECURSIVE DispatchExport(_, _)
 RECURSIVE ExportTryCancel(_, _, _)
@@ -53,9 +54,7 @@ LOCAL StartDiscover(t, d, size) ==
         discovering == Export(CountLocked(t), d,
                            [state |-> "DISCOVERING", peer |-> e.peer, tid |-> e.tid,
                             pins |-> e.pins, remote |-> e.remote, remoteWaiters |-> FALSE])
-        asked == Send(discovering, e.peer,
-                      [type |-> "MExportDirDiscover", epoch |-> 0, sender |-> 0, receiver |-> 0,
-                       dir |-> d, tid |-> e.tid])
+        asked == Send(discovering, e.peer, Msg!MExportDirDiscover(d, e.tid))
         freezing == FreezeTree(CountSize(KillAt(asked, "ExportDiscoverSent"), d, size), d)
     IN WaitFor(Check(freezing, IsFreezing(freezing.mds, d), "DispatchExportDirFrozen"),
                "Frozen", {d}, [kind |-> "ExportFrozen", dir |-> d, tid |-> e.tid])

@@ -12,12 +12,12 @@ LOCAL Home(m, d) == InodeAuthority(m, d)[1]
 (* The reasons for which export_empty_import does not export a subtree. *)
 LOCAL InodeIsMine(m, d) == IsInodeAuth(m, d)
 LOCAL IsTheirs(m, d) == ~m.cache[d].auth
-LOCAL IsInFreeze(m, d) == m.cache[d].freeze # NoDir
 LOCAL HasItems(m, d) == ~IsEmpty(m, d)
 LOCAL IsRoot(d) == d = Root
 
 LOCAL Stays(m, d) ==
-    InodeIsMine(m, d) \/ IsTheirs(m, d) \/ IsInFreeze(m, d) \/ HasItems(m, d) \/ IsRoot(d)
+    \/ InodeIsMine(m, d) \/ IsTheirs(m, d) \/ IsFreezing(m, d) \/ IsFrozen(m, d)
+    \/ HasItems(m, d) \/ IsRoot(d)
 
 (* Whether the owner of d's inode is known, and d may be exported to it. *)
 LOCAL MayGoHome(m, d) == Home(m, d) \in Ranks /\ MayExport(m, d, Home(m, d))

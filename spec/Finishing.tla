@@ -5,10 +5,7 @@
 (* phase.                                                                  *)
 (***************************************************************************)
 EXTENDS Exporting, Reversing, Audit
-
-LOCAL ExportDirFinish(d, tid, last) ==
-    [type |-> "MExportDirFinish", epoch |-> 0, sender |-> 0, receiver |-> 0, dir |-> d, tid |-> tid,
-     last |-> last]
+LOCAL Msg == INSTANCE MdsMessages
 
 (* Turns the exported dirfrags into replicas, and tells the clients that   *)
 (* the importer has their caps (finish_export_dir).                        *)
@@ -27,7 +24,7 @@ LOCAL FinishExportDir(t, d, e) ==
 ExportFinish(t, d) ==
     LET e == t.mds.exports[d]
         acked == KillAt(t, "ExportNotifyAcked")
-        told == KillAt(Tell(acked, e.peer, ExportDirFinish(d, e.tid, TRUE)), "ExportFinishSent")
+        told == KillAt(Tell(acked, e.peer, Msg!MExportDirFinish(d, e.tid, TRUE)), "ExportFinishSent")
         theirs == AdjustSubtreeAuth(FinishExportDir(told, d, e), d, Sole(e.peer))
         plain == Unflag(UnpinBounds(theirs, d), d, "AUXSUBTREE")
         merged == TrySubtreeMerge(UnfreezeTree(DiscardDelayedExpire(plain, d), d), d)
@@ -52,7 +49,7 @@ LOCAL LoggedFinish(t, entry) ==
         notified == KillAt(notifying, "ExportNotified")
     IN IF d \notin DOMAIN m.exports THEN Check(t, FALSE, "OutOfScopeExport")
        ELSE IF e.notifyAckWaiting = {} THEN ExportFinish(notified, d)
-       ELSE Tell(notified, e.peer, ExportDirFinish(d, e.tid, FALSE))
+       ELSE Tell(notified, e.peer, Msg!MExportDirFinish(d, e.tid, FALSE))
 
 ExportLoggedFinish(r) == /\ Complete(r, {"EExport"}, LoggedFinish)
 

@@ -7,13 +7,12 @@
 (* bystanders that the exporter named.                                     *)
 (***************************************************************************)
 EXTENDS Reversing
+LOCAL Msg == INSTANCE MdsMessages
 
 Import(t, d, entry) == [t EXCEPT !.mds.imports = Put(@, d, entry)]
 
 ---------------------------------------------------------------------------
-LOCAL DiscoverAck(message, success) ==
-    [type |-> "MExportDirDiscoverAck", epoch |-> 0, sender |-> 0, receiver |-> 0,
-     dir |-> message.dir, tid |-> message.tid, success |-> success]
+LOCAL DiscoverAck(message, success) == Msg!MExportDirDiscoverAck(message.dir, message.tid, success)
 
 LOCAL Decline(t, from, message) ==
     LET erased == IF EraseDeclinedImport /\ Attempt(t.mds, message.dir, from, message)
@@ -70,9 +69,7 @@ LOCAL ResumeDiscover(t, c) ==
 ResumeExportDiscover(r) == /\ RunContext(r, "ResumeExportDiscover", ResumeDiscover)
 
 ---------------------------------------------------------------------------
-LOCAL PrepAck(message, success) ==
-    [type |-> "MExportDirPrepAck", epoch |-> 0, sender |-> 0, receiver |-> 0,
-     dir |-> message.dir, tid |-> message.tid, success |-> success]
+LOCAL PrepAck(message, success) == Msg!MExportDirPrepAck(message.dir, message.tid, success)
 
 LOCAL AnswerPrep(t, from, message, success) ==
     KillAt(Reply(t, from, message.sender, PrepAck(message, success)), "ImportPrepAckSent")

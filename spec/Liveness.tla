@@ -18,6 +18,7 @@
 (* again, whereas formulas of the form []<> share one graph.               *)
 (***************************************************************************)
 EXTENDS Reachability
+LOCAL Msg == INSTANCE MdsMessages
 
 (* The steps of each source. Their common guard comes first, since TLC     *)
 (* evaluates these actions for every transition.                           *)
@@ -146,9 +147,8 @@ LOCAL Impatient(r) ==
     /\ mds[r].journal # <<>> /\ Head(mds[r].journal).kind = "EImportStart"
     /\ LET entry == Head(mds[r].journal)
            import == mds[r].imports[entry.dir]
-           ack == [type |-> "MExportDirAck", epoch |-> 0, sender |-> mds[r].incarnation,
-                   receiver |-> mds[r].map.incarnation[entry.from], dir |-> entry.dir, tid |-> import.tid,
-                   imported |-> Empty]
+           ack == [Msg!MExportDirAck(entry.dir, import.tid, Empty) EXCEPT
+                      !.sender = mds[r].incarnation, !.receiver = mds[r].map.incarnation[entry.from]]
            acking == [state |-> "ACKING", peer |-> import.peer, tid |-> import.tid, bounds |-> import.bounds,
                       bystanders |-> import.bystanders, peerExports |-> import.peerExports,
                       sessions |-> entry.sessions]

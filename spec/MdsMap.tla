@@ -153,7 +153,7 @@ LOCAL Restarted(old, new, r) ==
 (* ForgetStopped). In Nautilus a recovery keeps waiting for them.          *)
 LOCAL Gone(t) == IF ForgetStopped THEN {q \in Ranks : t.mds.map.state[q] = "stopped"} ELSE {}
 
-LOCAL Forget(t, gone) ==
+LOCAL ForgetRanks(t, gone) ==
     [t EXCEPT !.mds.recovery.recoverySet = @ \ gone,
               !.mds.recovery.resolveGather = @ \ gone,
               !.mds.recovery.rejoinGather = @ \ gone,
@@ -287,7 +287,7 @@ SeeMap(t, map) ==
         failures == RenewRecoverySet(SeeFailures(seen, old), old)
         r == failures.mds.recovery
         gone == Gone(seen)
-        entered == EnterState(Recall(Forget(failures, gone)), old)
+        entered == EnterState(Recall(ForgetRanks(failures, gone)), old)
         awaited == IF State(seen.mds) = "resolve" /\ State(t.mds) # "resolve" THEN r.recoverySet
                    ELSE r.resolveGather
         resolving == JoinResolve(entered, old, gone \cap awaited # {})

@@ -7,6 +7,7 @@
 (* rejoin to the owner must carry the cap.                                 *)
 (***************************************************************************)
 EXTENDS Authority, Reconnecting
+LOCAL Msg == INSTANCE MdsMessages
 
 (***************************************************************************)
 (* The look-ups in progress, as dirfrag -> the look-up of its file:        *)
@@ -41,8 +42,7 @@ LOCAL DoOpenInoPeer(t, d, info) ==
         peer == CHOOSE q \in ready : \A p \in ready : q <= p
         waits == [checking |-> NoRank, checked |-> checked, hint |-> hint, owner |-> NoRank]
     IN IF ready = {} THEN Note(t, d, waits)
-       ELSE Send(Note(t, d, [waits EXCEPT !.checking = peer, !.hint = NoRank]), peer,
-                 [type |-> "MMDSOpenIno", epoch |-> 0, sender |-> 0, receiver |-> 0, dir |-> d])
+       ELSE Send(Note(t, d, [waits EXCEPT !.checking = peer, !.hint = NoRank]), peer, Msg!MMDSOpenIno(d))
 
 LOCAL Unasked == [checking |-> NoRank, checked |-> {}, hint |-> NoRank, owner |-> NoRank]
 
@@ -81,9 +81,8 @@ LOCAL AnswerOpenIno(t, from, message) ==
     LET m == t.mds
         d == message.dir
         found == d \in Held(m) /\ m.cache[d].auth
-    IN Send(t, from, [type |-> "MMDSOpenInoReply", epoch |-> 0, sender |-> 0, receiver |-> 0, dir |-> d,
-                      found |-> found,
-                      hint |-> IF d \in Held(m) /\ ~found THEN AuthorityOf(m, d)[1] ELSE NoRank])
+    IN Send(t, from, Msg!MMDSOpenInoReply(d, found,
+                                          IF d \in Held(m) /\ ~found THEN AuthorityOf(m, d)[1] ELSE NoRank))
 
 HandleOpenIno(r, p) == /\ Receive(r, p, "MMDSOpenIno", AnswerOpenIno)
 =============================================================================

@@ -10,8 +10,8 @@
 (*                                                                         *)
 (* The comment of each property states its meaning and the harm of a       *)
 (* violation. The kernel's class Invariants has the same names and         *)
-(* sentences, and a test compares them. Its class Guarantee says which     *)
-(* properties check a guarantee, and which check bookkeeping.              *)
+(* sentences, and a test compares them. Module Guarantees says which      *)
+(* properties check a guarantee; the others check bookkeeping.             *)
 (***************************************************************************)
 EXTENDS PropertiesOfOwnership, PropertiesOfPhases, PropertiesOfQuiescence,
         PropertiesOfClients, PropertiesOfBookkeeping

@@ -6,15 +6,12 @@
 EXTENDS Owing
 LOCAL INSTANCE PropertyPhases
 
-(* The ranks that serve. A recovering rank does not know its subtrees yet. *)
-LOCAL Up_ == {r \in Ranks : ~mds[r].halted /\ State(mds[r]) \in Serving}
-
 (* A rank that owns a directory's inode also caches the directory's        *)
 (* dirfrag. The parent of every cached inode or dirfrag is cached.         *)
 (* Without it: a rank cannot direct others to a directory's owner, and     *)
 (* bystanders are not notified.                                            *)
 CacheTreeInv ==
-    \A r \in Up_ :
+    \A r \in Servers(mds) :
         LET m == mds[r]
         IN /\ \A d \in Held(m) : d \in DOMAIN m.inodes
            /\ \A d \in DOMAIN m.inodes : d = Root \/ Parent[d] \in Held(m)
@@ -22,7 +19,7 @@ CacheTreeInv ==
 
 (* The number of pending journal entries that import caps on the file in d *)
 (* from a replica holder.                                                  *)
-LOCAL Gathered(m, d) ==
+LOCAL CapEntries(m, d) ==
     Cardinality({i \in DOMAIN m.journal : m.journal[i].kind = "ESessions" /\ m.journal[i].dir = d})
 
 (* Every auth pin on a dirfrag is held by a local or remote request, a     *)
@@ -30,7 +27,7 @@ LOCAL Gathered(m, d) ==
 (* a replica holder.                                                       *)
 (* Without it: a leaked auth pin keeps a subtree from ever freezing.       *)
 PinsAccountedInv ==
-    \A r \in Up_ :
+    \A r \in Servers(mds) :
         LET m == mds[r]
             one(condition) == IF condition THEN 1 ELSE 0
             locks(d) == Cardinality({x \in DOMAIN m.locked : m.locked[x] /\ Parent[x] = d})
@@ -40,7 +37,7 @@ PinsAccountedInv ==
                        + Cardinality({g \in m.remoteRequests.granted : Parent[g.dir] = d})
         IN \A d \in Held(m) :
             m.cache[d].authPins =
-                Gathered(m, d) + afar(d) + one(d \in m.clientPins) + one(d \in DOMAIN m.requests) + locks(d) + pinned(d)
+                CapEntries(m, d) + afar(d) + one(d \in m.clientPins) + one(d \in DOMAIN m.requests) + locks(d) + pinned(d)
                 + one(d \in ExportsOf(m, {"LOCKING", "DISCOVERING", "CANCELLING"}))
                 + one(m.cache[d].freeze = d /\ ~m.cache[d].frozen)
 
@@ -49,7 +46,7 @@ PinsAccountedInv ==
 (* Only the owner of a dirfrag flags it as empty.                          *)
 (* Without it: a cache can never be trimmed, or a server cannot stop.      *)
 FlagsAccountedInv ==
-    \A r \in Up_ :
+    \A r \in Servers(mds) :
         LET m == mds[r]
             prepared == DOMAIN m.imports \ ImportsOf(m, Bare \cup {"ABORTING"})
             flagged(flag) == {d \in Held(m) : flag \in m.cache[d].state}
@@ -66,7 +63,7 @@ FlagsAccountedInv ==
            /\ pinned("STICKY") = inner
            /\ \A d \in flagged("EMPTY") : m.cache[d].auth
            /\ \A d \in Dirs :
-                  (IF d \in DOMAIN files THEN files[d] ELSE 0) = Cardinality(taken(d)) + Gathered(m, d)
+                  (IF d \in DOMAIN files THEN files[d] ELSE 0) = Cardinality(taken(d)) + CapEntries(m, d)
 
 (* No request holds a lock on the path of a subtree while its export holds *)
 (* its locks, or on the root of a subtree that an importer has frozen. The *)
@@ -74,7 +71,7 @@ FlagsAccountedInv ==
 (* taken its locks.                                                        *)
 (* Without it: a directory is renamed or changed while it migrates.        *)
 LocksExclusiveInv ==
-    \A r \in Up_ :
+    \A r \in Servers(mds) :
         LET m == mds[r]
             leaving == DOMAIN m.exports \ ExportsOf(m, {"LOCKING", "FREEZING", "CANCELLING"})
             coming == DOMAIN m.imports \ ImportsOf(m, Bare \cup {"PREPPING"})
@@ -86,7 +83,7 @@ LocksExclusiveInv ==
 (* Without it: a message is applied to the wrong attempt, or a rank waits  *)
 (* for its own answer.                                                     *)
 AttemptsInv ==
-    \A r \in Up_ :
+    \A r \in Servers(mds) :
         LET m == mds[r]
             tids == {m.exports[d].tid : d \in DOMAIN m.exports}
         IN /\ tids \subseteq 1..m.lastTid /\ Cardinality(tids) = Cardinality(DOMAIN m.exports)
@@ -102,7 +99,7 @@ AttemptsInv ==
 (* Without it: a request uses a trimmed object, or the wrong subtree is    *)
 (* queued again.                                                           *)
 ReferencesInv ==
-    \A r \in Up_ :
+    \A r \in Servers(mds) :
         LET m == mds[r]
             q == m.exportQueue
         IN /\ \A d \in Dirs : (KeepsDirfrag(m, d) => d \in Held(m)) /\ (KeepsInode(m, d) => d \in DOMAIN m.inodes)
@@ -118,7 +115,7 @@ ReferencesInv ==
 (* entry. The dirfrag of every pending EImportStart is cached.             *)
 (* Without it: deferred work is never done, or uses a trimmed object.      *)
 DeferredInv ==
-    \A r \in Up_ :
+    \A r \in Servers(mds) :
         LET m == mds[r]
             opens(entry, c) ==
                 IF entry.kind = "ESession" THEN entry.open /\ entry.client = c
@@ -137,7 +134,7 @@ DeferredInv ==
 (* Without it: a session can never be closed, and its client never         *)
 (* evicted.                                                                *)
 SessionsAccountedInv ==
-    \A r \in Up_ :
+    \A r \in Servers(mds) :
         LET m == mds[r]
             logging == {i \in DOMAIN m.journal : m.journal[i].kind = "EImportStart"}
             opening == {i \in DOMAIN m.journal : m.journal[i].kind \in {"ESessions", "ERejoinSessions"}}
@@ -155,7 +152,7 @@ SessionsAccountedInv ==
 (* Without it: too many exports run at the same time, or no export starts  *)
 (* again.                                                                  *)
 QueueAccountedInv ==
-    \A r \in Up_ :
+    \A r \in Servers(mds) :
         LET m == mds[r]
             q == m.exportQueue
             locking == ExportsOf(m, {"LOCKING"})
@@ -176,7 +173,7 @@ QueueAccountedInv ==
 (* Without it: a queued export waits until an unrelated event processes    *)
 (* the queue.                                                              *)
 QueueMovesInv ==
-    \A r \in Up_ :
+    \A r \in Servers(mds) :
         mds[r].exports = Empty /\ ~(ResumeAfterCancel /\ Degraded(mds[r])) =>
             mds[r].exportQueue.entries = <<>> \/ ~Admits(mds[r].exportQueue)
 
@@ -184,5 +181,5 @@ QueueMovesInv ==
 (* subtree map, as the migrator's audit requires.                          *)
 (* Without it: the audit that Ceph Nautilus runs at the end of an export   *)
 (* crashes the server.                                                     *)
-AuditInv == \A r \in Up_ : Audit(mds[r])
+AuditInv == \A r \in Servers(mds) : Audit(mds[r])
 =============================================================================

@@ -3,9 +3,7 @@
 (* Clients and ranks agree on sessions and caps.                           *)
 (***************************************************************************)
 EXTENDS PropertiesOfQuiescence
-
-(* The ranks that serve. A recovering rank does not know its subtrees yet. *)
-LOCAL Up_ == {r \in Ranks : ~mds[r].halted /\ State(mds[r]) \in Serving}
+LOCAL INSTANCE PropertyPhases
 
 (* The ranks that issued caps in d as replica holders in the initial       *)
 (* state.                                                                  *)
@@ -36,13 +34,13 @@ LOCAL LogsCapsOn(m, d) == \E i \in DOMAIN m.journal : m.journal[i].kind = "ESess
 CapsInv ==
     Quiet =>
         \A c \in Clients : \A d \in {d \in Dirs : FirstIssuers(c, d) # {}} :
-            IsMounted(clients[c]) /\ (\A r \in Up_ : ~IsToldLater(mds[r], c)) =>
+            IsMounted(clients[c]) /\ (\A r \in Servers(mds) : ~IsToldLater(mds[r], c)) =>
             LET known == IF d \in DOMAIN clients[c].caps THEN clients[c].caps[d] ELSE Empty
-                issuers == {r \in Up_ : c \in DOMAIN CapsOn(mds[r], d)}
+                issuers == {r \in Servers(mds) : c \in DOMAIN CapsOn(mds[r], d)}
                 agrees(r) ==
                     LET cap == CapsOn(mds[r], d)[c]
                     IN /\ d \in Held(mds[r])
-                       /\ cap.importing => \E q \in Up_ \ {r} : LogsCapsOn(mds[q], d)
+                       /\ cap.importing => \E q \in Servers(mds) \ {r} : LogsCapsOn(mds[q], d)
                        /\ mds[r].cache[d].auth \/ r \in OnReplica(d)
                        /\ cap.capId = known[r].capId /\ cap.mseq = known[r].mseq
             IN /\ Cardinality(issuers \ OnReplica(d)) <= 1
@@ -82,7 +80,7 @@ LOCAL LogsImportFor(m, c) ==
 (* minutes.                                                                *)
 SessionsAgreeInv ==
     Quiet =>
-        \A c \in {c \in Clients : IsMounted(clients[c])} : \A r \in Up_ :
+        \A c \in {c \in Clients : IsMounted(clients[c])} : \A r \in Servers(mds) :
             HasSession(mds[r], c) /\ Sessions(mds[r])[c].state = "open" /\ ~LogsImportFor(mds[r], c) =>
                 /\ Sessions(mds[r])[c].outbox = <<>>
                 /\ r \in DOMAIN clients[c].sessions /\ clients[c].sessions[r] = "open"
@@ -105,7 +103,7 @@ UnmountInv ==
 (* while an import marks the session.                                      *)
 (* Without it: an evicted client keeps its caps, and other clients wait    *)
 (* for them.                                                               *)
-BlacklistInv == \A r \in Up_ : \A c \in Blacklist(mds[r]) : ~IsKillable(mds[r], c)
+BlacklistInv == \A r \in Servers(mds) : \A c \in Blacklist(mds[r]) : ~IsKillable(mds[r], c)
 
 LOCAL SessionsIn(m, state) == {c \in DOMAIN Sessions(m) : Sessions(m)[c].state = state}
 

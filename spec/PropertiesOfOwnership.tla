@@ -7,20 +7,17 @@
 EXTENDS Owing
 LOCAL INSTANCE PropertyPhases
 
-(* The ranks that serve. A recovering rank does not know its subtrees yet. *)
-LOCAL Up_ == {r \in Ranks : ~mds[r].halted /\ State(mds[r]) \in Serving}
-
 (* At most one rank considers itself the sole authority of a dirfrag.      *)
 (* Without it: two servers answer for one directory.                       *)
 SingleOwnerInv ==
-    \A d \in Dirs : Cardinality({r \in Up_ : d \in Held(mds[r]) /\ AuthorityOf(mds[r], d) = Sole(r)}) <= 1
+    \A d \in Dirs : Cardinality({r \in Servers(mds) : d \in Held(mds[r]) /\ AuthorityOf(mds[r], d) = Sole(r)}) <= 1
 
 (* At most one rank may change a dirfrag. A rank may do so if it has the   *)
 (* auth bit and has not frozen the dirfrag.                                *)
 (* Without it: two servers change one directory.                           *)
 SingleWriterInv ==
     \A d \in Dirs :
-        Cardinality({r \in Up_ : d \in Held(mds[r]) /\ mds[r].cache[d].auth /\ ~IsFrozen(mds[r], d)}) <= 1
+        Cardinality({r \in Servers(mds) : d \in Held(mds[r]) /\ mds[r].cache[d].auth /\ ~IsFrozen(mds[r], d)}) <= 1
 
 (* Every dirfrag is in the durable journal of some rank.                   *)
 (* Without it: after a crash of all ranks nobody owns the directory.       *)
@@ -48,7 +45,7 @@ SingleCandidateInv == \A d \in Dirs : Claims(d, "owned") = {} => Cardinality(Cla
 (* import is in progress.                                                  *)
 (* Without it: a rank recovers with different subtrees than it had.        *)
 JournalAuthInv ==
-    \A r \in Up_ :
+    \A r \in Servers(mds) :
         LET m == mds[r]
             replayed == Replayed(m).durable
             mine == {d \in Held(m) : AuthorityOf(m, d)[1] = r}

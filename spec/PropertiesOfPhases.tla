@@ -7,15 +7,12 @@
 EXTENDS Owing
 LOCAL INSTANCE PropertyPhases
 
-(* The ranks that serve. A recovering rank does not know its subtrees yet. *)
-LOCAL Up_ == {r \in Ranks : ~mds[r].halted /\ State(mds[r]) \in Serving}
-
 (* A rank has the auth bit of a dirfrag exactly if the authority pair      *)
 (* names the rank first, or the rank has yet to finish exporting the       *)
 (* dirfrag.                                                                *)
 (* Without it: a rank changes a directory that it has exported.            *)
 AuthBitInv ==
-    \A r \in Up_ :
+    \A r \in Servers(mds) :
         LET m == mds[r]
             leaving == ExportsOf(m, {"LOGGINGFINISH", "NOTIFYING"})
         IN \A d \in Held(m) :
@@ -25,7 +22,7 @@ AuthBitInv ==
 (* migration.                                                              *)
 (* Without it: requests are sent to the wrong server.                      *)
 DirAuthByPhaseInv ==
-    \A r \in Up_ :
+    \A r \in Servers(mds) :
         LET m == mds[r]
             is(d, a, b) == d \in Held(m) /\ m.cache[d].dirAuth = <<a, b>>
             of(d, a) == d \in Held(m) /\ AuthorityOf(m, d) = Sole(a)
@@ -44,9 +41,9 @@ DirAuthByPhaseInv ==
 (* exporter's last message.                                                *)
 (* Without it: a request changes data that have already been sent.         *)
 FrozenUntouchedInv ==
-    \A r \in Up_ : \A d \in ExportsOf(mds[r], Late) :
+    \A r \in Servers(mds) : \A d \in ExportsOf(mds[r], Late) :
         /\ IsFrozenRoot(mds[r], d)
-        /\ \A q \in Up_ :
+        /\ \A q \in Servers(mds) :
             \/ mds[q].clientPins \cap Region(mds[r], d) = {}
             \/ mds[r].exports[d].state = "NOTIFYING" /\ mds[q].map.state[r] = "failed"
 
@@ -54,14 +51,14 @@ FrozenUntouchedInv ==
 (* Without it: an operation relies on a dirfrag that is migrating to       *)
 (* another rank.                                                           *)
 FrozenUnpinnedInv ==
-    \A r \in Up_ : \A d \in Held(mds[r]) : IsFrozen(mds[r], d) => mds[r].cache[d].authPins = 0
+    \A r \in Servers(mds) : \A d \in Held(mds[r]) : IsFrozen(mds[r], d) => mds[r].cache[d].authPins = 0
 
 (* An export leaves LOCKING only after the dentry of its directory is      *)
 (* committed.                                                              *)
 (* Without it: the importer journals a directory whose creation the        *)
 (* exporter loses in a crash.                                              *)
 CommittedExportInv ==
-    \A r \in Up_ : mds[r].uncommitted \cap DOMAIN mds[r].exports \subseteq ExportsOf(mds[r], {"LOCKING"})
+    \A r \in Servers(mds) : mds[r].uncommitted \cap DOMAIN mds[r].exports \subseteq ExportsOf(mds[r], {"LOCKING"})
 
 (* Whether exactly one export has begun, and nothing interferes with it.   *)
 LOCAL Undisturbed ==

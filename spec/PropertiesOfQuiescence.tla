@@ -4,9 +4,7 @@
 (* quiescent state all ranks agree.                                        *)
 (***************************************************************************)
 EXTENDS Owing
-
-(* The ranks that serve. A recovering rank does not know its subtrees yet. *)
-LOCAL Up_ == {r \in Ranks : ~mds[r].halted /\ State(mds[r]) \in Serving}
+LOCAL INSTANCE PropertyPhases
 
 (* Whether no rank is halted, failed, recovering or waiting to boot. *)
 LOCAL Whole ==
@@ -21,9 +19,9 @@ Quiet ==
     /\ \A p \in Ranks, q \in Ranks : net[p][q] = <<>>
     /\ \A r \in Ranks : maps[r] = <<>>
     /\ Whole
-    /\ \A r \in Ranks \ Up_ : mds[r].assertion = ""
-    /\ \A r \in Up_ : mds[r].exports = Empty /\ mds[r].imports = Empty /\ mds[r].contexts = <<>>
-    /\ \A r \in Up_ : mds[r].remoteRequests = NoRequests
+    /\ \A r \in Ranks \ Servers(mds) : mds[r].assertion = ""
+    /\ \A r \in Servers(mds) : mds[r].exports = Empty /\ mds[r].imports = Empty /\ mds[r].contexts = <<>>
+    /\ \A r \in Servers(mds) : mds[r].remoteRequests = NoRequests
     /\ \A c \in Clients, r \in Ranks :
            calls[c][r].down = <<>> /\ (calls[c][r].up = <<>> \/ State(mds[r]) = "stopped")
 
@@ -32,12 +30,12 @@ Quiet ==
 LOCAL Stranded ==
     /\ \E r \in Ranks : mds[r].halted \/ monitor.map.state[r] = "failed"
     /\ SomeIn(monitor.map, Recovering) => SomeIn(monitor.map, {"failed"})
-    /\ \A r \in Up_ : mds[r].exports = Empty /\ DOMAIN mds[r].imports \subseteq DOMAIN mds[r].ambiguousImports
+    /\ \A r \in Servers(mds) : mds[r].exports = Empty /\ DOMAIN mds[r].imports \subseteq DOMAIN mds[r].ambiguousImports
 
 (* Whether mds_inject_migrator_session_race makes an import wait for a     *)
 (* client.                                                                 *)
 LOCAL Injected ==
-    \E r \in Up_ : \E d \in DOMAIN mds[r].imports :
+    \E r \in Servers(mds) : \E d \in DOMAIN mds[r].imports :
         mds[r].imports[d].state = "PREPPED" /\ Waits(mds[r], "Connection", d)
 
 (* When no fair action is enabled, the system is quiescent: no migration,  *)
@@ -55,7 +53,7 @@ RestInv == (Alive /\ ~Owes) => (Quiet \/ Stranded \/ Injected)
 (* in the next pass, of which the model has only a few.                    *)
 (* Without it: a rank never stops.                                         *)
 StopEndsInv ==
-    \A r \in Up_ :
+    \A r \in Servers(mds) :
         (State(mds[r]) = "stopping" /\ Quiet /\ Alive /\ ~Owes) =>
             \E d \in Held(mds[r]) : MayDrain(mds[r], d) \/ MayTrimEmptyImport(mds[r], d)
 
@@ -64,17 +62,17 @@ StopEndsInv ==
 (* Without it: nobody serves a directory.                                  *)
 QuietOwnerInv ==
     Quiet =>
-        /\ \A d \in Dirs : \E r \in Up_ : d \in Held(mds[r]) /\ AuthorityOf(mds[r], d) = Sole(r)
-        /\ \A r \in Up_ : \A d \in Held(mds[r]) : mds[r].cache[d].freeze = NoDir
+        /\ \A d \in Dirs : \E r \in Servers(mds) : d \in Held(mds[r]) /\ AuthorityOf(mds[r], d) = Sole(r)
+        /\ \A r \in Servers(mds) : \A d \in Held(mds[r]) : mds[r].cache[d].freeze = NoDir
 
 (* In a quiescent state, every rank that caches a dirfrag knows its owner. *)
 (* Without it: requests are sent to the wrong server forever.              *)
 QuietViewInv ==
     Quiet =>
-        \A d \in Dirs : \A q \in Up_ : d \in Held(mds[q]) =>
+        \A d \in Dirs : \A q \in Servers(mds) : d \in Held(mds[q]) =>
             LET auth == AuthorityOf(mds[q], d)
             IN /\ ~IsAmbiguous(auth)
-               /\ auth[1] \in Up_
+               /\ auth[1] \in Servers(mds)
                /\ d \in Held(mds[auth[1]]) /\ mds[auth[1]].cache[d].auth
 
 (* In a quiescent state, no subtree root has the same authority as its     *)
@@ -83,7 +81,7 @@ QuietViewInv ==
 (* Without it: the subtree map grows with every migration.                 *)
 QuietSubtreesInv ==
     Quiet =>
-        \A r \in Up_ : \A d \in Held(mds[r]) \ {Root} :
+        \A r \in Servers(mds) : \A d \in Held(mds[r]) \ {Root} :
             mds[r].cache[d].dirAuth = InodeAuthority(mds[r], d) =>
                 /\ Tree.settings.thrashExports \/ mds[r].cache[d].auth
                 /\ "AUXSUBTREE" \in mds[r].cache[d].state
@@ -97,10 +95,10 @@ MayHaveRestarted(m) == MaxRestarts > 0 /\ m.incarnation > 1
 (* Without it: a replica holder is not notified when the subtree migrates, *)
 (* or a lock waits forever for a rank that holds no replica.               *)
 ReplicaMapInv ==
-    LET listed(r, d) == DOMAIN mds[r].cache[d].replicas \cap Up_
-        holders(r, d) == {q \in Up_ \ {r} : d \in Held(mds[q])}
+    LET listed(r, d) == DOMAIN mds[r].cache[d].replicas \cap Servers(mds)
+        holders(r, d) == {q \in Servers(mds) \ {r} : d \in Held(mds[q])}
     IN Quiet =>
-        \A d \in Dirs : \A r \in Up_ : d \in Held(mds[r]) /\ mds[r].cache[d].auth =>
+        \A d \in Dirs : \A r \in Servers(mds) : d \in Held(mds[r]) /\ mds[r].cache[d].auth =>
             listed(r, d) = holders(r, d)
 
 (* In a quiescent state, each replica has the nonce (version number) that  *)
@@ -109,7 +107,7 @@ ReplicaMapInv ==
 (* and can never trim the dirfrag.                                         *)
 NoncesInv ==
     Quiet =>
-        \A r \in Up_, q \in Up_ : \A d \in Held(mds[r]) \cap Held(mds[q]) :
+        \A r \in Servers(mds), q \in Servers(mds) : \A d \in Held(mds[r]) \cap Held(mds[q]) :
             LET replicas == mds[r].cache[d].replicas
             IN q \in DOMAIN replicas => replicas[q] = mds[q].cache[d].nonce
 
@@ -121,7 +119,7 @@ NoncesInv ==
 (* or an inode stays pinned forever.                                       *)
 QuietRecoveryInv ==
     Quiet =>
-        \A r \in Up_ :
+        \A r \in Servers(mds) :
             LET recovery == mds[r].recovery
                 sessions == mds[r].sessionMap
             IN /\ recovery.resolveGather = {} /\ recovery.rejoinGather = {}
@@ -136,14 +134,14 @@ QuietRecoveryInv ==
 (* rank has a waiter.                                                      *)
 (* Without it: a request or a look-up is never answered.                   *)
 WaitersInv ==
-    \A r \in Up_ : (mds[r].waiting # <<>> /\ Quiet /\ Alive) => Owes
+    \A r \in Servers(mds) : (mds[r].waiting # <<>> /\ Quiet /\ Alive) => Owes
 
 (* In a quiescent state, no replica map lists a rank that has stopped.     *)
 (* Without it: a lock waits forever for the stopped rank's answer, and     *)
 (* clients hang.                                                           *)
 StoppedReplicasInv ==
     Quiet =>
-        \A r \in Up_ : \A d \in Held(mds[r]) : \A q \in DOMAIN mds[r].cache[d].replicas :
+        \A r \in Servers(mds) : \A d \in Held(mds[r]) : \A q \in DOMAIN mds[r].cache[d].replicas :
             mds[r].map.state[q] # "stopped"
 
 (* Whether r has begun the only export so far, and nothing can have        *)

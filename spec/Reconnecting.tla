@@ -8,6 +8,7 @@
 (* sessions for their clients before it answers.                           *)
 (***************************************************************************)
 EXTENDS Freezing, Sessions, SnapTable
+LOCAL Msg == INSTANCE MdsMessages
 
 (* The session map after replay: every session in the journal is open,     *)
 (* whether or not its client knows of it.                                  *)
@@ -18,7 +19,7 @@ ReplayedSessions(durable) ==
 (* Asks all clients to reconnect (Server::reconnect_clients). In Ceph the  *)
 (* clients learn this from the map.                                        *)
 ReconnectClients(t) ==
-    LET call(x, c) == Announce(x, c, [type |-> "Reconnect", instance |-> t.mds.incarnation])
+    LET call(x, c) == Announce(x, c, Msg!Reconnect(t.mds.incarnation))
     IN FoldClients(call, [t EXCEPT !.mds.sessionMap.reconnectGather = DOMAIN Sessions(t.mds)], Clients)
 
 (* Stops waiting for client c.                                             *)
@@ -41,10 +42,10 @@ LOCAL Back(t, c, message) ==
         noted == FoldDown(note, t, DOMAIN message.caps)
         raised == [noted EXCEPT !.mds.sessionMap.lastCapId = CHOOSE x \in ids : \A y \in ids : y <= x,
                                 !.mds.sessionMap.rejoin.clients = @ \cup {c}]
-    IN ReconnectGathered(Announce(raised, c, [type |-> "SessionOpen"]), c)
+    IN ReconnectGathered(Announce(raised, c, Msg!SessionOpen), c)
 
 LOCAL Deny(t, c) ==
-    LET closed == Announce(t, c, [type |-> "SessionClose"])
+    LET closed == Announce(t, c, Msg!SessionClose)
     IN Then(closed, LAMBDA x : IF ~Reef /\ MayFindIdle(x.mds, c) /\ Sessions(x.mds)[c].importing = 0
                                THEN LogEnd(x, c, "killing") ELSE x)
 
@@ -70,8 +71,7 @@ LOCAL Reopen(t, c) ==
 LOCAL Readmit(t, c, caps) ==
     LET issued(d) == c \in DOMAIN CapsOn(t.mds, d) /\ ~CapsOn(t.mds, d)[c].importing
         previous == [capId |-> 0, seq |-> 0, mseq |-> 0, rank |-> t.mds.rank, instance |-> t.mds.incarnation - 1]
-        revoke(x, d) ==
-            TellCounted(x, c, [type |-> "CapExport", dir |-> d, capId |-> caps[d], mseq |-> 0, peer |-> previous])
+        revoke(x, d) == TellCounted(x, c, Msg!CapExport(d, caps[d], 0, previous))
     IN FoldDown(revoke, Reopen(t, c), {d \in DOMAIN caps : ~issued(d)})
 
 LOCAL HandleReconnect(t, c, message) ==
@@ -125,14 +125,14 @@ LOCAL Reclaim(t, d, c, capId) ==
     IN IF c \in DOMAIN caps THEN WithCaps(t, d, [caps EXCEPT ![c].seq = @ + 1])
        ELSE [WithCaps(t, d, Put(caps, c, fresh)) EXCEPT !.mds.sessionMap.lastCapId = @ + 1]
 
-LOCAL Forget(t, d) == [t EXCEPT !.mds.sessionMap.reconnected = Drop(@, {d})]
+LOCAL ForgetReconnected(t, d) == [t EXCEPT !.mds.sessionMap.reconnected = Drop(@, {d})]
 
 (* Recreates the reconnected caps on the dirfrags `own`, which this rank   *)
 (* owns (Server::handle_client_reconnect). The clients get no message.     *)
 ReconnectCaps(t, own) ==
     LET reconnected == t.mds.sessionMap.reconnected
         one(x, d) == LET next(y, c) == Reclaim(y, d, c, reconnected[d][c])
-                     IN Forget(FoldClients(next, x, DOMAIN reconnected[d]), d)
+                     IN ForgetReconnected(FoldClients(next, x, DOMAIN reconnected[d]), d)
     IN FoldDown(one, t, DOMAIN reconnected \cap own)
 
 (***************************************************************************)
@@ -150,8 +150,7 @@ LOCAL Unissued(m, d) ==
 ReissueCaps(r) ==
     LET m == mds[r]
         dirs == {d \in DOMAIN m.sessionMap.caps \cap Held(m) : CanAuthPin(m, d) /\ Unissued(m, d) # {}}
-        grant(x, d, c) == TellCounted([x EXCEPT !.mds.sessionMap.caps[d][c].seq = 1], c,
-                                      [type |-> "CapGrant", dir |-> d, seq |-> 1])
+        grant(x, d, c) == TellCounted([x EXCEPT !.mds.sessionMap.caps[d][c].seq = 1], c, Msg!CapGrant(d, 1))
         in(x, d) == LET next(y, c) == grant(y, d, c) IN FoldClients(next, x, Unissued(m, d))
     IN /\ dirs # {}
        /\ ServesClients(r)
@@ -191,8 +190,7 @@ LOCAL ImportCap(t, d, c, from, capId) ==
         peer == [capId |-> capId, seq |-> 0, mseq |-> 0, rank |-> from,
                  instance |-> t.mds.map.incarnation[from]]
     IN TellCounted(WithCaps(made, d, Put(CapsOn(made.mds, d), c, sent)), c,
-                   [type |-> "CapImport", dir |-> d, capId |-> sent.capId, seq |-> sent.seq,
-                    mseq |-> sent.mseq, peer |-> peer, release |-> FALSE])
+                   Msg!CapImport(d, sent.capId, sent.seq, sent.mseq, peer, FALSE))
 
 ImportRejoinedCaps(t, imports, met) ==
     LET one(x, d, c) == LET next(y, q) == ImportCap(y, d, c, q, imports[d][c][q])
@@ -225,10 +223,9 @@ ExportRejoinedCaps(t, to, imported) ==
     LET reconnected == t.mds.sessionMap.reconnected
         peer(i) == [capId |-> i.capId, seq |-> i.issueSeq, mseq |-> i.mseq,
                     rank |-> IF i.capId = 0 THEN NoRank ELSE to, instance |-> i.instance]
-        tell(x, d, c) == TellCounted(x, c, [type |-> "CapExport", dir |-> d, capId |-> reconnected[d][c],
-                                            mseq |-> 0, peer |-> peer(imported[d][c])])
+        tell(x, d, c) == TellCounted(x, c, Msg!CapExport(d, reconnected[d][c], 0, peer(imported[d][c])))
         one(x, d) == LET next(y, c) == tell(y, d, c)
-                     IN Forget(FoldClients(next, x, DOMAIN imported[d]), d)
+                     IN ForgetReconnected(FoldClients(next, x, DOMAIN imported[d]), d)
         sent(d) == d \in DOMAIN reconnected /\ DOMAIN imported[d] = DOMAIN reconnected[d]
         expected == Check(t, \A d \in DOMAIN imported : sent(d), "HandleCacheRejoinAckCaps")
     IN FoldDown(one, expected, DOMAIN imported)

@@ -7,6 +7,7 @@
 (* their nonces.                                                           *)
 (***************************************************************************)
 EXTENDS Discovery, Opening
+LOCAL Msg == INSTANCE MdsMessages
 
 LOCAL Own(m) == {d \in Held(m) : m.cache[d].auth}
 
@@ -70,9 +71,8 @@ LOCAL RejoinMaybeDone(t) ==
 (* get a cap.                                                              *)
 LOCAL SendAcks(t, to, imports, met) ==
     LET imported == ImportRejoinedCaps(t, imports, met)
-        ack(q) == [type |-> "MMDSCacheRejoinAck", epoch |-> 0, sender |-> 0, receiver |-> 0,
-                   dirs |-> [d \in ReplicatedAt(t.mds, q) |-> t.mds.cache[d].replicas[q]],
-                   imported |-> RejoinedCaps(imported.mds, imports, q, met)]
+        ack(q) == Msg!MMDSCacheRejoinAck([d \in ReplicatedAt(t.mds, q) |-> t.mds.cache[d].replicas[q]],
+                                         RejoinedCaps(imported.mds, imports, q, met))
         send(x, q) == Send(x, q, ack(q))
     IN FoldRanks(send, imported, to)
 
@@ -131,9 +131,8 @@ LOCAL CheckSubtrees(t) ==
 
 LOCAL Rejoin(m, q, strong) ==
     LET theirs == {d \in Held(m) \ Own(m) : AuthorityOf(m, d) = Sole(q)}
-    IN [type |-> "MMDSCacheRejoin", epoch |-> 0, sender |-> 0, receiver |-> 0, strong |-> strong,
-        dirs |-> [d \in theirs |-> IF strong THEN m.cache[d].nonce ELSE 0],
-        caps |-> IF strong THEN Empty ELSE CapExports(m, theirs \cup FoundAt(m, q))]
+    IN Msg!MMDSCacheRejoin(strong, [d \in theirs |-> IF strong THEN m.cache[d].nonce ELSE 0],
+                           IF strong THEN Empty ELSE CapExports(m, theirs \cup FoundAt(m, q)))
 
 LOCAL SendRejoin(t, q) ==
     LET sent == [t EXCEPT !.mds.recovery.rejoinSent = @ \cup {q},
@@ -181,7 +180,7 @@ HandleOpenInoReply(r, p) == /\ Receive(r, p, "MMDSOpenInoReply", TakeOpenInoRepl
 (* and removes that rank from its other replica maps. A rank in rejoin     *)
 (* learns from all other ranks which replicas they hold.                   *)
 (***************************************************************************)
-LOCAL Strike(t, S, from) ==
+LOCAL UnlistAll(t, S, from) ==
     LET strike(x, d) == [x EXCEPT !.mds.cache[d].replicas = Drop(@, {from})] IN FoldDown(strike, t, S)
 
 LOCAL ClientsOf(caps) == UNION {DOMAIN caps[d] : d \in DOMAIN caps}
@@ -198,7 +197,7 @@ LOCAL Opened(m) == {c \in Met(m) : Sessions(m)[c].state \in {"open", "stale"}}
 (* Records the rejoin of rank `from`, and asserts that it was expected:    *)
 (* this rank must have seen `from` fail. A rank that was starting at that  *)
 (* time has not seen it.                                                   *)
-LOCAL Gathered(t, from) ==
+LOCAL NoteRejoin(t, from) ==
     Then(Check(t, from \in t.mds.recovery.rejoinGather, "HandleCacheRejoinGather"),
          LAMBDA x : [x EXCEPT !.mds.recovery.rejoinGather = @ \ {from}])
 
@@ -210,9 +209,9 @@ LOCAL NoteAnswer(t, to) ==
 
 LOCAL SurviveRejoin(t, from, message) ==
     LET declared == Own(t.mds) \cap DOMAIN message.dirs
-        struck == Strike(Replicate(t, declared, from), Own(t.mds) \ declared, from)
+        struck == UnlistAll(Replicate(t, declared, from), Own(t.mds) \ declared, from)
         caps == message.caps
-        gathered == Gathered(struck, from)
+        gathered == NoteRejoin(struck, from)
     IN IF OpenRejoinSessions /\ ~(ClientsOf(caps) \subseteq Opened(t.mds))
        THEN Then(gathered, LAMBDA x : OpenRejoinedSessions(NoteCaps(x, from, caps)))
        ELSE SendAcks(NoteAnswer(gathered, from), {from}, NoteCapImports(Empty, from, caps), Met(t.mds))
@@ -224,8 +223,8 @@ LOCAL GatherRejoin(t, from, message) ==
     LET declared == Own(t.mds) \cap DOMAIN message.dirs
         note(x, d) == [x EXCEPT !.mds.cache[d].replicas = Put(@, from, message.dirs[d])]
         told == IF message.strong THEN FoldDown(note, t, declared)
-                ELSE Replicate(Strike(t, Own(t.mds), from), declared, from)
-    IN Then(Gathered(NoteCaps(told, from, message.caps), from), LAMBDA x :
+                ELSE Replicate(UnlistAll(t, Own(t.mds), from), declared, from)
+    IN Then(NoteRejoin(NoteCaps(told, from, message.caps), from), LAMBDA x :
             IF x.mds.recovery.rejoinGather = {} /\ MayAnswer(x.mds) THEN RejoinGatherFinish(x) ELSE x)
 
 LOCAL HandleRejoin(t, from, message) ==

@@ -11,15 +11,12 @@
 (* export and keeps its pins until the answer arrives.                     *)
 (***************************************************************************)
 EXTENDS Freezing, Network, Repairing
+LOCAL Msg == INSTANCE MdsMessages
 
 LOCAL OwnerOf(m, x) == InodeAuthority(m, x)[1]
 
 (* The inodes that a request has pinned at other ranks. *)
 PinnedAfar(remote) == UNION {remote.pinned[q] : q \in DOMAIN remote.pinned}
-
-LOCAL ExportAuthPin(d, tid, wants) ==
-    [type |-> "MMDSExportAuthPin", epoch |-> 0, sender |-> 0, receiver |-> 0, dir |-> d, tid |-> tid,
-     wants |-> wants]
 
 (* Requests auth pins on the inodes `wanted` (Locker::acquire_locks). Each *)
 (* owner gets one message, which also repeats the pins that the request    *)
@@ -35,20 +32,16 @@ AskOwners(t, d, wanted) ==
                                  !.mds.exports[d].remote.waitingOnSlave = @ \cup {q}]
         ask(x, q) ==
             LET once == Check(x, q \notin e.remote.waitingOnSlave, "AcquireLocksWaiting")
-            IN Send(noted(once, q), q, ExportAuthPin(d, e.tid, wants(q)))
+            IN Send(noted(once, q), q, Msg!MMDSExportAuthPin(d, e.tid, wants(q)))
     IN FoldRanks(ask, Check(t, theirs, "AcquireLocksRemotePin"), {OwnerOf(m, x) : x \in wanted})
 
 ---------------------------------------------------------------------------
 (* The message that tells an owner that the request has ended. *)
 
-LOCAL ExportRequestFinish(d, tid) ==
-    [type |-> "MMDSExportRequestFinish", epoch |-> 0, sender |-> 0, receiver |-> 0, dir |-> d,
-     tid |-> tid]
-
 (* Releases the request's auth pins, locally and at every rank that has    *)
 (* answered (MDCache::request_cleanup).                                    *)
 RequestCleanup(t, d, tid, pins, remote) ==
-    AuthUnpinAll(SendAll(t, DOMAIN remote.pinned, ExportRequestFinish(d, tid)), pins)
+    AuthUnpinAll(SendAll(t, DOMAIN remote.pinned, Msg!MMDSExportRequestFinish(d, tid)), pins)
 
 (* Ends an export's request, or marks it as aborted if an answer is        *)
 (* missing (MDCache::request_kill).                                        *)
@@ -99,7 +92,7 @@ EndSlaveRequestsOf(t, who) ==
 (* several pins are refused, the first by name decides the reason; in      *)
 (* Ceph, the first by address does.                                        *)
 (***************************************************************************)
-LOCAL HandlePin(t, from, message) ==
+LOCAL HandleExportPin(t, from, message) ==
     LET m == t.mds
         has == Granted(m, from, message.tid)
         isHere == message.wants \subseteq DOMAIN m.inodes
@@ -110,21 +103,20 @@ LOCAL HandlePin(t, from, message) ==
         decided == IF fails THEN EndSlaveRequest(t, from, message.tid)
                    ELSE GrantAll(t, from, message.tid, message.wants \ has)
         answer ==
-            [type |-> "MMDSExportAuthPinAck", epoch |-> 0, sender |-> 0, receiver |-> 0,
-             dir |-> message.dir, tid |-> message.tid, pinned |-> Granted(decided.mds, from, message.tid),
-             wouldblock |-> blocks, readonly |-> m.readonly]
+            Msg!MMDSExportAuthPinAck(message.dir, message.tid, Granted(decided.mds, from, message.tid),
+                                     blocks, m.readonly)
     IN Send(decided, from, answer)
 
-HandleExportAuthPin(r, p) == /\ Receive(r, p, "MMDSExportAuthPin", HandlePin)
+HandleExportAuthPin(r, p) == /\ Receive(r, p, "MMDSExportAuthPin", HandleExportPin)
 
 (***************************************************************************)
 (* HandleExportRequestFinish(r, p)      WHO: authority                     *)
 (* CEPH: Server::handle_slave_request, MDCache::request_finish             *)
 (* The request of an export has ended, and the authority drops its pins.   *)
 (***************************************************************************)
-LOCAL HandleFinish(t, from, message) == EndSlaveRequest(t, from, message.tid)
+LOCAL HandleRequestFinish(t, from, message) == EndSlaveRequest(t, from, message.tid)
 
-HandleExportRequestFinish(r, p) == /\ Receive(r, p, "MMDSExportRequestFinish", HandleFinish)
+HandleExportRequestFinish(r, p) == /\ Receive(r, p, "MMDSExportRequestFinish", HandleRequestFinish)
 
 ---------------------------------------------------------------------------
 (* Stops waiting for the answer of the failed rank `who`                   *)

@@ -5,6 +5,7 @@
 (* ranks that have looked for its name.                                    *)
 (***************************************************************************)
 EXTENDS Discovery
+LOCAL Msg == INSTANCE MdsMessages
 
 LOCAL LookUp(d) == [kind |-> "EndLookUp", dir |-> d]
 
@@ -54,7 +55,7 @@ LOCAL IsNew(m, d) ==
 (***************************************************************************)
 SendDentryLink(r, d, p) ==
     LET m == mds[r]
-        link == [type |-> "MDentryLink", epoch |-> 0, sender |-> 0, receiver |-> 0, dir |-> d]
+        link == Msg!MDentryLink(d)
     IN /\ SpendOptional("mkdirs")
        /\ ServesClients(r)
        /\ IsNew(m, d)

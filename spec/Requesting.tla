@@ -9,6 +9,7 @@
 (* is dispatched again, and keeps its pin while it waits.                  *)
 (***************************************************************************)
 EXTENDS Freezing, Network, Repairing
+LOCAL Msg == INSTANCE MdsMessages
 
 (* Whether the topology allows a request at r that works in d and needs an *)
 (* auth pin in x.                                                          *)
@@ -33,8 +34,7 @@ BeginRequest(r, d, x) ==
        /\ MayWant(r, d, x)
        /\ d \in Held(m) /\ CanAuthPin(m, d)
        /\ x \in Held(m) /\ ~IsAmbiguous(owner) /\ owner[1] \in Ranks \ {r}
-       /\ Act(r, Send(pinned, owner[1], [type |-> "MMDSSlaveAuthPin", epoch |-> 0, sender |-> 0,
-                                          receiver |-> 0, dir |-> d, want |-> x]))
+       /\ Act(r, Send(pinned, owner[1], Msg!MMDSSlaveAuthPin(d, x)))
 
 (***************************************************************************)
 (* HandleSlaveAuthPin(r, p)      WHO: authority                            *)
@@ -48,8 +48,7 @@ LOCAL HandlePin(t, from, message) ==
         x == message.want
         root == FreezeRoot(m, x)
         mine == x \in Held(m) /\ m.cache[x].auth
-        answer == [type |-> "MMDSSlaveAuthPinAck", epoch |-> 0, sender |-> 0, receiver |-> 0,
-                   dir |-> message.dir, want |-> x]
+        answer == Msg!MMDSSlaveAuthPinAck(message.dir, x)
         counted(y) == [y EXCEPT !.mds.exports[root].remoteWaiters = TRUE]
         known == Check(t, IsFreezing(m, x) => root \in DOMAIN m.exports, "ExportFreezeIncNumWaiters")
         noted == Then(known, LAMBDA y : IF IsFreezing(m, x) THEN counted(y) ELSE y)
@@ -114,10 +113,10 @@ WaitWithPin(r, d, x) ==
 (* keeps waiting. Otherwise it drops its pin: it ends here or at another   *)
 (* rank, or meets a new freeze in progress.                                *)
 (***************************************************************************)
-LOCAL Retry(t, c) ==
+LOCAL RetryWaiting(t, c) ==
     IF IsKeptFrom(t.mds, c.want) THEN AwaitThaw(t, c.dir, c.want) ELSE EndRequest(t, c.dir)
 
-RetryRequest(r) == /\ RunContext(r, "RetryRequest", Retry)
+RetryRequest(r) == /\ RunContext(r, "RetryRequest", RetryWaiting)
 
 (* Ends the requests that wait for the failed or stopped rank `who`. In    *)
 (* Ceph they restart.                                                      *)

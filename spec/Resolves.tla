@@ -6,6 +6,7 @@
 (* message.                                                                *)
 (***************************************************************************)
 EXTENDS Authority
+LOCAL Msg == INSTANCE MdsMessages
 
 LOCAL Owns(m, d) == d \in Held(m) /\ AuthorityOf(m, d) = Sole(m.rank)
 
@@ -18,9 +19,7 @@ LOCAL ClaimBounds(m, d) ==
         ~Owns(m, b) /\ \A y \in (Path[b] \cap Below[d]) \ {b} : Owns(m, y)}
 
 LOCAL Resolve(m) ==
-    [type |-> "MMDSResolve", epoch |-> 0, sender |-> 0, receiver |-> 0,
-     subtrees |-> [d \in ClaimRoots(m) |-> ClaimBounds(m, d)],
-     ambiguousImports |-> m.ambiguousImports]
+    Msg!MMDSResolve([d \in ClaimRoots(m) |-> ClaimBounds(m, d)], m.ambiguousImports)
 
 (***************************************************************************)
 (* Sends the resolves, or delays them during a migration                   *)

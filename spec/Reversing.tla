@@ -8,9 +8,6 @@
 (***************************************************************************)
 EXTENDS Cancelling, Repairing, KillPoints, Sessions
 
-Pin(t, d, pin) == Then(t, LAMBDA x : [x EXCEPT !.mds.inodes[d] = @ \cup {pin}])
-Unpin(t, d, pin) == Then(t, LAMBDA x : [x EXCEPT !.mds.inodes[d] = @ \ {pin}])
-
 (* Whether the message belongs to the current attempt to import d. *)
 Attempt(m, d, from, message) ==
     /\ d \in DOMAIN m.imports

@@ -7,6 +7,7 @@
 (* being closed.                                                           *)
 (***************************************************************************)
 EXTENDS Network, Journal, Repairing
+LOCAL Msg == INSTANCE MdsMessages
 
 NewSession ==
     [state |-> "closed", stateSeq |-> 0, importing |-> 0, connected |-> FALSE, outbox |-> <<>>,
@@ -77,7 +78,7 @@ FlushSession(t, c, d, tid) ==
     LET session == Sessions(t.mds)[c]
         waiting == [t EXCEPT !.mds.sessionMap.sessions[c].flushes =
                        @ \cup {[seq |-> session.pushSeq, dir |-> d, tid |-> tid]}]
-    IN TellClient(waiting, c, [type |-> "FlushMsg", seq |-> session.pushSeq])
+    IN TellClient(waiting, c, Msg!FlushMsg(session.pushSeq))
 
 (* Whether a CapImport from a subtree migration is queued for the client.  *)
 (* The exporter has then directed the client here, so it will connect. A   *)
@@ -155,7 +156,7 @@ FinishForceOpenSessions(t, expected) ==
                 opened == WithSession(x, c, Enter(session, "open"))
             IN IF expected[c] = 0 THEN Check(x, session.state \in {"open", "stale"}, "FinishForceOpenSessionsState")
                ELSE IF session.stateSeq # expected[c] THEN x
-               ELSE TellClient(opened, c, [type |-> "SessionOpen"])
+               ELSE TellClient(opened, c, Msg!SessionOpen)
         next(x, c) == Then(x, LAMBDA y : finish(y, c))
     IN FoldClients(next, t, DOMAIN expected)
 
@@ -219,8 +220,7 @@ FinishImportedCaps(t, from, exports) ==
         one(x, d, c) ==
             LET e == exports[d][c]
                 cap == merged(CapsOn(x.mds, d)[c], e)
-                message == [type |-> "CapImport", dir |-> d, capId |-> cap.capId, seq |-> cap.seq,
-                            mseq |-> cap.mseq, peer |-> peer(e), release |-> FALSE]
+                message == Msg!CapImport(d, cap.capId, cap.seq, cap.mseq, peer(e), FALSE)
             IN IF c \notin DOMAIN CapsOn(x.mds, d) THEN Check(x, FALSE, "ImportFinishCap")
                ELSE TellCounted(WithCaps(x, d, Put(CapsOn(x.mds, d), c, cap)), c, message)
         in(x, d) == LET next(y, c) == one(y, d, c) IN FoldClients(next, x, DOMAIN exports[d])
@@ -241,8 +241,7 @@ FinishExportInodeCaps(t, d, to, imported) ==
         given == IF d \in DOMAIN imported THEN imported[d] ELSE Empty
         peer(i) == [capId |-> i.capId, seq |-> i.issueSeq, mseq |-> i.mseq,
                     rank |-> IF i.capId = 0 THEN NoRank ELSE to, instance |-> i.instance]
-        message(c) == [type |-> "CapExport", dir |-> d, capId |-> caps[c].capId, mseq |-> caps[c].mseq,
-                       peer |-> peer(given[c])]
+        message(c) == Msg!CapExport(d, caps[c].capId, caps[c].mseq, peer(given[c]))
         tell(x, c) ==
             IF c \notin DOMAIN given THEN Check(x, FALSE, "FinishExportInodeCapsPeer")
             ELSE TellCounted(x, c, message(c))
@@ -280,9 +279,9 @@ LOCAL OpenSession(t, c) ==
         dropped == Known(t.mds, c).state \in Opens \cup {"killing"} \/ State(t.mds) = "stopping"
     IN IF Known(t.mds, c).state = "stale" THEN WithSession(t, c, Enter(Known(t.mds, c), "open"))
        ELSE IF Reef /\ Known(t.mds, c).state = "open" /\ State(t.mds) # "stopping"
-       THEN TellClient(t, c, WithOptionalField([type |-> "SessionOpen"], "seq", Known(t.mds, c).pushSeq, 0))
+       THEN TellClient(t, c, WithOptionalField(Msg!SessionOpen, "seq", Known(t.mds, c).pushSeq, 0))
        ELSE IF dropped THEN t
-       ELSE IF c \in Blacklist(t.mds) THEN Announce(t, c, [type |-> "SessionClose"])
+       ELSE IF c \in Blacklist(t.mds) THEN Announce(t, c, Msg!SessionClose)
        ELSE Submit(opening, entry)
 
 LOCAL CloseSession(t, c, seq) ==
@@ -312,7 +311,7 @@ HandleClientSession(r, c) ==
 LOCAL FlushAgain(t, c) ==
     LET seqs == {f.seq : f \in Sessions(t.mds)[c].flushes}
         last == CHOOSE x \in seqs : \A y \in seqs : y <= x
-    IN IF seqs = {} THEN t ELSE TellClient(t, c, [type |-> "FlushMsg", seq |-> last])
+    IN IF seqs = {} THEN t ELSE TellClient(t, c, Msg!FlushMsg(last))
 
 LOCAL HandleConnection(t, c, message) ==
     LET accepted == Accept(t, c)
@@ -400,7 +399,7 @@ CloseForced(t, S) ==
 LOCAL RemoveSession(t, c) ==
     LET dirs == {d \in DOMAIN t.mds.sessionMap.caps : c \in DOMAIN t.mds.sessionMap.caps[d]}
         strike(x, d) == WithCaps(x, d, Drop(CapsOn(x.mds, d), {c}))
-        told == IF Sessions(t.mds)[c].state = "closing" THEN TellClient(t, c, [type |-> "SessionClose"]) ELSE t
+        told == IF Sessions(t.mds)[c].state = "closing" THEN TellClient(t, c, Msg!SessionClose) ELSE t
         struck == FoldDown(strike, told, dirs)
     IN [struck EXCEPT !.mds.sessionMap.sessions = Drop(@, {c})]
 
@@ -410,7 +409,7 @@ LOCAL Logged(t, entry) ==
         opened == WithSession(written, c, Enter(Sessions(t.mds)[c], "open"))
     IN IF ~HasSession(t.mds, c) THEN written
        ELSE IF Sessions(t.mds)[c].stateSeq # entry.stateSeq THEN written
-       ELSE IF entry.open THEN TellClient(opened, c, [type |-> "SessionOpen"])
+       ELSE IF entry.open THEN TellClient(opened, c, Msg!SessionOpen)
        ELSE RemoveSession(written, c)
 
 SessionLogged(r) == /\ Complete(r, {"ESession"}, Logged)

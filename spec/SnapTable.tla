@@ -7,6 +7,7 @@
 (* content for the table, and rank 0 answers itself at once.               *)
 (***************************************************************************)
 EXTENDS Resolves, Network
+LOCAL Msg == INSTANCE MdsMessages
 
 (***************************************************************************)
 (* A rank's wait for the table (SnapClient).                               *)
@@ -24,8 +25,7 @@ LOCAL WithSnapTable(t, table) == [t EXCEPT !.mds.recovery = WithOptionalField(@,
 (* in the model the rank reads it in its map.                              *)
 LOCAL QueryTable(t) ==
     IF t.mds.map.state[RootRank] \notin AtLeastResolve THEN t
-    ELSE Send(WithSnapTable(t, [SnapTableOf(t.mds) EXCEPT !.queries = @ + 1]), RootRank,
-              [type |-> "MMDSTableQuery", epoch |-> 0, sender |-> 0, receiver |-> 0])
+    ELSE Send(WithSnapTable(t, [SnapTableOf(t.mds) EXCEPT !.queries = @ + 1]), RootRank, Msg!MMDSTableQuery)
 
 (* Begins to wait for the table (SnapClient::sync).                        *)
 LOCAL SyncTable(t) ==
@@ -73,7 +73,7 @@ MaybeReconnectDone(t) ==
 (* Rank 0 sends the table.                                                 *)
 (***************************************************************************)
 LOCAL AnswerQuery(t, from, message) ==
-    Reply(t, from, message.sender, [type |-> "MMDSTableQueryReply", epoch |-> 0, sender |-> 0, receiver |-> 0])
+    Reply(t, from, message.sender, Msg!MMDSTableQueryReply)
 
 HandleTableQuery(r, p) == /\ Receive(r, p, "MMDSTableQuery", AnswerQuery)
 

@@ -6,6 +6,7 @@
 (* keeps no state for the snapshot itself.                                 *)
 (***************************************************************************)
 EXTENDS Freezing, Network, Repairing
+LOCAL Msg == INSTANCE MdsMessages
 
 LOCAL HasInodeAuthBit(m, d) == d # Root /\ d \in DOMAIN m.inodes /\ m.cache[Parent[d]].auth
 
@@ -20,7 +21,7 @@ LOCAL HasInodeAuthBit(m, d) == d # Root /\ d \in DOMAIN m.inodes /\ m.cache[Pare
 (***************************************************************************)
 SendSnapUpdate(r, d) ==
     LET m == mds[r]
-        update == [type |-> "MMDSSnapUpdate", epoch |-> 0, sender |-> 0, receiver |-> 0, dir |-> d]
+        update == Msg!MMDSSnapUpdate(d)
     IN /\ SpendOptional("snapshots")
        /\ ServesClients(r)
        /\ HasInodeAuthBit(m, d)

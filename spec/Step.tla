@@ -38,6 +38,14 @@ Check(t, condition, name) ==
 (* Requests another state from the monitor, as the rank's beacon does. *)
 AskFor(t, state) == Then(t, LAMBDA x : [x EXCEPT !.ask = state])
 
+(* Sets or clears a flag of the dirfrag d. *)
+Flag(t, d, flag) == Then(t, LAMBDA x : [x EXCEPT !.mds.cache[d].state = @ \cup {flag}])
+Unflag(t, d, flag) == Then(t, LAMBDA x : [x EXCEPT !.mds.cache[d].state = @ \ {flag}])
+
+(* Sets or clears a pin on the inode of d. *)
+Pin(t, d, pin) == Then(t, LAMBDA x : [x EXCEPT !.mds.inodes[d] = @ \cup {pin}])
+Unpin(t, d, pin) == Then(t, LAMBDA x : [x EXCEPT !.mds.inodes[d] = @ \ {pin}])
+
 ---------------------------------------------------------------------------
 (* Stamps a message with the map's epoch and the incarnations of its       *)
 (* sender and receiver, and sends it.                                      *)
@@ -98,7 +106,7 @@ Waits(m, on, d) == \E i \in DOMAIN m.waiting : m.waiting[i].on = on /\ d \in m.w
 
 (* Removes the dirfrags Met(w) from each waiter w, and queues the context  *)
 (* of each waiter that has no dirfrag left.                                *)
-LOCAL Strike(t, Met(_)) ==
+LOCAL Signal(t, Met(_)) ==
     LET struck(w) == [w EXCEPT !.dirs = @ \ Met(w)]
         after == [i \in DOMAIN t.mds.waiting |-> struck(t.mds.waiting[i])]
         ready == SelectSeq(after, LAMBDA w : w.dirs = {})
@@ -108,10 +116,10 @@ LOCAL Strike(t, Met(_)) ==
                       !.mds.contexts = @ \o [i \in DOMAIN ready |-> ready[i].context]])
 
 (* Signals the event `on` at d. *)
-Wake(t, on, d) == Strike(t, LAMBDA w : IF w.on = on THEN {d} ELSE {})
+Wake(t, on, d) == Signal(t, LAMBDA w : IF w.on = on THEN {d} ELSE {})
 
 (* Signals the event `on` at every dirfrag. *)
-WakeAll(t, on) == Strike(t, LAMBDA w : IF w.on = on THEN w.dirs ELSE {})
+WakeAll(t, on) == Signal(t, LAMBDA w : IF w.on = on THEN w.dirs ELSE {})
 
 (* The dirfrag in which Ceph stores a waiter. For a dentry, an inode or a  *)
 (* lock it is the parent of d.                                             *)
@@ -127,7 +135,7 @@ DeferToUnfreeze(t, d) ==
 (* Wakes all waiters on d and on the inodes in it (CDir::take_waiting with *)
 (* all flags).                                                             *)
 TakeWaiting(t, d) ==
-    Strike(t, LAMBDA w : IF w.on \in {"Map", "Active", "Connection"} THEN {} ELSE {x \in w.dirs : Site(w.on, x) = d})
+    Signal(t, LAMBDA w : IF w.on \in {"Map", "Active", "Connection"} THEN {} ELSE {x \in w.dirs : Site(w.on, x) = d})
 
 ---------------------------------------------------------------------------
 (* Whether the journal is closed, because the stopping rank has requested  *)

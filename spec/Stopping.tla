@@ -12,13 +12,13 @@ LOCAL Stopping(r) == State(mds[r]) = "stopping"
 
 (* The rank to which a stopping rank exports d: the owner of d's inode if  *)
 (* that rank is active, or else the owner of the root.                     *)
-LOCAL Home(m, d) ==
+LOCAL DrainTarget(m, d) ==
     LET owner == InodeAuthority(m, d)[1]
     IN IF owner >= 0 /\ m.map.state[owner] = "active" THEN owner ELSE RootRank
 
 (* Whether d is a subtree root that this rank owns and may export. *)
 MayDrain(m, d) ==
-    /\ m.cache[d].auth /\ m.cache[d].dirAuth = Sole(m.rank) /\ MayExport(m, d, Home(m, d))
+    /\ m.cache[d].auth /\ m.cache[d].dirAuth = Sole(m.rank) /\ MayExport(m, d, DrainTarget(m, d))
 
 LOCAL Drains(m) == {d \in Held(m) : MayDrain(m, d)}
 
@@ -30,7 +30,7 @@ LOCAL Drains(m) == {d \in Held(m) : MayDrain(m, d)}
 (***************************************************************************)
 ShutdownExport(r) ==
     LET m == mds[r]
-        queue(t, d) == Enqueue(t, d, Home(m, d))
+        queue(t, d) == Enqueue(t, d, DrainTarget(m, d))
     IN /\ Spend("drains")
        /\ Stopping(r) /\ Idle(r)
        /\ Drains(m) # {}

@@ -4,6 +4,7 @@
 (* subtree.                                                                *)
 (***************************************************************************)
 EXTENDS Importing, Emptying
+LOCAL Msg == INSTANCE MdsMessages
 
 (***************************************************************************)
 (* HandleExportDir(r, p)      WHO: importer      PREPPED -> LOGGINGSTART   *)
@@ -109,8 +110,7 @@ LOCAL LoggedStart(t, entry) ==
                               sessions |-> entry.sessions]], "ImportAcking")
         opened == FinishForceOpenSessions(acking, entry.sessions)
         capped == AddImportedCaps(opened, Admitted(e.peerExports, entry.sessions))
-        ack == [type |-> "MExportDirAck", epoch |-> 0, sender |-> 0, receiver |-> 0,
-                dir |-> d, tid |-> e.tid, imported |-> ImportedCaps(capped.mds, e.peerExports, entry.sessions)]
+        ack == Msg!MExportDirAck(d, e.tid, ImportedCaps(capped.mds, e.peerExports, entry.sessions))
         aborted == UnmarkReversed(FinishForceOpenSessions(durable, entry.sessions), entry.sessions)
     IN IF d \notin DOMAIN m.imports THEN aborted
        ELSE IF m.imports[d].state # "LOGGINGSTART" THEN aborted

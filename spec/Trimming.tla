@@ -5,10 +5,7 @@
 (* or defers that while the subtree is migrating.                          *)
 (***************************************************************************)
 EXTENDS Freezing, Network, Journal, Repairing
-
-LOCAL Expire(con, d, nonce) ==
-    [type |-> "MCacheExpire", epoch |-> 0, sender |-> 0, receiver |-> 0, container |-> con, dir |-> d,
-     nonce |-> nonce]
+LOCAL Msg == INSTANCE MdsMessages
 
 (* Whether a pending callback of the migrator keeps d in the cache: a      *)
 (* flush, a journal sync, or an import that is being journaled             *)
@@ -45,7 +42,7 @@ LOCAL SendExpire(t, con, d) ==
         silent == /\ auth[2] = m.rank /\ "IMPORTING" \in m.cache[con].state
                   /\ "ExpireWhileImporting" \notin Repairs
         to == IF silent THEN {} ELSE {auth[1], auth[2]} \ {m.rank, Unknown}
-    IN SendAll(t, {q \in to : TakesExpires(m, q)}, Expire(con, d, m.cache[d].nonce))
+    IN SendAll(t, {q \in to : TakesExpires(m, q)}, Msg!MCacheExpire(con, d, m.cache[d].nonce))
 
 LOCAL Remove(t, d) == [t EXCEPT !.mds.cache = Drop(@, {d})]
 
@@ -83,7 +80,7 @@ TrimInodeNow(t, d) ==
 (* Whether an expire for the subtree `con` must be deferred: this rank     *)
 (* lacks the auth bit, or exports the subtree and the sender already sees  *)
 (* an ambiguous authority.                                                 *)
-LOCAL Defers(m, con, from) ==
+LOCAL DefersExpire(m, con, from) ==
     LET e == m.exports[con]
     IN IF ~m.cache[con].auth THEN TRUE
        ELSE IF con \notin DOMAIN m.exports THEN FALSE
@@ -92,7 +89,7 @@ LOCAL Defers(m, con, from) ==
               [] e.state = "NOTIFYING" -> from \in e.notifyAckWaiting
               [] OTHER -> FALSE
 
-LOCAL Strike(t, from, message) ==
+LOCAL Unlist(t, from, message) ==
     LET d == message.dir
         replicas == t.mds.cache[d].replicas
         mine == d \in Held(t.mds) /\ t.mds.cache[d].auth
@@ -110,12 +107,12 @@ LOCAL HandleExpire(t, from, message) ==
     IN IF State(m) \notin AtLeastRejoin THEN t
        ELSE IF con \notin Held(m) THEN Check(t, IgnoreExpireOfReplica, "HandleCacheExpireContainer")
        ELSE IF IgnoreExpireOfReplica /\ ~m.cache[con].auth /\ ~IsFrozenRoot(m, con) THEN t
-       ELSE IF Defers(m, con, from)
+       ELSE IF DefersExpire(m, con, from)
        THEN Then(Check(t, IsFrozenRoot(m, con), "HandleCacheExpireFrozen"), LAMBDA x :
                 [x EXCEPT !.mds.delayedExpires = Put(@, con, Append(already, late))])
        ELSE IF con \in DOMAIN m.exports /\ m.exports[con].state = "NOTIFYING"
        THEN Check(t, FALSE, "HandleCacheExpireNotified")
-       ELSE Strike(t, from, message)
+       ELSE Unlist(t, from, message)
 
 (***************************************************************************)
 (* HandleCacheExpire(r, p)      WHO: authority                             *)

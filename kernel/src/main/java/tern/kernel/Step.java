@@ -221,7 +221,7 @@ public record Step(
 
   /// Queues the continuations whose wait is over. For each [Waiter], `met` returns the dirfrags at
   /// which the awaited condition has just occurred. These are removed from the waiter, whose wait
-  /// is over once it has no dirfrag left. TLA+: `Strike`.
+  /// is over once it has no dirfrag left. TLA+: `Signal`.
   private Step strike(Function<Waiter, TreeSet<Dir>> met) {
     if (mds.waiting().isEmpty()) {
       return this;

@@ -6,10 +6,14 @@ import io.vavr.collection.Array;
 import io.vavr.collection.TreeSet;
 import io.vavr.collection.Vector;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import tern.kernel.invariant.Guarantee;
+import tern.kernel.invariant.Invariants;
+import tern.kernel.invariant.Property;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Call;
 
@@ -21,8 +25,12 @@ final class SpecNamesTest {
       Pattern.compile("\\\\/ (?:\\\\E [^:]*: )?(\\w+)(?:\\(([^)]*)\\))?");
   private static final Pattern LAST_NAME = Pattern.compile("\"(\\w+)\"$");
 
-  private static String text(String module) throws IOException {
-    return Files.readString(SPEC.resolve(module + ".tla"));
+  private static String text(String module) {
+    try {
+      return Files.readString(SPEC.resolve(module + ".tla"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static String allText() throws IOException {
@@ -146,8 +154,60 @@ final class SpecNamesTest {
   }
 
   @Test
+  void theSpecAndTheKernelHaveTheSameGuarantees() {
+    var names = Vector.of("OneOwner", "NoLostUpdate", "NoAbort", "NoHang");
+    var definitions = names.map(it -> text("Guarantees").split(it + " ==\n", 2)[1]);
+    assertEquals(
+        Vector.of(Guarantee.values()).map(it -> TreeSet.ofAll(it.properties())),
+        definitions.map(it -> found("(\\w+(?:Inv|Prop))", it.split("\n\n|\n=", 2)[0])));
+  }
+
+  @Test
+  void aPropertyThatPreventsAHangOrALossChecksAGuarantee() {
+    var harm = Pattern.compile("forever|never|hang\\b|wait|cannot stop|no export starts|loses");
+    var missing =
+        Invariants.mustHold()
+            .filter(it -> harm.matcher(it.withoutIt()).find() && Guarantee.of(it.name()).isEmpty());
+    assertEquals(Vector.empty(), missing.map(Property::name));
+  }
+
+  /// Returns a module and all that it extends.
+  private static TreeSet<String> extended(String module) {
+    if (!Files.exists(SPEC.resolve(module + ".tla"))) {
+      return TreeSet.empty(); // a standard module
+    }
+    return found("(?m)^EXTENDS ((?:\\w+,\\s+)*\\w+)", text(module))
+        .flatMap(list -> Vector.of(list.split(",\\s+", -1)))
+        .flatMap(SpecNamesTest::extended)
+        .add(module);
+  }
+
+  private static Vector<String> defined(String prefix) {
+    var definition = Pattern.compile("(?m)^" + prefix + "(\\w+)(?:\\(.*\\))? ==(?! INSTANCE)");
+    return extended("Liveness")
+        .union(extended("Refinement"))
+        .toVector()
+        .flatMap(it -> definition.matcher(text(it)).results().map(r -> r.group(1)).toList());
+  }
+
+  @Test
+  void noNameOfTheSpecHasTwoDefinitions() {
+    var counts = defined("(?:LOCAL )?").groupBy(name -> name);
+    assertEquals(TreeSet.empty(), TreeSet.ofAll(counts.filterValues(it -> it.size() > 1).keySet()));
+  }
+
+  /// A user's module that extends the spec breaks if a name disappears, and may clash with a new one.
+  @Test
+  void theSpecExportsTheReleasedNames() throws IOException {
+    var released = TreeSet.ofAll(Files.readAllLines(Path.of("src/test/resources/spec-names.txt")));
+    var exported = TreeSet.ofAll(defined(""));
+    assertEquals(TreeSet.empty(), released.diff(exported), "no longer exported");
+    assertEquals(TreeSet.empty(), exported.diff(released), "newly exported");
+  }
+
+  @Test
   void everyTypeOfMessageOrCallKindOfContextAndKindOfEntryIsARecord() throws IOException {
-    assertEquals(found("type \\|-> \"(\\w+)\"", allText()), namesOf(Message.class).union(calls()));
+    assertEquals(found("type \\|-> \"(\\w+)\"", text("MdsMessages")), namesOf(Message.class).union(calls()));
     assertEquals(
         found("kind \\|-> \"(\\w+)\"", allText()),
         namesOf(Context.class).union(namesOf(Entry.class)));

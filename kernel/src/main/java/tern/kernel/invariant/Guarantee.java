@@ -5,7 +5,7 @@ import io.vavr.control.Option;
 import tern.kernel.Internal;
 
 /// A promise of the protocol to the users of a file system, with the properties that check it.
-/// Every other property checks bookkeeping, such as nonces and the numbers of caps.
+/// Every other property checks bookkeeping, such as the ids of caps.
 @Internal
 public enum Guarantee {
   ONE_OWNER(
@@ -37,6 +37,7 @@ public enum Guarantee {
       "QuietViewInv",
       "QuietRecoveryInv",
       "ReplicaMapInv",
+      "NoncesInv",
       "BlacklistInv",
       "PinsAccountedInv",
       "FlagsAccountedInv",

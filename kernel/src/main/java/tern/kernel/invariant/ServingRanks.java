@@ -4,7 +4,7 @@ import tern.kernel.Mds;
 
 /// The serving ranks: a rank serves if it has not halted, and is active or stopping in its own map.
 ///
-/// TLA+: `Up_`.
+/// TLA+: `Servers`.
 final class ServingRanks {
   private ServingRanks() {}
 

@@ -162,7 +162,7 @@ public record Recovery(
     return TreeSet.ofAll(openInos.filterValues(info -> info.owner().equals(q)).keySet());
   }
 
-  /// Returns a copy that no longer waits for the given ranks. TLA+: `Forget`.
+  /// Returns a copy that no longer waits for the given ranks. TLA+: `ForgetRanks`.
   Recovery without(TreeSet<Rank> gone) {
     return withRecoverySet(recoverySet.diff(gone))
         .withResolveGather(resolveGather.diff(gone))

@@ -146,7 +146,7 @@ public final class Shutdown {
   }
 
   /// Returns the rank to which a stopping rank exports `d`: the authority of its inode if that is
-  /// active, and otherwise rank 0. TLA+: `Home`.
+  /// active, and otherwise rank 0. TLA+: `DrainTarget`.
   private static Rank home(Tree tree, Mds m, Dir d) {
     var owner = Authority.inodeAuthority(tree, m, d).first();
     return owner.isSomebody() && m.map().stateOf(owner) == State.ACTIVE ? owner : Rank.ROOT;

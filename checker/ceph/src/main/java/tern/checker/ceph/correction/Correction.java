@@ -248,7 +248,7 @@ public enum Correction {
 
   FENCED_CLIENT(
       2,
-      "A recovering rank that owns a subtree must evict a silent client, and EvictionInv allows that. SpareForcedSessions applies only to other ranks, and closes the session.",
+      "A recovering rank that owns a subtree must evict a silent client. SpareForcedSessions applies only to other ranks, and closes the session.",
       "",
       "") {
     @Override
@@ -291,6 +291,59 @@ public enum Correction {
       "CapsInv, ClientCapsInv, QuietRecoveryInv, ReplicaMapInv, RestInv and StopEndsInv demand no more than Ceph promises.",
       "",
       "CapsInv QuietRecoveryInv ReplicaMapInv RestInv StopEndsInv") {
+    @Override
+    boolean concerns(Model model) {
+      return false;
+    }
+  },
+
+  RECORDED_EVICTION(3, "Every eviction of a live client violates EvictionInv. With SpareForcedSessions, a client without a session answers, and is not evicted.", "", "") {
+    @Override
+    boolean concerns(Model model) {
+      return model.bounds().failures() > 0 && !model.shape().clients().isEmpty();
+    }
+  },
+
+  FORMER_HOLDERS(3, "With DropStoppedReplicas, an importer takes over a serving holder of a replica only if that is a bystander.", "", "") {
+    @Override
+    boolean concerns(Model model) {
+      return model.shape().ranks() > 2 && model.repairs().contains(Repair.DropStoppedReplicas);
+    }
+  },
+
+  SPLIT_REPLICA(3, "With KeepFrozenRoot, a resolve may split a frozen replica into parts of the same owner.", "", "") {
+    @Override
+    boolean concerns(Model model) {
+      return model.bounds().failures() > 0 && model.repairs().contains(Repair.KeepFrozenRoot);
+    }
+  },
+
+  LATE_NOTIFY_ACK(3, "IgnoreAckForMissingDir also applies to a bystander's ack.", "", "") {
+    @Override
+    boolean concerns(Model model) {
+      return model.bounds().restarts() > 0 && model.repairs().contains(Repair.IgnoreAckForMissingDir);
+    }
+  },
+
+  RESTARTED_PEER(3, "With ForgetStopped, no rank waits for the rejoin ack of a rank that has stopped and started again.", "", "") {
+    @Override
+    boolean concerns(Model model) {
+      return model.bounds().restarts() > 0 && model.repairs().contains(Repair.ForgetStopped);
+    }
+  },
+
+  CANCELLED_FLUSH(3, "With FlushUnconnected, a failure or a stop cancels an export that waits for a client to connect.", "", "") {
+    @Override
+    boolean concerns(Model model) {
+      return !model.shape().clients().isEmpty() && model.repairs().contains(Repair.FlushUnconnected);
+    }
+  },
+
+  EXEMPT_CAP(
+      3,
+      "CapsInv lets a client lose a cap with any session that a replica holder has ended.",
+      "",
+      "CapsInv") {
     @Override
     boolean concerns(Model model) {
       return false;
