@@ -1,15 +1,19 @@
 package tern.checker.lab.plans;
 
 import static tern.checker.lab.plans.Delay.delivery;
+import static tern.checker.lab.plans.Delay.grant;
 import static tern.checker.lab.plans.Recipes.exportUntil;
 import static tern.checker.lab.plans.Recipes.exportUntilAck;
 import static tern.checker.lab.plans.Recipes.finishReconnect;
 import static tern.checker.lab.plans.Recipes.releaseInControl;
+import static tern.checker.lab.relay.MessageType.BEACON_REJOIN;
 import static tern.checker.lab.relay.MessageType.CACHE_EXPIRE;
+import static tern.checker.lab.relay.MessageType.CACHE_REJOIN;
 import static tern.checker.lab.relay.MessageType.DISCOVER;
 import static tern.checker.lab.relay.MessageType.DISCOVER_REPLY;
 import static tern.checker.lab.relay.MessageType.EXPORT_ACK;
 import static tern.checker.lab.relay.MessageType.EXPORT_DIR;
+import static tern.checker.lab.relay.MessageType.EXPORT_DISCOVER;
 import static tern.checker.lab.relay.MessageType.EXPORT_FINISH;
 import static tern.checker.lab.relay.MessageType.EXPORT_NOTIFY;
 import static tern.checker.lab.relay.MessageType.RESOLVE;
@@ -72,7 +76,18 @@ final class CachePlans {
                 "A look-up learns that its directory has migrated only when its own rank is importing that directory.")
             .control("The look-up learns this before the import.")
             .delays(delivery(DISCOVER_REPLY, 1, 2))
-            .otherMeans("The look-up is that of a rename into a subdirectory that rank 2 owns."));
+            .otherMeans("The look-up is that of a rename into a subdirectory that rank 2 owns."),
+        Plan.of("answered-twice", CachePlans::answeredTwice)
+            .order(
+                "Rank 1 repeats a look-up when rank 0 reaches the state rejoin, and trims its cache between the two replies.")
+            .control("Both replies arrive before the trim.")
+            .delays(grant(BEACON_REJOIN, 0), delivery(DISCOVER_REPLY, 0, 1))
+            .otherMeans("The look-up is that of a cancelled import from a third rank."),
+        Plan.of("trimmed-before-ack", CachePlans::trimmedBeforeAck)
+            .order(
+                "The recovered rank 0 imports the parent of its subtree, and rank 2 begins to stop, before rank 2 gets the ack of its rejoin.")
+            .control("The ack arrives before the stop.")
+            .delays(delivery("HandleCacheRejoinAck", CACHE_REJOIN, 0, 2)));
   }
 
   /// Starts a cluster in which the exporter of `/a` dies when its export is durable, and recovers.
@@ -205,5 +220,58 @@ final class CachePlans {
     ceph.pass(1);
     subtree.release();
     return ceph.abortsIn("c", "handle_discover");
+  }
+
+  private static Optional<String> answeredTwice(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 0, "/a/b/f", "/a/c/f");
+    // Rank 1 keeps a replica of /a, from which it will look /a/b up.
+    ceph.mds("a").move("/a/c", 1);
+    ceph.mds("b").move("/a/c", 0);
+    ceph.mds("b").flushJournal();
+    ceph.mds("a").move("/a/b", 2);
+    var offer = ceph.hold("c", "b", EXPORT_DISCOVER);
+    ceph.mds("c").export("/a/b", 1);
+    offer.await();
+    // Rank 0 drops a look-up until it has asked for the state rejoin, and then defers it.
+    var rejoin = ceph.hold("d", "mon", BEACON_REJOIN);
+    var rank0 = ceph.replace(0);
+    rejoin.await();
+    ceph.settle();
+    offer.release();
+    rank0.awaitLog("not yet active");
+    var second = ceph.hold("d", "b", DISCOVER_REPLY, 1);
+    rejoin.release();
+    second.await();
+    releaseInControl(ceph, second);
+    ceph.mds("b").trimCache();
+    ceph.awaitSent("b", "d", CACHE_EXPIRE);
+    ceph.pass(2);
+    second.release();
+    return ceph.abortsIn("b", "handle_discover_reply");
+  }
+
+  private static Optional<String> trimmedBeforeAck(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 0, "/a/f", "/a/b/c/f", "/x/f");
+    // Rank 2 cannot give /x back without the ack, so it keeps the root. A trimmed root would abort
+    // it in the same function, even without a migration.
+    ceph.mds("a").move("/x", 2);
+    ceph.mds("a").move("/a", 1);
+    ceph.mds("b").move("/a/b", 0);
+    // Rank 2 keeps replicas of /a and /a/b.
+    ceph.mds("a").move("/a/b/c", 2);
+    ceph.mds("c").move("/a/b/c", 0);
+    // The first message is rank 0's own rejoin, and the second is the ack.
+    var ack = ceph.hold("d", "c", CACHE_REJOIN, 1);
+    ceph.replace(0);
+    ack.await();
+    ceph.awaitState(0, "active");
+    ceph.settle();
+    ceph.mds("b").move("/a", 0);
+    releaseInControl(ceph, ack);
+    ceph.set("max_mds", 2);
+    ceph.mds("c").awaitLog("shutdown_pass");
+    ceph.pass(2);
+    ack.release();
+    return ceph.abortsIn("c", "handle_cache_rejoin_ack");
   }
 }

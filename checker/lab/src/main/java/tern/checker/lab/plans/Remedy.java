@@ -49,6 +49,12 @@ public record Remedy(String advice, Consumer<LabCluster> steps, Predicate<LabClu
               _ -> true);
       case "warned-stopped" -> restart(1, "the exporter");
       case "stopped-replica" -> restart(1, "the rank whose lock waits");
+      case "stopped-owner" ->
+          new Remedy(
+              restart(1, "the rank whose look-up waits").advice,
+              ceph -> fail(ceph, 1),
+              // The client makes one call at a time, so this one ends only after the rename.
+              ceph -> ceph.within(1, ceph.client("c1").begin("stat", "/b/g")::isDone));
       case "crossed-requests" -> restart(1, "one of the two exporters");
       case "kept-pin" -> restart(0, "the rank that keeps the request");
       case "denied-flush" ->

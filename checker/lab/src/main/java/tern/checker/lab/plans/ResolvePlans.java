@@ -17,7 +17,9 @@ import static tern.checker.lab.relay.MessageType.EXPORT_CANCEL;
 import static tern.checker.lab.relay.MessageType.EXPORT_DIR;
 import static tern.checker.lab.relay.MessageType.EXPORT_DISCOVER;
 import static tern.checker.lab.relay.MessageType.EXPORT_FINISH;
+import static tern.checker.lab.relay.MessageType.EXPORT_NOTIFY;
 import static tern.checker.lab.relay.MessageType.EXPORT_PREP;
+import static tern.checker.lab.relay.MessageType.EXPORT_PREP_ACK;
 import static tern.checker.lab.relay.MessageType.OSD_REPLY;
 
 import java.util.List;
@@ -65,7 +67,15 @@ final class ResolvePlans {
                 "An importer takes the journal's confirmation of a reversed import for that of the"
                     + " next import, and then dies.")
             .control("The confirmation arrives before the first import is reversed.")
-            .delays(journal("ImportLoggedStart", 1)));
+            .delays(journal("ImportLoggedStart", 1)),
+        Plan.of("merged-abort", ResolvePlans::mergedAbort)
+            .order(
+                "Rank 0 dies while it exports a directory and imports its parent. The importer learns of the parent's new owner, and gets the resolve, while it reverses its import.")
+            .control("The importer ends the reversal before the resolve arrives.")
+            .delays(
+                delivery(EXPORT_PREP_ACK, 1, 0).leftPending(),
+                delivery(EXPORT_NOTIFY, 2, 1),
+                delivery(EXPORT_NOTIFY, 1, 2).leftPending()));
   }
 
   private static Optional<String> lateDiscover(LabCluster ceph) {
@@ -181,5 +191,28 @@ final class ResolvePlans {
     return symptomIf(
         acknowledged,
         "b acknowledges an import that is in no journal" + deaths.map("; "::concat).orElse(""));
+  }
+
+  private static Optional<String> mergedAbort(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 0, "/a/f", "/a/b/f");
+    ceph.mds("a").move("/a", 2);
+    ceph.mds("c").move("/a/b", 0);
+    var prepared = ceph.hold("b", "a", EXPORT_PREP_ACK);
+    ceph.mds("a").export("/a/b", 1);
+    prepared.await();
+    // The first notify is the warning, and the second says that the export is durable.
+    var news = ceph.hold("c", "b", EXPORT_NOTIFY, 1);
+    ceph.mds("c").export("/a", 0);
+    news.await();
+    var reversal = ceph.hold("b", "c", EXPORT_NOTIFY);
+    ceph.kill("a");
+    ceph.fail(0);
+    reversal.await();
+    news.release();
+    ceph.pass(1);
+    releaseInControl(ceph, reversal);
+    ceph.standby();
+    ceph.mds("b").awaitLog("handle_resolve from mds.0");
+    return ceph.abortsIn("b", "set_dir_auth");
   }
 }

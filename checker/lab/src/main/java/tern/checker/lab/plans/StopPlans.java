@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import tern.checker.lab.cluster.LabCluster;
 
-/// Plans in which a rank stops during a migration or a recovery.
+/// Plans in which a rank stops during a migration, a look-up or a recovery.
 final class StopPlans {
   private StopPlans() {}
 
@@ -73,7 +73,12 @@ final class StopPlans {
         Plan.of("stopped-in-recovery", StopPlans::stoppedInRecovery)
             .order("Rank 1 finishes its stop while rank 0 replays its journal.")
             .control("Rank 1 has stopped before rank 0 fails.")
-            .delays(grant(BEACON_STOPPED, 1), grant(BEACON_RESOLVE, 0)));
+            .delays(grant(BEACON_STOPPED, 1), grant(BEACON_RESOLVE, 0)),
+        Plan.of("stopped-owner", StopPlans::stoppedOwner)
+            .order(
+                "A rename looks up a directory, and learns its owner only when that rank has stopped.")
+            .control("The rename learns the owner before the stop.")
+            .delays(delivery(DISCOVER_REPLY, 0, 1)));
   }
 
   private static Optional<String> aloneInDoubt(LabCluster ceph) {
@@ -244,5 +249,26 @@ final class StopPlans {
     ceph.awaitState(1, NONE);
     replayed.release();
     return waitsForResolve(ceph, successor, 0);
+  }
+
+  private static Optional<String> stoppedOwner(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 1, "/a/f", "/b/f");
+    ceph.mds("a").move("/a", 2);
+    ceph.mds("a").move("/b", 1);
+    retire(ceph, "c");
+    // The first reply has the inode of /a, and the second names the owner of its contents.
+    var hint = ceph.hold("a", "b", DISCOVER_REPLY, 1);
+    var rename = ceph.client("c1").begin("rename", "/a/f", "/b/g");
+    hint.await();
+    releaseInControl(ceph, hint);
+    ceph.set("max_mds", 2);
+    ceph.awaitState(2, NONE);
+    ceph.mds("b").awaitMap();
+    hint.release();
+    return hangs(
+        ceph,
+        rename::isDone,
+        () -> ceph.mds("b").hasLogged("mds.2 not up, dropping discover"),
+        "rank 1 waits for the stopped rank 2 to answer a look-up, so a rename does not end");
   }
 }
