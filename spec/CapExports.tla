@@ -123,7 +123,8 @@ LOCAL LoggedCaps(t, entry) ==
         taken == UnpinImportingCaps(FoldClients(take, opened, DOMAIN entry.sessions), {d})
         imported(cap) ==
             [capId |-> cap.capId, issueSeq |-> cap.seq, mseq |-> cap.mseq, instance |-> t.mds.incarnation]
-        answer(c) == IF c \in DOMAIN entry.sessions THEN imported(CapsOn(taken.mds, d)[c]) ELSE NoImportedCap(t.mds)
+        answer(c) == IF c \in DOMAIN entry.sessions THEN imported(CapsOn(taken.mds, d)[c])
+                     ELSE NoImportedCap(t.mds)
         ack == Msg!MExportCapsAck(d, [c \in unmet |-> answer(c)], [c \in unmet |-> entry.caps[c].capId])
     IN AuthUnpinOn(IF unmet = {} /\ ~AwaitCapExports THEN taken ELSE Send(taken, entry.from, ack), d)
 

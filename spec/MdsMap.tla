@@ -90,7 +90,8 @@ HandleMdsFailureOrStop(t, who) ==
 LOCAL ForgetCapExports(t, who) ==
     LET m == t.mds
         theirs == {d \in DOMAIN m.sessionMap.caps \cap Held(m) : ~m.cache[d].auth /\ AuthorityOf(m, d)[1] = who}
-        keep(x, d) == WithCaps(x, d, [c \in DOMAIN CapsOn(m, d) |-> [CapsOn(m, d)[c] EXCEPT !.importing = FALSE]])
+        cleared(caps) == [c \in DOMAIN caps |-> [caps[c] EXCEPT !.importing = FALSE]]
+        keep(x, d) == WithCaps(x, d, cleared(CapsOn(m, d)))
     IN IF "AwaitCapExports" \in Repairs THEN FoldDown(keep, t, theirs) ELSE t
 
 (* Handles the failure of rank `who` (MDCache::handle_mds_failure). This   *)

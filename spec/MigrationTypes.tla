@@ -36,7 +36,8 @@ LOCAL MdsMaps ==
 
 LOCAL IsMessageField(type, name, x) ==
     CASE name = "type" -> x \in STRING
-      [] name \in {"epoch", "sender", "receiver", "tid", "nonce", "seq", "mseq", "capId", "instance"} -> x \in Nat
+      [] name \in {"epoch", "sender", "receiver", "tid", "nonce", "seq", "mseq", "capId", "instance"} ->
+             x \in Nat
       [] name \in {"success", "wantsAck", "last", "wouldblock", "readonly", "wantsBaseDir", "error", "found",
                    "strong", "release"} -> x \in BOOLEAN
       [] name \in {"dir", "base", "container"} -> x \in Dirs
@@ -71,7 +72,8 @@ LOCAL IsRemote(x) ==
 
 LOCAL ExportFields ==
     [LOCKING |-> {"remote"}, DISCOVERING |-> {"remote", "remoteWaiters"}, FREEZING |-> {"remoteWaiters"},
-     PREPPING |-> {"warningAckWaiting", "notifyAckWaiting"}, WARNING |-> {"warningAckWaiting", "notifyAckWaiting"},
+     PREPPING |-> {"warningAckWaiting", "notifyAckWaiting"},
+     WARNING |-> {"warningAckWaiting", "notifyAckWaiting"},
      CANCELLING |-> {"warningAckWaiting", "notifyAckWaiting"}, EXPORTING |-> {"notifyAckWaiting"},
      LOGGINGFINISH |-> {"notifyAckWaiting", "peerImported"}, NOTIFYING |-> {"notifyAckWaiting", "peerImported"}]
 
@@ -167,7 +169,8 @@ LOCAL IsRecovery(x) ==
     /\ {x.resolvesPending, x.rejoinsPending} \subseteq BOOLEAN
     /\ \A flag \in DOMAIN x \cap {"resolveDone", "rejoinEnded"} : x[flag]
     /\ IfPresent(x, "openInos", LAMBDA f :
-           MapsTo(f, Dirs, [checking : RankOrNone, checked : SUBSET Ranks, hint : RankOrNone, owner : RankOrNone]))
+           MapsTo(f, Dirs, [checking : RankOrNone, checked : SUBSET Ranks,
+                            hint : RankOrNone, owner : RankOrNone]))
     /\ IfPresent(x, "snapTable", LAMBDA t : t \in [awaited : BOOLEAN, queries : Nat, resolves : BOOLEAN])
     /\ IfPresent(x, "deferred", LAMBDA f : IsMap(f, Ranks, LAMBDA s : IsSeq(s, IsMessage)))
 

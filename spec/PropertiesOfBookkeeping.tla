@@ -37,8 +37,8 @@ PinsAccountedInv ==
                        + Cardinality({g \in m.remoteRequests.granted : Parent[g.dir] = d})
         IN \A d \in Held(m) :
             m.cache[d].authPins =
-                CapEntries(m, d) + afar(d) + one(d \in m.clientPins) + one(d \in DOMAIN m.requests) + locks(d) + pinned(d)
-                + one(d \in ExportsOf(m, {"LOCKING", "DISCOVERING", "CANCELLING"}))
+                CapEntries(m, d) + afar(d) + one(d \in m.clientPins) + one(d \in DOMAIN m.requests)
+                + locks(d) + pinned(d) + one(d \in ExportsOf(m, {"LOCKING", "DISCOVERING", "CANCELLING"}))
                 + one(m.cache[d].freeze = d /\ ~m.cache[d].frozen)
 
 (* Every migration flag of a dirfrag and every pin on an inode belongs to  *)

@@ -10,14 +10,16 @@ LOCAL INSTANCE PropertyPhases
 (* At most one rank considers itself the sole authority of a dirfrag.      *)
 (* Without it: two servers answer for one directory.                       *)
 SingleOwnerInv ==
-    \A d \in Dirs : Cardinality({r \in Servers(mds) : d \in Held(mds[r]) /\ AuthorityOf(mds[r], d) = Sole(r)}) <= 1
+    \A d \in Dirs :
+        Cardinality({r \in Servers(mds) : d \in Held(mds[r]) /\ AuthorityOf(mds[r], d) = Sole(r)}) <= 1
 
 (* At most one rank may change a dirfrag. A rank may do so if it has the   *)
 (* auth bit and has not frozen the dirfrag.                                *)
 (* Without it: two servers change one directory.                           *)
 SingleWriterInv ==
     \A d \in Dirs :
-        Cardinality({r \in Servers(mds) : d \in Held(mds[r]) /\ mds[r].cache[d].auth /\ ~IsFrozen(mds[r], d)}) <= 1
+        Cardinality({r \in Servers(mds) :
+                        d \in Held(mds[r]) /\ mds[r].cache[d].auth /\ ~IsFrozen(mds[r], d)}) <= 1
 
 (* Every dirfrag is in the durable journal of some rank.                   *)
 (* Without it: after a crash of all ranks nobody owns the directory.       *)

@@ -58,7 +58,8 @@ FrozenUnpinnedInv ==
 (* Without it: the importer journals a directory whose creation the        *)
 (* exporter loses in a crash.                                              *)
 CommittedExportInv ==
-    \A r \in Servers(mds) : mds[r].uncommitted \cap DOMAIN mds[r].exports \subseteq ExportsOf(mds[r], {"LOCKING"})
+    \A r \in Servers(mds) :
+        mds[r].uncommitted \cap DOMAIN mds[r].exports \subseteq ExportsOf(mds[r], {"LOCKING"})
 
 (* Whether exactly one export has begun, and nothing interferes with it.   *)
 LOCAL Undisturbed ==
@@ -75,7 +76,8 @@ LOCAL IsImported(ranks, d) == \E q \in Ranks : d \in DOMAIN ranks[q].imports
 LOCAL CancelsNothing ==
     \A r \in Ranks :
         LET accepted == {d \in ExportsOf(mds[r], {"PREPPING"}) : IsImported(mds, d)}
-            required == ExportsOf(mds[r], {"LOCKING", "DISCOVERING", "FREEZING", "WARNING", "EXPORTING"}) \cup accepted
+            required == ExportsOf(mds[r], {"LOCKING", "DISCOVERING", "FREEZING", "WARNING", "EXPORTING"})
+                            \cup accepted
         IN /\ required \subseteq DOMAIN mds'[r].exports \ ExportsOf(mds'[r], {"CANCELLING"})
            /\ \A d \in accepted : IsImported(mds', d)
 

@@ -30,7 +30,8 @@ Quiet ==
 LOCAL Stranded ==
     /\ \E r \in Ranks : mds[r].halted \/ monitor.map.state[r] = "failed"
     /\ SomeIn(monitor.map, Recovering) => SomeIn(monitor.map, {"failed"})
-    /\ \A r \in Servers(mds) : mds[r].exports = Empty /\ DOMAIN mds[r].imports \subseteq DOMAIN mds[r].ambiguousImports
+    /\ \A r \in Servers(mds) :
+           mds[r].exports = Empty /\ DOMAIN mds[r].imports \subseteq DOMAIN mds[r].ambiguousImports
 
 (* Whether mds_inject_migrator_session_race makes an import wait for a     *)
 (* client.                                                                 *)
@@ -114,7 +115,9 @@ NoncesInv ==
 (* In a quiescent state, no rank waits for a resolve, a rejoin, a rejoin   *)
 (* ack, a client's reconnect or the reply to a discover, and no rank still *)
 (* records caps that were reported during a recovery. A rank counts its    *)
-(* own ack as missing until the sessions of a rejoin are durable.          *)
+(* own ack as missing until the sessions of a rejoin are durable. A        *)
+(* discover may wait for a starting rank, since Ceph repeats it when that  *)
+(* rank is active.                                                         *)
 (* Without it: the next recovery waits for a message that never arrives,   *)
 (* or an inode stays pinned forever.                                       *)
 QuietRecoveryInv ==
@@ -128,7 +131,7 @@ QuietRecoveryInv ==
                /\ ~SnapTableOf(mds[r]).awaited
                /\ sessions.reconnectGather = {} /\ sessions.reconnected = Empty
                /\ sessions.rejoin = NoRejoin
-               /\ Discovers(mds[r]) = Empty
+               /\ \A q \in DOMAIN Discovers(mds[r]) : mds[r].map.state[q] = "starting"
 
 (* When no fair action is enabled and the system is quiescent, no serving  *)
 (* rank has a waiter.                                                      *)

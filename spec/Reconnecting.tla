@@ -33,7 +33,8 @@ ReconnectGathered(t, c) == MaybeReconnectDone([t EXCEPT !.mds.sessionMap.reconne
 (* and the rank still waits for it. Otherwise the rank denies the          *)
 (* reconnect: it tells the client that the session is closed. Nautilus     *)
 (* also kills any session that it has opened for the client since, unless  *)
-(* that session is still opening or is marked as importing.                *)
+(* that session is still opening or is marked as importing. With the       *)
+(* repair ReadmitClient, the client gets a session instead of the denial.  *)
 (***************************************************************************)
 LOCAL Back(t, c, message) ==
     LET ids == {message.caps[d] : d \in DOMAIN message.caps} \cup {t.mds.sessionMap.lastCapId}

@@ -196,7 +196,8 @@ final class SpecNamesTest {
     assertEquals(TreeSet.empty(), TreeSet.ofAll(counts.filterValues(it -> it.size() > 1).keySet()));
   }
 
-  /// A user's module that extends the spec breaks if a name disappears, and may clash with a new one.
+  /// A user's module that extends the spec breaks if a name disappears, and may clash with a new
+  /// one.
   @Test
   void theSpecExportsTheReleasedNames() throws IOException {
     var released = TreeSet.ofAll(Files.readAllLines(Path.of("src/test/resources/spec-names.txt")));
@@ -207,7 +208,8 @@ final class SpecNamesTest {
 
   @Test
   void everyTypeOfMessageOrCallKindOfContextAndKindOfEntryIsARecord() throws IOException {
-    assertEquals(found("type \\|-> \"(\\w+)\"", text("MdsMessages")), namesOf(Message.class).union(calls()));
+    assertEquals(
+        found("type \\|-> \"(\\w+)\"", text("MdsMessages")), namesOf(Message.class).union(calls()));
     assertEquals(
         found("kind \\|-> \"(\\w+)\"", allText()),
         namesOf(Context.class).union(namesOf(Entry.class)));

@@ -110,7 +110,8 @@ public final class Take {
 
   /// Makes the received dirfrags authoritative, and caches the inodes in them. TLA+: `Decode`.
   /// Ceph: `Migrator::decode_import_dir`.
-  private static Step decode(Step t, Rank from, Message.MExportDir message, TreeSet<Rank> bystanders) {
+  private static Step decode(
+      Step t, Rank from, Message.MExportDir message, TreeSet<Rank> bystanders) {
     var came = message.replicas();
     var unlisted = formerHolders(t, bystanders).add(t.mds().rank());
     return FastPaths.deferToUnfreeze(t.with(m -> takeDirs(m, from, message, unlisted)), came)

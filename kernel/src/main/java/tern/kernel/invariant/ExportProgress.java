@@ -56,7 +56,8 @@ record ExportProgress(
   private static boolean mustContinue(Export export) {
     return switch (export) {
       case Export.Locking _, Export.Freezable _, Export.Warning _, Export.Exporting _ -> true;
-      case Export.Prepping _, Export.LoggingFinish _, Export.Notifying _, Export.Cancelling _ -> false;
+      case Export.Prepping _, Export.LoggingFinish _, Export.Notifying _, Export.Cancelling _ ->
+          false;
     };
   }
 

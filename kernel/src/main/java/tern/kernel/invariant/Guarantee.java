@@ -20,8 +20,12 @@ public enum Guarantee {
       "OwnershipProp",
       "HandoverProp"),
   NO_LOST_UPDATE(
-      "no lost update", "JournalAuthInv", "FrozenUntouchedInv", "CommittedExportInv", "FencingInv",
- "EvictionInv"),
+      "no lost update",
+      "JournalAuthInv",
+      "FrozenUntouchedInv",
+      "CommittedExportInv",
+      "FencingInv",
+      "EvictionInv"),
   NO_ABORT("no abort", "NoAssertionInv", "AuditInv"),
   NO_HANG(
       "no hang",

@@ -58,7 +58,8 @@ final class PinInvariants {
   }
 
   /// Returns the dirfrags whose caps this rank is taking over from the holder of a replica. A
-  /// dirfrag appears once for each pending journal entry that carries such caps. TLA+: `CapEntries`.
+  /// dirfrag appears once for each pending journal entry that carries such caps. TLA+:
+  /// `CapEntries`.
   private static Iterator<Dir> gathered(Mds m) {
     return m.journal()
         .iterator()

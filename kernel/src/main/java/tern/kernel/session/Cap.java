@@ -9,8 +9,9 @@ import tern.kernel.Rank;
 /// @param capId the cap's id at this rank
 /// @param seq how often the cap has been sent to the client
 /// @param mseq how often the cap has migrated
-/// @param importing whether the cap came with an import that the exporter has not committed yet. With the
-///   repair `AwaitCapExports`, a replica holder also sets it while it awaits the authority's answer
+/// @param importing whether the cap came with an import that the exporter has not committed yet.
+///   With the repair `AwaitCapExports`, a replica holder also sets it while it awaits the
+///   authority's answer
 public record Cap(int capId, int seq, int mseq, boolean importing) {
   /// Creates a cap that has arrived with an import. TLA+: `AddImportedCaps`.
   static Cap importing(int capId) {

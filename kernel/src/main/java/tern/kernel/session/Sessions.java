@@ -177,7 +177,8 @@ public final class Sessions {
     return reopen(t, c);
   }
 
-  /// Renews a stale session, or starts to open one that is neither opening nor open. TLA+: `Reopen`.
+  /// Renews a stale session, or starts to open one that is neither opening nor open. TLA+:
+  /// `Reopen`.
   static Step reopen(Step t, Client c) {
     var known = t.mds().sessionMap().known(c);
     if (known.state().opens()) {

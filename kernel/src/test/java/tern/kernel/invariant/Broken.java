@@ -443,6 +443,21 @@ record Broken(String invariant, String how, Model model, Cluster cluster) {
                         new SessionMap(
                             TreeMap.empty(), TreeMap.empty(), 0, TreeMap.of(Dir.ROOT, 1)))),
         broken(
+            "StopEndsInv",
+            "a stopping rank is read-only",
+            1,
+            m ->
+                m.withMap(m.map().withState(rank(1), MdsMap.State.STOPPING))
+                    .withReadonly(true)
+                    .withSessionMap(
+                        new SessionMap(
+                            TreeMap.empty(), TreeMap.empty(), 0, TreeMap.of(Dir.ROOT, 1)))),
+        broken(
+            "QuietRecoveryInv",
+            "a rejoin ack is still to come though no rank recovers",
+            1,
+            m -> m.withRecovery(m.recovery().withRejoinAckGather(TreeSet.of(rank(0))))),
+        broken(
             "QuietRecoveryInv",
             "a resolve is still to come though no rank recovers",
             1,

@@ -62,8 +62,8 @@ final class BrokenLeftovers {
             m -> m.withDirfrag(A, f -> f.withDirAuth(DirAuth.sole(rank(0))))),
         broken(
             "QuietSubtreesInv",
-            "an auxiliary subtree without mds_thrash_exports",
-            0,
+            "an auxiliary subtree at a replica holder, without mds_thrash_exports",
+            2,
             m ->
                 m.withDirfrag(
                     A, f -> f.withDirAuth(DirAuth.sole(rank(0))).flag(Dirfrag.Flag.AUXSUBTREE))),

@@ -71,7 +71,7 @@ final class BrokenTest {
     var guaranteed = Vector.of(Guarantee.values()).flatMap(Guarantee::properties);
     assertEquals(guaranteed, guaranteed.distinct().filter(names::contains));
     assertEquals("one owner", Guarantee.describe("HandoverProp"));
-    assertEquals("bookkeeping", Guarantee.describe("NoncesInv"));
+    assertEquals("bookkeeping", Guarantee.describe("CapsInv"));
   }
 
   @Test

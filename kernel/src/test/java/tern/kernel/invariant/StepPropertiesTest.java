@@ -17,6 +17,7 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Shapes;
 import tern.kernel.exporting.Export;
+import tern.kernel.importing.Import;
 import tern.kernel.session.Client;
 
 /// Tests which steps `ExportSucceedsProp` and `BlacklistProp` allow.
@@ -31,6 +32,9 @@ final class StepPropertiesTest {
   private static final Export PREPPING =
       new Export.Prepping(rank(1), 1, TreeSet.empty(), TreeSet.empty(), TreeSet.empty());
 
+  private static final Cluster ACCEPTED =
+      edit(exporting(PREPPING), 1, m -> m.withImport(A, new Import.Discovered(rank(0), 1)));
+
   private static Cluster exporting(Export export) {
     return edit(START, 0, m -> m.withLastTid(1).withExport(A, export));
   }
@@ -43,7 +47,7 @@ final class StepPropertiesTest {
   void anUndisturbedExportMayAdvanceButNotBeCancelled() {
     assertTrue(SUCCEEDS.allows(MODEL, exporting(FREEZING), exporting(PREPPING)));
     assertFalse(mayCancel(MODEL, exporting(FREEZING)));
-    assertFalse(mayCancel(MODEL, exporting(PREPPING)));
+    assertFalse(mayCancel(MODEL, ACCEPTED));
   }
 
   @Test
@@ -58,10 +62,12 @@ final class StepPropertiesTest {
   }
 
   @Test
-  void aModelWithLocksExemptsOnlyAnExportInPrepping() {
-    var locks = MODEL.within(Budget.NONE.with(Budget.Kind.LOCKS, 1));
-    assertTrue(mayCancel(locks, exporting(PREPPING)));
-    assertFalse(mayCancel(locks, exporting(FREEZING)));
+  void anImporterRefusesOnlyIfSomethingInterferesAndTheExporterMayThenCancel() {
+    var refused = exporting(PREPPING);
+    UnaryOperator<Mds> locked = m -> m.withLocked(TreeMap.of(A, false));
+    assertFalse(SUCCEEDS.allows(MODEL, ACCEPTED, refused));
+    assertTrue(SUCCEEDS.allows(MODEL, edit(ACCEPTED, 1, locked), edit(refused, 1, locked)));
+    assertTrue(mayCancel(MODEL, refused));
   }
 
   private static boolean allows(BlacklistView before, BlacklistView after) {

@@ -93,8 +93,8 @@ final class FuzzCommand extends ProtocolCommand {
   @Option(
       names = "--swarm",
       description =
-          "Instead of MODEL, fuzz models with random trees, settings and budgets, one after "
-              + "another. --set fixes a constant in all of them (default: off).")
+          "Instead of MODEL, fuzz models with random trees, settings and budgets: a few at "
+              + "length, and many briefly. --set fixes a constant in all of them (default: off).")
   private boolean swarm;
 
   @Mixin private GeneratedClusterOptions large = new GeneratedClusterOptions();

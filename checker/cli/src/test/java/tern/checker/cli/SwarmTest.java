@@ -40,6 +40,18 @@ final class SwarmTest {
   }
 
   @Test
+  void bothHalvesWorkWithinTheLimitAndTheResultSaysHowOftenInvariantsAreChecked() {
+    var command = "fuzz --swarm --protocol sound --events 4000 --random-seed 1 --threads 2";
+    var result =
+        JsonMapper.shared().readTree(MainTest.tern(0, command + " --json", directory).out());
+    assertEquals(4000, result.required("events").asInt());
+    assertEquals(3000, result.requiredAt("/wide/events").asInt());
+    assertTrue(result.requiredAt("/wide/models").asInt() > 1);
+    var text = MainTest.tern(0, command, directory).out().replace('\n', ' ');
+    assertTrue(text.contains("every 32 steps and at rest"), text);
+  }
+
+  @Test
   void aModelOrACorpusIsRefused() {
     assertEquals(
         "tern: --swarm draws its own models; remove cancel\n",

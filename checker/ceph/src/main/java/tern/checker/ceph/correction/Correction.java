@@ -297,21 +297,33 @@ public enum Correction {
     }
   },
 
-  RECORDED_EVICTION(3, "Every eviction of a live client violates EvictionInv. With SpareForcedSessions, a client without a session answers, and is not evicted.", "", "") {
+  RECORDED_EVICTION(
+      3,
+      "Every eviction of a live client violates EvictionInv. With SpareForcedSessions, a client without a session answers, and is not evicted.",
+      "",
+      "") {
     @Override
     boolean concerns(Model model) {
       return model.bounds().failures() > 0 && !model.shape().clients().isEmpty();
     }
   },
 
-  FORMER_HOLDERS(3, "With DropStoppedReplicas, an importer takes over a serving holder of a replica only if that is a bystander.", "", "") {
+  FORMER_HOLDERS(
+      3,
+      "With DropStoppedReplicas, an importer takes over a serving holder of a replica only if that is a bystander.",
+      "",
+      "") {
     @Override
     boolean concerns(Model model) {
       return model.shape().ranks() > 2 && model.repairs().contains(Repair.DropStoppedReplicas);
     }
   },
 
-  SPLIT_REPLICA(3, "With KeepFrozenRoot, a resolve may split a frozen replica into parts of the same owner.", "", "") {
+  SPLIT_REPLICA(
+      3,
+      "With KeepFrozenRoot, a resolve may split a frozen replica into parts of the same owner.",
+      "",
+      "") {
     @Override
     boolean concerns(Model model) {
       return model.bounds().failures() > 0 && model.repairs().contains(Repair.KeepFrozenRoot);
@@ -321,21 +333,31 @@ public enum Correction {
   LATE_NOTIFY_ACK(3, "IgnoreAckForMissingDir also applies to a bystander's ack.", "", "") {
     @Override
     boolean concerns(Model model) {
-      return model.bounds().restarts() > 0 && model.repairs().contains(Repair.IgnoreAckForMissingDir);
+      return model.bounds().restarts() > 0
+          && model.repairs().contains(Repair.IgnoreAckForMissingDir);
     }
   },
 
-  RESTARTED_PEER(3, "With ForgetStopped, no rank waits for the rejoin ack of a rank that has stopped and started again.", "", "") {
+  RESTARTED_PEER(
+      3,
+      "With ForgetStopped, no rank waits for the rejoin ack of a rank that has stopped and started again.",
+      "",
+      "") {
     @Override
     boolean concerns(Model model) {
       return model.bounds().restarts() > 0 && model.repairs().contains(Repair.ForgetStopped);
     }
   },
 
-  CANCELLED_FLUSH(3, "With FlushUnconnected, a failure or a stop cancels an export that waits for a client to connect.", "", "") {
+  CANCELLED_FLUSH(
+      3,
+      "With FlushUnconnected, a failure or a stop cancels an export that waits for a client to connect.",
+      "",
+      "") {
     @Override
     boolean concerns(Model model) {
-      return !model.shape().clients().isEmpty() && model.repairs().contains(Repair.FlushUnconnected);
+      return !model.shape().clients().isEmpty()
+          && model.repairs().contains(Repair.FlushUnconnected);
     }
   },
 

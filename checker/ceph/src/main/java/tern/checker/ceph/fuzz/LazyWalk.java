@@ -233,7 +233,8 @@ public final class LazyWalk {
   /// Draws a budget that is not used up, and tries the steps that it allows or that need none.
   private boolean tryOptional() {
     var allowed = kinds.get(random.nextInt(kinds.size()));
-    if (tried.contains(allowed) || (FAULTS.contains(allowed) && random.nextDouble() > faultChance())) {
+    if (tried.contains(allowed)
+        || (FAULTS.contains(allowed) && random.nextDouble() > faultChance())) {
       return false;
     }
     tried.add(allowed);

@@ -157,7 +157,12 @@ public final class WideSearch {
 
   private static boolean changesJournal(Event event, Cluster before, Cluster after) {
     return event instanceof Event.AtRank at
-        && !before.mds().get(at.r()).get().durable().equals(after.mds().get(at.r()).get().durable());
+        && !before
+            .mds()
+            .get(at.r())
+            .get()
+            .durable()
+            .equals(after.mds().get(at.r()).get().durable());
   }
 
   private void check(Vector<Property> invariants, LazyWalk walk) {
@@ -174,11 +179,13 @@ public final class WideSearch {
   /// followed by the first of the endless steps.
   public static Violation shrinkEndless(Model model, Violation endless) {
     var needed = new ArrayList<>(endless.events());
-    Cut.minimise(needed::size, cut -> {
-      if (continued(model, cut.apply(needed), PATIENCE).takeFair()) {
-        needed.subList(cut.from(), cut.to()).clear();
-      }
-    });
+    Cut.minimise(
+        needed::size,
+        cut -> {
+          if (continued(model, cut.apply(needed), PATIENCE).takeFair()) {
+            needed.subList(cut.from(), cut.to()).clear();
+          }
+        });
     return new Violation(ENDLESS, continued(model, needed, SHOWN).events());
   }
 

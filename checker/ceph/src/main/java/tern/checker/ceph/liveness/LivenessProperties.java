@@ -106,8 +106,8 @@ public final class LivenessProperties {
     return tasks;
   }
 
-  /// Whether a rank is stopping, and no bound of the model prevents it from
-  /// finishing. TLA+: `MustStop`.
+  /// Whether a rank is stopping, and no bound of the model prevents it from finishing. TLA+:
+  /// `MustStop`.
   private static boolean mustStop(Model model, Cluster cluster, Mds m) {
     var map = cluster.monitor().map();
     return map.stateOf(m.rank()) == MdsMap.State.STOPPING

@@ -51,7 +51,10 @@ final class PendingActivities {
     for (var waiter : m.waiting().reject(it -> belongsToTask(m, it.context())).distinct()) {
       var activity = Activity.ofWaiter(m, waiter);
       var waits =
-          waiter.dirs().toJavaStream().map(d -> new ContextWaits(view).condition(activity, waiter.on(), d));
+          waiter
+              .dirs()
+              .toJavaStream()
+              .map(d -> new ContextWaits(view).condition(activity, waiter.on(), d));
       tasks.add(new PendingActivity(activity, waits.toList()));
     }
     return tasks;

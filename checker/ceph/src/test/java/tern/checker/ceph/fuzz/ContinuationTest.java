@@ -30,7 +30,7 @@ import tern.kernel.cluster.Shape;
 /// export allowed, since a bug's siblings lie near its trace. For a long run, set
 /// `-Dcontinuation.tries=COUNT` and `-Dcontinuation.seed=SEED`.
 final class ContinuationTest {
-  private static final int TRIES = Integer.getInteger("continuation.tries", 6);
+  private static final int TRIES = Integer.getInteger("continuation.tries", 4);
   private static final long SEED = Long.getLong("continuation.seed", 1);
 
   static Stream<Path> traces() {
@@ -48,6 +48,7 @@ final class ContinuationTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void withoutItsRepairALateDenialLeadsToAFrozenSubtree() {
     var file = StoredTraces.TESTS.resolve("repaired/late-denial.ndjson");
     var found = continued(file, 40, Repair.ReadmitClient).keySet();

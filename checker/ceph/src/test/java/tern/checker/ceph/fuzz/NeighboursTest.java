@@ -31,7 +31,7 @@ import tern.kernel.cluster.Model;
 /// takes a random shard of the cases; `-Dneighbours.shards=1` takes all, and `-Dneighbours.shard=K`
 /// chooses one.
 final class NeighboursTest {
-  private static final int SHARDS = Integer.getInteger("neighbours.shards", 64);
+  private static final int SHARDS = Integer.getInteger("neighbours.shards", 128);
   private static final int SMALL = 12_000;
   private static final Limits LIMITS = new Limits(100_000, Limits.NONE.time());
   private static final Set<Kind> OF_CLIENTS =

@@ -27,7 +27,7 @@ import tern.tla.trace.ValuePath;
 /// One model, on which each of the spec and the kernel generates behaviours for the other. Both
 /// directions share one TLC process.
 final class ReplayModel implements AutoCloseable {
-  private static final ClusterCodec CLUSTERS = new ClusterCodec();
+  static final ClusterCodec CLUSTERS = new ClusterCodec();
   private static final EventCodec EVENTS = new EventCodec();
 
   final Model model;
@@ -67,11 +67,11 @@ final class ReplayModel implements AutoCloseable {
         Specs.model(RandomModel.BASE).changed(constants, protocol, List.of()));
   }
 
-  private List<TraceStep> specSteps(Value state) {
+  List<TraceStep> specSteps(Value state) {
     return expanded.computeIfAbsent(state, _ -> tlc.expand(List.of(state)).getFirst());
   }
 
-  private List<TraceStep> kernelSteps(Value state) {
+  List<TraceStep> kernelSteps(Value state) {
     return CLUSTERS
         .decode(state)
         .steps(model)

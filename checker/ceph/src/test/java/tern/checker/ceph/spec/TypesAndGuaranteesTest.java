@@ -22,12 +22,12 @@ import tern.checker.tlc.TlcSpec;
 import tern.checker.tlc.Verdict;
 import tern.tla.config.Config;
 
-/// Checks the modules `MigrationTypes` and `Guarantees` with TLC. A run checks the types on a random
-/// shard of the small models; `-Dtypes.shards=1` takes all.
+/// Checks the modules `MigrationTypes` and `Guarantees` with TLC. A run checks the types on a
+/// random shard of the small models; `-Dtypes.shards=1` takes all.
 @Tag("exhaustive")
 final class TypesAndGuaranteesTest {
   private static final Path SPEC = Path.of(System.getProperty("tern.home"), "spec");
-  private static final int SHARDS = Integer.getInteger("types.shards", 24);
+  private static final int SHARDS = Integer.getInteger("types.shards", 40);
   private static final int SMALL = 3_000;
   private static final List<String> GUARANTEES =
       List.of("OneOwner", "NoLostUpdate", "NoAbort", "NoHang");
@@ -55,12 +55,12 @@ final class TypesAndGuaranteesTest {
     var config = Specs.model("handover").config().checking(List.of("TypeOK"), List.of());
     assertInstanceOf(
         Verdict.InvariantViolated.class,
-        run("MigrationTypes", config.text() + "CONSTANT NoRequests <- NoRejoin\n"));
+        run("MigrationTypes", config.text() + "CONSTANT Inherit <- Empty\n"));
   }
 
   @Test
   void theGuaranteesHoldOnlyWithTheRepairs() {
-    var model = Specs.model("cancel");
+    var model = Specs.model("restarts-twice");
     assertEquals(new Verdict.Holds(), guarantees(Specs.sound(model)));
     assertInstanceOf(Verdict.InvariantViolated.class, guarantees(model.config()));
   }

@@ -222,6 +222,10 @@ final class WaitingTextTest {
           export of /a/b to r0 (t1), PREPPING, since step 4 (ExportFrozen), waits for
             r0's MExportDirPrepAck
               ▶ HandleExportPrep(r0, r2): r0 receives MExportDirPrep t1 (/a/b) of step 4 from r2
+          parked request at /a/b, RetryDiscover, since step 15 (HandleDiscover), waits for
+            /a/b to unfreeze
+              ← r2's export of /a/b to r0, PREPPING, waits for r0's MExportDirPrepAck
+              ▶ HandleExportPrep(r0, r2): r0 receives MExportDirPrep t1 (/a/b) of step 4 from r2
         Every wait can end.
         """,
         untilPrepped(
