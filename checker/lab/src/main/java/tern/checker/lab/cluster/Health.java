@@ -57,11 +57,9 @@ public record Health(LabCluster ceph) {
     return ceph.monitor().other();
   }
 
-  /// Returns the number of clients that the ranks' current daemons have evicted for not
-  /// reconnecting.
+  /// Returns the number of clients that have been evicted for not reconnecting, even by a rank that
+  /// has since stopped.
   public long evictions() {
-    return ceph.monitor().holders().values().stream()
-        .mapToLong(it -> ceph.mds(it.name()).log("reconnect gives up on").size())
-        .sum();
+    return ceph.daemons().mapToLong(it -> it.log("reconnect gives up on").size()).sum();
   }
 }

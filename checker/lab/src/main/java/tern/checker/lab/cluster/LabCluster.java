@@ -15,6 +15,8 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.lab.crash.Crash;
 import tern.checker.lab.relay.Hold;
@@ -193,6 +195,11 @@ public final class LabCluster {
 
   public MdsDaemon mds(String name) {
     return new MdsDaemon(name, this);
+  }
+
+  /// Returns all metadata servers that have been started, including dead ones.
+  Stream<MdsDaemon> daemons() {
+    return IntStream.range('a', nextName).mapToObj(name -> mds(Character.toString(name)));
   }
 
   /// Returns the daemon that holds a rank, or throws [PlanBlockedException].

@@ -56,6 +56,12 @@ public record MdsDaemon(String name, LabCluster cluster) {
     set("mds_cache_memory_limit", 1);
   }
 
+  /// Makes the daemon read-only, as a failed write would.
+  public void forceReadOnly() {
+    cluster.step(name + ": become read-only");
+    ask("force_readonly", Map.of());
+  }
+
   /// Begins to evict a client, which also blocklists it.
   public PendingRequest evict(ClientProcess client) {
     cluster.step("%s: evict client.%s".formatted(name, client.id()));

@@ -27,9 +27,20 @@ final class MonitorDaemon {
     return admin.call("monitor", AdminSocket.command(prefix, arguments));
   }
 
-  /// Changes a setting of the file system, such as `max_mds`.
+  /// Changes a setting of the file system, such as `max_mds`. Confirms the change, which Tentacle
+  /// would otherwise refuse while a rank has a health warning.
   void set(String name, int value) {
-    command("fs set", Map.of("fs_name", FILE_SYSTEM, "var", name, "val", String.valueOf(value)));
+    command(
+        "fs set",
+        Map.of(
+            "fs_name",
+            FILE_SYSTEM,
+            "var",
+            name,
+            "val",
+            String.valueOf(value),
+            "yes_i_really_mean_it",
+            true));
   }
 
   long epoch() {

@@ -44,6 +44,11 @@ public record Delay(
         action, List.of("c1", "" + from), List.of(traffic(from, "c1", message)), false);
   }
 
+  /// Returns the delivery of a message from the client `c1` to a rank.
+  static Delay fromClient(String action, MessageType message, int to) {
+    return new Delay(action, List.of("" + to, "c1"), List.of(traffic("c1", to, message)), false);
+  }
+
   /// Returns the delivery of a map to a rank.
   static Delay map(int rank) {
     return of("HandleMdsMap", rank, traffic("mon", rank, MessageType.MDS_MAP));

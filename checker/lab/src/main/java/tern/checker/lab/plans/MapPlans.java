@@ -1,13 +1,18 @@
 package tern.checker.lab.plans;
 
 import static tern.checker.lab.cluster.LabCluster.NONE;
+import static tern.checker.lab.plans.Delay.delivery;
 import static tern.checker.lab.plans.Delay.grant;
 import static tern.checker.lab.plans.Delay.map;
+import static tern.checker.lab.plans.Recipes.exportUntil;
 import static tern.checker.lab.plans.Recipes.symptomIf;
+import static tern.checker.lab.plans.Recipes.trimNow;
 import static tern.checker.lab.plans.Recipes.waitsForResolve;
 import static tern.checker.lab.relay.MessageType.BEACON_ACTIVE;
 import static tern.checker.lab.relay.MessageType.BEACON_RESOLVE;
 import static tern.checker.lab.relay.MessageType.BEACON_STOPPED;
+import static tern.checker.lab.relay.MessageType.EXPORT_NOTIFY_ACK;
+import static tern.checker.lab.relay.MessageType.EXPORT_PREP_ACK;
 
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +45,12 @@ final class MapPlans {
             .order(
                 "Rank 0 fails while rank 1 starts, and rank 1 becomes active when rank 0 is in the state resolve.")
             .control("Rank 1 is active before rank 0 fails.")
-            .delays(grant(BEACON_ACTIVE, 1)));
+            .delays(grant(BEACON_ACTIVE, 1)),
+        Plan.of("late-notify-ack", MapPlans::lateNotifyAck)
+            .order(
+                "An importer learns from one map that a bystander has stopped and started again, and that the exporter has failed. It trims the directory before the bystander's ack arrives.")
+            .control("The importer gets every map, late.")
+            .delays(map(1), delivery(EXPORT_NOTIFY_ACK, 2, 1)));
   }
 
   private static Optional<String> stopsTwice(LabCluster ceph, boolean seesFirstStop) {
@@ -111,6 +121,29 @@ final class MapPlans {
     ceph.awaitState(1, "active");
     replayed.release();
     return ceph.abortsIn("b", "handle_cache_rejoin_weak");
+  }
+
+  private static Optional<String> lateNotifyAck(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 0, "/a/f", "/a/b/f");
+    // Rank 2 keeps a replica of /a.
+    ceph.mds("a").move("/a/b", 2);
+    ceph.mds("c").move("/a/b", 0);
+    exportUntil(ceph, "a", 1, "b", "a", EXPORT_PREP_ACK);
+    // Rank 0 cancels the export when rank 2 has stopped, but dies before that cancel arrives.
+    ceph.hold("a", "b");
+    var maps = ceph.hold("mon", "b");
+    var bystander = ceph.hold("c", "b");
+    ceph.set("max_mds", 2);
+    ceph.awaitState(2, NONE);
+    ceph.set("max_mds", 3);
+    ceph.awaitState(2, "active");
+    ceph.kill("a");
+    ceph.fail(0);
+    skipMaps(ceph, "b", maps);
+    ceph.mds("b").awaitLog("import_reverse_unfreeze");
+    trimNow(ceph, "b");
+    bystander.release();
+    return ceph.abortsIn("b", "handle_export_notify_ack");
   }
 
   /// Stops rank 1. Its daemon becomes a standby.

@@ -44,6 +44,14 @@ final class Recipes {
     ceph.hold(name, "mon", BEACON_BOOT);
   }
 
+  /// Has a daemon drop all that it can from its cache, and then gives the cache room again.
+  static void trimNow(LabCluster ceph, String name) {
+    ceph.mds(name).trimCache();
+    // The cache is trimmed once a second, and a subtree's root may go a pass before its parent.
+    ceph.pass(3);
+    ceph.mds(name).set("mds_cache_memory_limit", 1 << 30);
+  }
+
   /// Begins an export of `/a`, and waits until a message of that export is held.
   static HoldHandle exportUntil(
       LabCluster ceph, String exporter, int rank, String from, String to, MessageType at) {

@@ -36,7 +36,7 @@ public record Remedy(String advice, Consumer<LabCluster> steps, Predicate<LabClu
       case "stopped-in-recovery", "starts-in-resolve", "unsent-resolve" ->
           restart(0, "the rank that is stuck in up:resolve");
       case "unanswered-rejoin" -> restart(1, "the rank that is stuck in up:rejoin");
-      case "endless-stop" -> restart(1, "the rank that is stuck in up:stopping");
+      case "endless-stop", "readonly-stop" -> restart(1, "the rank that is stuck in up:stopping");
       case "cancelled-other" ->
           new Remedy(
               restart(0, "the exporter").advice,
@@ -48,13 +48,21 @@ public record Remedy(String advice, Consumer<LabCluster> steps, Predicate<LabClu
               },
               _ -> true);
       case "warned-stopped" -> restart(1, "the exporter");
-      case "stopped-replica" -> restart(1, "the rank whose lock waits");
-      case "stopped-owner" ->
+      case "denied-frozen" ->
           new Remedy(
-              restart(1, "the rank whose look-up waits").advice,
-              ceph -> fail(ceph, 1),
-              // The client makes one call at a time, so this one ends only after the rename.
-              ceph -> ceph.within(1, ceph.client("c1").begin("stat", "/b/g")::isDone));
+              "If the exporter is stopping, raise max_mds to include it, or its restart evicts the client: %s, with %s if the monitor asks for it. %s"
+                  .formatted(GROW, FORCE, restart(1, "the exporter").advice),
+              ceph -> {
+                growToTwo(ceph);
+                fail(ceph, 1);
+              },
+              _ -> true);
+      case "stopped-replica" -> restart(1, "the rank whose lock waits");
+      case "restarted-replica" -> restart(1, "the rank whose lock waits").forWaitingClient();
+      case "silent-trim", "nested-expire" ->
+          restart(0, "the rank whose lock waits").forWaitingClient();
+      case "stopped-owner", "unwoken-lookup" ->
+          restart(1, "the rank whose look-up waits").forWaitingClient();
       case "crossed-requests" -> restart(1, "one of the two exporters");
       case "kept-pin" -> restart(0, "the rank that keeps the request");
       case "denied-flush" ->
@@ -70,8 +78,7 @@ public record Remedy(String advice, Consumer<LabCluster> steps, Predicate<LabClu
               "Do not restart the importer while it is the only rank: it would abort at every start, as in alone-in-doubt. Raise max_mds until the stopped rank is active again: %s, with %s if the monitor asks for it. %s"
                   .formatted(GROW, FORCE, restart(0, "the importer").advice),
               ceph -> {
-                var grow = GROW.replace("N", "2");
-                var _ = ceph.operate(grow) || ceph.operate(grow + " " + FORCE);
+                growToTwo(ceph);
                 ceph.standby();
                 ceph.awaitState(1, "active");
                 fail(ceph, 0);
@@ -89,7 +96,7 @@ public record Remedy(String advice, Consumer<LabCluster> steps, Predicate<LabClu
               "Evict the client that does not answer: " + EVICTION,
               ceph -> evict(ceph, 0),
               _ -> true);
-      case "untold-session", "idle-session", "cap-at-dead-rank", "late-import" ->
+      case "untold-session", "idle-session", "untold-gather", "cap-at-dead-rank", "late-import" ->
           new Remedy(
               "When all ranks are active, evict the client's old session if one is left: %s. Then mount the file system again."
                   .formatted(EVICT),
@@ -111,6 +118,18 @@ public record Remedy(String advice, Consumer<LabCluster> steps, Predicate<LabClu
             .formatted(role, FAIL),
         ceph -> fail(ceph, rank),
         _ -> true);
+  }
+
+  /// Returns this remedy with a test that the waiting call of `c1` has ended. The client makes one
+  /// call at a time, so the test's call ends only after that one.
+  private Remedy forWaitingClient() {
+    return new Remedy(
+        advice, steps, ceph -> ceph.within(1, ceph.client("c1").begin("stat", "/")::isDone));
+  }
+
+  private static void growToTwo(LabCluster ceph) {
+    var grow = GROW.replace("N", "2");
+    var _ = ceph.operate(grow) || ceph.operate(grow + " " + FORCE);
   }
 
   private static void fail(LabCluster ceph, int rank) {

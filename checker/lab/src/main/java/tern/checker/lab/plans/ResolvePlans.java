@@ -5,6 +5,7 @@ import static tern.checker.lab.plans.Delay.grant;
 import static tern.checker.lab.plans.Delay.journal;
 import static tern.checker.lab.plans.Recipes.IMPORT_SUBMITTED;
 import static tern.checker.lab.plans.Recipes.exportUntil;
+import static tern.checker.lab.plans.Recipes.hangs;
 import static tern.checker.lab.plans.Recipes.killsEachStandby;
 import static tern.checker.lab.plans.Recipes.releaseInControl;
 import static tern.checker.lab.plans.Recipes.symptomIf;
@@ -75,7 +76,21 @@ final class ResolvePlans {
             .delays(
                 delivery(EXPORT_PREP_ACK, 1, 0).leftPending(),
                 delivery(EXPORT_NOTIFY, 2, 1),
-                delivery(EXPORT_NOTIFY, 1, 2).leftPending()));
+                delivery(EXPORT_NOTIFY, 1, 2).leftPending()),
+        Plan.of("split-freeze", ResolvePlans::splitFreeze)
+            .order(
+                "Rank 1 imports the parent of its subtree, begins to export both, and dies before the end of the import is durable. Rank 0 gets the resolve while it reverses its import.")
+            .control("Rank 0 ends the reversal before the resolve arrives.")
+            .delays(
+                journal("JournalSafe", 1).leftPending(),
+                delivery(EXPORT_PREP_ACK, 0, 1).leftPending(),
+                delivery(EXPORT_NOTIFY, 0, 2).leftPending()),
+        Plan.of("unwoken-lookup", ResolvePlans::unwokenLookup)
+            .order(
+                "A rename at the importer looks up a directory of the frozen subtree. The data arrive, and the exporter dies.")
+            .control("The importer has looked that directory up before the export.")
+            .otherMeans(
+                "The look-up begins just before the prep arrives, and the import is reversed only in the exporter's resolve."));
   }
 
   private static Optional<String> lateDiscover(LabCluster ceph) {
@@ -214,5 +229,58 @@ final class ResolvePlans {
     ceph.standby();
     ceph.mds("b").awaitLog("handle_resolve from mds.0");
     return ceph.abortsIn("b", "set_dir_auth");
+  }
+
+  private static Optional<String> splitFreeze(LabCluster ceph) {
+    ceph.start(/* ranks= */ 3, /* clients= */ 0, "/a/f", "/a/b/f");
+    // Rank 2 keeps a replica of /a.
+    ceph.mds("a").move("/a/b", 2);
+    ceph.mds("c").move("/a/b", 1);
+    // The scatter locks come to rest, or the second export would wait for the journal.
+    ceph.pass(12);
+    var finish = exportUntil(ceph, "a", 1, "a", "b", EXPORT_FINISH);
+    ceph.hold("b", "osd");
+    finish.release();
+    ceph.until("the import of /a", () -> ceph.mds("b").owns("/a"));
+    ceph.pass(1);
+    exportUntil(ceph, "b", 0, "a", "b", EXPORT_PREP_ACK);
+    var reversal = ceph.hold("a", "c", EXPORT_NOTIFY);
+    ceph.kill("b");
+    ceph.fail(1);
+    reversal.await();
+    releaseInControl(ceph, reversal);
+    ceph.standby();
+    ceph.mds("a").awaitLog("handle_resolve from mds.1");
+    return ceph.abortsIn("a", "set_dir_auth");
+  }
+
+  private static Optional<String> unwokenLookup(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 1, "/a/b/e", "/a/b/f", "/c/f");
+    var client = ceph.client("c1");
+    ceph.mds("a").move("/c", 1);
+    // A rename onto a file fails, but leaves rank 1 with the inode of /a/b, without its contents.
+    client.begin("rename", "/a/b", "/c/f").error();
+    client.call("chdir", "/a/b");
+    client.stat("f");
+    if (ceph.isControl()) {
+      client.rename("e", "/c/e");
+    }
+    // After the prep, the rename would wait for a single authority instead of sending a discover.
+    var prep = exportUntil(ceph, "a", 1, "a", "b", EXPORT_PREP);
+    var rename = client.begin("rename", "f", "/c/g");
+    if (!ceph.isControl()) {
+      ceph.mds("a").awaitLog("/a/b/ .* is frozen, empty reply, waiting");
+    }
+    var ack = ceph.hold("b", "a", EXPORT_ACK);
+    prep.release();
+    ack.await();
+    ceph.replace(0);
+    ceph.mds("b").awaitLog("import_reverse ");
+    ceph.awaitState(0, "active");
+    return hangs(
+        ceph,
+        rename::isDone,
+        () -> ceph.mds("b").hasLogged("replica_dir had .* /a/b/ "),
+        "the reply to a look-up of /a/b wakes nobody, so a rename does not end");
   }
 }

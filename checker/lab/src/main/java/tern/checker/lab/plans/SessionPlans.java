@@ -2,7 +2,9 @@ package tern.checker.lab.plans;
 
 import static tern.checker.lab.cluster.LabCluster.NONE;
 import static tern.checker.lab.cluster.LabCluster.WATCH;
+import static tern.checker.lab.plans.Delay.capDelivery;
 import static tern.checker.lab.plans.Delay.delivery;
+import static tern.checker.lab.plans.Delay.fromClient;
 import static tern.checker.lab.plans.Delay.journal;
 import static tern.checker.lab.plans.Delay.toClient;
 import static tern.checker.lab.plans.Recipes.IMPORT_SUBMITTED;
@@ -11,18 +13,23 @@ import static tern.checker.lab.plans.Recipes.exportUntilAck;
 import static tern.checker.lab.plans.Recipes.finishReconnect;
 import static tern.checker.lab.plans.Recipes.hangs;
 import static tern.checker.lab.plans.Recipes.isPinnedByImport;
+import static tern.checker.lab.plans.Recipes.mountAtRank1;
 import static tern.checker.lab.plans.Recipes.releaseInControl;
 import static tern.checker.lab.plans.Recipes.reverseDurableImport;
 import static tern.checker.lab.plans.Recipes.reverseImportBeforeItIsDurable;
 import static tern.checker.lab.plans.Recipes.startWithSessionsAtBothRanks;
 import static tern.checker.lab.plans.Recipes.symptomIf;
 import static tern.checker.lab.relay.MessageType.CAPS_EXPORT;
+import static tern.checker.lab.relay.MessageType.CLIENT_RECONNECT;
 import static tern.checker.lab.relay.MessageType.EXPORT_ACK;
+import static tern.checker.lab.relay.MessageType.EXPORT_CAPS;
 import static tern.checker.lab.relay.MessageType.EXPORT_DIR;
 import static tern.checker.lab.relay.MessageType.EXPORT_DISCOVER;
 import static tern.checker.lab.relay.MessageType.EXPORT_FINISH;
+import static tern.checker.lab.relay.MessageType.EXPORT_PREP;
 import static tern.checker.lab.relay.MessageType.SESSION_CLOSE;
 import static tern.checker.lab.relay.MessageType.SESSION_CLOSE_REQUEST;
+import static tern.checker.lab.relay.MessageType.SESSION_FLUSH;
 
 import java.util.List;
 import java.util.Optional;
@@ -81,6 +88,20 @@ final class SessionPlans {
             .order("The exporter dies while the importer journals the import. The importer stops.")
             .control(BEFORE_SUBTREE)
             .delays(journal("ImportLoggedStart", 1)),
+        Plan.of("denied-frozen", SessionPlans::deniedFrozen)
+            .order(
+                "Rank 1 dies as it closes a client's session. Its successor denies the client's late reconnect during an import, and is told to stop. The client gets the denial and the flush request, and then opens the session again.")
+            .control("The reconnect arrives before the import.")
+            .delays(
+                fromClient("HandleClientReconnect", CLIENT_RECONNECT, 1),
+                toClient("ClientHandleSession", SESSION_FLUSH, 1),
+                capDelivery(CAPS_EXPORT, 0)),
+        Plan.of("untold-gather", SessionPlans::untoldGather)
+            .order(
+                "A new quota makes rank 0 gather a client's cap from rank 1, which stops and closes the client's session before the answer arrives.")
+            .control("The answer arrives before the stop.")
+            .otherMeans(
+                "The authority is rank 0, the stopping rank is 1, and the cap is on the root."),
         Plan.of("reversed-import", SessionPlans::reversedImport)
             .order("The exporter dies while the importer journals the import.")
             .control(DURABLE_FIRST)
@@ -173,7 +194,7 @@ final class SessionPlans {
     close.release();
     ceph.settle();
     return symptomIf(
-        !ceph.within(WATCH, () -> knowsRank1(ceph))
+        !ceph.within(WATCH, () -> knowsRank(ceph, 1))
             && ceph.mds("b")
                 .session(ceph.client("c1"))
                 .filter(it -> it.path("num_caps").asInt() > 0)
@@ -189,7 +210,7 @@ final class SessionPlans {
       ceph.client("c1").create("/b/g");
     }
     exportUntilAck(ceph);
-    boolean known = knowsRank1(ceph);
+    boolean known = knowsRank(ceph, 1);
     var successor = ceph.replace(1);
     finishReconnect(ceph, successor, 1);
     ceph.awaitState(1, "active");
@@ -199,20 +220,26 @@ final class SessionPlans {
   private static Optional<String> idleSession(LabCluster ceph) {
     ceph.start(/* ranks= */ 2, /* clients= */ 1, "/a/f");
     reverseImportBeforeItIsDurable(ceph);
-    boolean known = knowsRank1(ceph);
-    ceph.set("session_timeout", SHORTEST_TIMEOUT);
-    ceph.set("session_autoclose", SHORTEST_TIMEOUT + WATCH);
-    BooleanSupplier evicts = () -> ceph.mds("b").hasLogged("evicting unresponsive client");
-    ceph.within(SHORTEST_TIMEOUT + 2 * WATCH, evicts);
-    return evictsClient(ceph, "c", known, evicts);
+    boolean known = knowsRank(ceph, 1);
+    boolean evicts = evictsIdleClient(ceph, "b");
+    return evictsClient(ceph, "c", known, () -> evicts);
   }
 
-  /// Whether `c1` itself lists a session with rank 1.
-  private static boolean knowsRank1(LabCluster ceph) {
+  /// Shortens the sessions' timeouts, and returns whether a daemon then evicts a client.
+  private static boolean evictsIdleClient(LabCluster ceph, String daemon) {
+    ceph.set("session_timeout", SHORTEST_TIMEOUT);
+    ceph.set("session_autoclose", SHORTEST_TIMEOUT + WATCH);
+    return ceph.within(
+        SHORTEST_TIMEOUT + 3 * WATCH,
+        () -> ceph.mds(daemon).hasLogged("evicting unresponsive client"));
+  }
+
+  /// Whether `c1` itself lists a session with a rank.
+  private static boolean knowsRank(LabCluster ceph, int rank) {
     return ceph.askClient("c1", "mds_sessions")
         .path("sessions")
         .valueStream()
-        .anyMatch(session -> session.path("mds").asInt() == 1);
+        .anyMatch(session -> session.path("mds").asInt() == rank);
   }
 
   /// Returns the symptom if rank 1 has evicted `c1`, and rank 0 follows.
@@ -244,6 +271,77 @@ final class SessionPlans {
         () -> ceph.state(1).equals(NONE),
         () -> ceph.state(1).equals("stopping") && isPinnedByImport(ceph.mds("b"), file),
         "rank 1 stays in the state stopping: the pin importingcaps keeps /a/f in its cache");
+  }
+
+  private static Optional<String> deniedFrozen(LabCluster ceph) {
+    startWithSessionsAtBothRanks(ceph);
+    ceph.mds("b").move("/b", 0);
+    var close = ceph.hold("b", "c1", SESSION_CLOSE);
+    ceph.set("max_mds", 1);
+    close.await();
+    ceph.kill("b");
+    ceph.set("max_mds", 2);
+    // The connection itself must be late. One that the rank accepts before the import does not
+    // belong to the imported session, which then needs no flush.
+    ceph.refuse("c1", "c", !ceph.isControl());
+    var reconnect = ceph.hold("c1", "c", CLIENT_RECONNECT);
+    ceph.fail(1);
+    var rank1 = ceph.standby();
+    ceph.awaitState(1, "active");
+    ceph.settle();
+    releaseInControl(ceph, reconnect);
+    var denial = ceph.hold("c", "c1");
+    var news = ceph.hold("a", "c1", CAPS_EXPORT);
+    var finish = exportUntil(ceph, "a", 1, "a", "c", EXPORT_FINISH);
+    ceph.refuse("c1", "c", false);
+    reconnect.await();
+    reconnect.release();
+    ceph.pass(1);
+    finish.release();
+    ceph.settle();
+    ceph.set("max_mds", 1);
+    ceph.awaitSent("c", "a", EXPORT_PREP);
+    ceph.pass(1);
+    denial.release();
+    ceph.pass(1);
+    news.release();
+    // In denied-flush, the session's timeout ends the wait.
+    ceph.set("session_timeout", SHORTEST_TIMEOUT);
+    BooleanSupplier exported = () -> ceph.sent("c", "a", EXPORT_FINISH) > 0;
+    ceph.within(SHORTEST_TIMEOUT, exported);
+    return hangs(
+        ceph,
+        exported,
+        () ->
+            rank1.hasLogged("denied reconnect attempt")
+                && knowsRank(ceph, 1)
+                && ceph.sent("c", "c1", SESSION_FLUSH) > 0
+                && ceph.sent("c", "a", EXPORT_DIR) == 0,
+        "/a stays frozen beyond the session's timeout: the client has dropped the exporter's flush");
+  }
+
+  private static Optional<String> untoldGather(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 2, "/a/f");
+    ceph.client("c1").call("unmount");
+    var client = mountAtRank1(ceph, "/");
+    var caps = ceph.hold("b", "a", EXPORT_CAPS);
+    ceph.client("c2").call("quota", "/");
+    caps.await();
+    releaseInControl(ceph, caps);
+    int closes = ceph.sent("b", "c1", SESSION_CLOSE);
+    ceph.set("max_mds", 1);
+    ceph.until("session_close from b to c1", () -> ceph.sent("b", "c1", SESSION_CLOSE) > closes);
+    caps.release();
+    ceph.until("a session of c1 at a", () -> ceph.mds("a").session(client).isPresent());
+    ceph.awaitState(1, NONE);
+    if (knowsRank(ceph, 0) || !evictsIdleClient(ceph, "a")) {
+      return Optional.empty();
+    }
+    ceph.until("the eviction at rank 0", () -> ceph.mds("a").session(client).isEmpty());
+    return client
+        .begin("create", "/a/new")
+        .error()
+        .map("rank 0 evicts a healthy client, whose next create fails: "::concat);
   }
 
   private static Optional<String> reversedImport(LabCluster ceph) {

@@ -13,7 +13,6 @@ import static tern.checker.lab.plans.Recipes.symptomIf;
 import static tern.checker.lab.plans.Recipes.waitsForResolve;
 import static tern.checker.lab.relay.MessageType.BEACON_RESOLVE;
 import static tern.checker.lab.relay.MessageType.BEACON_STOPPED;
-import static tern.checker.lab.relay.MessageType.CACHE_EXPIRE;
 import static tern.checker.lab.relay.MessageType.DISCOVER;
 import static tern.checker.lab.relay.MessageType.DISCOVER_REPLY;
 import static tern.checker.lab.relay.MessageType.EXPORT_ACK;
@@ -55,16 +54,6 @@ final class StopPlans {
                     + " a third rank recovers.")
             .control("That message arrives first.")
             .delays(delivery(EXPORT_FINISH, 2, 0).leftPending()),
-        Plan.of("warned-stopped", StopPlans::warnedStopped)
-            .order("A stopping rank's last cache expires are lost, so the next export warns it.")
-            .control("The cache expires arrive before the rank has stopped.")
-            .delays(delivery(CACHE_EXPIRE, 2, 1).leftPending()),
-        Plan.of("stopped-replica", StopPlans::stoppedReplica)
-            .order(
-                "A stopping rank's last cache expires are lost. Then a client changes an inode that the rank had replicated.")
-            .control("The cache expires arrive before the rank has stopped.")
-            .otherMeans(
-                "The plan has three ranks, and the replica comes from a finished migration."),
         Plan.of("kept-pin", StopPlans::keptPin)
             .order(
                 "A stopping rank's export takes an auth pin on a locked ancestor at rank 0, which sees the stop before the release of that pin.")
@@ -78,7 +67,12 @@ final class StopPlans {
             .order(
                 "A rename looks up a directory, and learns its owner only when that rank has stopped.")
             .control("The rename learns the owner before the stop.")
-            .delays(delivery(DISCOVER_REPLY, 0, 1)));
+            .delays(delivery(DISCOVER_REPLY, 0, 1)),
+        Plan.of("readonly-stop", StopPlans::readonlyStop)
+            .order("A read-only rank that owns a subtree is told to stop.")
+            .control("The rank is not read-only.")
+            .otherMeans(
+                "The command force_readonly makes the rank read-only, not a failed write."));
   }
 
   private static Optional<String> aloneInDoubt(LabCluster ceph) {
@@ -161,49 +155,6 @@ final class StopPlans {
     return ceph.abortsIn("a", "disambiguate_my_imports");
   }
 
-  /// Stops rank 2, which has replicas in rank 1's subtree `/a`. Rank 1 sees the stop before the
-  /// cache expires for them.
-  private static void stopBeforeExpires(LabCluster ceph) {
-    ceph.start(/* ranks= */ 3, /* clients= */ 1, "/a/f", "/a/b/f");
-    ceph.client("c1").call("chdir", "/a");
-    ceph.mds("a").move("/a", 1);
-    // Rank 2 keeps a replica of /a.
-    ceph.mds("b").move("/a/b", 2);
-    ceph.mds("c").move("/a/b", 1);
-    // The scatter locks come to rest, or the export would wait for them.
-    ceph.pass(12);
-    var expires = ceph.hold("c", "b", CACHE_EXPIRE);
-    ceph.set("max_mds", 2);
-    expires.await();
-    releaseInControl(ceph, expires);
-    ceph.awaitState(2, NONE);
-    ceph.settle();
-    expires.release();
-  }
-
-  private static Optional<String> stoppedReplica(LabCluster ceph) {
-    stopBeforeExpires(ceph);
-    var chmod = ceph.client("c1").begin("chmod", "b");
-    return hangs(
-        ceph,
-        chmod::isDone,
-        () -> ceph.mds("b").hasLogged("mds.2 not up, dropping lock"),
-        "a lock on /a/b waits for the stopped rank 2, so a chmod does not end");
-  }
-
-  private static Optional<String> warnedStopped(LabCluster ceph) {
-    ceph.configure("mds_freeze_tree_timeout", 2);
-    stopBeforeExpires(ceph);
-    ceph.mds("b").export("/a", 0);
-    ceph.pass(2);
-    var create = ceph.client("c1").begin("create", "new");
-    return hangs(
-        ceph,
-        create::isDone,
-        () -> ceph.mds("b").hasLogged("mds.2 not up, dropping export_notify"),
-        "the exporter warns the stopped rank 2, and /a stays frozen; a create in it waits");
-  }
-
   private static Optional<String> keptPin(LabCluster ceph) {
     ceph.start(/* ranks= */ 3, /* clients= */ 1, "/a/b/f");
     ceph.mds("a").move("/a", 1);
@@ -270,5 +221,20 @@ final class StopPlans {
         rename::isDone,
         () -> ceph.mds("b").hasLogged("mds.2 not up, dropping discover"),
         "rank 1 waits for the stopped rank 2 to answer a look-up, so a rename does not end");
+  }
+
+  private static Optional<String> readonlyStop(LabCluster ceph) {
+    ceph.start(/* ranks= */ 2, /* clients= */ 0, "/a/f");
+    ceph.mds("a").move("/a", 1);
+    if (!ceph.isControl()) {
+      ceph.mds("b").forceReadOnly();
+    }
+    ceph.set("max_mds", 1);
+    ceph.until("the stop of rank 1", () -> !ceph.state(1).equals("active"));
+    return hangs(
+        ceph,
+        () -> ceph.state(1).equals(NONE),
+        () -> ceph.mds("b").hasLogged("read-only FS, no exports"),
+        "the read-only rank 1 does not export /a, and stays in the state stopping");
   }
 }
