@@ -49,15 +49,14 @@ ReplicateDir(t, d, to) ==
 
 (* Adds a replica of d to the cache (MDCache::add_replica_dir). If its     *)
 (* owner differs from the owner of its inode, d immediately becomes a      *)
-(* subtree root. Nautilus wakes the look-ups of d only if d is new.        *)
+(* subtree root.                                                           *)
 AddReplicaDir(t, d, nonce, from) ==
     LET m == t.mds
         inode == InodeAuthority(m, d)
         added == [t EXCEPT !.mds.cache = Put(@, d, ReplicaDirfrag(Inherit, nonce))]
         rooted == from # inode[1] \/ IsAmbiguous(inode) \/ d = Root
-        renewed == IF m.cache[d].auth THEN t ELSE [t EXCEPT !.mds.cache[d].nonce = nonce]
     IN IF d \in Held(m)
-       THEN IF "WakeAfterReversal" \in Repairs THEN Wake(renewed, "Dir", d) ELSE renewed
+       THEN IF m.cache[d].auth THEN t ELSE [t EXCEPT !.mds.cache[d].nonce = nonce]
        ELSE Wake(IF rooted THEN [added EXCEPT !.mds.cache[d].dirAuth = Sole(from)] ELSE added, "Dir", d)
 
 AddReplicaInode(t, d) ==

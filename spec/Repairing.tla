@@ -74,7 +74,8 @@ IgnoreExpireOfReplica == "IgnoreExpireOfReplica" \in Repairs
 AcceptStopping == "AcceptStopping" \in Repairs
 
 (* An importer that reverses an import releases its session marks, caps    *)
-(* and inode pins, and enters ABORTING only afterwards.                    *)
+(* and inode pins, and enters ABORTING only afterwards. It also drops data *)
+(* that mds_inject_migrator_session_race has delayed.                      *)
 ReleaseSessions == "ReleaseSessions" \in Repairs
 
 (* A rank that recovers as the only rank keeps its ambiguous imports,      *)
@@ -264,11 +265,6 @@ KeepFrozenRoot == "KeepFrozenRoot" \in Repairs
 (* with one in a module that extends the spec. An action tests for them    *)
 (* with `"Name" \in Repairs`.                                              *)
 
-(* WakeAfterReversal: A rank wakes the waiters that a reversed import has  *)
-(* left behind: a look-up of a dirfrag that the import has cached, when    *)
-(* the reply arrives, and data that mds_inject_migrator_session_race has   *)
-(* delayed.                                                                *)
-
 (* ReadmitClient: A rank answers a late reconnect with an open session,    *)
 (* and revokes only the caps that it does not know. A denial would also    *)
 (* close a session that an import opens meanwhile.                         *)
@@ -300,6 +296,6 @@ AllRepairs == {"IgnoreUnknownCancel", "MatchCancel", "DeclineSecondDiscover", "E
                "AnswerWhenActive", "FlushUnconnected", "DeferClose", "KillBlacklisted",
                "IgnoreLateSnapUpdate", "MatchDecline", "EndRejoinOnce", "FinishEmptyResolve",
                "IgnoreRepeatedReply", "SkipOwnDiscover", "AwaitReversal", "DropStoppedReplicas",
-               "RedirectDiscovers", "AwaitRejoinAck", "KeepFrozenRoot", "WakeAfterReversal",
-               "ReadmitClient", "ExpireWhileImporting", "AwaitCapExports", "RespawnReadonly"}
+               "RedirectDiscovers", "AwaitRejoinAck", "KeepFrozenRoot", "ReadmitClient",
+               "ExpireWhileImporting", "AwaitCapExports", "RespawnReadonly"}
 =============================================================================

@@ -90,11 +90,25 @@ LOCAL Aborting(e) ==
 (* Reverses an import in PREPPED, before any data have been decoded. *)
 ImportReversePrepped(t, d) ==
     LET bounds == Bounds(t.mds, d)
-        woken == IF "WakeAfterReversal" \in Repairs THEN Wake(t, "Connection", d) ELSE t
+        woken == IF ReleaseSessions THEN Wake(t, "Connection", d) ELSE t
         unpinned == ImportRemovePins(woken, d, bounds)
         theirs == AdjustSubtreeAuth(unpinned, d, Sole(t.mds.imports[d].peer))
         aborting == Then(theirs, LAMBDA x : [x EXCEPT !.mds.imports[d] = Aborting(@)])
     IN KillAt(ImportNotifyAbort(aborting, d, bounds), "ImportAborting")
+
+(* Makes the look-ups of dirfrags below the imported ones wait for d to    *)
+(* unfreeze instead (CInode::take_waiting), since the data may have        *)
+(* brought those dirfrags. A waiter that also needs others just stops      *)
+(* waiting for these.                                                      *)
+LOCAL DeferLookUps(t, d) ==
+    LET m == t.mds
+        tree == Region(m, d)
+        isOwnRoot(x) == x \in Held(m) /\ m.cache[x].dirAuth[1] = m.rank
+        taken == {x \in Below[d] : Parent[x] \in tree /\ ~isOwnRoot(x)}
+        moved(w) == IF w.on # "Dir" THEN w
+                    ELSE IF w.dirs \subseteq taken THEN [w EXCEPT !.on = "Unfreeze", !.dirs = {d}]
+                    ELSE [w EXCEPT !.dirs = @ \ taken]
+    IN Then(t, LAMBDA x : [x EXCEPT !.mds.waiting = [i \in DOMAIN @ |-> moved(@[i])]])
 
 (* Turns the imported dirfrags back into replicas (CDir::abort_import). *)
 LOCAL AbortImport(t, d) ==
@@ -122,7 +136,7 @@ ImportReverse(t, d) ==
                     ELSE unpinnedCaps
         unpinned == ImportRemovePins(released, d, bounds)
         rooted == Check(unpinned, IsSubtreeRoot(unpinned.mds, d), "ImportReverseRoot")
-        aborted == AbortImport(AdjustSubtreeAuth(rooted, d, Sole(e.peer)), d)
+        aborted == DeferLookUps(AbortImport(AdjustSubtreeAuth(rooted, d, Sole(e.peer)), d), d)
         failure == [kind |-> "EImportFinish", dir |-> d, bounds |-> bounds, success |-> FALSE]
     IN ImportNotifyAbort(TrimCache(Submit(aborted, failure)), d, bounds)
 

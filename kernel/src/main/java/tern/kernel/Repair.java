@@ -69,8 +69,9 @@ public enum Repair {
           + "saw that rank active.",
       "MDSRankDispatcher::handle_mds_map"),
   ReleaseSessions(
-      "An importer that reverses an import releases its session marks, caps and inode "
-          + "pins, and enters ABORTING only afterwards.",
+      "An importer that reverses an import releases its session marks, caps and inode pins,"
+          + " and enters ABORTING only afterwards. It also drops data that "
+          + "mds_inject_migrator_session_race has delayed.",
       "import_reverse"),
   SettleAlone(
       "A rank that recovers as the only rank keeps its ambiguous imports, since no other "
@@ -245,11 +246,6 @@ public enum Repair {
           + "split a frozen replica into parts of the same owner, since they merge again in that "
           + "step.",
       "MDCache::try_subtree_merge_at, CDir::set_dir_auth"),
-  WakeAfterReversal(
-      "A rank wakes the waiters that a reversed import has left behind: a look-up of a "
-          + "dirfrag that the import has cached, when the reply arrives, and data that "
-          + "mds_inject_migrator_session_race has delayed.",
-      "MDCache::add_replica_dir, handle_mds_failure_or_stop"),
   ReadmitClient(
       "A rank answers a late reconnect with an open session, and revokes only the caps that"
           + " it does not know. A denial would also close a session that an import opens "

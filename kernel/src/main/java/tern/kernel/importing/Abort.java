@@ -10,6 +10,7 @@ import io.vavr.collection.TreeSet;
 import tern.kernel.Assertion;
 import tern.kernel.Dir;
 import tern.kernel.KillPoint;
+import tern.kernel.Mds;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
@@ -17,6 +18,7 @@ import tern.kernel.Step;
 import tern.kernel.Waiter;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.EarlyTrimming;
+import tern.kernel.cache.Tree;
 import tern.kernel.cache.Trimming;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Caps;
@@ -33,7 +35,7 @@ public final class Abort {
   /// `Migrator::handle_mds_failure_or_stop`.
   public static Step importReversePrepped(Step t, Dir d, Import.Prepped e) {
     var bounds = bounds(t.tree(), t.mds(), d);
-    var woken = t.rules().repairs(Repair.WakeAfterReversal) ? t.wake(Waiter.On.Connection, d) : t;
+    var woken = t.rules().repairs(Repair.ReleaseSessions) ? t.wake(Waiter.On.Connection, d) : t;
     var theirs =
         adjustSubtreeAuth(Abandon.importRemovePins(woken, d, e, bounds), d, DirAuth.sole(e.peer()));
     return importNotifyAbort(theirs, d, aborting(e), bounds).killAt(KillPoint.ImportAborting);
@@ -53,8 +55,28 @@ public final class Abort {
             .check(x -> x.mds().dirfrag(d).isSubtreeRoot(), Assertion.ImportReverseRoot);
     var reversed =
         giveBack(adjustSubtreeAuth(unpinned, d, DirAuth.sole(e.peer())), d)
+            .with(m -> m.withWaiting(m.waiting().map(w -> deferredLookUp(t.tree(), m, d, w))))
             .submit(new Entry.EImportFinish(d, bounds, false));
     return importNotifyAbort(EarlyTrimming.trimCache(reversed), d, aborting(e), bounds);
+  }
+
+  /// Makes a look-up of dirfrags below the imported ones wait for `d` to unfreeze instead, since
+  /// the data may have brought those dirfrags. A waiter that also needs others just stops waiting
+  /// for these. TLA+: `DeferLookUps`. Ceph: `CInode::take_waiting`.
+  private static Waiter deferredLookUp(Tree tree, Mds m, Dir d, Waiter waiter) {
+    if (waiter.on() != Waiter.On.Dir) {
+      return waiter;
+    }
+    var imported = region(tree, m, d);
+    var others =
+        waiter
+            .dirs()
+            .reject(x ->
+                imported.contains(tree.parentOf(x))
+                    && !(m.holds(x) && m.dirfrag(x).dirAuth().first().equals(m.rank())));
+    return others.isEmpty()
+        ? new Waiter(Waiter.On.Unfreeze, TreeSet.of(d), waiter.context())
+        : new Waiter(waiter.on(), others, waiter.context());
   }
 
   /// Releases the pins, caps and sessions that an aborted import holds for its clients. This is the

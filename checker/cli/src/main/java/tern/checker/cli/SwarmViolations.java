@@ -41,8 +41,8 @@ final class SwarmViolations {
     return found.size();
   }
 
-  /// Counts a violation of the wide half. Shrinking is slow, so this examines only the 1st, 2nd, 4th
-  /// and so on of a property's violations since its last new one.
+  /// Counts a violation of the wide half. Shrinking is slow, so this examines only the 1st, 2nd,
+  /// 4th and so on of a property's violations since its last new one.
   void sample(WideSearch.Violation violation, Supplier<CephBinding> model) {
     var name = violation.name();
     if (Integer.bitCount(repeats.merge(name, 1, Integer::sum)) > 1) {

@@ -304,7 +304,7 @@ public enum Correction {
       "") {
     @Override
     boolean concerns(Model model) {
-      return model.bounds().failures() > 0 && !model.shape().clients().isEmpty();
+      return canFail(model) && !model.shape().clients().isEmpty();
     }
   },
 
@@ -315,7 +315,9 @@ public enum Correction {
       "") {
     @Override
     boolean concerns(Model model) {
-      return model.shape().ranks() > 2 && model.repairs().contains(Repair.DropStoppedReplicas);
+      return model.shape().ranks() > 2
+          && model.bounds().stops() + model.bounds().trims() > 0
+          && model.repairs().contains(Repair.DropStoppedReplicas);
     }
   },
 
@@ -326,7 +328,7 @@ public enum Correction {
       "") {
     @Override
     boolean concerns(Model model) {
-      return model.bounds().failures() > 0 && model.repairs().contains(Repair.KeepFrozenRoot);
+      return canFail(model) && model.repairs().contains(Repair.KeepFrozenRoot);
     }
   },
 
@@ -356,8 +358,37 @@ public enum Correction {
       "") {
     @Override
     boolean concerns(Model model) {
-      return !model.shape().clients().isEmpty()
+      return (canFail(model) || model.bounds().stops() > 0)
+          && !model.shape().clients().isEmpty()
           && model.repairs().contains(Repair.FlushUnconnected);
+    }
+  },
+
+  REVERSED_LOOKUP(
+      3,
+      "The reversal of an import wakes the look-ups of dirfrags inside its subtree, when that unfreezes.",
+      "",
+      "") {
+    // The look-up is a step of its own, or a part of a second migration.
+    @Override
+    boolean concerns(Model model) {
+      var b = model.bounds();
+      int unrequested = b.queued() + b.drains() + b.stops() + b.empties() + b.repins();
+      return model.shape().parent().size() > 2
+          && canFail(model)
+          && (b.lookups() > 0 || b.exports() > 1 || unrequested > 0);
+    }
+  },
+
+  DELAYED_DATA(
+      3,
+      "ReleaseSessions also drops the data that mds_inject_migrator_session_race has delayed.",
+      "",
+      "") {
+    @Override
+    boolean concerns(Model model) {
+      return model.shape().settings().injectSessionRace()
+          && model.repairs().contains(Repair.ReleaseSessions);
     }
   },
 
@@ -445,6 +476,10 @@ public enum Correction {
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  private static boolean canFail(Model model) {
+    return model.bounds().failures() > 0 || !model.kills().isEmpty();
   }
 
   private static Vector<String> words(String text) {

@@ -18,8 +18,8 @@ import tern.checker.ceph.model.Manifest.Protocol;
 import tern.kernel.cluster.Cluster;
 
 /// Compares spec and kernel on the branches of repairs that the manifest's models seldom or never
-/// take. It follows the trace of each repair's violation under the repaired protocol, and goes on
-/// until the cluster is at rest.
+/// take. It follows the trace of each violation under the repaired protocol, and goes on until the
+/// cluster is at rest.
 final class RepairedStepsTest {
   private static final Path HOME = Path.of(System.getProperty("tern.home"));
   private static final String REPAIRED = "checker/ceph/src/test/resources/traces/repaired/";
@@ -29,7 +29,7 @@ final class RepairedStepsTest {
       strings = {
         "spec/findings/split-freeze",
         "spec/findings/late-notify-ack",
-        "spec/findings/unwoken-lookup",
+        REPAIRED + "unwoken-lookup",
         "spec/findings/nested-expire",
         "spec/findings/readonly-stop",
         REPAIRED + "revoked-cap",

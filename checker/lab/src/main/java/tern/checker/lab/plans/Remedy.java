@@ -61,8 +61,7 @@ public record Remedy(String advice, Consumer<LabCluster> steps, Predicate<LabClu
       case "restarted-replica" -> restart(1, "the rank whose lock waits").forWaitingClient();
       case "silent-trim", "nested-expire" ->
           restart(0, "the rank whose lock waits").forWaitingClient();
-      case "stopped-owner", "unwoken-lookup" ->
-          restart(1, "the rank whose look-up waits").forWaitingClient();
+      case "stopped-owner" -> restart(1, "the rank whose look-up waits").forWaitingClient();
       case "crossed-requests" -> restart(1, "one of the two exporters");
       case "kept-pin" -> restart(0, "the rank that keeps the request");
       case "denied-flush" ->

@@ -5,7 +5,6 @@ import static tern.checker.lab.plans.Delay.grant;
 import static tern.checker.lab.plans.Delay.journal;
 import static tern.checker.lab.plans.Recipes.IMPORT_SUBMITTED;
 import static tern.checker.lab.plans.Recipes.exportUntil;
-import static tern.checker.lab.plans.Recipes.hangs;
 import static tern.checker.lab.plans.Recipes.killsEachStandby;
 import static tern.checker.lab.plans.Recipes.releaseInControl;
 import static tern.checker.lab.plans.Recipes.symptomIf;
@@ -84,13 +83,7 @@ final class ResolvePlans {
             .delays(
                 journal("JournalSafe", 1).leftPending(),
                 delivery(EXPORT_PREP_ACK, 0, 1).leftPending(),
-                delivery(EXPORT_NOTIFY, 0, 2).leftPending()),
-        Plan.of("unwoken-lookup", ResolvePlans::unwokenLookup)
-            .order(
-                "A rename at the importer looks up a directory of the frozen subtree. The data arrive, and the exporter dies.")
-            .control("The importer has looked that directory up before the export.")
-            .otherMeans(
-                "The look-up begins just before the prep arrives, and the import is reversed only in the exporter's resolve."));
+                delivery(EXPORT_NOTIFY, 0, 2).leftPending()));
   }
 
   private static Optional<String> lateDiscover(LabCluster ceph) {
@@ -252,35 +245,5 @@ final class ResolvePlans {
     ceph.standby();
     ceph.mds("a").awaitLog("handle_resolve from mds.1");
     return ceph.abortsIn("a", "set_dir_auth");
-  }
-
-  private static Optional<String> unwokenLookup(LabCluster ceph) {
-    ceph.start(/* ranks= */ 2, /* clients= */ 1, "/a/b/e", "/a/b/f", "/c/f");
-    var client = ceph.client("c1");
-    ceph.mds("a").move("/c", 1);
-    // A rename onto a file fails, but leaves rank 1 with the inode of /a/b, without its contents.
-    client.begin("rename", "/a/b", "/c/f").error();
-    client.call("chdir", "/a/b");
-    client.stat("f");
-    if (ceph.isControl()) {
-      client.rename("e", "/c/e");
-    }
-    // After the prep, the rename would wait for a single authority instead of sending a discover.
-    var prep = exportUntil(ceph, "a", 1, "a", "b", EXPORT_PREP);
-    var rename = client.begin("rename", "f", "/c/g");
-    if (!ceph.isControl()) {
-      ceph.mds("a").awaitLog("/a/b/ .* is frozen, empty reply, waiting");
-    }
-    var ack = ceph.hold("b", "a", EXPORT_ACK);
-    prep.release();
-    ack.await();
-    ceph.replace(0);
-    ceph.mds("b").awaitLog("import_reverse ");
-    ceph.awaitState(0, "active");
-    return hangs(
-        ceph,
-        rename::isDone,
-        () -> ceph.mds("b").hasLogged("replica_dir had .* /a/b/ "),
-        "the reply to a look-up of /a/b wakes nobody, so a rename does not end");
   }
 }
