@@ -78,10 +78,10 @@ final class PlantedDefectsTest {
           new Defect(
               "FencingInv",
               "client-gather-recovers",
-              "Reconnecting.evict: always !owns",
+              "Reconnecting.evict: never owns",
               "Reconnecting",
-              "forced /\\ ~owns THEN",
-              "forced THEN"));
+              "IF owns THEN",
+              "IF FALSE THEN"));
 
   private static final String EARLY_REJOIN =
       "Rejoins.rejoinSendRejoins: never !x.mds().recovery().resolveGather().isEmpty()";
