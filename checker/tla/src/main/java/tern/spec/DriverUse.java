@@ -1,13 +1,11 @@
 package tern.spec;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.mapping;
-import static java.util.stream.Collectors.toCollection;
-import static java.util.stream.Collectors.toSet;
-
+import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -31,6 +29,13 @@ final class DriverUse {
 
   private final Set<String> lost = new TreeSet<>();
   private final Set<String> noted = new TreeSet<>();
+
+  /// The actions whose offered edges each method would perform.
+  private final Map<Method, Set<String>> byMethod = new HashMap<>();
+
+  /// A sentence for each other offered edge that a method would perform in a doubtful way.
+  private final Set<String> misuses = new HashSet<>();
+
   private boolean hasOtherStart;
   private boolean hasCalls;
   private boolean hasCompared;
@@ -126,9 +131,50 @@ final class DriverUse {
         : Stream.empty();
   }
 
+  /// Notes how a driver would perform the edges of one state.
+  synchronized void countOffers(DriverClass driver, List<Edge> edges) {
+    var byCall = new HashMap<ActionCall, Set<String>>();
+    for (var edge : edges) {
+      var command = driver.command(edge);
+      if (!edge.step.isListedBy(command.call().name())) {
+        var served =
+            command.isGeneral()
+                ? byCall.computeIfAbsent(command.call(), unused -> new TreeSet<>())
+                : byMethod.computeIfAbsent(command.method(), unused -> new TreeSet<>());
+        served.add(edge.step.qualifiedName());
+      }
+      noteBypassed(driver, edge);
+    }
+    byCall.values().forEach(it -> shared(driver, it).forEach(misuses::add));
+  }
+
+  /// Returns a sentence if one method, or one call of `perform` in one state, serves several
+  /// actions.
+  private static Stream<String> shared(DriverClass driver, Set<String> actions) {
+    return actions.size() < 2
+        ? Stream.empty()
+        : Stream.of(
+            "%s performs %s in the same way: give each action a name and a method of its own."
+                .formatted(driver.name(), String.join(" and ", actions)));
+  }
+
+  /// Notes each action of an edge whose method is not the one that performs the edge.
+  private void noteBypassed(DriverClass driver, Edge edge) {
+    var taken = driver.command(edge).call().name();
+    for (var call : edge.step.calls()) {
+      if (call.name().equals(taken)) {
+        return;
+      } else if (driver.hasMethod(call.name()) && !call.name().equals("Next")) {
+        misuses.add(
+            "%s performs some steps of %s by %s(): if that is a helper, make it private."
+                .formatted(driver.name(), call.name(), DriverClass.methodName(taken)));
+      }
+    }
+  }
+
   /// Returns a sentence for each method that has never run, for each that stands for several
-  /// actions of these edges, and for initial states that have been left out.
-  synchronized List<String> omissions(DriverClass driver, List<Edge> edges) {
+  /// actions, and for initial states that have been left out.
+  synchronized List<String> omissions(DriverClass driver) {
     var unused =
         driver
             .actions()
@@ -143,47 +189,11 @@ final class DriverUse {
             .map(it ->
                 "%s.%s never ran: Next must call %s, and its definition must prime a variable or say UNCHANGED."
                     .formatted(driver.name(), DriverClass.methodName(it), it));
-    return Stream.of(
-            unused, unlisted, sharedCalls(driver, edges), bypassed(driver, edges), otherStart())
+    var shared = byMethod.values().stream().flatMap(it -> shared(driver, it));
+    return Stream.of(unused, unlisted, shared, misuses.stream(), otherStart())
         .flatMap(it -> it)
         .distinct()
         .sorted()
         .toList();
-  }
-
-  private static Stream<String> sharedCalls(DriverClass driver, List<Edge> edges) {
-    return edges.stream()
-        .filter(it -> !it.step.isListedBy(driver.command(it).call().name()))
-        .collect(
-            groupingBy(
-                it -> served(it, driver.command(it)),
-                mapping(it -> it.step.qualifiedName(), toCollection(TreeSet::new))))
-        .values()
-        .stream()
-        .filter(actions -> actions.size() > 1)
-        .map(actions ->
-            "%s performs %s in the same way: give each action a name and a method of its own."
-                .formatted(driver.name(), String.join(" and ", actions)));
-  }
-
-  /// Returns a sentence for each method that some steps of its action do not call.
-  private static Stream<String> bypassed(DriverClass driver, List<Edge> edges) {
-    var actions = driver.actions().filter(it -> !it.equals("Next")).collect(toSet());
-    return edges.stream()
-        .flatMap(edge -> {
-          var taken = driver.command(edge).call().name();
-          return edge.step.calls().stream()
-              .map(ActionCall::name)
-              .takeWhile(it -> !it.equals(taken))
-              .filter(actions::contains)
-              .map(it ->
-                  "%s performs some steps of %s by %s(): if that is a helper, make it private."
-                      .formatted(driver.name(), it, DriverClass.methodName(taken)));
-        });
-  }
-
-  /// Returns what should serve only one action: a method, or a call of `perform` in one state.
-  private static Object served(Edge edge, Command command) {
-    return command.isGeneral() ? List.of(edge.from, command.call()) : command.method();
   }
 }

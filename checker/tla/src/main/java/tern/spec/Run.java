@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -35,6 +36,9 @@ final class Run {
   private final DriverClass methods;
   private final DriverUse use;
   private List<Way> ways;
+
+  /// The names of the last observation.
+  private Set<String> observed = Set.of();
 
   /// The steps up to the call that is running, for a driver that throws or hangs.
   private Way current;
@@ -104,6 +108,11 @@ final class Run {
   /// Returns the states that the code may be in. Returns none once it has left the constraints.
   List<Node> states() {
     return ways.stream().map(Way::end).toList();
+  }
+
+  /// Prepares the values that the code will be compared with, if it takes these edges.
+  void prefetch(List<Edge> edges) {
+    series.spec.graph.prefetch(edges.stream().map(it -> it.to).toList(), observed);
   }
 
   /// Returns the calls that are enabled in all of [#states].
@@ -184,7 +193,8 @@ final class Run {
       var name = e.getTargetException().getClass().getSimpleName();
       matching = keepMatching(allowed, way -> resultDifferences(way, name), thrown);
     }
-    series.countStep(matching.stream().map(it -> Objects.requireNonNull(it.edge)).toList());
+    series.countStep(
+        methods, matching.stream().map(it -> Objects.requireNonNull(it.edge)).toList());
   }
 
   private Command command(Way way) {
@@ -204,7 +214,8 @@ final class Run {
   private List<Way> keepMatching(
       List<Way> allowed, Function<Way, List<Difference>> results, @Nullable Throwable thrown) {
     var seen = require("observe", () -> methods.observe(driver));
-    use.countObservation(seen.keySet(), series.spec.graph::isConstant);
+    observed = seen.keySet();
+    use.countObservation(observed, series.spec.graph::isConstant);
     var matching = new ArrayList<Way>();
     for (var way : allowed) {
       if (results.apply(way).isEmpty() && differences(way.end, seen).isEmpty()) {

@@ -114,7 +114,8 @@ public final class Spec {
   ///
   /// @throws AssertionError if the code differs from the spec, with a shrunk trace, or if no step
   ///   could be taken
-  /// @throws UserError if the code reaches more than 100,000 states, or more than the cache holds
+  /// @throws UserError if the code reaches more than 100,000 states, or more than fit into a
+  ///   quarter of the heap
   public SpecCoverage cover(Supplier<?> drivers, long seed) {
     return search(
         drivers,

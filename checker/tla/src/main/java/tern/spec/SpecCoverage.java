@@ -47,7 +47,7 @@ public final class SpecCoverage {
   }
 
   /// Returns the number of distinct states that the code has reached. States, edges and outcomes
-  /// are counted only until the spec's cache is full.
+  /// are counted only until they fill a quarter of the heap.
   public long states() {
     return covered.states();
   }

@@ -75,6 +75,14 @@ final class SharedHelpersTest {
     }
   }
 
+  static class Older extends Items {
+    String takeHead() {
+      return items.removeFirst();
+    }
+
+    void refuse(String result, String how) {}
+  }
+
   @BeforeAll
   static void start(@TempDir Path directory) throws IOException {
     spec = SmallSpecs.of(directory, QUEUE);
@@ -118,18 +126,22 @@ final class SharedHelpersTest {
 
   @Test
   void methodsThatAreNamedAfterHelpersStillRunButDoNotCoverEachAction() {
-    class Older extends Items {
-      String takeHead() {
-        return items.removeFirst();
-      }
-
-      void refuse(String result, String how) {}
-    }
     var coverage = spec.cover(Older::new, 1);
     assertTrue(
         coverage.toString().contains("\nWarning: Older performs Poll and Remove in the same way"),
         coverage::toString);
     assertThrows(AssertionError.class, coverage::requireComplete);
+  }
+
+  @Test
+  void aBehaviourThatWasDrawnWithoutHelpersRunsOnADriverThatNeedsThem(@TempDir Path directory)
+      throws IOException {
+    try (var fresh = SmallSpecs.of(directory, QUEUE).series()) {
+      var behaviour = fresh.draw(1, 100);
+      assertTrue(behaviour.toString().contains("Poll"));
+      behaviour.replayOn(new Older());
+      assertEquals(100, fresh.coverage().steps());
+    }
   }
 
   @Test

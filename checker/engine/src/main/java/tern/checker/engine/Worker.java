@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.StateGraph.Caught;
 import tern.checker.engine.guard.Watchdog;
@@ -60,7 +61,7 @@ final class Worker<S, N, M, E> {
       }
       try {
         if (state % StateBatch.MAX == 0) {
-          stateBatch.read(number + 1, Math.min(StateBatch.MAX, chunk.count() - state));
+          readBatch(number, Math.min(StateBatch.MAX, chunk.count() - state));
         }
         // Of two orders of independent steps, only one may stay within a bound. A step that is
         // asleep has no whole successor to test.
@@ -86,6 +87,16 @@ final class Worker<S, N, M, E> {
     successors.lookUp();
     chunk.addSuccessors(successors, recent);
     chunk.dropKnown(roots, batch);
+  }
+
+  /// Decompresses `count` states, of which the first has this number.
+  @SuppressWarnings("unchecked") // a system prefetches its own state type
+  private void readBatch(int number, int count) {
+    stateBatch.read(number + 1, count);
+    if (cache.system instanceof Prefetching<?> system) {
+      var states = IntStream.range(0, count).mapToObj(it -> cache.state(stateBatch.cells(it)));
+      ((Prefetching<S>) system).prefetch(states.toList());
+    }
   }
 
   /// Returns the questions that are false in a state.

@@ -6,6 +6,7 @@ import io.vavr.Tuple;
 import io.vavr.collection.Traversable;
 import io.vavr.control.Option;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,12 +20,12 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
 import tern.checker.engine.reflect.RecordType;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Fn;
+import tern.checker.value.SetOf;
 import tern.checker.value.Value;
 import tern.checker.value.ValueJson;
 import tern.harness.Address;
@@ -184,7 +185,7 @@ public final class ByName<S, E> implements Translation<S, E> {
                         .get()
                         .filter(it -> it.name().equals(name) && it.parameters().size() > index)
                         .map(it -> it.parameters().get(index));
-        yield new ActionCall(name, List.copyOf(fields(call, parameters).values()));
+        yield new ActionCall(name, parts(call, parameters));
       }
       case Enum<?> constant -> new ActionCall(constant.toString(), List.of());
       case null, default ->
@@ -219,6 +220,7 @@ public final class ByName<S, E> implements Translation<S, E> {
     return switch (object) {
       case Boolean truth -> Value.of(truth.booleanValue());
       case Integer number -> Value.of(number.intValue());
+      case Long number when number == number.intValue() -> Value.of(number.intValue());
       case Number number
           when isWhole(number) && new BigInteger(number.toString()).bitLength() < 32 ->
           Value.of(number.intValue());
@@ -276,16 +278,21 @@ public final class ByName<S, E> implements Translation<S, E> {
 
   private List<Value> values(Iterable<?> elements, SpecSamples collections) {
     var samples = collections.elements();
-    return StreamSupport.stream(elements.spliterator(), false)
-        .map(it -> value(it, samples))
-        .toList();
+    var values = new ArrayList<Value>();
+    for (var element : elements) {
+      values.add(value(element, samples));
+    }
+    return values;
   }
 
   private Value set(Iterable<?> set, SpecSamples samples) {
     var members = values(set, samples);
-    var seen = new HashSet<Value>();
-    members.forEach(member -> requireNew(seen.add(member), "members of a set", member));
-    return Value.set(members);
+    var distinct = SetOf.of(members);
+    if (distinct.size() < members.size()) {
+      var seen = new HashSet<Value>();
+      members.forEach(member -> requireNew(seen.add(member), "members of a set", member));
+    }
+    return distinct;
   }
 
   /// Returns the kinds of part, such as the members of a set, of which two have become one value.
@@ -324,7 +331,8 @@ public final class ByName<S, E> implements Translation<S, E> {
           case STRICT_INFERRING, TOTAL_INFERRING -> RecordLayout.infer(type, samples, layouts);
         };
     return layout.value(
-        fields(
+        type,
+        parts(
             record,
             (name, index) -> samples.parts(it -> layout.component(it, name, index).stream())));
   }
@@ -337,9 +345,18 @@ public final class ByName<S, E> implements Translation<S, E> {
   private Map<String, Value> fields(
       Record record, BiFunction<String, Integer, SpecSamples> samples) {
     var fields = new LinkedHashMap<String, Value>();
-    RecordType.components(record)
-        .forEach((name, it) -> fields.put(name, value(it, samples.apply(name, fields.size()))));
+    var parts = parts(record, samples).iterator();
+    RecordType.of(record.getClass()).names().forEach(name -> fields.put(name, parts.next()));
     return fields;
+  }
+
+  private List<Value> parts(Record record, BiFunction<String, Integer, SpecSamples> samples) {
+    var parts = new ArrayList<Value>();
+    for (var accessor : RecordType.of(record.getClass()).accessors()) {
+      var part = RecordType.read(accessor, record);
+      parts.add(value(part, samples.apply(accessor.getName(), parts.size())));
+    }
+    return parts;
   }
 
   static boolean hasComponent(Object object, String name) {

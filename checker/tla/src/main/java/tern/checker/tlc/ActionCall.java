@@ -21,7 +21,8 @@ public record ActionCall(String name, List<Value> parameters) {
 
   /// Decodes an action from the binary output of the JVM in which TLC runs.
   static ActionCall read(ByteReader in, ValueDecoder values) {
-    return new ActionCall(in.readString(), in.readList(values::read));
+    // A cache may hold millions of calls, with a few dozen names.
+    return new ActionCall(in.readString().intern(), in.readList(values::read));
   }
 
   @Override

@@ -41,11 +41,12 @@ public record NamedStep(
   /// Returns the name of the action, with that of its instance if it has one, as in `Left!Put`.
   public String qualifiedName() {
     var name = action().name();
-    return calls.subList(0, named).stream()
-        .filter(it -> it.name().contains("!"))
-        .findFirst()
-        .map(it -> instance(it) + "!" + name)
-        .orElse(name);
+    for (int i = 0; i < named; i++) {
+      if (calls.get(i).name().contains("!")) {
+        return instance(calls.get(i)) + "!" + name;
+      }
+    }
+    return name;
   }
 
   /// Returns the instance of a call. The parameters of `Node!Next` can only be those of `Node`.
@@ -58,7 +59,12 @@ public record NamedStep(
 
   /// Whether the step's action is one of those that the named operator lists.
   public boolean isListedBy(String operator) {
-    return calls.subList(0, named).stream().anyMatch(it -> it.name().equals(operator));
+    for (int i = 0; i < named; i++) {
+      if (calls.get(i).name().equals(operator)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /// Returns the actions by which a user may refer to the step, best first.

@@ -20,7 +20,10 @@ final class StepNamer {
   /// may contain equal actions.
   private final IdentityHashMap<ActionCall, List<ActionCall>> enclosing = new IdentityHashMap<>();
 
-  /// Reads the roles of the operators, and the operators around each of the spec's `actions`.
+  private final Set<String> helpers;
+
+  /// Reads the roles of the operators, the operators around each of the spec's `actions`, and the
+  /// names of the helpers.
   StepNamer(ByteReader in, List<ActionCall> actions) {
     for (int i = in.readCount(); i > 0; i--) {
       roles.put(in.readString(), OperatorRole.valueOf(in.readString()));
@@ -28,6 +31,12 @@ final class StepNamer {
     for (var action : actions) {
       enclosing.put(action, in.readList(() -> new ActionCall(in.readString(), List.of())));
     }
+    helpers = Set.copyOf(in.readList(in::readString));
+  }
+
+  /// Returns the names of the actions that the [#actions] may call.
+  Set<String> helpers() {
+    return helpers;
   }
 
   /// Returns the names of the operators that were split into several actions.
@@ -43,30 +52,36 @@ final class StepNamer {
         .collect(Collectors.toSet());
   }
 
-  /// Returns each way of taking a step from the state `from`.
-  Stream<NamedStep> ways(Value from, SpecStep step) {
+  /// Returns each way of taking these steps from the state `from`.
+  List<NamedStep> ways(Value from, List<SpecStep> steps) {
+    var ways = new ArrayList<NamedStep>();
+    for (var step : steps) {
+      for (var chain : step.chains()) {
+        ways.add(way(from, step, chain));
+      }
+    }
+    return ways;
+  }
+
+  private NamedStep way(Value from, SpecStep step, CallChain chain) {
     var to = step.step().state();
-    return step.chains().stream()
-        .map(chain -> {
-          var calls = new ArrayList<>(enclosing.getOrDefault(step.step().action(), List.of()));
-          int main = calls.size() + chain.main();
-          calls.addAll(chain.calls());
-          int named = named(calls.stream().map(ActionCall::name).toList(), main);
-          boolean stutters =
-              roles.get(calls.get(named).name()) == OperatorRole.GROUP && to.equals(from);
-          return new NamedStep(
-              calls, named, chain.mainCall(), to, step.withinConstraints(), stutters);
-        });
+    var calls = new ArrayList<>(enclosing.getOrDefault(step.step().action(), List.of()));
+    int main = calls.size() + chain.main();
+    calls.addAll(chain.calls());
+    int named = named(calls, main);
+    boolean stutters = roles.get(calls.get(named).name()) == OperatorRole.GROUP && to.equals(from);
+    return new NamedStep(calls, named, chain.mainCall(), to, step.withinConstraints(), stutters);
   }
 
   /// Returns the index of the outermost action, or else of the innermost group that has steps.
-  private int named(List<String> names, int otherwise) {
+  private int named(List<ActionCall> calls, int otherwise) {
     int found = otherwise;
-    for (int i = 0; i < names.size(); i++) {
-      var role = roles.get(names.get(i));
+    for (int i = 0; i < calls.size(); i++) {
+      var name = calls.get(i).name();
+      var role = roles.get(name);
       if (role == OperatorRole.ACTION || role == OperatorRole.GROUP_WITH_STEPS) {
         // The call I!Send of an instance is followed by its spelling for Java, Send.
-        boolean respelt = names.get(i).contains("!") && i + 1 < names.size();
+        boolean respelt = name.contains("!") && i + 1 < calls.size();
         found = respelt ? i + 1 : i;
       }
       if (role == OperatorRole.ACTION) {

@@ -88,6 +88,11 @@ public final class Fn implements Value {
     return shape;
   }
 
+  /// Returns the array of the values, which must not be changed.
+  Value[] array() {
+    return values;
+  }
+
   Value value(int index) {
     return values[index];
   }

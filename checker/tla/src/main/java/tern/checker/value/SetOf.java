@@ -58,6 +58,11 @@ public final class SetOf implements Value {
     return elements.length;
   }
 
+  /// Returns the array of the elements, which must not be changed.
+  Value[] array() {
+    return elements;
+  }
+
   Value element(int index) {
     return elements[index];
   }

@@ -45,6 +45,11 @@ public final class Tuple implements Value {
     return elements[position - 1];
   }
 
+  /// Returns the array of the elements, which must not be changed.
+  Value[] array() {
+    return elements;
+  }
+
   Value element(int index) {
     return elements[index];
   }

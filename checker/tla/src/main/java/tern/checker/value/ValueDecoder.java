@@ -2,6 +2,7 @@ package tern.checker.value;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /// Reads the values that a [ValueEncoder] wrote. Malformed input causes an
 /// [IllegalArgumentException].
@@ -13,15 +14,23 @@ public final class ValueDecoder {
   private final List<FunctionDomain> shapes;
   private final List<Value> composites;
 
+  /// The index of each domain in the request that is being answered.
+  private final Map<FunctionDomain, Integer> requested;
+
   public ValueDecoder(ByteReader in) {
-    this(in, List.of(), List.of(), List.of());
+    this(in, List.of(), List.of(), Map.of(), List.of());
   }
 
   ValueDecoder(
-      ByteReader in, List<Str> strings, List<FunctionDomain> shapes, List<Value> composites) {
+      ByteReader in,
+      List<Str> strings,
+      List<FunctionDomain> shapes,
+      Map<FunctionDomain, Integer> requested,
+      List<Value> composites) {
     this.in = in;
     this.strings = new ArrayList<>(strings);
     this.shapes = new ArrayList<>(shapes);
+    this.requested = requested;
     this.composites = new ArrayList<>(composites);
   }
 
@@ -60,7 +69,7 @@ public final class ValueDecoder {
         int size = in.readCount();
         int number = shapes.size();
         shapes.add(EMPTY);
-        FunctionDomain shape = FunctionDomain.of(readAll(size));
+        FunctionDomain shape = shared(FunctionDomain.of(readAll(size)));
         shapes.set(number, shape);
         yield remember(Fn.ofOwned(shape, readAll(size)), size);
       }
@@ -71,6 +80,13 @@ public final class ValueDecoder {
       case Tag.OLD_VALUE -> known(composites);
       default -> throw new IllegalArgumentException("unknown value tag: " + tag);
     };
+  }
+
+  /// Returns an equal domain from the request if there is one, because functions that share their
+  /// domain are smaller, and are compared faster.
+  private FunctionDomain shared(FunctionDomain shape) {
+    Integer known = requested.get(shape);
+    return known == null ? shape : shapes.get(known);
   }
 
   private Value[] readAll(int size) {

@@ -30,7 +30,7 @@ public final class ValueEncoder {
   /// Returns a decoder for the reply to the request that this encoder has written. The reply may
   /// contain back-references to the values in that request.
   public ValueDecoder answer(ByteReader in) {
-    return new ValueDecoder(in, stringList, shapeList, compositeList);
+    return new ValueDecoder(in, stringList, shapeList, shapes, compositeList);
   }
 
   /// Writes a value, referring back to any parts that this encoder has already written.

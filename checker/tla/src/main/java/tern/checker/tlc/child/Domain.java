@@ -1,6 +1,9 @@
 package tern.checker.tlc.child;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tlc2.value.impl.FcnRcdValue;
@@ -15,12 +18,31 @@ import util.UniqueString;
 /// The domain is never stored as an interval, although that would be more compact: TLC's `EXCEPT`
 /// on such a function updates the wrong element unless the interval begins at 0.
 final class Domain {
+  private static final int MAX_RECORDS = 10_000;
+
+  /// The domains of recent records, since each request repeats them.
+  private static final Map<List<UniqueString>, Domain> RECORDS = new ConcurrentHashMap<>();
+
   private final int[] order;
   private final Value[] keys;
   private final UniqueString @Nullable [] names;
 
-  /// Creates a domain from keys in the order in which the parent JVM sent them.
-  Domain(Value[] keys) {
+  /// Returns the domain with these keys, which are in the order in which the parent JVM sent them.
+  static Domain of(Value[] keys) {
+    UniqueString[] fields = new UniqueString[keys.length];
+    for (int i = 0; i < keys.length; i++) {
+      if (!(keys[i] instanceof StringValue field)) {
+        return new Domain(keys);
+      }
+      fields[i] = field.val;
+    }
+    if (RECORDS.size() >= MAX_RECORDS) {
+      RECORDS.clear();
+    }
+    return RECORDS.computeIfAbsent(List.of(fields), unused -> new Domain(keys));
+  }
+
+  private Domain(Value[] keys) {
     this.order =
         IntStream.range(0, keys.length)
             .boxed()

@@ -59,7 +59,7 @@ final class GraphWriter implements InvocationHandler {
       return new SpecInfo(
           spec,
           ActionNumbers.of(tool, spec.actions()),
-          new InnerActions(spec),
+          InnerActions.withHelpers(spec),
           PredicateValues.of(spec, tool, predicates, skipsUndefined));
     }
   }

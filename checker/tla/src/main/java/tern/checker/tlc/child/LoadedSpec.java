@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Fault.Kind;
 import tern.checker.tlc.wire.SpecLocation;
@@ -32,6 +33,7 @@ final class LoadedSpec {
   private final List<NamedAction> actions;
   private final UniqueString[] variables;
   private final Set<UniqueString> names;
+  private OperatorRoles.@Nullable Roles roles;
 
   LoadedSpec(ITool tool) {
     this.tool = tool;
@@ -88,6 +90,13 @@ final class LoadedSpec {
 
   List<NamedAction> actions() {
     return actions;
+  }
+
+  synchronized OperatorRoles.Roles roles() {
+    if (roles == null) {
+      roles = OperatorRoles.of(tool);
+    }
+    return roles;
   }
 
   /// Returns TLC's processed modules. The cast is needed because `ITool` lacks this accessor in
@@ -165,9 +174,10 @@ final class LoadedSpec {
     actions.forEach(action -> action.write(out, encoder));
   }
 
-  /// Writes the roles of the operators in the next-state relation, and those around each action.
+  /// Writes the roles of the operators in the next-state relation, those around each action, and
+  /// the names of the helpers.
   void writeRoles(ByteWriter out) {
-    var roles = OperatorRoles.of(tool);
+    var roles = roles().byName();
     out.writeCount(roles.size());
     roles.forEach((name, role) -> {
       out.writeString(name);
@@ -177,6 +187,9 @@ final class LoadedSpec {
       out.writeCount(action.enclosing().size());
       action.enclosing().forEach(out::writeString);
     }
+    Set<String> helpers = InnerActions.helpers(this);
+    out.writeCount(helpers.size());
+    helpers.forEach(out::writeString);
   }
 
   /// Writes the operators of the root module, the names that steps can have, and whether the

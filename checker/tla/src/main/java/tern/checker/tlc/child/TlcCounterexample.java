@@ -29,7 +29,7 @@ record TlcCounterexample(List<TLCState> states, int loop) {
 
   void write(ITool tool, boolean nests, ByteWriter out) {
     LoadedSpec spec = new LoadedSpec(tool);
-    InnerActions inner = nests ? new InnerActions(spec) : null;
+    InnerActions inner = nests ? InnerActions.withHelpers(spec) : null;
     TlcEncoder encoder = new TlcEncoder();
     out.writeCount(states.size());
     encoder.begin(out);

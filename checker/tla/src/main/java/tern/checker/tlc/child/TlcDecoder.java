@@ -51,7 +51,7 @@ final class TlcDecoder {
         int size = in.readCount();
         int number = domains.size();
         domains.add(NONE);
-        Domain domain = new Domain(readAll(size));
+        Domain domain = Domain.of(readAll(size));
         domains.set(number, domain);
         yield remember(domain.function(readAll(size)));
       }
@@ -64,7 +64,7 @@ final class TlcDecoder {
     };
   }
 
-  private static final Domain NONE = new Domain(new Value[0]);
+  private static final Domain NONE = Domain.of(new Value[0]);
 
   private Value[] readAll(int size) {
     Value[] values = new Value[size];

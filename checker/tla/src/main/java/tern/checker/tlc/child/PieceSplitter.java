@@ -1,0 +1,120 @@
+package tern.checker.tlc.child;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import tern.checker.tlc.child.Branches.Call;
+import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.LabelNode;
+import tla2sany.semantic.LetInNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SubstInNode;
+import tlc2.tool.EvalControl;
+import tlc2.tool.IContextEnumerator;
+import tlc2.tool.ITool;
+import tlc2.tool.TLCState;
+import tlc2.tool.ToolGlobals;
+import tlc2.util.Context;
+import tlc2.value.impl.BoolValue;
+
+/// Splits an action in one state, down to the calls that name its steps. Unlike [ActionSplitter],
+/// it can enter `\E m \in inbox : Receive(m)`. TLC then evaluates each piece once, whereas
+/// [Branches] would evaluate it again to find out which call has led to which successor.
+final class PieceSplitter {
+  private final ITool tool;
+  private final InnerActions inner;
+  private final TLCState from;
+  private final List<Piece> pieces = new ArrayList<>();
+
+  private PieceSplitter(ITool tool, InnerActions inner, TLCState from) {
+    this.tool = tool;
+    this.inner = inner;
+    this.from = from;
+  }
+
+  static List<Piece> split(ITool tool, InnerActions inner, NamedAction action, TLCState from) {
+    PieceSplitter splitter = new PieceSplitter(tool, inner, from);
+    splitter.split(Piece.whole(action));
+    return splitter.pieces;
+  }
+
+  private void split(Piece piece) {
+    if (!inner.needsSearch(piece)) {
+      pieces.add(piece);
+      return;
+    }
+    switch (piece.formula()) {
+      case LetInNode let -> split(piece.part(let.getBody(), piece.bound()));
+      case LabelNode label -> split(piece.part(label.getBody(), piece.bound()));
+      // The substitutions must not apply to the conjuncts of a frame.
+      case SubstInNode instance when piece.frame() == null ->
+          split(
+              piece.part(instance.getBody(), Branches.substituted(tool, instance, piece.bound())));
+      case OpApplNode call when !Branches.bindsPrimed(call) -> splitCall(piece, call);
+      default -> pieces.add(piece);
+    }
+  }
+
+  private void splitCall(Piece piece, OpApplNode call) {
+    ExprOrOpArgNode[] arguments = call.getArgs();
+    Context bound = piece.bound();
+    switch (SpecTree.opcode(call)) {
+      case 0 -> splitOperator(piece, call);
+      case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land -> splitConjunction(piece, call);
+      case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor -> {
+        for (ExprOrOpArgNode disjunct : arguments) {
+          split(piece.part(disjunct, bound));
+        }
+      }
+      case ToolGlobals.OPCODE_be -> {
+        IContextEnumerator all =
+            tool.contexts(call, bound, from, TLCState.Empty, EvalControl.Clear);
+        for (Context next = all.nextElement(); next != null; next = all.nextElement()) {
+          split(piece.part(arguments[0], next));
+        }
+      }
+      default -> pieces.add(piece);
+    }
+  }
+
+  private void splitOperator(Piece piece, OpApplNode call) {
+    if (!(tool.lookup(call.getOperator(), piece.bound(), false) instanceof OpDefNode operator)
+        || !Branches.isAction(operator)
+        || operator.getBody() == null
+        || operator.getInRecursive()) {
+      pieces.add(piece);
+      return;
+    }
+    var path = piece.path().calling(Call.of(operator, call, piece.bound()));
+    Context inside = tool.getOpContext(operator, call.getArgs(), piece.bound(), true);
+    split(new Piece(piece.outer(), operator.getBody(), inside, path, piece.frame()));
+  }
+
+  /// Enters the only conjunct that calls actions, as in `Next == (A \/ B) /\ history' = ...`.
+  private void splitConjunction(Piece piece, OpApplNode call) {
+    ExprOrOpArgNode[] conjuncts = call.getArgs();
+    int[] calling =
+        IntStream.range(0, conjuncts.length).filter(i -> inner.hasCalls(conjuncts[i])).toArray();
+    if (calling.length != 1) {
+      pieces.add(piece);
+      return;
+    }
+    int index = calling[0];
+    for (int i = 0; i < index; i++) {
+      if (isFalseGuard(conjuncts[i], piece.bound())) {
+        return;
+      }
+    }
+    var path = piece.path().settled(piece.outer().name());
+    var frame = new Piece.Frame(call, index, piece.frame());
+    split(new Piece(piece.outer(), conjuncts[index], piece.bound(), path, frame));
+  }
+
+  private boolean isFalseGuard(SemanticNode conjunct, Context bound) {
+    return !Branches.isAction(conjunct)
+        && tool.eval(conjunct, bound, from) instanceof BoolValue truth
+        && !truth.getVal();
+  }
+}
