@@ -67,10 +67,9 @@ final class CoverageCountTest {
           edges.add(List.of(steps.get(i - 1).state(), steps.get(i).action()));
         }
       }
-      var expected =
-          "Ring: 20 traces with 600 steps covered %d states, %d of their %d edges and %2$d of %3$d outcomes. Every action ran.";
       assertEquals(
-          expected.formatted(states.size(), edges.size(), 3 * states.size()),
+          "Ring: 20 traces with 600 steps covered %d states, %d of their %d edges and %2$d of %3$d outcomes. Every action ran."
+              .formatted(states.size(), edges.size(), 3 * states.size()),
           series.coverage().toString());
       assertEquals(cacheBytes < Long.MAX_VALUE, expansions.get() > STATES);
     }

@@ -75,7 +75,7 @@ final class SharedHelpersTest {
     }
   }
 
-  static class Older extends Items {
+  static class ByHelpers extends Items {
     String takeHead() {
       return items.removeFirst();
     }
@@ -126,9 +126,9 @@ final class SharedHelpersTest {
 
   @Test
   void methodsThatAreNamedAfterHelpersStillRunButDoNotCoverEachAction() {
-    var coverage = spec.cover(Older::new, 1);
+    var coverage = spec.cover(ByHelpers::new, 1);
     assertTrue(
-        coverage.toString().contains("\nWarning: Older performs Poll and Remove in the same way"),
+        coverage.toString().contains("\nWarning: ByHelpers performs Poll and Remove in the same way"),
         coverage::toString);
     assertThrows(AssertionError.class, coverage::requireComplete);
   }
@@ -139,7 +139,7 @@ final class SharedHelpersTest {
     try (var fresh = SmallSpecs.of(directory, QUEUE).series()) {
       var behaviour = fresh.draw(1, 100);
       assertTrue(behaviour.toString().contains("Poll"));
-      behaviour.replayOn(new Older());
+      behaviour.replayOn(new ByHelpers());
       assertEquals(100, fresh.coverage().steps());
     }
   }

@@ -11,12 +11,11 @@ import tern.checker.cli.Main;
 import tern.checker.cli.ModelOptions;
 import tern.checker.cli.TlcOption;
 import tern.checker.cli.ToolCommand;
-import tern.checker.tlc.TlcPool;
 import tern.checker.tools.bench.Bench;
-import tern.checker.tools.bench.CommitBench;
 import tern.checker.tools.bench.FuzzBench;
 import tern.checker.tools.bench.Results;
 import tern.checker.tools.bench.ResultsText;
+import tern.checker.tools.bench.UserBench;
 import tern.tla.UserError;
 import tern.tla.support.FilesInUse;
 import tern.tla.support.OutputFile;
@@ -27,8 +26,8 @@ import tern.tla.support.StatusLine;
     name = "bench",
     description = {
       "Benchmarks TLC and the Java explorer on the same models.",
-      "Also measures how the number of states grows with a bound, and the speed of a StateMachine.",
-      "A run takes about half an hour and needs an otherwise idle machine.",
+      "Also measures how the number of states grows with a bound, and the speed of users' protocols and specs.",
+      "A run takes about twenty minutes and needs an otherwise idle machine.",
       "Exit code: 0 success; 2 bad input, or TLC and the explorer disagree.",
     },
     footerHeading = "%nExample:%n",
@@ -48,7 +47,7 @@ public final class BenchCommand implements ToolCommand {
   @Option(
       names = "--state-machine",
       description =
-          "Benchmark only the search and the fuzzer on the example TwoPhaseCommit, which takes a few minutes.")
+          "Benchmark only state machines, actors and a TLA+ spec, which takes a few minutes.")
   private boolean stateMachine;
 
   @Mixin private TlcOption tlc = new TlcOption();
@@ -62,8 +61,10 @@ public final class BenchCommand implements ToolCommand {
     if (fuzz && stateMachine) {
       throw new UserError("--fuzz and --state-machine select different benchmarks; give only one");
     }
+    var userBench =
+        new UserBench(ModelOptions.spec().resolve("..").normalize(), tlc.jar(), out::println);
     if (stateMachine) {
-      write(CommitBench.run(ModelOptions.spec(), tlc.jar(), out::println));
+      write(userBench.run());
       return Main.HOLDS;
     }
     if (fuzz) {
@@ -74,7 +75,7 @@ public final class BenchCommand implements ToolCommand {
     write(ResultsText.json(results));
     ResultsText.lines(results).forEach(out::println);
     out.println();
-    var _ = CommitBench.run(ModelOptions.spec(), tlc.jar(), out::println);
+    var _ = userBench.run();
     out.flush();
     return Main.HOLDS;
   }
@@ -86,9 +87,8 @@ public final class BenchCommand implements ToolCommand {
   }
 
   private Results measure() {
-    try (var progress = new StatusLine();
-        var pool = new TlcPool(tlc.jar())) {
-      return new Bench(ModelOptions.spec(), pool, line -> progress.show(() -> line)).run();
+    try (var progress = new StatusLine()) {
+      return new Bench(ModelOptions.spec(), tlc.jar(), line -> progress.show(() -> line)).run();
     }
   }
 }

@@ -1,17 +1,16 @@
 package tern.checker.tools.bench;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.engine.Text;
-import tern.checker.tlc.Progress;
-import tern.checker.tlc.TlcPool;
-import tern.checker.tlc.TlcSpec;
-import tern.checker.tlc.Verdict;
+import tern.checker.tlc.TlcJar;
 import tern.checker.value.Value;
 import tern.kernel.Repair;
 import tern.kernel.invariant.Invariants;
@@ -25,9 +24,9 @@ import tern.tla.config.Config;
 ///
 /// @param spec the directory of the TLA+ spec
 /// @param progress receives a description of the current measurement
-public record Bench(Path spec, TlcPool tlc, Consumer<String> progress) {
-  /// The workload on which TLC and the explorer are compared: more than a million states.
-  private static final BenchModel SHARED_WITH_TLC =
+public record Bench(Path spec, TlcJar tlc, Consumer<String> progress) {
+  /// A workload of a million states, on which the JIT compiler takes much of the time.
+  private static final BenchModel MEDIUM =
       new BenchModel(
           "bound-all",
           Map.of("MaxExports", 3, "MaxPins", 1, "MaxWaiters", 2, "MaxTrims", 2, "MaxLocks", 1));
@@ -54,46 +53,47 @@ public record Bench(Path spec, TlcPool tlc, Consumer<String> progress) {
 
   private static final int THREADS = 2;
 
+  /// How long TLC searches [#LARGE]. The whole search would take it hours.
+  private static final Duration TLC_TIME = Duration.ofMinutes(2);
+
   /// Runs all measurements and returns their results.
   public Results run() {
     var machine = Hardware.here();
     var small = explore(SMALL, THREADS);
-    var kernel = new Results.Rates(explore(SHARED_WITH_TLC, 1), explore(SHARED_WITH_TLC, THREADS));
+    var medium = explore(MEDIUM, 1);
     var large = new Results.Rates(explore(LARGE, 1), explore(LARGE, THREADS));
     var together = exploreTwice(LARGE);
     var ladder = ladder();
     var huge = explore(HUGE, THREADS);
     var comparison =
-        new Results.Comparison(COMPARED.toString(), compare(COMPARED), runTlc(COMPARED));
+        new Results.Comparison(
+            COMPARED.toString(), compare(COMPARED), runTlc(COMPARED, 1, Duration.ofHours(1)));
+    requireEqual(comparison.tlc(), comparison.conform());
     var both =
-        new Results.TlcAndExplorer(SHARED_WITH_TLC.toString(), runTlc(SHARED_WITH_TLC), kernel);
-    requireEqual(both.tlc(), kernel.two());
+        new Results.TlcAndExplorer(LARGE.toString(), runTlc(LARGE, THREADS, TLC_TIME), large);
     return new Results(
         machine,
         both,
         new Results.Large(LARGE.toString(), large, together),
         new Results.SingleRun(HUGE.toString(), huge),
         comparison,
+        new Results.SingleRun(MEDIUM.toString(), medium),
         new Results.SingleRun(SMALL.toString(), small),
         ladder);
   }
 
   private Sample explore(BenchModel workload, int threads) {
     progress.accept("exploring %s (threads: %s)".formatted(workload, threads));
-    return start(workload, threads).explored();
-  }
-
-  private static TernProcess start(BenchModel workload, int threads) {
-    return TernProcess.start(workload.command("explore", "--threads", "" + threads, "--json"));
+    return TernProcess.run(workload.command("explore", "--threads", "" + threads, "--json"))
+        .explored();
   }
 
   /// Explores a workload in two concurrent single-threaded processes, and returns both
   /// measurements.
   private List<Sample> exploreTwice(BenchModel workload) {
-    progress.accept("exploring %s in two concurrent processes".formatted(workload));
-    var first = start(workload, 1);
-    var second = start(workload, 1);
-    return List.of(first.explored(), second.explored());
+    var first = CompletableFuture.supplyAsync(() -> explore(workload, 1));
+    var second = explore(workload, 1);
+    return List.of(first.join(), second);
   }
 
   private Results.Ladder ladder() {
@@ -111,7 +111,8 @@ public record Bench(Path spec, TlcPool tlc, Consumer<String> progress) {
 
   private Sample compare(BenchModel workload) {
     progress.accept("comparing %s with the spec".formatted(workload));
-    var json = TernProcess.start(workload.command("conform", "--json")).await();
+    var run = TernProcess.run(workload.command("conform", "--json"));
+    var json = run.json();
     if (!json.path("equal").asBoolean()) {
       throw new UserError(
           "spec and kernel differ on " + workload + "; run tern conform on it to see where");
@@ -120,31 +121,19 @@ public record Bench(Path spec, TlcPool tlc, Consumer<String> progress) {
         json.path("states").asLong(),
         json.path("transitions").asLong(),
         json.path("seconds").asDouble(),
-        0,
+        run.ended().wall(),
+        run.ended().processor(),
         0,
         0);
   }
 
   /// Measures how fast TLC alone checks all invariants and action properties of a model. The Java
   /// implementation of the protocol (the kernel) is not run.
-  private Sample runTlc(BenchModel workload) {
-    progress.accept("running TLC on %s (workers: %s)".formatted(workload, THREADS));
+  private Sample runTlc(BenchModel workload, int workers, Duration limit) {
+    progress.accept("running TLC on %s (workers: %s)".formatted(workload, workers));
     var config = config(workload).checking(names(Kind.INV), names(Kind.PROP));
-    Consumer<Progress> show =
-        at ->
-            progress.accept(
-                Text.format(
-                    "running TLC on %s: %,d states, %,d queued",
-                    workload, at.distinct(), at.queue()));
-    try (var run =
-        tlc.start(new TlcSpec(spec.resolve("Reachability.tla"), config.text()), THREADS, show)) {
-      var result = run.await();
-      if (!(result.verdict() instanceof Verdict.Holds)) {
-        throw new UserError(
-            "TLC should find that all properties hold, but reports: " + result.verdict());
-      }
-      return new Sample(result.distinct(), result.transitions(), result.seconds(), 0, 0, 0);
-    }
+    var plain = new PlainTlc(tlc, spec.resolve("Reachability.tla"), "", config.text());
+    return plain.search(workers, limit).sample();
   }
 
   private static List<String> names(Kind kind) {
@@ -164,7 +153,7 @@ public record Bench(Path spec, TlcPool tlc, Consumer<String> progress) {
     if (tlc.states() != kernel.states() || tlc.transitions() != kernel.transitions()) {
       throw new UserError(
           Text.format(
-              "TLC finds %,d states and %,d transitions, but the explorer finds %,d and %,d",
+              "TLC finds %,d states and %,d transitions, but Tern finds %,d and %,d",
               tlc.states(), tlc.transitions(), kernel.states(), kernel.transitions()));
     }
   }

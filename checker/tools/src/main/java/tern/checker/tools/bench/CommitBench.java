@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -24,13 +23,12 @@ import tern.harness.Check;
 import tern.harness.Fuzz;
 import tern.harness.Property;
 import tern.tla.UserError;
-import tools.jackson.databind.json.JsonMapper;
 
 /// The benchmark of a user's state machine, the example [TwoPhaseCommit]. It compares [Check] with
 /// a plain search, and [Fuzz] with TLC's simulator. Each runs on one thread with both properties,
 /// after a warm-up. Times are the processor time of a whole process, with its garbage collector.
-public final class CommitBench {
-  private static final int SEARCHED = 8;
+final class CommitBench {
+  static final int SEARCHED = 8;
   private static final int FUZZED = 10;
   private static final int STEPS = 100;
   private static final int WARM_UP = 200_000;
@@ -50,30 +48,14 @@ public final class CommitBench {
 
   private record Timed<T>(T result, double seconds) {
     static <T> Timed<T> of(Supplier<T> work) {
-      long begin = processorNanos();
+      double begin = TimedProcess.processorOfThisJvm();
       var result = work.get();
-      return new Timed<>(result, (processorNanos() - begin) / 1e9);
-    }
-
-    private static long processorNanos() {
-      return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
+      return new Timed<>(result, TimedProcess.processorOfThisJvm() - begin);
     }
   }
 
   CommitBench(Consumer<String> print) {
     this.print = print;
-  }
-
-  /// Runs all measurements, prints each as it finishes, and returns them all as JSON.
-  public static String run(Path spec, TlcJar tlc, Consumer<String> print) {
-    var machine = Hardware.here();
-    print.accept("On " + machine);
-    var bench = new CommitBench(print);
-    var searches = bench.search(SEARCHED);
-    var figures = bench.fuzz(spec, tlc);
-    return JsonMapper.shared()
-        .writeValueAsString(
-            new TreeMap<>(Map.of("machine", machine, "figures", figures, "searches", searches)));
   }
 
   List<Search> search(int managers) {
@@ -148,20 +130,26 @@ public final class CommitBench {
 
   /// Measures the fuzzer and TLC's simulator.
   ///
-  /// @param spec the directory of Ceph's spec, beside which a clone has the examples
-  List<Figure> fuzz(Path spec, TlcJar tlc) {
+  /// @param home the directory of Tern's clone
+  List<Figure> fuzz(Path home, TlcJar tlc) {
     var commit = new TwoPhaseCommit(FUZZED);
     var guided = fuzz(commit, Strategy.GUIDED);
     var figures = new ArrayList<>(List.of(guided, fuzz(commit, Strategy.UNIFORM), floor(commit)));
-    var module = spec.resolveSibling("checker/examples/src/main/tla/TwoPhaseCommit.tla");
+    var module = home.resolve("checker/examples/src/main/tla/TwoPhaseCommit.tla");
     if (!Files.isRegularFile(module)) {
       print.accept("Skipped TLC's simulator: there is no " + module);
       return figures;
     }
-    var simulator = new TlcSimulator(tlc, module, FUZZED, STEPS);
-    var start = simulator.run(WARM_UP);
-    var whole = simulator.run(WARM_UP + EVENTS);
-    figures.add(figure("TLC -simulate", whole.commits(), whole.seconds() - start.seconds()));
+    var simulator =
+        new PlainTlc(
+            tlc,
+            module,
+            "Goal == AllCommitted => PrintT(\"all commit\")",
+            "SPECIFICATION Spec\nCONSTANT managers = " + FUZZED + "\nINVARIANTS Consistent Goal\n");
+    var start = simulator.simulate(WARM_UP / STEPS, STEPS);
+    var whole = simulator.simulate((WARM_UP + EVENTS) / STEPS, STEPS);
+    boolean commits = whole.output().contains("all commit");
+    figures.add(figure("TLC -simulate", commits, whole.processor() - start.processor()));
     print.accept(
         Text.format(
             "With %d managers, guided fuzzing runs at %.2f times the rate of TLC's simulator.",

@@ -56,10 +56,14 @@ public final class FuzzBench {
       return of(what, work);
     }
 
+    double rate() {
+      return events / seconds;
+    }
+
     @Override
     public String toString() {
       return Text.format("%-49s %6.2f s", what, seconds)
-          + (events == 0 ? "" : Text.format(" %,11.0f events/s", events / seconds));
+          + (events == 0 ? "" : Text.format(" %,11.0f events/s", rate()));
     }
   }
 

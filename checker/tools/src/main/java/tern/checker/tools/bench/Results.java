@@ -5,6 +5,7 @@ import java.util.List;
 /// The results of `tern bench`.
 ///
 /// @param huge the run with more than a hundred million states, which measures memory use
+/// @param medium the run on one thread that ends soon after the JIT compiler has warmed up
 /// @param small the run on a model so small that JVM start-up dominates
 public record Results(
     Hardware machine,
@@ -12,6 +13,7 @@ public record Results(
     Large large,
     SingleRun huge,
     Comparison comparison,
+    SingleRun medium,
     SingleRun small,
     Ladder ladder) {
 
@@ -23,14 +25,8 @@ public record Results(
   }
 
   /// The measurements of TLC, with two workers, and of the explorer on the same model. Both check
-  /// all safety properties.
-  public record TlcAndExplorer(String workload, Sample tlc, Rates kernel) {
-    /// Returns the explorer's speed divided by TLC's. Both run on two threads, and speed is
-    /// measured in distinct states per second.
-    double ratio() {
-      return kernel.two().rate() / tlc.rate();
-    }
-  }
+  /// all safety properties, but TLC is stopped early.
+  public record TlcAndExplorer(String workload, Sample tlc, Rates kernel) {}
 
   /// The explorer's measurements on a model that is too large for TLC.
   ///
@@ -41,17 +37,11 @@ public record Results(
     }
   }
 
-  /// Two measurements on the same model: one of `tern conform`, and one of TLC alone. `tern
-  /// conform` compares the TLA+ spec with its Java implementation.
-  public record Comparison(String workload, Sample conform, Sample tlc) {
-    /// Returns how many times as fast `tern conform` is as TLC alone, in distinct states per
-    /// second.
-    double ratio() {
-      return conform.rate() / tlc.rate();
-    }
-  }
+  /// Two measurements on the same model: one of `tern conform`, and one of TLC alone with one
+  /// worker. `tern conform` compares the TLA+ spec with its Java implementation.
+  public record Comparison(String workload, Sample conform, Sample tlc) {}
 
-  /// The measurement of one exploration with two threads.
+  /// The measurement of one exploration.
   public record SingleRun(String workload, Sample sample) {}
 
   /// A series of explorations that shows how the state space grows. Each explores the same model

@@ -27,11 +27,9 @@ public final class ResultsText {
 
   private static List<String> rates(Results results) {
     var table = new TextTable(1);
-    table.add("tool", "model", "states", "steps", "seconds", "states/s", "peak MB");
+    table.add("tool", "model", "states", "steps", "wall s", "processor s", "states/s", "peak MB");
     var both = results.both();
-    add(table, "TLC, 2 workers", both.workload(), both.tlc());
-    add(table, "explorer, 1 thread", both.workload(), both.kernel().one());
-    add(table, "explorer, 2 threads", both.workload(), both.kernel().two());
+    add(table, "TLC, 2 workers, stopped", both.workload(), both.tlc());
     var large = results.large();
     add(table, "explorer, 1 thread", large.workload(), large.kernel().one());
     add(table, "explorer, 2 threads", large.workload(), large.kernel().two());
@@ -40,8 +38,9 @@ public final class ResultsText {
         .forEach(sample -> add(table, "one of two processes", large.workload(), sample));
     add(table, "explorer, 2 threads", results.huge().workload(), results.huge().sample());
     var comparison = results.comparison();
-    add(table, "TLC, 2 workers", comparison.workload(), comparison.tlc());
+    add(table, "TLC, 1 worker", comparison.workload(), comparison.tlc());
     add(table, "conform", comparison.workload(), comparison.conform());
+    add(table, "explorer, 1 thread", results.medium().workload(), results.medium().sample());
     add(table, "explorer, 2 threads", results.small().workload(), results.small().sample());
     return table.lines();
   }
@@ -52,7 +51,8 @@ public final class ResultsText {
         model,
         Units.number(sample.states()),
         Units.number(sample.transitions()),
-        Text.format("%,.1f", sample.seconds()),
+        Text.format("%,.1f", sample.wall()),
+        Text.format("%,.1f", sample.processor()),
         Text.format("%,.0f", sample.rate()),
         sample.peakBytes() == 0 ? "" : Units.number(sample.peakBytes() >> 20));
   }
@@ -60,10 +60,13 @@ public final class ResultsText {
   private static List<String> ratios(Results results) {
     var large = results.large();
     var huge = results.huge().sample();
+    var both = results.both();
+    var comparison = results.comparison();
     return List.of(
         Text.format(
-            "With two threads each, the explorer visits %.0f times as many distinct states per second as TLC.",
-            results.both().ratio()),
+            "With two threads each, the explorer takes steps %.0f times as fast as TLC in wall time, and %.0f times in processor time.",
+            both.kernel().two().wallSpeedOver(both.tlc()),
+            both.kernel().two().processorSpeedOver(both.tlc())),
         Text.format(
             "Two threads are %.2f times as fast as one; two single-threaded processes together are %.2f times as fast as one.",
             large.kernel().speedup(), large.rateTogether() / large.kernel().one().rate()),
@@ -74,11 +77,9 @@ public final class ResultsText {
             "Exploring %,d states peaks at %.1f GB of memory; the visited set, its index and the paths take %.1f bytes per state.",
             huge.states(), huge.peakBytes() / 1e9, huge.bytesPerState()),
         Text.format(
-            "Comparing spec and kernel state by state runs at %.2f times the rate of TLC alone.",
-            results.comparison().ratio()),
-        Text.format(
-            "A small model takes %.1f s, including JVM start-up.",
-            results.small().sample().wall()));
+            "Comparing spec and kernel state by state runs at %.2f times the rate of TLC alone in wall time, and %.2f times in processor time.",
+            comparison.conform().wallSpeedOver(comparison.tlc()),
+            comparison.conform().processorSpeedOver(comparison.tlc())));
   }
 
   private static List<String> ladder(Results.Ladder ladder) {

@@ -5,7 +5,8 @@ package tern.checker.tools.bench;
 /// @param states the number of distinct states
 /// @param transitions the number of transitions
 /// @param seconds the duration of the search, without process start-up
-/// @param wall the duration in seconds including process start-up, or 0 if not measured
+/// @param wall the duration in seconds including process start-up
+/// @param processor the processor seconds of the process and of those that it started
 /// @param bytesPerState the memory that stores the visited states, their index and the paths to
 ///   them, divided by the number of states; 0 if not measured
 /// @param peakBytes the peak resident set size of the process, or 0 if not measured
@@ -14,10 +15,21 @@ record Sample(
     long transitions,
     double seconds,
     double wall,
+    double processor,
     double bytesPerState,
     long peakBytes) {
   /// Returns the number of distinct states per second.
   double rate() {
     return states / seconds;
+  }
+
+  /// Returns how many times as many steps as `other` this search takes in a second of wall time.
+  double wallSpeedOver(Sample other) {
+    return (transitions / wall) / (other.transitions / other.wall);
+  }
+
+  /// Like [#wallSpeedOver], but in a second of processor time.
+  double processorSpeedOver(Sample other) {
+    return (transitions / processor) / (other.transitions / other.processor);
   }
 }
