@@ -23,8 +23,6 @@ import tern.tla.support.TextFiles;
 ///
 /// @param module a spec with its `.cfg` file beside it
 record SpecBench(Path module, TlcJar tlc, Consumer<String> print) {
-  // TLC runs for a fixed time, because a test of TLCGet("distinct") in each state would slow it
-  // down.
   private static final Duration TLC_WARM_UP = Duration.ofSeconds(8);
   private static final Duration TLC_TIME = Duration.ofSeconds(20);
 
