@@ -128,7 +128,9 @@ final class SharedHelpersTest {
   void methodsThatAreNamedAfterHelpersStillRunButDoNotCoverEachAction() {
     var coverage = spec.cover(ByHelpers::new, 1);
     assertTrue(
-        coverage.toString().contains("\nWarning: ByHelpers performs Poll and Remove in the same way"),
+        coverage
+            .toString()
+            .contains("\nWarning: ByHelpers performs Poll and Remove in the same way"),
         coverage::toString);
     assertThrows(AssertionError.class, coverage::requireComplete);
   }

@@ -50,6 +50,7 @@ final class PieceSplitterTest {
             List.of(
                 step.action(),
                 step.qualifiedName(),
+                helpers.contains(step.formerAction().name()) ? step.action() : step.formerAction(),
                 step.state(),
                 step.stutters(),
                 step.calls().stream().filter(it -> !helpers.contains(it.name())).toList()))

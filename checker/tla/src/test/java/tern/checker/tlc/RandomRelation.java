@@ -26,10 +26,10 @@ final class RandomRelation {
     module.definitions.add("D == INSTANCE Dial WITH At <- 2, v <- x");
     var disjuncts = IntStream.range(0, PARTS).mapToObj(it -> module.formula("1", 4));
     var next = disjuncts.collect(Collectors.joining(" \\/ "));
-    return String.join("\n", module.definitions)
-        + "\nNext == "
-        + next
-        + "\nSpec == x = 0 /\\ [][Next]_x";
+    var root = seed % 2 == 0 ? "Next" : "Step"; // only the first name marks a relation
+    module.definitions.add(root + " == " + next);
+    module.definitions.add("Spec == x = 0 /\\ [][%s]_x".formatted(root));
+    return String.join("\n", module.definitions);
   }
 
   /// Returns an action formula in parentheses, which may use the expression `n`.
