@@ -51,7 +51,7 @@ NoAbort ==
 (* blacklisted client, which gives up all sessions when it learns of that. *)
 (* QueueMovesInv exempts a queue that the end of a recovery resumes, and   *)
 (* QuietRecoveryInv a discover that is repeated when a starting rank is    *)
-(* active.                                                                 *)
+(* active, and a rank's own rejoin ack, which a serving rank never needs.  *)
 (*                                                                         *)
 (* ExportMovesInv and ExportSucceedsProp concern only an export with which *)
 (* nothing interferes; the balancer repeats any other. The state does not  *)

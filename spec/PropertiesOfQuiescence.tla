@@ -112,12 +112,12 @@ NoncesInv ==
             LET replicas == mds[r].cache[d].replicas
             IN q \in DOMAIN replicas => replicas[q] = mds[q].cache[d].nonce
 
-(* In a quiescent state, no rank waits for a resolve, a rejoin, a rejoin   *)
-(* ack, a client's reconnect or the reply to a discover, and no rank still *)
-(* records caps that were reported during a recovery. A rank counts its    *)
-(* own ack as missing until the sessions of a rejoin are durable. A        *)
-(* discover may wait for a starting rank, since Ceph repeats it when that  *)
-(* rank is active.                                                         *)
+(* In a quiescent state, no rank waits for a resolve, a rejoin, another    *)
+(* rank's rejoin ack, a client's reconnect or the reply to a discover, and *)
+(* no rank still records caps that were reported during a recovery. A rank *)
+(* may count its own ack as missing, which matters only before it serves.  *)
+(* A discover may wait for a starting rank, since Ceph repeats it when     *)
+(* that rank is active.                                                    *)
 (* Without it: the next recovery waits for a message that never arrives,   *)
 (* or an inode stays pinned forever.                                       *)
 QuietRecoveryInv ==
@@ -126,7 +126,7 @@ QuietRecoveryInv ==
             LET recovery == mds[r].recovery
                 sessions == mds[r].sessionMap
             IN /\ recovery.resolveGather = {} /\ recovery.rejoinGather = {}
-               /\ recovery.rejoinAckGather \subseteq IF OpensRejoined(mds[r]) THEN {r} ELSE {}
+               /\ recovery.rejoinAckGather \subseteq {r}
                /\ ~recovery.resolvesPending /\ ~recovery.rejoinsPending /\ OpenInos(mds[r]) = Empty
                /\ ~SnapTableOf(mds[r]).awaited
                /\ sessions.reconnectGather = {} /\ sessions.reconnected = Empty

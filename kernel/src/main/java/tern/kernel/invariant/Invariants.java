@@ -275,11 +275,11 @@ public final class Invariants {
               quiet(ExportResult::of, ExportResult::exportMovesInv)),
           inv(
               "QuietRecoveryInv",
-              "In a quiescent state, no rank waits for a resolve, a rejoin, a rejoin ack, a"
-                  + " client's reconnect or the reply to a discover, and no rank still records "
-                  + "caps that were reported during a recovery. A rank counts its own ack as "
-                  + "missing until the sessions of a rejoin are durable. A discover may wait for "
-                  + "a starting rank, since Ceph repeats it when that rank is active.",
+              "In a quiescent state, no rank waits for a resolve, a rejoin, another rank's "
+                  + "rejoin ack, a client's reconnect or the reply to a discover, and no rank "
+                  + "still records caps that were reported during a recovery. A rank may count "
+                  + "its own ack as missing, which matters only before it serves. A discover may "
+                  + "wait for a starting rank, since Ceph repeats it when that rank is active.",
               "the next recovery waits for a message that never arrives, or an inode stays "
                   + "pinned forever.",
               quiet(QuietInvariants::hasRecovered, QuietInvariants::quietRecoveryInv)),

@@ -96,7 +96,7 @@ final class PendingActivities {
     if (m.recovery().rejoinsPending()) {
       tasks.add(resolves.deferredRejoins(m.rank()));
     }
-    if (!m.recovery().rejoinAckGather().isEmpty()) {
+    if (!RecoveryMessages.missingAcks(m).isEmpty()) {
       tasks.add(resolves.unacked(m.rank()));
     }
   }

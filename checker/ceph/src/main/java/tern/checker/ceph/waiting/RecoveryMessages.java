@@ -34,10 +34,16 @@ record RecoveryMessages(ClusterView view) {
   /// Returns one [Wait] for each rank that has yet to ack a rejoin message from the activity's
   /// rank.
   List<Wait> acks(Activity activity) {
-    var m = view.mds(activity.at());
-    var all = m.recovery().rejoinAckGather();
-    var missing = m.state().isRecovering() ? all.remove(m.rank()) : all;
+    var missing = missingAcks(view.mds(activity.at()));
     return waits(activity, Message.MMDSCacheRejoinAck.class, missing, this::ack);
+  }
+
+  /// Returns the ranks whose rejoin ack `m` waits for. A serving rank waits for its own only while
+  /// it journals the sessions of a rejoin.
+  static TreeSet<Rank> missingAcks(Mds m) {
+    var all = m.recovery().rejoinAckGather();
+    boolean opensSessions = m.journal().exists(Entry.ERejoinSessions.class::isInstance);
+    return opensSessions && !m.state().isRecovering() ? all : all.remove(m.rank());
   }
 
   private List<Wait> waits(

@@ -70,9 +70,10 @@ final class OpenViolationsTest {
   }
 
   /// A cap that was only reconnected travels with the import message. A restarted rank may stay in
-  /// a replica map although it has sent a rejoin to a third rank.
+  /// a replica map although it has sent a rejoin to a third rank. An active rank may still count
+  /// its own rejoin ack as missing.
   @ParameterizedTest
-  @ValueSource(strings = {"equal-caps", "restarted-holder"})
+  @ValueSource(strings = {"equal-caps", "restarted-holder", "own-ack"})
   void beyondTheBoundsOfTheModelsTheseAreNoViolations(String name) {
     assertFalse(violates(Path.of("src/test/resources/traces", name + ".ndjson")));
   }
