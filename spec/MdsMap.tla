@@ -53,7 +53,8 @@ LOCAL ImportWithoutPeer(t, d, who) ==
         known == Check(t, e.state = "DISCOVERED" => d \in DOMAIN t.mds.inodes, "HandleMdsFailureOrStopInode")
         held == Check(known, e.state \notin {"DISCOVERING", "DISCOVERED"} => d \in Held(t.mds),
                       "HandleMdsFailureOrStopDir")
-        over == FinishImportOfStopped /\ t.mds.map.state[who] \in {"stopped", "starting", "active"}
+        over == /\ FinishImportOfStopped
+                /\ t.mds.map.state[who] \in {"stopped", "starting", "active", "stopping"}
         unsure == [held EXCEPT !.mds.ambiguousImports = Put(@, d, Bounds(t.mds, d))]
     IN CASE e.state = "DISCOVERING" -> ImportReverseDiscovering(held, d)
          [] e.state = "DISCOVERED" -> ImportReverseDiscovered(held, d)

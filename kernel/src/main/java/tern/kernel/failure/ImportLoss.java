@@ -52,10 +52,13 @@ final class ImportLoss {
   }
 
   /// Whether rank `who` left the cluster by an orderly stop, and not by a failure. The MDS map may
-  /// already show it as starting or active again.
+  /// already show it as starting, active or stopping again.
   private static boolean hasStopped(Step t, Rank who) {
     var state = t.mds().map().stateOf(who);
-    return state == State.STOPPED || state == State.STARTING || state == State.ACTIVE;
+    return state == State.STOPPED
+        || state == State.STARTING
+        || state == State.ACTIVE
+        || state == State.STOPPING;
   }
 
   private static Step withoutBystander(Step t, Dir d, Import entry, Rank who) {
