@@ -128,7 +128,7 @@ Next == \/ \E i \in Servers : Timeout(i) \/ Resign(i) \/ Write(i) \/ Restart(i)
 
 Bound == \A i \in Servers : server[i].epoch <= MaxEpoch /\ Len(server[i].log) <= MaxLog
 
-\* What the driver sees of the servers.
+\* The part of each server's state that the driver observes.
 seen == [i \in Servers |-> LET s == server[i] IN
           [role |-> s.role, epoch |-> s.epoch, leader |-> s.leader, log |-> s.log, hw |-> s.hw, told |-> s.told]]
 
