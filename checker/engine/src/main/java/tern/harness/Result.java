@@ -2,8 +2,11 @@ package tern.harness;
 
 import static java.util.stream.Collectors.joining;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import tern.checker.engine.Internal;
+import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Text;
 
@@ -96,6 +99,43 @@ public record Result<S, E>(
   /// Returns the text that follows the diagrams.
   @Internal
   public String summary() {
+    if (goals().isEmpty()) {
+      var all = properties == 1 ? "the property holds" : "all " + properties + " properties hold";
+      return summaryWith(Optional.of(all));
+    }
+    int others = properties - goals().size();
+    var holding = others == 1 ? "1 property holds" : others + " properties hold";
+    return summaryWith(others == 0 ? Optional.empty() : Optional.of(holding));
+  }
+
+  /// Like [#summary()], but a pass names the properties that hold.
+  ///
+  /// @param checked the names of all properties, including the reachability goals
+  @Internal
+  public String summaryNaming(List<String> checked) {
+    var goals = goals();
+    var others = checked.stream().filter(it -> !goals.contains(it)).toList();
+    return summaryWith(clause(others, "holds", "hold"));
+  }
+
+  private List<String> goals() {
+    return graph.verdicts().stream()
+        .filter(it -> it.kind() == Question.Kind.REACH)
+        .map(it -> it.name())
+        .toList();
+  }
+
+  /// Returns a clause with the names as its subject, if there are any.
+  private static Optional<String> clause(List<String> names, String singular, String plural) {
+    if (names.size() < 2) {
+      return names.stream().findFirst().map(it -> Plain.of(it) + " " + singular);
+    }
+    var others = String.join(", ", names.subList(0, names.size() - 1));
+    return Optional.of(Plain.of(others + " and " + names.getLast()) + " " + plural);
+  }
+
+  /// Returns the summary, with the clause that says which properties hold in case of a pass.
+  private String summaryWith(Optional<String> holding) {
     long cuts = graph.extent().outside();
     long states = graph.extent().size() - cuts;
     return warnings.stream().map(it -> "Warning: " + Plain.of(it) + ".\n").collect(joining())
@@ -111,22 +151,22 @@ public record Result<S, E>(
             Text.count(graph.transitions(), "step"),
             graph.depth(),
             graph.complete() ? "" : ", incomplete",
-            verdict());
+            verdict(holding));
   }
 
-  private String verdict() {
+  private String verdict(Optional<String> holding) {
     if (!holds()) {
       return (violations.isEmpty() ? "no violation so far" : violations.size() + " violated")
           + (undecided.isEmpty() ? "" : "; not decided: " + Plain.of(String.join(", ", undecided)));
     }
-    var scope = cuts() == 0 ? "" : " within the bound";
-    return switch (properties) {
-      case 0 ->
-          graph.state(StateGraph.INITIAL) instanceof SelfDescribing
-              ? "no property was checked: name an INVARIANT in the .cfg file"
-              : "no property was checked: implement Promises, or pass properties to Check.of";
-      case 1 -> "the property holds" + scope;
-      default -> "all " + properties + " properties hold" + scope;
-    };
+    if (properties == 0) {
+      return graph.state(StateGraph.INITIAL) instanceof SelfDescribing
+          ? "no property was checked: name an INVARIANT in the .cfg file"
+          : "no property was checked: implement Promises, or pass properties to Check.of";
+    }
+    var clauses = new ArrayList<String>();
+    holding.ifPresent(it -> clauses.add(it + (cuts() == 0 ? "" : " within the bound")));
+    clause(goals(), "is reachable", "are reachable").ifPresent(clauses::add);
+    return String.join("; ", clauses);
   }
 }

@@ -81,18 +81,17 @@ public record PropertyVerdicts<S, E>(
   /// Returns the text that follows the diagrams.
   public String summary() {
     var others = Plain.of(String.join(", ", unchecked()));
-    return result.summary()
-        + (result.holds() && !checked.isEmpty() ? passed() : "")
+    return result.summaryNaming(checked.stream().map(Property::name).toList())
+        + (result.holds() && !checked.isEmpty() ? constants() : "")
         + (others.isEmpty() ? "" : "; not checked: " + others)
         + (binding.leftOut().isEmpty() ? "" : "; left out: " + String.join(", ", binding.leftOut()))
         + "\n";
   }
 
-  /// Names the properties of a pass, and the constants for which they hold.
-  private String passed() {
-    var names = checked.stream().map(Property::name).collect(joining(", ", " (", ")"));
+  /// Returns the constants to which a pass applies, in brackets.
+  private String constants() {
     var constants = String.join(", ", binding.constants());
-    return Plain.of(constants.isEmpty() ? names : names + " with " + constants);
+    return constants.isEmpty() ? "" : Plain.of(" (with " + constants + ")");
   }
 
   @Override

@@ -4,35 +4,48 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import tern.checker.binding.Detail;
 import tern.checker.binding.userclass.Examples;
 import tern.checker.ceph.model.Manifest;
-import tern.kernel.journal.Entry;
+import tern.harness.Paper;
 
 /// The command `tern models`, which lists the examples and the models of Ceph.
 @Command(
     name = "models",
     description = {
       "Lists the examples and the models of Ceph.",
-      "Shows each example with the constants that --set can change. The JSON list has only the models of Ceph.",
+      "With --verbose, describes every model of Ceph, and shows the constants of each example, which --set can change. The JSON list has only the models of Ceph.",
       "Exit code: 0.",
     },
-    footer = {"  tern models", "  tern models | grep stop"})
+    footer = {"  tern models", "  tern models --verbose | grep stop"})
 final class ModelsCommand extends ListCommand {
   @Override
   boolean run() {
-    if (!json) {
-      print("Examples");
-      list(Examples.NAMES.stream().map(it -> entry(it, Examples.describe(it))));
-      print(List.of("", "Your own protocol"));
-      list(
-          Stream.of(
-              entry("FILE.java", "A protocol in Java; see docs/your-protocol.md."),
-              entry("CLASS", "A compiled protocol on --class-path."),
-              entry("FILE.tla", "A TLA+ spec; see docs/your-spec.md."),
-              entry("FILE.cfg", "Your own model of Ceph; see docs/verify.md.")));
-      print(List.of("", "Models of Ceph"));
+    if (json) {
+      return super.run();
     }
-    return super.run();
+    boolean full = detail() == Detail.FULL;
+    print("Examples");
+    list(
+        Examples.NAMES.stream()
+            .map(it -> entry(it, full ? Examples.describe(it) : Examples.title(it) + ".")));
+    print(List.of("", "Your own protocol"));
+    list(
+        Stream.of(
+            entry("FILE.java", "A protocol in Java; see docs/your-protocol.md."),
+            entry("CLASS", "A compiled protocol on --class-path."),
+            entry("FILE.tla", "A TLA+ spec; see docs/your-spec.md."),
+            entry("FILE.cfg", "Your own model of Ceph; see docs/verify.md.")));
+    if (full) {
+      print(List.of("", "Models of Ceph"));
+      list(entries());
+    } else {
+      print(List.of("", "Small models of Ceph"));
+      print(Paper.wrap(String.join(", ", ModelOptions.smallModels()), Paper.LEAST, 0));
+      var more = "--verbose describes all %s models of Ceph, and the examples' constants.";
+      print(more.formatted(entries().count()));
+    }
+    return true;
   }
 
   private static Entry entry(String name, String sentence) {

@@ -29,7 +29,25 @@ final class ExamplesTest {
       assertTrue(list.contains("\n" + name + " "), list);
       assertFalse(Files.exists(Installation.models().resolve(name + ".cfg")), name);
     }
-    assertTrue(list.contains("with proposers=2, acceptors=3, skipsFirstPhase=false.\n"), list);
+    var full = tern("models", "--verbose").out();
+    assertTrue(full.contains("with proposers=2, acceptors=3, skipsFirstPhase=false.\n"), full);
+  }
+
+  @Test
+  void checkNamesTheGuaranteesAndListsThePropertiesOnlyOnRequest() {
+    var brief = tern("check", "cancel", "--kernel-only").out();
+    assertTrue(brief.contains("violated: \"no abort\", \"no hang\"\n\"sound\""), brief);
+    assertTrue(brief.contains("hold: \"one owner\", \"no lost update\", \"no abort\", \"no"), brief);
+    assertFalse(brief.contains("SingleOwnerInv") || brief.contains("agree"), brief);
+    var full = tern("check", "cancel", "--kernel-only", "--verbose").out();
+    assertTrue(full.contains("SingleOwnerInv"), full);
+  }
+
+  @Test
+  void theListOfModelsFitsAScreen() {
+    var list = tern("models").out();
+    assertTrue(list.lines().count() < 24 && list.lines().allMatch(it -> it.length() <= 80), list);
+    assertTrue(list.contains(" cancel,"), list);
   }
 
   @Test
@@ -73,7 +91,7 @@ final class ExamplesTest {
   void symmetryListsLivenessAsNotChecked() {
     var outcome = tern("explore", "two-phase-commit", "--symmetry");
     assertEquals(0, outcome.status(), outcome.toString());
-    assertTrue(outcome.out().contains("hold (Consistent, AllCommitted) "), outcome.toString());
+    assertTrue(outcome.out().contains("Consistent holds; AllCommitted is reachable"), outcome.toString());
     assertTrue(outcome.out().contains("; not checked: NobodyWaits"), outcome.toString());
   }
 

@@ -22,7 +22,7 @@ final class ListsTest {
 
   private static void assertLists(Stream<?> names, String command) {
     var expected = names.map(Object::toString).toList();
-    var text = MainTest.tern(command);
+    var text = MainTest.tern(command, "--verbose");
     assertEquals(0, text.status(), text.err());
     var listed = text.out().replaceFirst("(?s)^Examples\n.*\nModels of Ceph\n", "");
     assertEquals(expected, listed.lines().map(line -> line.split(" ", 2)[0]).toList());

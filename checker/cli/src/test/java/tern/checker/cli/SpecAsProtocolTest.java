@@ -110,7 +110,7 @@ final class SpecAsProtocolTest {
     assertPrints(
         0,
         "Warning: PROPERTY Obvious is not decided.*Warning: PROPERTY Unreadable is not decided"
-            + ".*the property holds \\(Ends\\); not checked: Obvious, Unreadable",
+            + ".*Ends holds; not checked: Obvious, Unreadable",
         "explore",
         spec);
   }

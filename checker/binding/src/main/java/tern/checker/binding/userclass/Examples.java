@@ -33,10 +33,13 @@ public final class Examples {
   /// Returns a line with the subject of an example, and the default values of its constants.
   public static String describe(String name) {
     var protocol = ProtocolFactory.create(name, ClassPath.parse(".").load(name), Map.of());
-    return "%s, with %s."
-        .formatted(
-            Objects.requireNonNull(CLASSES.get(name)).title(),
-            String.join(", ", ProtocolFactory.constants(protocol)));
+    var constants = String.join(", ", ProtocolFactory.constants(protocol));
+    return "%s, with %s.".formatted(title(name), constants);
+  }
+
+  /// Returns the subject of an example.
+  public static String title(String name) {
+    return Objects.requireNonNull(CLASSES.get(name)).title();
   }
 
   /// Returns the short name that `word` abbreviates or misspells, if there is one.

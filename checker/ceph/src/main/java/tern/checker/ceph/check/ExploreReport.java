@@ -106,24 +106,15 @@ public final class ExploreReport implements CommandResult {
         lines.addAll(violation.lines());
       }
     }
-    lines.addAll(detail == Detail.FULL ? statistics() : holding(paper));
+    lines.addAll(detail == Detail.FULL ? statistics() : holding());
     return CommandResult.text(lines.stream().map(Plain::of).toList());
   }
 
-  /// Names the properties if all of them hold, and otherwise counts those that hold.
-  private List<String> holding(Paper paper) {
-    var names =
-        properties.stream()
-            .filter(it -> !it.isReach() && it.holds())
-            .map(PropertyReport::name)
-            .toList();
+  /// Counts the properties that hold.
+  private List<String> holding() {
+    long count = properties.stream().filter(it -> !it.isReach() && it.holds()).count();
     var verdict = graph.complete() ? "properties hold" : "properties hold so far";
-    return holds()
-        ? Paper.wrap(
-            "All %s %s: %s".formatted(names.size(), verdict, String.join(", ", names)),
-            paper.width(),
-            2)
-        : List.of("The other %s %s.".formatted(names.size(), verdict));
+    return List.of("%s %s %s.".formatted(holds() ? "All" : "The other", count, verdict));
   }
 
   private List<String> statistics() {

@@ -40,6 +40,7 @@ public final class ReportText {
     text.differences();
     text.warnings();
     text.properties();
+    text.meaning();
     text.summary();
     return text.lines.stream().map(Plain::of).toList();
   }
@@ -137,7 +138,8 @@ public final class ReportText {
     }
   }
 
-  /// Adds the sections that name the properties that hold in each case that has them.
+  /// Adds the sections that name the properties that hold in each case that has them. Tern's own
+  /// are listed only in full detail.
   private void properties() {
     var holds = new LinkedHashMap<String, Boolean>();
     reports.stream()
@@ -150,7 +152,9 @@ public final class ReportText {
             .collect(
                 Collectors.partitioningBy(
                     name -> reports.stream().anyMatch(it -> it.work().properties().has(name))));
-    names("Properties that hold", own.getOrDefault(false, List.of()));
+    if (detail == Detail.FULL) {
+      names("Properties that hold", own.getOrDefault(false, List.of()));
+    }
     names("Properties of your file that hold", own.getOrDefault(true, List.of()));
   }
 
@@ -158,6 +162,11 @@ public final class ReportText {
     if (!names.isEmpty()) {
       section(title, Paper.wrap("  " + String.join(", ", names), paper.width(), 2));
     }
+  }
+
+  private void meaning() {
+    var sentences = PlainVerdict.of(reports).stream();
+    section("", sentences.flatMap(it -> Paper.wrap(it, paper.width(), 2).stream()).toList());
   }
 
   private void summary() {

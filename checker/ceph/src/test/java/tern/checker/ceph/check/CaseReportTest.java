@@ -2,6 +2,7 @@ package tern.checker.ceph.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.vavr.collection.TreeSet;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,6 +22,7 @@ import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.TlcWarning;
 import tern.checker.value.Value;
 import tern.harness.Paper;
+import tern.kernel.Repair;
 import tern.tla.config.Config;
 
 class CaseReportTest {
@@ -50,7 +52,9 @@ class CaseReportTest {
         false,
         Path.of("."),
         config,
-        model.model(),
+        protocol.equals("sound")
+            ? model.model().repairedBy(TreeSet.of(Repair.values()))
+            : model.model(),
         List.of(),
         false,
         SpecProperties.NONE,
@@ -155,6 +159,9 @@ class CaseReportTest {
         Out of time
           cancel seed: 3 of 4 properties are undecided
 
+        "seed" is Ceph 14 (Nautilus), with its bugs. Within the bounds checked:
+          guarantees that are not decided: "one owner", "no lost update", "no abort", "no hang"
+
         1 out of time
         1 of 2 goals reached
         """,
@@ -201,6 +208,9 @@ class CaseReportTest {
         Properties that hold
           NoAssertionInv
 
+        "sound" is Ceph 14 (Nautilus) with all of Tern's repairs. Within the bounds checked:
+          guarantees that are not decided: "one owner", "no lost update", "no abort", "no hang"
+
         1 as expected
         """,
         String.join("\n", text(List.of(alone()))) + "\n");
@@ -237,6 +247,13 @@ class CaseReportTest {
 
         Warnings
           Own.tla:9: this TLC can be wrong about EXCEPT (tlaplus issue 1145): use a TLC that has the fix, with --tlc or a TlcJar
+
+        The TLA+ spec and the Java code agree in 1 of 2 cases: they have the same states and steps.
+        "seed" is Ceph 14 (Nautilus), with its bugs. Within the bounds checked:
+          guarantees that are violated: "no abort"
+          guarantees that are not decided: "one owner", "no lost update", "no hang"
+        "sound" is Ceph 14 (Nautilus) with all of Tern's repairs. Within the bounds checked:
+          guarantees that are not decided: "one owner", "no lost update", "no abort", "no hang"
 
         1 as expected (1 known violation), 1 different
         1 of 1 goal reached
