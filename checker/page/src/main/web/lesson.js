@@ -11,7 +11,7 @@ import { line, prose } from 'tern/prose.js';
 import { changed, state } from 'tern/state.js';
 import { LEVELS, named } from 'tern/words.js';
 
-/** The heading whose introduction the reader has unfolded. Only a narrow screen folds it. */
+/** The heading whose introduction the reader has unfolded. Only a narrow screen and large type fold it. */
 let unfolded = '';
 
 export function lesson() {

@@ -8,7 +8,9 @@ import { isThere } from 'tern/kernel.js';
 import { explain } from 'tern/meaning.js';
 import { animate } from 'tern/motion.js';
 import { page } from 'tern/page.js';
+import { enlarge, fit } from 'tern/projector.js';
 import { onChange, state } from 'tern/state.js';
+import { closeMenu } from 'tern/teacher.js';
 import { listen, openGiven, reopen } from 'tern/trace.js';
 import { watch } from 'tern/tutor.js';
 
@@ -24,13 +26,15 @@ function draw() {
   const key = focused();
   animate(root);
   render(page(), root);
+  const { place } = state;
+  const where = `${place.view} ${place.id || place.goal} ${place.part}`;
+  if (where !== shown) enlarge();
+  fit();
   refocus(key);
   follow();
-  const { place } = state;
   const hash = write(place);
   if ((location.hash || '#') !== hash) history.replaceState(null, '', hash);
   if (said.textContent !== state.said) said.textContent = state.said;
-  const where = `${place.view} ${place.id || place.goal} ${place.part}`;
   if (where !== shown) arrived(place.view === 'lesson' && shown.startsWith(`lesson ${place.id} `));
   shown = where;
   const exercise = task();
@@ -106,6 +110,8 @@ function begin() {
   if (isThere()) listen();
   addEventListener('hashchange', openAddress);
   document.addEventListener('keydown', keys);
+  for (const type of ['click', 'keydown']) document.addEventListener(type, closeMenu);
+  addEventListener('resize', () => { enlarge(); fit(); });
   if (location.hash.length > 1) openAddress();
   else openDefault();
 }

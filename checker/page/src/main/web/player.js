@@ -1,8 +1,9 @@
-/** The Play button: replays the run's later steps, and then takes steps of the protocol at random. */
+/** The Play button: replays the run's later steps, and then takes steps of the protocol at random. In a task, it keeps the goal reachable. */
 import { html } from 'lit-html';
 import { choose, go } from 'tern/actions.js';
-import { task } from 'tern/hint.js';
+import { soFar, task } from 'tern/hint.js';
 import { changed, state } from 'tern/state.js';
+import { leadsToGoal } from 'tern/tutor.js';
 
 const SPEEDS = [0.5, 1, 2, 3];
 const MILLISECONDS = 1200;
@@ -35,12 +36,28 @@ function next(first) {
   if (!seen || (!first && (state.solution?.length === place.at || (seen.ending && !task())))) return undefined;
   const of = (/** @type {string} */ kind) => seen.offers.filter(it => it.kind === kind && !it.idle);
   const offers = of('protocol').length || !first ? of('protocol') : of('world');
-  return offers.length ? () => choose(offers[Math.floor(Math.random() * offers.length)].title) : undefined;
+  return offers.length ? () => takeOneOf(offers.map(it => it.title)) : undefined;
+}
+
+/** Takes one of these steps at random. If each would make a task's goal unreachable, pauses and gives a hint instead. @param {string[]} titles */
+async function takeOneOf(titles) {
+  const [exercise, steps, { place }, playing] = [task(), soFar(), state, timer];
+  const guarded = exercise && !state.solved && await leadsToGoal(exercise, steps);
+  const isCurrent = () => state.place === place && place.at === steps.length && timer === playing;
+  while (titles.length && isCurrent()) {
+    const [title] = titles.splice(Math.floor(Math.random() * titles.length), 1);
+    if ((!guarded || await leadsToGoal(exercise, [...steps, title])) && isCurrent()) return choose(title);
+  }
+  if (timer !== playing) return undefined;
+  state.hint = isCurrent();
+  return pause();
 }
 
 /** Takes a step, and plans the next. The play ends if the reader has gone back or opened something else by then. @param {boolean} first */
-function tick(first) {
-  if (!state.fetching) next(first)?.();
+async function tick(first) {
+  const playing = timer = setTimeout(changed); // shows Pause while a search checks the step
+  if (!state.fetching) await next(first)?.();
+  if (timer !== playing) return undefined;
   const { place, place: { at } } = state;
   if (!next(false) && !state.fetching) return pause();
   timer = setTimeout(() => (state.place === place && place.at >= at ? tick(false) : pause()), pace());

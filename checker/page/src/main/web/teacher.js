@@ -17,6 +17,16 @@ function toggled(event) {
   changed();
 }
 
+/** Closes the menu on Escape, or on a click outside it. @param {Event} event */
+export function closeMenu(event) {
+  const menu = /** @type {HTMLDetailsElement | null} */ (document.querySelector('.menu[open]'));
+  if (!menu) return;
+  const isInside = event.composedPath().includes(menu);
+  if (event instanceof KeyboardEvent ? event.key !== 'Escape' : isInside) return;
+  menu.open = false;
+  if (isInside) menu.querySelector('summary')?.focus();
+}
+
 const sheet = () => html`<div class="sheet">
   <button type="button" class="act" data-key="copy" @click=${() => copy(location.href, 'It opens the page just as it is now.')}>Copy a link to this moment</button>
   ${state.place.view === 'trace' ? nothing : html`<form @submit=${exercise}><label for="goal">Set an exercise from here, with the goal</label>
@@ -74,7 +84,6 @@ function asks(event) {
 /** @param {Event} event */
 function large(event) {
   classroom.large = /** @type {HTMLInputElement} */ (event.target).checked;
-  document.documentElement.classList.toggle('large', classroom.large);
   changed();
 }
 

@@ -96,6 +96,15 @@ function find(exercise, steps) {
   });
 }
 
+/** Returns whether a search finds the goal after these steps. @param {Exercise} exercise @param {string[]} steps */
+export async function leadsToGoal(exercise, steps) {
+  if (!distance(exercise, steps)) {
+    const answer = await search({ ...exercise, steps, situation: exercise.goal, limit: LIMIT }).answer;
+    if (answer) known.set(key(exercise, steps), meaning(answer));
+  }
+  return 'way' in (distance(exercise, steps) ?? {});
+}
+
 /** @param {Found} answer @returns {Distance} */
 function meaning(answer) {
   if (answer.found) return { way: answer.way };

@@ -124,6 +124,22 @@ test('Play takes the steps of the protocol, and moves the messages', () => visit
   await says(page, key('play'), 'Play');
 }, { reducedMotion: 'no-preference' }));
 
+test('in a task, Play takes no step that makes the goal unreachable', () => visit(browser, FILE, async page => {
+  await page.clock.install();
+  for (const [id, part] of [['two-phase-commit', 'try'], ['two-phase-commit', 'break'], ['paxos', 'break']]) {
+    await page.goto(`${FILE}#lesson=${id}&part=${part}`);
+    await page.waitForURL(new RegExp(`lesson=${id}&part=${part}&model=`));
+    for (let round = 0; round < 5; round++) {
+      await click(page, key('play'));
+      await page.clock.runFor(60000);
+      await says(page, key('play'), 'Play');
+      await page.waitForSelector('#task.solved, [data-key=hint]');
+      assert.equal(await page.locator('.verdict.other').count(), 0, page.url());
+      if (await page.locator(key('restart')).count()) await click(page, key('restart'));
+    }
+  }
+}));
+
 test('nothing moves for a reader who prefers reduced motion', () => visit(browser, `${FILE}#model=handover`, async page => {
   await page.evaluate(() => (Element.prototype.animate = () => console.error('an animation')));
   await click(page, step('ExportDir(r0, /a, r1)'));

@@ -49,6 +49,62 @@ for (const [width, height] of [[1366, 768], [390, 844]]) {
   }, { viewport: { width, height } }));
 }
 
+/** Runs in the page, and returns the parts of a lesson that are cut off, covered or too narrow for their words. */
+function hiddenInLargeType() {
+  const isSeen = element => {
+    const { left, right, top, bottom } = element.getBoundingClientRect();
+    const points = [[left + 8, top + 3], [right - 8, bottom - 3]];
+    const fits = element.scrollWidth <= element.clientWidth + 8; // the fields have negative margins
+    return fits && points.every(([x, y]) => element.contains(document.elementFromPoint(x, y)));
+  };
+  const parts = [...document.querySelectorAll('#task, .node, .shared, [data-take], .controls, .parts a')];
+  return parts.filter(it => scrollY || document.querySelector('#stage').scrollTop || !isSeen(it)).map(it => it.textContent.trim().slice(0, 30));
+}
+
+const typeSize = page => page.evaluate(() => parseFloat(getComputedStyle(document.documentElement).fontSize));
+
+async function chooseLargeType(page) {
+  await click(page, key('menu'));
+  await page.getByLabel('Large type').check();
+  await page.keyboard.press('Escape');
+  await page.waitForSelector('.sheet', { state: 'detached' });
+}
+
+for (const [width, height] of [[1366, 768], [1280, 720]]) {
+  test(`${width} × ${height}, large type: each lesson shows its task, every node and every step without scrolling`, () => visit(browser, `${FILE}#lesson=free`, async page => {
+    await chooseLargeType(page);
+    const faults = [];
+    for (const lesson of data.lessons) {
+      for (const part of Object.keys(lesson.parts)) {
+        await page.goto(`${FILE}#lesson=${lesson.id}&part=${part}`);
+        await page.waitForURL(new RegExp(`lesson=${lesson.id}&part=${part}&model=`));
+        faults.push(...(await page.evaluate(hiddenInLargeType)).map(it => `${lesson.id} ${part}: ${it}`));
+        if (await typeSize(page) < 20) faults.push(`${lesson.id} ${part}: the type is small`);
+      }
+    }
+    assert.deepEqual(faults, []);
+  }, { viewport: { width, height } }));
+}
+
+test('large type shrinks when messages pile up, so that each stays in sight', () => visit(browser, `${FILE}#lesson=abd-register&part=break`, async page => {
+  await chooseLargeType(page);
+  const initial = await typeSize(page);
+  for (let left = data.lessons.find(it => it.id === 'abd-register').parts.break.steps; left > 0; left--) {
+    await click(page, key('hint'));
+    await page.waitForSelector('[data-take].hint');
+    assert.deepEqual(await page.evaluate(hiddenInLargeType), []);
+    await click(page, '[data-take].hint');
+  }
+  assert.ok(await typeSize(page) < initial);
+}, { viewport: { width: 1280, height: 720 } }));
+
+test('a click outside the menu closes it', () => visit(browser, `${FILE}#lesson=paxos`, async page => {
+  await click(page, key('menu'));
+  await click(page, '.sheet .check');
+  await click(page, '.asked');
+  await page.waitForSelector('.sheet', { state: 'detached' });
+}));
+
 test('on a phone, the verdict is in sight of the last click', () => visit(browser, `${FILE}#lesson=freeze`, async page => {
   await click(page, step('AuthUnpin(r0, /a)'));
   await click(page, step('HandleExportDiscoverAck(r0, r1)'));
