@@ -38,7 +38,7 @@ rebuild() {
   command -v mvn >/dev/null || fail "Maven is missing: install it (apt install maven, brew install maven) to build $title"
   printf 'building %s (%s) ...\n' "$title" "${note:-$(reason)}" >&2
   if [[ $target == tern ]]; then discard_tern; else rm -rf "${outputs[@]}"; fi
-  run maven || fail "$subject failed, see $log: $(complaint)"
+  run maven_with_time || fail "$subject failed, see $log: $(complaint)"
   case $target in
     tern)
       sum_of_build >"$stamp.sum"
@@ -87,6 +87,21 @@ discard_tern() {
 
 maven() {
   JAVA_HOME=$jdk exec mvn -B -q -Dstyle.color=never -Dquick -f "$home/pom.xml" "${goals[@]}" >"$log" 2>&1
+}
+
+# Runs Maven. On a terminal, it shows the seconds that have passed, as Maven itself is silent.
+maven_with_time() {
+  [[ -t 2 && ${TERM-dumb} != dumb ]] || maven
+  local pid start=$SECONDS
+  maven &
+  pid=$!
+  trap 'kill "$pid"; wait "$pid"; exit 2' HUP INT TERM
+  while kill -0 "$pid" 2>/dev/null; do
+    printf '\r%s s' $((SECONDS - start)) >&2
+    sleep 0.5
+  done
+  printf '\r\033[K' >&2
+  wait "$pid"
 }
 
 # The line of Maven's log that tells what is wrong.

@@ -48,6 +48,19 @@
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>
     </dependency>
+    <!-- The template library that renders the page. -->
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>lit-html</artifactId>
+      <version>3.3.2</version>
+      <exclusions>
+        <!-- TypeScript declarations, which the build does not need. -->
+        <exclusion>
+          <groupId>org.webjars.npm</groupId>
+          <artifactId>types__trusted-types</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- ApiTest checks its signatures, too. -->
     <dependency>
       <groupId>${project.groupId}</groupId>

@@ -57,20 +57,6 @@
       <version>v20261118</version>
       <scope>provided</scope>
     </dependency>
-    <!-- The template library that renders the page. -->
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>lit-html</artifactId>
-      <version>3.3.2</version>
-      <scope>provided</scope>
-      <exclusions>
-        <!-- TypeScript declarations, which the build does not need. -->
-        <exclusion>
-          <groupId>org.webjars.npm</groupId>
-          <artifactId>types__trusted-types</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
   </dependencies>
 
   <build>
@@ -80,7 +66,7 @@
         <artifactId>maven-toolchains-plugin</artifactId>
         <configuration><useJdk>Never</useJdk></configuration>
       </plugin>
-      <!-- Runs the programs that generate sources and build the page, on the toolchain's JDK, and then the browser tests. -->
+      <!-- Runs the programs that generate sources and build the page and the release files, on the toolchain's JDK, and then the browser tests. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
@@ -117,6 +103,22 @@
                 <argument>tern.page.build.PageBuild</argument>
                 <argument>${maven.multiModuleProjectDirectory}</argument>
                 <argument>${project.build.directory}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>release</id>
+            <phase>package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${distribution.skip}</skip>
+              <executable>java</executable>
+              <arguments>
+                <argument>-Dtern.home=${maven.multiModuleProjectDirectory}</argument>
+                <argument>-cp</argument>
+                <classpath/>
+                <argument>tern.page.build.ReleaseFiles</argument>
+                <argument>${project.basedir}/../target/tern-${project.version}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -167,6 +169,42 @@
           </execution>
         </executions>
       </plugin>
+      <!-- The distribution's tern.jar: one class for an older Java, and a manifest that names the jars in lib. -->
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>launcher</id>
+            <phase>prepare-package</phase>
+            <goals><goal>compile</goal></goals>
+            <configuration>
+              <release>11</release>
+              <compileSourceRoots><compileSourceRoot>${project.basedir}/src/main/launcher</compileSourceRoot></compileSourceRoots>
+              <multiReleaseOutput>true</multiReleaseOutput>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>launcher</id>
+            <goals><goal>jar</goal></goals>
+            <configuration>
+              <classifier>launcher</classifier>
+              <classesDirectory>${project.build.outputDirectory}/META-INF/versions/11</classesDirectory>
+              <archive>
+                <manifest>
+                  <mainClass>tern.launcher.Launcher</mainClass>
+                  <addClasspath>true</addClasspath>
+                  <classpathPrefix>lib/</classpathPrefix>
+                </manifest>
+              </archive>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Builds the distribution `checker/target/tern-VERSION.tar.gz`, which runs without a clone and without Maven. -->
       <plugin>
         <artifactId>maven-assembly-plugin</artifactId>
@@ -198,6 +236,18 @@
       <properties>
         <excludedGroups/>
       </properties>
+    </profile>
+    <profile>
+      <id>format</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <configuration><java><includes><include>src/**/*.java</include></includes></java></configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

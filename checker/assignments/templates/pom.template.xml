@@ -9,6 +9,8 @@
     <maven.compiler.release>21</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <tern.jar>${project.basedir}/lib/tern-engine.jar</tern.jar>
+    <!-- The tests stop at the first failure. -Dsurefire.skipAfterFailureCount=0 runs them all. -->
+    <surefire.skipAfterFailureCount>1</surefire.skipAfterFailureCount>
   </properties>
 
   <dependencies>
@@ -43,6 +45,8 @@
         <version>3.5.4</version>
         <configuration>
           <trimStackTrace>true</trimStackTrace>
+          <!-- Prints a failure only in the summary, and not also as a stack trace before it. -->
+          <statelessTestsetInfoReporter><disable>true</disable></statelessTestsetInfoReporter>
           <!-- The tests end before the optimising compiler pays off. -->
           <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
         </configuration>

@@ -10,6 +10,10 @@
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
     </file>
+    <file>
+      <source>${project.build.directory}/page-${project.version}-launcher.jar</source>
+      <destName>tern.jar</destName>
+    </file>
     <file><source>src/main/assembly/THIRD-PARTY-NOTICES.txt</source></file>
   </files>
   <fileSets>
@@ -51,7 +55,6 @@
     </dependencySet>
     <dependencySet>
       <outputDirectory>page/lit-html</outputDirectory>
-      <scope>provided</scope>
       <includes><include>org.webjars.npm:lit-html</include></includes>
       <unpack>true</unpack>
       <unpackOptions><includes><include>**/LICENSE</include></includes></unpackOptions>

@@ -18,8 +18,9 @@ const LONG = 20;
  * @param {Look} seen
  * @param {number} at the step shown
  * @param {(at: number) => void} go
+ * @param {number} [failing] the number of the step at which a trace fails
  */
-export function diagram(seen, at, go) {
+export function diagram(seen, at, go, failing) {
   const skipped = Math.max(0, Math.floor(at / BLOCK) - 1) * BLOCK;
   const scenes = seen.scenes.slice(skipped, skipped + 3 * BLOCK);
   const left = seen.scenes.length - skipped - scenes.length;
@@ -41,7 +42,7 @@ export function diagram(seen, at, go) {
   };
   const stub = (/** @type {Letter} */ { from, to, sentIn }) => (nodes.includes(from) && nodes.includes(to) && sentIn > skipped
     ? svg`<line class="mail open ${colour(from)}" x1=${x(from)} y1=${y(sentIn)} x2=${x(from, Math.sign(nodes.indexOf(to) - nodes.indexOf(from)) / 2)} y2=${y(sentIn + 0.4)} />` : nothing);
-  const dot = (/** @type {Scene} */ s) => (s.fate === 'DIED' || s.fate === 'HALTED' ? svg`<text class="end" x=${x(s.at)} y=${y(s.n) + 6}>✕</text>`
+  const dot = (/** @type {Scene} */ s) => (s.fate === 'DIED' || s.fate === 'HALTED' || s.throws ? svg`<text class="end" x=${x(s.at)} y=${y(s.n) + 6}>✕</text>`
     : s.arrival?.fate ? svg`<text x=${x(s.at)} y=${y(s.n) + 4}>${s.arrival.fate === 'lost' ? '✕' : '+'}</text>`
     : svg`<circle class="${colour(s.at)} ${tense(s.n)} ${s.ignored ? 'ignored' : ''}" cx=${x(s.at)} cy=${y(s.n)} r="6" />`);
   const jump = (/** @type {number} */ to, /** @type {string} */ text) => html`<button type="button" class="act" data-key=${text} @click=${() => go(to)}>${text}</button>`;
@@ -51,9 +52,9 @@ export function diagram(seen, at, go) {
       <defs>${[...new Set(nodes.map(colour))].map(it => svg`<marker id="arrow-${it}" class=${it} viewBox="0 0 8 8" refX="13" refY="4" markerUnits="userSpaceOnUse" markerWidth="9" markerHeight="9" orient="auto"><path d="M0 0L8 4L0 8z" /></marker>`)}</defs>
       ${nodes.map(name => svg`<line class="lane" x1=${x(name)} x2=${x(name)} y2=${bottom} />`)}${flying.map(stub)}${placed.map(arrow)}${placed.map(dot)}
     </svg>
-    <ol>${scenes.map(s => html`<li><button type="button" data-key="h${s.n}" class="row-step ${tense(s.n)}" aria-current=${s.n === at ? 'step' : nothing}
+    <ol>${scenes.map(s => html`<li><button type="button" data-key="h${s.n}" class="row-step ${tense(s.n)} ${s.n === failing ? 'fails' : ''}" aria-current=${s.n === at ? 'step' : nothing}
       title=${s.label === s.title ? s.title : `${s.label}\n${s.title}`} @click=${() => go(s.n)}>
-      <span class="n">${s.n}</span><span class="unseen">${s.at}: </span><span class="label">${s.ignored ? html`<i>ignores</i> ` : nothing}${call(s.label)}<span class="paper"> ${s.reason}</span></span>
+      <span class="n">${s.n}</span><span class="unseen">${s.at}: </span><span class="label">${s.n === failing ? html`<b class="failing">fails</b> ` : nothing}${s.ignored ? html`<i>ignores</i> ` : nothing}${call(s.label)}<span class="paper"> ${s.reason}</span></span>
       ${s.arrival ? html`<span class="unseen">, sent by ${s.arrival.from} ${s.arrival.sentIn ? `in step ${s.arrival.sentIn}` : 'at the start'}</span>` : nothing}</button></li>`)}</ol>
   </div>${left ? jump(skipped + scenes.length + 1, 'Later steps') : nothing}</div>`;
 }

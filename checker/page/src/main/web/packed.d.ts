@@ -3,8 +3,8 @@
 /** A compressed graph, with the class and the components that it was explored for. */
 export interface Packed {
   model: string; set: string;
-  /** Present if the graph is a single trace. `loop` is as in `Place`. */
-  trace?: { headline: string; lines: string[]; loop: number };
+  /** Present if the graph is a single trace. `loop` is as in `Place`. With `fails`, the last step is the one at which it fails. */
+  trace?: { headline: string; lines: string[]; loop: number; fails?: true };
   /** Whether the graph has every reachable state, or `tern serve` supplies them. */
   whole: boolean;
   /** The graph as JSON, compressed with gzip and encoded in Base64. */
@@ -37,7 +37,8 @@ export interface Action {
   label: string;
   /** The acting node, or -1. */
   at: number;
-  kind: 'protocol' | 'world' | 'failure';
+  /** A step that `throws` ends a trace, and has no effect. */
+  kind: 'protocol' | 'world' | 'failure' | 'throws';
   /** The message that the step receives, loses or duplicates. */
   letter?: number;
   fate?: 'lost' | 'duplicated';

@@ -29,7 +29,7 @@ export const state = {
   replayed: null,
   /** @type {Notice | null} */
   notice: null,
-  /** @type {{name: string, headline: string, lines: string[]} | null} the description of the trace that is shown */
+  /** @type {{name: string, headline: string, lines: string[], failing?: number} | null} the description of the trace that is shown, with the number of the step at which it fails */
   trace: null,
   /** Whether the page is waiting for states from `tern serve`. */
   fetching: false,

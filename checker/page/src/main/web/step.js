@@ -38,7 +38,7 @@ export function more(seen) {
 /** @param {Scene} scene @param {number} count */
 function told(scene, count) {
   const where = scene.arrival ? `from ${node(scene.arrival.from)} to ${scene.at}` : scene.at && `at ${node(scene.at)}`;
-  return html`<p><span class="quiet">Step ${scene.n}${scene.n < count ? ` of ${count}` : ''}</span>
+  return html`<p><span class="quiet">Step ${scene.n}${scene.n < count ? ` of ${count}` : ''}</span>${scene.n === state.trace?.failing ? html` <b class="failing">The failing step</b>` : nothing}
     ${where ? html`${line(capital(where))}: ` : nothing}${isCeph() ? line(scene.label, false) : call(scene.label)}
     ${scene.fate === 'DIED' ? nothing : html`<span class="reason">${line(scene.reason ?? scene.changes.join('; '))}</span>`}</p>`;
 }
@@ -59,6 +59,7 @@ function code(scene) {
  * @param {Look} seen
  */
 export function ending(seen) {
+  if (state.trace?.failing === state.place.at) return failure(state.trace, seen);
   if (!seen.ending) return announced();
   const { headline, lines, violated, plainly } = seen.ending;
   if (!isCeph()) return isEndingShown(seen) ? html`<div class="ending" role="alert">${[headline, ...lines].map(text => html`<h3>${text}</h3>`)}${report(remarks(headline))}</div>` : nothing;
@@ -71,6 +72,20 @@ export function ending(seen) {
   return html`<div class="ending" role="alert"><h3>${title}</h3>
     ${Array.isArray(waits) ? circle(waits) : nothing}
     ${report([headline, ...lines])}</div>`;
+}
+
+/**
+ * Renders the explanation of a failed trace at its last step. The report's first line stays in sight, as it may name an
+ * exception or a property, unless it only repeats the explanation.
+ * @param {NonNullable<typeof state.trace>} trace @param {Look} seen
+ */
+function failure({ headline, lines }, seen) {
+  const explanation = headline.replace(/^✗ /, '');
+  const others = seen.ending ? [seen.ending.headline, ...seen.ending.lines].filter(it => !it.includes(' throws ') && ![headline, ...lines].some(said => said.includes(it))) : [];
+  const [first, ...rest] = lines.filter(it => !it.includes(explanation));
+  const isStage = /^Steps? \d+( to \d+)?: /.test(first);
+  return html`<div class="ending" role="alert">${[explanation, ...others].map(text => html`<h3>${text}</h3>`)}
+    ${first && !isStage ? html`<p class="verbatim">${line(first, false)}</p>` : nothing}${report(isStage ? [first, ...rest] : rest)}</div>`;
 }
 
 const isConcluded = () => state.place.view === 'lesson' && state.solution?.length === state.place.at;

@@ -11,6 +11,7 @@ import { graphOf, stepOf, stepsOf, unpack } from 'tern/graph.js';
 import { ask } from 'tern/kernel.js';
 import { recording } from 'tern/recording.js';
 import { follow, use } from 'tern/run.js';
+import { SAVED_VERSION, savedTrace } from 'tern/saved.js';
 import { extend } from 'tern/server.js';
 import { changed, state } from 'tern/state.js';
 import { Walker } from 'tern/walker.js';
@@ -18,8 +19,8 @@ import { named } from 'tern/words.js';
 
 const LARGEST = 20e6;
 
-/** @type {{name: string, trace: Trace} | null} The last trace that the kernel could not replay. It is kept here because an address cannot hold it. */
-let last = null;
+/** @type {(() => unknown) | null} Shows the last trace that the kernel could not replay. An address cannot hold such a trace. */
+let showLast = null;
 
 /** @param {string} name @param {string} text @param {string} [constants] */
 function readTrace(name, text, constants = '') {
@@ -27,8 +28,15 @@ function readTrace(name, text, constants = '') {
   return ask('read', name, text, constants);
 }
 
-/** @param {string} name @param {string} text */
-const openTrace = (name, text) => show(name, readTrace(name, text));
+/** Opens a trace in any format. @param {string} name @param {string} text */
+function openTrace(name, text) {
+  const saved = savedTrace(text);
+  if (!saved) return show(name, readTrace(name, text));
+  const cannot = (/** @type {string} */ detail) => refuse(`${name} cannot be opened.`, detail);
+  if (saved.version > SAVED_VERSION) return cannot('A later release of Tern has written it. Open it with that release.');
+  if (state.place.view !== 'start') keep();
+  return viewChain(saved.packed).catch(() => cannot('It is damaged or incomplete. Run its test again.'));
+}
 
 /** @param {string} name @param {Trace & {problem?: string}} trace @param {string[]} [more] @param {string} [goal] */
 function show(name, trace, more = trace.unchecked ?? [], goal = '') {
@@ -41,7 +49,7 @@ function show(name, trace, more = trace.unchecked ?? [], goal = '') {
     if (state.seen?.ending?.headline === headline && more.every(text => state.seen?.ending?.lines.includes(text))) state.notice = null;
     return changed();
   }
-  last = { name, trace };
+  showLast = () => show(name, trace);
   return view({ name, headline: headline ?? '', lines: more }, recording(plain), plain.steps.map(s => s.title), loop);
 }
 
@@ -55,16 +63,19 @@ function view(about, engine, steps, loop) {
   go(steps.length);
 }
 
-/** Shows a counterexample of a Java class. @param {Packed} packed */
+/** Shows a counterexample of a Java class. @param {Packed | undefined} packed */
 async function viewChain(packed) {
-  const { headline = '', lines = [], loop = -1 } = packed.trace ?? {};
+  if (!packed?.trace) throw new Error('not a trace');
+  const { headline, lines, loop, fails } = packed.trace;
   const graph = graphOf(packed) ?? await unpack(packed);
   const steps = [];
   for (let [step] = stepsOf(graph, 0); step && steps.length < graph.states.length; [step] = stepsOf(graph, step.to)) steps.push(step.action.title);
   const served = data.graphs.find(it => data.served && !it.trace);
-  const problem = served && await branch(served, graph, steps, { text: headline, more: lines }, loop).catch(error => error.message);
+  const complete = graph.actions.some(it => it.kind === 'throws') ? steps.slice(0, -1) : steps;
+  const problem = served && await branch(served, graph, complete, { text: headline, more: lines }, loop).catch(error => error.message);
   if (served && !problem) return;
-  view({ name: named(packed), headline, lines }, new Walker(graph), steps, loop);
+  showLast = () => viewChain(packed);
+  view({ name: named(packed), headline, lines, failing: fails && steps.length }, new Walker(graph), steps, loop);
   if (problem) refuse('You cannot take other steps than those of this trace.', problem);
 }
 
@@ -94,7 +105,7 @@ const effect = (graph, action) => JSON.stringify([action.sets.filter(([node]) =>
 /** Shows the last trace again, after `at` steps. @param {number} at */
 export async function reopen(at) {
   state.place = { ...START };
-  if (last) show(last.name, last.trace);
+  if (showLast) await showLast();
   else if (!await openGiven()) open(START, { text: 'This address refers to a trace that was dropped onto the page. Drop it here again.' });
   go(at);
 }

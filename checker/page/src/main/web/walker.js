@@ -64,7 +64,14 @@ export class Walker {
     /** @type {Scene[]} */
     this.scenes = [];
     this.end = new World(graph, []);
-    this.constants = constants([graph.actions[graph.start], ...graph.actions]);
+    this.numbered = { actions: 0, constants: constants([]) };
+  }
+
+  /** Returns the numbers of the enum constants. The graph of `tern serve` gains actions as the run goes on. */
+  constants() {
+    const { actions, start } = this.graph;
+    if (this.numbered.actions !== actions.length) this.numbered = { actions: actions.length, constants: constants([actions[start], ...actions]) };
+    return this.numbered.constants;
   }
 
   /** @param {string} title */
@@ -101,13 +108,13 @@ export class Walker {
     /** @type {Node[]} */
     const nodes = world.fields.map((fields, i) => ({ name: this.name(i), status: fields.get('') ?? '', down: fields.has(''), ordered: graph.nodes[i].ordered, fields: [...fields].filter(([name]) => name) }));
     return {
-      scenes: this.scenes, constants: this.constants,
+      scenes: this.scenes, constants: this.constants(),
       nodes: nodes.filter((_, i) => !graph.nodes[i].shared),
       shared: nodes.filter((_, i) => graph.nodes[i].shared),
       letters: world.mail.map(({ letter, sentIn, delivered }, id) => ({ ...this.letter(letter, sentIn), id, delivered })),
       offers: stepsOf(graph, state).map(({ action: { title, label, kind, fate, ...action }, to }) => (
-        { title, label, kind, reason: '', at: this.name(action.at), letter: world.find(action.letter), mishap: fate && MISHAPS[fate], idle: to === state })),
-      properties: graph.properties.map((it, i) => ({ ...it, value: facts.properties[i] })),
+        { title, label, kind: kind === 'throws' ? 'failure' : kind, reason: '', at: this.name(action.at), letter: world.find(action.letter), mishap: fate && MISHAPS[fate], idle: to === state })),
+      properties: graph.properties.slice(0, facts.properties.length).map((it, i) => ({ ...it, value: facts.properties[i] })),
       partial: facts.partial, cut: facts.cut,
       ending: facts.violated.length ? { headline: facts.violated[0], lines: facts.violated.slice(1), violated: [], plainly: '' } : null,
     };
@@ -137,11 +144,12 @@ export class Walker {
     const compound = told.filter(([, field, text]) => field && parse(text ?? '').kind !== 'atom');
     const brief = [...told.filter(it => !compound.includes(it)).map(it => (this.graph.nodes[it[0]].shared && it[2] ? `${it[1]}: ${it[2]}` : change(it))),
       ...(compound.length ? [`changes ${compound.map(([, field]) => field).join(', ')}`] : []), ...sent(says => parse(says).name || says)];
-    const ignored = letter !== undefined && !fate && !action.sets.length && !receivers.size;
+    const throws = action.kind === 'throws';
+    const ignored = letter !== undefined && !fate && !throws && !action.sets.length && !receivers.size;
     return {
-      n, title, label, at: this.name(at), sent: sent(says => says), ignored,
+      n, title, label, at: this.name(at), sent: sent(says => says), ignored, throws,
       changes: action.sets.length ? action.sets.map(change) : ['nothing changes'],
-      reason: fate ? `The message is ${fate}.` : ignored ? `${this.name(at)} ignores it: nothing changes.` : `${brief.join('; ') || 'Nothing changes'}.`,
+      reason: throws ? 'The step does not complete, so the state below is the one before it.' : fate ? `The message is ${fate}.` : ignored ? `${this.name(at)} ignores it: nothing changes.` : `${brief.join('; ') || 'Nothing changes'}.`,
       arrival: letter === undefined ? undefined : { ...this.letter(letter, this.end.mail[this.end.find(letter)]?.sentIn ?? 0), fate },
       fate: action.sets.some(([node, field, text]) => node === at && !field && text !== null) ? 'HALTED' : 'LIVES',
     };

@@ -121,6 +121,22 @@ test('a dropped trace opens, and a damaged one leaves the run alone', () => visi
   await says(page, '.scene', 'Give up handing over /a');
 }));
 
+test('the traces that released tests and commands saved open, and a damaged or later one is refused', () => visit(browser, FILE, async page => {
+  const released = name => text(`checker/cli/src/test/resources/released/${name}`);
+  for (const name of ['3c3f7c36/page/actors.json', '3c3f7c36/page/simulation.json', '8bbea781/page/rpc.json', '8bbea781/page/raft.json']) {
+    const { model, trace } = JSON.parse(released(name)).graph;
+    await drop(page, '\uFEFF' + released(name).replaceAll('\n', '\r\n'));
+    await says(page, '#stage h2', model);
+    assert.ok((await page.locator('.talk').textContent()).replace(/\s+/g, ' ').includes(trace.headline.slice(2, 22)), name);
+  }
+  await drop(page, released('3c3f7c36/trace/actors.ndjson'));
+  await says(page, '#stage h2', 'trace');
+  await drop(page, released('8bbea781/page/rpc.json').slice(0, -50));
+  await says(page, '.notice', 'damaged or incomplete');
+  await drop(page, released('8bbea781/page/rpc.json').replace('"ternPage":1', '"ternPage":2'));
+  await says(page, '.notice', 'A later release');
+}));
+
 test('a trace that a later repair forbids opens whole', () => visit(browser, FILE, async page => {
   await drop(page, text('checker/cli/src/test/resources/released/client-back.ndjson'));
   await page.waitForURL(/at=26$/);

@@ -192,24 +192,36 @@ public final class Stage<S, E> {
   }
 
   /// Returns an error for a test to throw if this stage is not as it should be. Its message has
-  /// `explanation`, the names of the searches, the diagram and the command that opens the trace.
+  /// `explanation`, the names of the searches, the diagram and the command that opens the trace. In
+  /// an assignment, it has only the last steps, `explanation` and the path of a page with the rest.
   public AssertionError failure(String explanation) {
     return failure(explanation, Optional.empty());
   }
 
   /// Like [#failure(String)], with the verdict of a search if `explanation` does not repeat it.
   AssertionError failure(String explanation, Optional<String> verdict) {
-    var headline = "✗ " + Plain.of(explanation);
-    var legs = position.legs.stream().filter(it -> it.first <= it.last);
+    var lines = new ArrayList<>(List.of("✗ " + Plain.of(explanation)));
+    verdict.map(Plain::of).ifPresent(lines::add);
+    var legs =
+        position.legs.stream()
+            .filter(it -> it.first <= it.last)
+            .map(it -> Plain.of(it.toString()))
+            .toList();
+    var walk = position.walk.upToException(verdict.orElse(explanation));
     var end = new TraceEnd.Finite();
-    var lines = Stream.concat(Stream.of(headline), verdict.map(Plain::of).stream()).toList();
-    return new AssertionError(
-        ("\n"
-                + legs.map(it -> Plain.of(it.toString()) + "\n").collect(joining())
-                + position.walk.upToException(verdict.orElse(explanation)).diagram(end, Paper.PLAIN)
-                + String.join("\n", lines)
-                + "\n"
-                + PageTrace.save(position.protocol, position.invariants, path(), end, lines))
-            .stripTrailing());
+    String text;
+    if (TraceFiles.writesPages()) {
+      var said = new ArrayList<>(List.of("FAILED: " + explanation));
+      verdict.filter(it -> !it.contains(explanation)).ifPresent(said::add);
+      text = BriefFailure.of(walk.happenings(), said);
+    } else {
+      text =
+          legs.stream().map(it -> it + "\n").collect(joining())
+              + walk.diagram(end, Paper.PLAIN)
+              + String.join("\n", lines);
+    }
+    lines.addAll(legs);
+    var saved = PageTrace.save(position.protocol, position.invariants, path(), end, lines);
+    return new AssertionError(("\n" + text + "\n" + saved).stripTrailing());
   }
 }

@@ -1,40 +1,80 @@
 package tern.harness;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Internal;
+import tern.harness.page.PageHtml;
 import tern.harness.page.PageTrace;
 
-/// Writes the traces of failed tests, as files that `tern page` opens.
+/// Writes the traces of failed tests, as files that `tern page` opens. If the class path has a
+/// [#VIEWER], as in an assignment, it also writes each trace as a page of its own.
 @Internal
 public final class TraceFiles {
   /// The system property that names the directory. If it is empty, no trace is written.
   static final String DIRECTORY = "tern.traces";
+
+  /// The name of the resource that holds the browser page, without any data.
+  public static final String VIEWER = "tern-viewer.html";
 
   private static @Nullable Path temporary;
   private static int lastUnshrunk;
 
   private TraceFiles() {}
 
-  /// Writes a trace, and returns a line for the test's message. A failure is only mentioned in that
-  /// line, as it must not hide the failure of the test.
+  /// Whether [#save] writes a page, which opens without Tern.
+  static boolean writesPages() {
+    return isEnabled() && viewer() != null;
+  }
+
+  private static boolean isEnabled() {
+    return !"".equals(System.getProperty(DIRECTORY));
+  }
+
+  private static @Nullable URL viewer() {
+    return TraceFiles.class.getResource("/" + VIEWER);
+  }
+
+  /// Writes a trace, and returns the lines for the test's message. A failure is only mentioned in
+  /// those lines, as it must not hide the failure of the test.
   public static synchronized String save(String name, Supplier<String> trace) {
-    if ("".equals(System.getProperty(DIRECTORY))) {
+    if (!isEnabled()) {
       return "";
     }
     try {
-      var text = "{\"ternPage\":%s,\"graph\":%s}\n".formatted(PageTrace.VERSION, trace.get());
+      var graph = trace.get();
+      var text = "{\"ternPage\":%s,\"graph\":%s}\n".formatted(PageTrace.VERSION, graph);
       var stem = name.replaceAll("\\W+", "-") + suffix(text);
-      var file = Plain.of(Files.writeString(place(stem), text).toAbsolutePath().toString());
+      var file = write(stem + ".json", text);
+      var viewer = viewer();
+      if (viewer != null) {
+        var page = write(stem + ".html", page(viewer, name, graph));
+        return "To see every step, open this file in a browser:\n" + page + "\n";
+      }
       var word = file.matches("[\\w/.:-]+") ? file : "'" + file.replace("'", "'\\''") + "'";
       return "To step through the trace in a browser: tern page " + word + "\n";
     } catch (IOException | RuntimeException | VirtualMachineError | AssertionError e) {
       return "The trace was not saved for tern page: " + OneLine.of(e.toString()) + "\n";
     }
+  }
+
+  private static String page(URL viewer, String title, String graph) throws IOException {
+    try (var html = viewer.openStream()) {
+      var data = "{\"title\":%s,\"graphs\":[%s]}".formatted(Plain.quoted(title), graph);
+      return PageHtml.with(new String(html.readAllBytes(), UTF_8), "data", data);
+    }
+  }
+
+  /// Writes a file, and returns its absolute path.
+  private static String write(String name, String text) throws IOException {
+    var file = Files.createDirectories(directory()).resolve(name);
+    return Plain.of(Files.writeString(file, text).toAbsolutePath().toString());
   }
 
   /// Returns a hash of the trace. While jqwik shrinks a schedule, it returns a hash of the test and
@@ -52,17 +92,20 @@ public final class TraceFiles {
     return "-%08x".formatted(lastUnshrunk);
   }
 
-  /// Returns a file in the output directory of Maven or Gradle, or else a temporary one.
-  private static Path place(String stem) throws IOException {
+  /// Returns a directory in the output of Maven or Gradle, or else a temporary one.
+  private static Path directory() throws IOException {
     var built =
         Stream.of(Path.of("target", "tern"), Path.of("build", "tern"))
             .filter(it -> Files.isDirectory(it.getName(0)));
     var directory =
         Stream.concat(Stream.ofNullable(System.getProperty(DIRECTORY)).map(Path::of), built)
             .findFirst();
-    if (directory.isEmpty() && temporary == null) {
+    if (directory.isPresent()) {
+      return directory.get();
+    }
+    if (temporary == null) {
       temporary = Files.createTempDirectory("tern-");
     }
-    return Files.createDirectories(directory.orElse(temporary)).resolve(stem + ".json");
+    return temporary;
   }
 }

@@ -1,18 +1,38 @@
 package tern.checker.binding;
 
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /// The clone or the unpacked distribution that Tern runs from.
 public final class Installation {
-  /// The launcher's path relative to [#home], for messages that suggest a command.
+  /// The system property that overrides [#COMMAND].
+  public static final String COMMAND_PROPERTY = "tern.command";
+
+  /// The words that start Tern, for messages that suggest a command.
   public static final String COMMAND =
-      System.getProperty("tern.launcher", "").endsWith("/bin/tern") ? "bin/tern" : "checker/tern";
+      System.getProperty(
+          COMMAND_PROPERTY,
+          System.getProperty("tern.launcher", "").endsWith("/bin/tern")
+              ? "bin/tern"
+              : "checker/tern");
 
   private Installation() {}
 
-  /// Returns the directory that holds `spec` and `docs`.
+  /// Returns the directory that holds `spec` and `docs`: the one that `tern.home` names, or else
+  /// the distribution that has this class, or else the working directory.
   public static Path home() {
-    return Path.of(System.getProperty("tern.home", "."));
+    var named = System.getProperty("tern.home");
+    return named != null ? Path.of(named) : distribution().orElse(Path.of("."));
+  }
+
+  /// Returns the directory above that of this class's jar, if it has the spec.
+  private static Optional<Path> distribution() {
+    var jar = Installation.class.getProtectionDomain().getCodeSource().getLocation();
+    return Optional.ofNullable(Path.of(URI.create(jar.toString())).getParent())
+        .map(Path::getParent)
+        .filter(it -> Files.isDirectory(it.resolve("spec")));
   }
 
   /// Returns the directory of the TLA+ spec.

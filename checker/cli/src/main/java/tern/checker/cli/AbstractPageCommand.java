@@ -23,6 +23,7 @@ import tern.checker.cli.html.PageServer;
 import tern.checker.cli.html.SavedTrace;
 import tern.checker.cli.lesson.Course;
 import tern.harness.Plain;
+import tern.tla.support.StatusLine;
 import tern.tla.trace.TraceReader;
 
 /// The options that choose the content of the browser page, for `page` and `serve`.
@@ -96,7 +97,8 @@ abstract class AbstractPageCommand extends ProtocolCommand {
       }
       return name == null ? null : PageFile.of(SavedTrace.read(Path.of(name)));
     }
-    return PageFile.of(bind(models, name).page(start()));
+    var binding = bind(models, name);
+    return PageFile.of(StatusLine.during("exploring " + name, () -> binding.page(start())));
   }
 
   PageStart start() {
@@ -138,8 +140,10 @@ abstract class AbstractPageCommand extends ProtocolCommand {
                     ? load(model, set)
                     : ModelOptions.with(model, set));
     for (int i = 0; i < lessons.size(); i++) {
-      var lesson = course.add(lessons.get(i), String.valueOf(i + 1));
-      err().println(Plain.of(lessons.get(i) + ": checked by search: " + lesson.summary()));
+      var file = lessons.get(i);
+      var label = String.valueOf(i + 1);
+      var lesson = StatusLine.during("checking " + file, () -> course.add(file, label));
+      err().println(Plain.of(file + ": checked by search: " + lesson.summary()));
       err().flush();
     }
     return course;

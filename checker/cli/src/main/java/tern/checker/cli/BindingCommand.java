@@ -24,6 +24,7 @@ import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.format.TraceFormat;
 import tern.checker.ceph.generated.ClusterSize;
 import tern.checker.ceph.model.ModelFile;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
 import tern.harness.Plain;
@@ -48,6 +49,7 @@ abstract class BindingCommand extends Subcommand {
   private static final Pattern MODEL =
       Pattern.compile("(?s).{0,10000}?\"model\"\\s*:\\s*\"((?:[^\"\\\\]++|\\\\.)++)\"");
 
+  @Topic(Heading.MODEL)
   @Option(
       names = "--class-path",
       paramLabel = "PATH",
@@ -58,6 +60,7 @@ abstract class BindingCommand extends Subcommand {
               + ", or else the working directory).")
   private @Nullable String classPath;
 
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--json",
       description = "Print the result as JSON, one object per line (default: text).")

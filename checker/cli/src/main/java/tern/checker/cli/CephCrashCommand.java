@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.ceph.findings.Findings;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.lab.crash.Crash;
 import tern.checker.lab.crash.CrashReport;
 import tern.checker.lab.crash.Diagnosis;
@@ -46,6 +47,7 @@ final class CephCrashCommand extends Subcommand {
               + " (default: -, which is standard input).")
   private List<Path> files = List.of(Path.of("-"));
 
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--json",
       description = "Print one line of JSON for each different crash (default: text).")

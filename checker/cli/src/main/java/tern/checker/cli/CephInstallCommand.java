@@ -9,6 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 import tern.checker.ceph.findings.Release;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.engine.Text;
 import tern.checker.lab.host.Installer;
 import tern.tla.support.StatusLine;
@@ -32,12 +33,14 @@ final class CephInstallCommand extends Subcommand {
       description = "The release to install: ${COMPLETION-CANDIDATES}.")
   private Release release = Release.REEF;
 
+  @Topic(Heading.CEPH)
   @Option(
       names = "--mirror",
       paramLabel = "URL",
       description = "Download from the Debian mirror at URL (default: the one that apt uses).")
   private @Nullable String mirror;
 
+  @Topic(Heading.CEPH)
   @Option(
       names = "--keyring",
       paramLabel = "FILE",

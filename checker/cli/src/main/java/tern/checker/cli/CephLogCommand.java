@@ -7,6 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.ceph.findings.Findings;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.lab.crash.Symptoms;
 import tern.checker.lab.log.LogReport;
 import tern.checker.lab.log.Logs;
@@ -37,6 +38,7 @@ final class CephLogCommand extends Subcommand {
       description = "A log (text, gzip or xz), a directory of logs, or - for standard input.")
   private List<Path> files = List.of();
 
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--json",
       description = "Print one line of JSON for each migration, or for --check (default: text).")
@@ -49,6 +51,7 @@ final class CephLogCommand extends Subcommand {
               + " the creation of the file system, with debug_ms 1 and debug_mds 10 (default: off).")
   private boolean check;
 
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--trace",
       paramLabel = "FILE",

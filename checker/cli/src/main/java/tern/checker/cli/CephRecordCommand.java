@@ -8,6 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.lab.Lab;
 import tern.checker.lab.PlanRunner;
 import tern.checker.lab.PlanVerdict;
@@ -47,6 +48,7 @@ final class CephRecordCommand extends Subcommand {
       description = "Make the scenario's random choices from the seed N (default: 1).")
   private long seed = 1;
 
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--output",
       paramLabel = "DIR",

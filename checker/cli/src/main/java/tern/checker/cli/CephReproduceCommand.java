@@ -15,6 +15,7 @@ import picocli.CommandLine.Parameters;
 import tern.checker.binding.report.Units;
 import tern.checker.ceph.findings.Finding;
 import tern.checker.ceph.findings.Findings;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.lab.Lab;
 import tern.checker.lab.PlanRunner;
 import tern.checker.lab.Reproduction;
@@ -65,12 +66,14 @@ final class CephReproduceCommand extends Subcommand {
       description = "Run up to N clusters at once (default: 1).")
   private int jobs = 1;
 
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--output",
       paramLabel = "DIR",
       description = "Keep the logs and crash reports in DIR/FINDING (default: discard them).")
   private @Nullable Path output;
 
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--json",
       description = "Print one line of JSON for each finding, and no steps (default: text).")
@@ -83,12 +86,14 @@ final class CephReproduceCommand extends Subcommand {
               + " every directory, and that a second file system is undisturbed (default: off).")
   private boolean remedy;
 
+  @Topic(Heading.CEPH)
   @Option(
       names = "--set",
       paramLabel = "OPTION=VALUE",
       description = "Set Ceph's OPTION to VALUE in all processes; may be repeated (default: none).")
   private Map<String, String> settings = new LinkedHashMap<>();
 
+  @Topic(Heading.CEPH)
   @Option(
       names = "--mds",
       paramLabel = "FILE",

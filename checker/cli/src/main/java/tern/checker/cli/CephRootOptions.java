@@ -6,12 +6,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tern.checker.ceph.findings.Release;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.lab.host.CephRoot;
 import tern.checker.lab.host.Installer;
 import tern.tla.UserError;
 
 /// The options that choose the Ceph of a throw-away cluster.
 final class CephRootOptions {
+  @Topic(Heading.CEPH)
   @Option(
       names = "--release",
       paramLabel = "RELEASE",
@@ -20,6 +22,7 @@ final class CephRootOptions {
           "Use the installed RELEASE: ${COMPLETION-CANDIDATES} (default: the oldest installed one).")
   private @Nullable Release release;
 
+  @Topic(Heading.CEPH)
   @Option(
       names = "--ceph-root",
       paramLabel = "DIR",

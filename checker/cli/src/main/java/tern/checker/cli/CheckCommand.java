@@ -28,6 +28,7 @@ import tern.checker.ceph.check.Shard;
 import tern.checker.ceph.check.TlcCache;
 import tern.checker.ceph.check.TlcUse;
 import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
 import tern.checker.engine.Explorer;
@@ -94,6 +95,7 @@ final class CheckCommand extends BindingCommand {
               + "models).")
   private boolean all;
 
+  @Topic(Heading.TLC)
   @Option(
       names = "--large",
       description =
@@ -102,6 +104,7 @@ final class CheckCommand extends BindingCommand {
               + "models in the kernel only).")
   private boolean large;
 
+  @Topic(Heading.MODEL)
   @Option(
       names = "--protocol",
       paramLabel = "PROTOCOL",
@@ -112,6 +115,7 @@ final class CheckCommand extends BindingCommand {
               + "only 'seed' if --repair is given).")
   private @Nullable Protocol protocol;
 
+  @Topic(Heading.MODEL)
   @Option(
       names = "--repair",
       paramLabel = "NAME",
@@ -123,6 +127,7 @@ final class CheckCommand extends BindingCommand {
   @Mixin private SymmetryOption symmetry = new SymmetryOption();
   @Mixin private SetOption set = new SetOption();
 
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--junit-xml",
       paramLabel = "FILE",
@@ -140,6 +145,7 @@ final class CheckCommand extends BindingCommand {
               + "check everything).")
   private @Nullable String shard;
 
+  @Topic(Heading.TLC)
   @Option(
       names = "--fresh",
       description =
@@ -147,6 +153,7 @@ final class CheckCommand extends BindingCommand {
               + "(default: use cached results).")
   private boolean fresh;
 
+  @Topic(Heading.TLC)
   @Option(
       names = "--kernel-only",
       description =

@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 import tern.checker.binding.Binding;
 import tern.checker.binding.Capabilities;
 import tern.checker.ceph.CephBinding;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.engine.CheckpointFile;
 import tern.checker.engine.Checkpoints;
 import tern.checker.engine.ExploreProgress;
@@ -29,6 +30,7 @@ import tern.tla.trace.TraceHeader;
 
 /// The options of `tern explore` that save an exploration to a checkpoint file and resume it.
 final class CheckpointOptions {
+  @Topic(Heading.SAVED_STATE)
   @Option(
       names = "--checkpoint",
       paramLabel = "FILE",
@@ -37,12 +39,14 @@ final class CheckpointOptions {
               + "(default: no checkpoint).")
   private @Nullable Path checkpoint;
 
+  @Topic(Heading.SAVED_STATE)
   @Option(
       names = "--checkpoint-interval",
       paramLabel = "TIME",
       description = "Save a checkpoint every TIME (default: 5m).")
   private @Nullable Duration interval;
 
+  @Topic(Heading.SAVED_STATE)
   @Option(
       names = "--resume",
       paramLabel = "FILE",

@@ -18,6 +18,7 @@ import tern.checker.ceph.format.Legend;
 import tern.checker.ceph.format.TraceFile;
 import tern.checker.ceph.liveness.FairSource;
 import tern.checker.ceph.liveness.TraceEnding;
+import tern.checker.cli.Topic.Heading;
 import tern.tla.UserError;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceFormatException;
@@ -49,6 +50,7 @@ final class ExplainCommand extends ProtocolCommand {
   @Parameters(paramLabel = "FILE", description = "The trace file.")
   private Path file = Path.of("");
 
+  @Topic(Heading.MODEL)
   @Option(
       names = "--model",
       paramLabel = "MODEL",
@@ -70,6 +72,7 @@ final class ExplainCommand extends ProtocolCommand {
               + "same violation (default: off).")
   private boolean fewestFaults;
 
+  @Topic(Heading.SEARCH)
   @Option(
       names = "--without",
       paramLabel = "SOURCES",

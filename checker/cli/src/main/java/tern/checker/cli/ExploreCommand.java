@@ -14,6 +14,7 @@ import tern.checker.binding.CommandResult;
 import tern.checker.binding.Detail;
 import tern.checker.binding.RunningCheck;
 import tern.checker.binding.report.Units;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
 import tern.checker.engine.ExploreProgress;
@@ -65,6 +66,7 @@ final class ExploreCommand extends ProtocolCommand {
               + "your own protocol as FILE.java or as a class name. Optional with --resume.")
   private String name = "";
 
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--dot",
       paramLabel = "FILE",
@@ -74,12 +76,14 @@ final class ExploreCommand extends ProtocolCommand {
               + " states (default: no graph).")
   private @Nullable Path dot;
 
+  @Topic(Heading.SEARCH)
   @Option(
       names = "--threads",
       paramLabel = "NUMBER",
       description = "Explore with NUMBER threads (default: one per processor).")
   private int threads = CORES;
 
+  @Topic(Heading.LIMITS)
   @Option(
       names = "--require-complete",
       description =

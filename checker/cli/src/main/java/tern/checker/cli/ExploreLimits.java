@@ -3,6 +3,7 @@ package tern.checker.cli;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.engine.EarlyStop;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Stop;
@@ -13,6 +14,7 @@ import tern.tla.UserError;
 final class ExploreLimits {
   private static final long MIN_MEMORY = 256L << 20;
 
+  @Topic(Heading.LIMITS)
   @Option(
       names = "--max-states",
       paramLabel = "NUMBER",
@@ -24,6 +26,7 @@ final class ExploreLimits {
   @Mixin private StopOptions stop = new StopOptions();
   @Mixin private TimeOption time = new TimeOption();
 
+  @Topic(Heading.LIMITS)
   @Option(
       names = "--max-memory",
       paramLabel = "SIZE",

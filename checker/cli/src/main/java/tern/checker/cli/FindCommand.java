@@ -11,6 +11,7 @@ import picocli.CommandLine.Parameters;
 import tern.checker.binding.Binding;
 import tern.checker.binding.GoalSearch;
 import tern.checker.ceph.situation.Situation;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.Text;
 import tern.harness.OneLine;
@@ -56,12 +57,14 @@ final class FindCommand extends ProtocolCommand {
               + "FILE.tla: a state predicate of the spec, or comparisons of its variables and operators.")
   private List<String> predicate = List.of();
 
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--trace",
       paramLabel = "FILE",
       description = "Also write the trace to FILE, as NDJSON (default: no file).")
   private @Nullable Path trace;
 
+  @Topic(Heading.SEARCH)
   @Option(
       names = "--fewest-faults",
       description =

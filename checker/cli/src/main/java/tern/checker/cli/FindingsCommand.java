@@ -23,6 +23,7 @@ import tern.checker.ceph.findings.Findings.Need;
 import tern.checker.ceph.findings.ReplayedFinding;
 import tern.checker.ceph.findings.Unmodelled;
 import tern.checker.ceph.format.TraceFormat;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.engine.Limits;
 import tern.checker.lab.crash.Symptoms;
 import tern.checker.lab.report.Advice;
@@ -33,6 +34,7 @@ import tern.harness.Paper;
 import tern.kernel.Repair;
 import tern.tla.UserError;
 import tern.tla.support.OutputFile;
+import tern.tla.support.StatusLine;
 import tern.tla.trace.NdjsonTrace;
 import tern.tla.trace.TraceHeader;
 import tern.tla.trace.ValuePath;
@@ -76,6 +78,7 @@ final class FindingsCommand extends Subcommand {
               + "shortest is kept (default: off).")
   private boolean write;
 
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--report",
       description =
@@ -83,6 +86,7 @@ final class FindingsCommand extends Subcommand {
               + "--output file. Tern sends it nowhere (default: off).")
   private boolean report;
 
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--json",
       description = "Print each finding as JSON, one per line (default: text).")
@@ -182,7 +186,9 @@ final class FindingsCommand extends Subcommand {
               "To see one finding: %s findings NAME".formatted(Installation.COMMAND),
               "Replaying each trace and checking that each repair is necessary; this takes a minute or more."));
     }
-    var witnesses = ReplayedFinding.all(ModelOptions.spec(), findings);
+    var witnesses =
+        StatusLine.during(
+            "replaying the traces", () -> ReplayedFinding.all(ModelOptions.spec(), findings));
     if (json) {
       print(witnesses.stream().map(FindingsText::json).toList());
     }

@@ -10,6 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tern.checker.binding.TraceView;
 import tern.checker.ceph.format.TraceFormat;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageFile;
 import tern.checker.cli.html.PageHint;
@@ -19,6 +20,7 @@ import tern.tla.support.OutputFile;
 
 /// The options `--format`, `--output` and `--width` of the commands that print a trace.
 final class FormatOptions {
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
@@ -30,6 +32,7 @@ final class FormatOptions {
               + "browser if standard output is a terminal (default: terminal).")
   private TraceFormat format = TraceFormat.TERMINAL;
 
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--output",
       paramLabel = "FILE",
@@ -38,6 +41,7 @@ final class FormatOptions {
               + "beside FILE (default: standard output).")
   private @Nullable Path output;
 
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--width",
       paramLabel = "COLUMNS",

@@ -19,6 +19,7 @@ import tern.checker.ceph.fuzz.FindingBenchmark;
 import tern.checker.ceph.fuzz.FindingBenchmarkReport;
 import tern.checker.ceph.generated.ClusterSize;
 import tern.checker.ceph.model.ModelFile;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageFile;
 import tern.checker.engine.fuzz.CampaignSettings;
@@ -58,6 +59,7 @@ final class FuzzCommand extends ProtocolCommand {
               + "instead of for violations; 'tern help find' has the grammar.")
   private List<String> words = List.of();
 
+  @Topic(Heading.MODEL)
   @Option(
       names = "--scale",
       paramLabel = "N",
@@ -66,6 +68,7 @@ final class FuzzCommand extends ProtocolCommand {
               + " MaxFailures (default: 1).")
   private int scale = 1;
 
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--log",
       paramLabel = "FILE",

@@ -14,6 +14,7 @@ import tern.checker.ceph.format.TraceFormat;
 import tern.checker.ceph.fuzz.FindingBenchmark;
 import tern.checker.ceph.generated.LargeFuzz;
 import tern.checker.cli.StopOptions.Until;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.engine.Limits;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.fuzz.CampaignSettings;
@@ -26,6 +27,7 @@ import tern.tla.support.TextFiles;
 final class FuzzOptions {
   private static final Duration TIME = Duration.ofSeconds(30);
 
+  @Topic(Heading.LIMITS)
   @Option(
       names = "--time",
       paramLabel = "TIME",
@@ -33,6 +35,7 @@ final class FuzzOptions {
           "Stop after TIME in total, such as 90s, 10m or 2h (default: 30s; no limit with --events).")
   private @Nullable Duration time;
 
+  @Topic(Heading.LIMITS)
   @Option(
       names = "--events",
       paramLabel = "N",
@@ -42,6 +45,7 @@ final class FuzzOptions {
               + " with --findings).")
   private @Nullable Long events;
 
+  @Topic(Heading.SEARCH)
   @Option(
       names = "--random-seed",
       paramLabel = "N",
@@ -51,6 +55,7 @@ final class FuzzOptions {
               + "is printed).")
   private @Nullable Long seed;
 
+  @Topic(Heading.SEARCH)
   @Option(
       names = "--threads",
       paramLabel = "N",
@@ -58,6 +63,7 @@ final class FuzzOptions {
           "Fuzz with N threads, or with N tasks on Spark (default: 1; on Spark, one per core).")
   private @Nullable Integer threads;
 
+  @Topic(Heading.LIMITS)
   @Option(
       names = {"--steps", "--max-steps"},
       paramLabel = "N",
@@ -69,6 +75,7 @@ final class FuzzOptions {
               + " with --ranks).")
   private @Nullable Integer steps;
 
+  @Topic(Heading.SEARCH)
   @Option(
       names = "--scheduler",
       paramLabel = "NAME",
@@ -82,6 +89,7 @@ final class FuzzOptions {
               + "between two groups of nodes, or all steps of one node (default: guided).")
   private Strategy strategy = Strategy.GUIDED;
 
+  @Topic(Heading.LIMITS)
   @Option(
       names = "--until",
       paramLabel = "first|all",
@@ -90,6 +98,7 @@ final class FuzzOptions {
               + "time or step limit is reached (default: all).")
   private Until until = Until.ALL;
 
+  @Topic(Heading.SAVED_STATE)
   @Option(
       names = "--corpus",
       paramLabel = "DIR",
@@ -99,6 +108,7 @@ final class FuzzOptions {
               + "directories, copy one into the other (default: no corpus).")
   private @Nullable Path corpus;
 
+  @Topic(Heading.FAULTS)
   @Option(
       names = "--network",
       paramLabel = "FAULT",
@@ -109,6 +119,7 @@ final class FuzzOptions {
               + "'loss', 'duplication' and 'reset' (default: none).")
   private List<Fault> faults = new ArrayList<>();
 
+  @Topic(Heading.OUTPUT)
   @Option(
       names = {"--output", "--output-dir"},
       paramLabel = "DIR",
@@ -118,6 +129,7 @@ final class FuzzOptions {
               + "never replaced (default: print the diagram).")
   private @Nullable Path output;
 
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--format",
       paramLabel = "FORMAT",

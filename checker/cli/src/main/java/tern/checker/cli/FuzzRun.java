@@ -294,7 +294,7 @@ final class FuzzRun {
       var found = withoutPage.remove();
       var page = ViolationFiles.page(Objects.requireNonNull(files.get(found)));
       var trace = Objects.requireNonNull(traces.get(found));
-      attempt(page, () -> OutputFile.write(page, PageFile.of(trace.page(), built)), report);
+      attempt(page, () -> OutputFile.write(page, PageFile.of(trace.page(), () -> built)), report);
     }
   }
 

@@ -6,10 +6,12 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tern.checker.ceph.generated.ClusterSize;
 import tern.checker.ceph.generated.LargeFuzz;
+import tern.checker.cli.Topic.Heading;
 import tern.tla.UserError;
 
 /// The options of `tern fuzz --ranks`, which fuzzes a large generated cluster instead of a model.
 final class GeneratedClusterOptions {
+  @Topic(Heading.CLUSTER)
   @Option(
       names = "--ranks",
       paramLabel = "N",
@@ -17,6 +19,7 @@ final class GeneratedClusterOptions {
           "Instead of a model, fuzz a generated cluster of N ranks, at most 256 (default: off).")
   private @Nullable Integer ranks;
 
+  @Topic(Heading.CLUSTER)
   @Option(
       names = "--directories",
       paramLabel = "N",
@@ -24,12 +27,14 @@ final class GeneratedClusterOptions {
           "With --ranks: generate N directories, at most 1,000,000 (default: 100 per rank).")
   private @Nullable Integer directories;
 
+  @Topic(Heading.CLUSTER)
   @Option(
       names = "--clients",
       paramLabel = "N",
       description = "With --ranks: generate N clients, at most 10,000 (default: 0).")
   private @Nullable Integer clients;
 
+  @Topic(Heading.CLUSTER)
   @Option(
       names = "--check-every",
       paramLabel = "N",

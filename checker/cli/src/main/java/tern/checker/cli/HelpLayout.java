@@ -1,45 +1,37 @@
 package tern.checker.cli;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
+
+import java.lang.reflect.AnnotatedElement;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import tern.checker.binding.CommandResult;
+import tern.checker.cli.Topic.Heading;
 import tern.harness.Paper;
 
 /// Arranges the help: commands in groups, and options by topic.
 final class HelpLayout {
-  /// The command groups, each as a heading followed by its commands. A command in no group is
-  /// listed in the last group.
-  private static final List<String> GROUPS =
-      List.of(
-          "Verify: check explore find liveness fuzz",
-          "Traces: explain replay validate",
-          "Learn and run: page assignment run ceph",
-          "Reference: findings models properties repairs assertions",
-          "Advanced: conform diff killpoints",
-          "Other: help version completion serve");
+  private record Group(String heading, List<String> commands) {}
 
-  /// The option topics, each as a heading followed by its options. An option in no topic is listed
-  /// in the first topic.
-  private static final List<String> TOPICS =
+  /// The groups of commands. The commands in no group follow under "Other".
+  private static final List<Group> GROUPS =
       List.of(
-          "Options:",
-          "Model: --model --protocol --repair --set --scale --class-path --spec --config --library --without-names",
-          "Cluster: --ranks --directories --dirfrags --files --clients --check-every",
-          "Faults: --network --kill --pause --stop --kill-monitor --slow-disk --fault",
-          "Limits: --time --events --max-states --max-memory --max-steps --until --threads",
-          "TLC: --kernel-only --fresh --tlc",
-          "Saved state: --checkpoint --checkpoint-interval --resume --corpus",
-          "Output: --json --format --output --width --trace --log --dot --junit-xml --as-test",
-          "General: --verbose --debug --help --version");
+          new Group("Verify", List.of("check", "explore", "find", "liveness", "fuzz")),
+          new Group("Traces", List.of("explain", "replay", "validate")),
+          new Group("Learn and run", List.of("page", "assignment", "run", "ceph")),
+          new Group(
+              "Reference", List.of("findings", "models", "properties", "repairs", "assertions")),
+          new Group("Advanced", List.of("conform", "diff", "killpoints")));
 
   private HelpLayout() {}
 
@@ -59,28 +51,24 @@ final class HelpLayout {
       return "";
     }
     if (help.commandSpec().parent() != null) {
-      return commands.values().stream()
-          .map(HelpLayout::row)
-          .collect(Collectors.joining("", heading("Commands:"), ""));
+      return section("Commands", commands.values());
     }
     var text = new StringBuilder();
     for (var group : GROUPS) {
-      var names = members(group);
-      if (group.equals(GROUPS.getLast())) {
-        names =
-            commands.entrySet().stream()
-                .filter(entry -> !(entry.getValue().getCommand() instanceof ToolCommand))
-                .map(Map.Entry::getKey)
-                .toList();
-      }
-      text.append(heading(group));
-      names.forEach(name -> text.append(row(Objects.requireNonNull(commands.remove(name)))));
+      text.append(section(group.heading, group.commands.stream().map(commands::remove).toList()));
     }
-    if (all && !commands.isEmpty()) {
-      text.append(heading("For Tern's maintainers:"));
-      commands.values().forEach(command -> text.append(row(command)));
+    var tools =
+        commands.values().stream().filter(it -> it.getCommand() instanceof ToolCommand).toList();
+    commands.values().removeAll(tools);
+    text.append(section("Other", commands.values()));
+    if (all && !tools.isEmpty()) {
+      text.append(section("For Tern's maintainers", tools));
     }
     return text.toString();
+  }
+
+  private static String section(String heading, Collection<CommandLine> commands) {
+    return commands.stream().map(HelpLayout::row).collect(joining("", "\n" + heading + ":\n", ""));
   }
 
   private static String row(CommandLine command) {
@@ -91,26 +79,18 @@ final class HelpLayout {
   }
 
   private static String options(Help help) {
-    var byTopic =
-        help.commandSpec().options().stream().collect(Collectors.groupingBy(HelpLayout::topic));
-    return TOPICS.stream()
-        .filter(byTopic::containsKey)
-        .map(topic -> heading(topic) + help.optionListExcludingGroups(byTopic.get(topic)))
-        .collect(Collectors.joining());
+    var text = new StringBuilder();
+    help.commandSpec().options().stream()
+        .collect(groupingBy(HelpLayout::heading, TreeMap::new, toList()))
+        .forEach((heading, options) ->
+            text.append("\n" + heading + ":\n" + help.optionListExcludingGroups(options)));
+    return text.toString();
   }
 
-  private static String topic(OptionSpec option) {
-    return TOPICS.stream()
-        .filter(topic -> Stream.of(option.names()).anyMatch(members(topic)::contains))
-        .findFirst()
-        .orElse(TOPICS.getFirst());
-  }
-
-  private static String heading(String line) {
-    return "\n" + line.substring(0, line.indexOf(':') + 1) + "\n";
-  }
-
-  private static List<String> members(String line) {
-    return List.of(line.substring(line.indexOf(':') + 1).strip().split(" "));
+  /// Returns the heading that an option's [Topic] names.
+  static Heading heading(OptionSpec option) {
+    var topic =
+        option.userObject() instanceof AnnotatedElement it ? it.getAnnotation(Topic.class) : null;
+    return topic == null ? Heading.OPTIONS : topic.value();
   }
 }

@@ -11,6 +11,7 @@ import tern.checker.ceph.killpoints.ExpectedKillResults;
 import tern.checker.ceph.killpoints.KillMatrix;
 import tern.checker.ceph.killpoints.KillPointPair;
 import tern.checker.ceph.killpoints.MatrixText;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.engine.Text;
 import tern.kernel.cluster.Model;
 import tern.tla.UserError;
@@ -40,6 +41,7 @@ import tern.tla.support.StatusLine;
 final class KillpointsCommand extends Subcommand {
   private static final String MODEL = "killpoints";
 
+  @Topic(Heading.FAULTS)
   @Option(
       names = "--exporter",
       paramLabel = "NUMBER",
@@ -47,6 +49,7 @@ final class KillpointsCommand extends Subcommand {
           "Crash the exporter only at kill point NUMBER; 0 means no crash (default: every kill point).")
   private @Nullable Integer exporter;
 
+  @Topic(Heading.FAULTS)
   @Option(
       names = "--importer",
       paramLabel = "NUMBER",
@@ -54,6 +57,7 @@ final class KillpointsCommand extends Subcommand {
           "Crash the importer only at kill point NUMBER; 0 means no crash (default: every kill point).")
   private @Nullable Integer importer;
 
+  @Topic(Heading.MODEL)
   @Option(
       names = "--model",
       paramLabel = "MODEL",
@@ -62,6 +66,7 @@ final class KillpointsCommand extends Subcommand {
               + "(default: the model 'killpoints').")
   private String name = MODEL;
 
+  @Topic(Heading.OUTPUT)
   @Option(names = "--json", description = "Print the result as one JSON object (default: text).")
   private boolean json;
 

@@ -5,12 +5,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
+import tern.checker.cli.Topic.Heading;
 import tern.harness.Paper;
 import tern.harness.Plain;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /// A command that prints a list of names, each with a description.
 abstract class ListCommand extends Subcommand {
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--json",
       description = "Print the list as JSON, one entry per line (default: text).")

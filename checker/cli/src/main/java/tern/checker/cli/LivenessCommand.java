@@ -14,6 +14,7 @@ import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.liveness.FairSource;
 import tern.checker.ceph.liveness.LivenessReport;
 import tern.checker.ceph.model.Manifest.Protocol;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.cli.html.PageHint;
 import tern.tla.support.FoundSoFar;
 import tern.tla.trace.TraceHeader;
@@ -49,6 +50,7 @@ final class LivenessCommand extends BindingCommand {
               + "without repairs and once with all repairs).")
   private List<String> names = List.of();
 
+  @Topic(Heading.SEARCH)
   @Option(
       names = "--without",
       paramLabel = "SOURCES",

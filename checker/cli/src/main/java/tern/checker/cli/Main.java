@@ -1,5 +1,8 @@
 package tern.checker.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Arrays;
@@ -8,6 +11,7 @@ import java.util.Locale;
 import java.util.ResourceBundle;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -17,6 +21,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.UnmatchedArgumentException;
 import tern.checker.binding.Detail;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.engine.CheckpointException;
 import tern.checker.engine.TooLargeException;
 import tern.checker.engine.guard.HangException;
@@ -52,7 +57,7 @@ import tern.tla.trace.TraceFormatException;
       "  tern findings unknown-cancel  show a bug in Ceph as a sequence diagram",
       "  tern page                     open the lessons in a browser",
       "",
-      "For a command's options, run tern help COMMAND. The default command is check.",
+      "For a command's options, run tern help COMMAND. Scripts default to check.",
       "To replay a spec's traces on Java code with jqwik, see docs/testing-code.md.",
     })
 public final class Main {
@@ -100,6 +105,11 @@ public final class Main {
   /// The options that `tern` handles itself, without running the default command.
   private static final Set<String> STANDALONE_OPTIONS = Set.of("-h", "--help", "-V", "--version");
 
+  /// A pattern for `--json`, and for `--format` with any format but `terminal`.
+  private static final Pattern DATA_OPTION =
+      Pattern.compile("(?i)(^| )--(json\\b|format[ =](?!terminal))");
+
+  @Topic(Heading.GENERAL)
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
@@ -108,6 +118,7 @@ public final class Main {
   @SuppressWarnings("unused") // read by picocli
   private boolean help;
 
+  @Topic(Heading.GENERAL)
   @Option(
       names = {"-V", "--version"},
       versionHelp = true,
@@ -115,12 +126,14 @@ public final class Main {
   @SuppressWarnings("unused") // read by picocli
   private boolean version;
 
+  @Topic(Heading.GENERAL)
   @Option(
       names = "--debug",
       scope = ScopeType.INHERIT,
       description = "Show the stack trace of an error (default: off).")
   private boolean debug;
 
+  @Topic(Heading.GENERAL)
   @Option(
       names = "--verbose",
       scope = ScopeType.INHERIT,
@@ -150,12 +163,30 @@ public final class Main {
 
   private static void run(String[] args) {
     var output = CheckedOutput.install();
+    System.setErr(TerminalEncoding.readable(System.err));
+    System.setOut(
+        printsData(args)
+            ? new PrintStream(output, false, UTF_8)
+            : TerminalEncoding.readable(System.out));
     var tern = commandLine(args);
-    int status = execute(tern, args);
+    tern.setOut(new PrintWriter(System.out, true, UTF_8));
+    tern.setErr(new PrintWriter(System.err, true, UTF_8));
+    int status = args.length == 0 && isInteractive() ? execute(tern, "help") : execute(tern, args);
     tern.getOut().flush();
     System.out.flush();
     var lost = output.failure();
     Cleanup.exit(lost == null ? status : fail(tern, "cannot write the output: " + lost));
+  }
+
+  /// Whether both standard input and standard output are a terminal.
+  static boolean isInteractive() {
+    var console = System.console();
+    return console != null && console.isTerminal();
+  }
+
+  /// Whether the output is for a program, and hence in UTF-8 whatever the terminal's encoding.
+  private static boolean printsData(String[] args) {
+    return DATA_OPTION.matcher(String.join(" ", args)).find();
   }
 
   /// Creates the command-line parser, with its error handlers. A parser for all commands takes half

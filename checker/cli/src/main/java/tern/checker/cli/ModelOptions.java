@@ -25,6 +25,7 @@ import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.ceph.model.ModelPath;
+import tern.checker.cli.Topic.Heading;
 import tern.harness.Plain;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Budget;
@@ -43,6 +44,7 @@ public final class ModelOptions {
           + "(alias 'repaired') is that protocol with all of Tern's repairs; 'reef' is Ceph Reef's "
           + "protocol, with its bugs";
 
+  @Topic(Heading.MODEL)
   @Option(
       names = "--protocol",
       paramLabel = "PROTOCOL",
@@ -53,6 +55,7 @@ public final class ModelOptions {
               + "any; otherwise 'seed').")
   private @Nullable Protocol protocol;
 
+  @Topic(Heading.MODEL)
   @Option(
       names = "--repair",
       paramLabel = "NAME",

@@ -5,6 +5,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageFile;
 import tern.tla.support.OutputFile;
@@ -29,6 +30,7 @@ import tern.tla.support.OutputFile;
       "  tern page cancel --steps 'ExportDir(r0, /a, r1); PublishStopping(r1)'",
     })
 final class PageCommand extends AbstractPageCommand {
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--output",
       paramLabel = "FILE",

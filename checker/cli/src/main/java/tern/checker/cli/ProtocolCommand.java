@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tern.checker.binding.userclass.ClassBinding;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.conform.SpecEvaluator;
 import tern.tla.trace.TraceHeader;
 
@@ -17,6 +18,7 @@ import tern.tla.trace.TraceHeader;
 abstract class ProtocolCommand extends BindingCommand {
   private static final List<String> OPTIONS = List.of("--config", "--library", "--tlc");
 
+  @Topic(Heading.MODEL)
   @Option(
       names = "--config",
       paramLabel = "FILE.cfg",
@@ -25,6 +27,7 @@ abstract class ProtocolCommand extends BindingCommand {
               + "the .cfg file beside the module).")
   private @Nullable Path config;
 
+  @Topic(Heading.MODEL)
   @Option(
       names = "--library",
       paramLabel = "PATH",

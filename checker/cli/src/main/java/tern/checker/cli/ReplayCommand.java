@@ -10,6 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.checker.binding.Binding;
 import tern.checker.binding.Capabilities;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageHint;
 import tern.checker.engine.Text;
@@ -45,6 +46,7 @@ final class ReplayCommand extends ProtocolCommand {
   @Parameters(arity = "1..*", paramLabel = "FILE", description = "The trace files.")
   private List<Path> files = List.of();
 
+  @Topic(Heading.MODEL)
   @Option(
       names = "--model",
       paramLabel = "MODEL",
@@ -52,6 +54,7 @@ final class ReplayCommand extends ProtocolCommand {
           "Read the files as traces of MODEL, which may be a Java class or a TLA+ spec FILE.tla (default: the model that each trace names).")
   private @Nullable String model;
 
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--as-test",
       paramLabel = "FILE.java",

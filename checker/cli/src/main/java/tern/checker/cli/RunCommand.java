@@ -24,6 +24,7 @@ import tern.checker.ceph.run.Jvm;
 import tern.checker.ceph.run.LiveView;
 import tern.checker.ceph.run.RunSettings;
 import tern.checker.ceph.run.WarmStart;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageServer;
 import tern.kernel.Repair;
@@ -71,6 +72,7 @@ final class RunCommand extends Subcommand {
               + "lists. The name 'all' runs every such trace (default: a random workload).")
   private @Nullable String lead;
 
+  @Topic(Heading.MODEL)
   @Option(
       names = "--protocol",
       paramLabel = "PROTOCOL",
@@ -80,6 +82,7 @@ final class RunCommand extends Subcommand {
               + " (default: 'sound'; 'seed' if --lead is given).")
   private @Nullable Protocol protocol;
 
+  @Topic(Heading.MODEL)
   @Option(
       names = "--repair",
       paramLabel = "NAME",
@@ -88,6 +91,7 @@ final class RunCommand extends Subcommand {
               + "repeated. The command tern repairs lists the names (default: none).")
   private List<Repair> repairs = new ArrayList<>();
 
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--directory",
       paramLabel = "DIR",
@@ -97,6 +101,7 @@ final class RunCommand extends Subcommand {
               + "directory).")
   private @Nullable Path directory;
 
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--trace",
       paramLabel = "FILE",
@@ -104,9 +109,11 @@ final class RunCommand extends Subcommand {
           "With MODEL: write the steps to FILE, as a trace for tern replay and tern explain (default: no file).")
   private @Nullable Path trace;
 
+  @Topic(Heading.OUTPUT)
   @Option(names = "--page", description = "Also show the run in a browser (default: off).")
   private boolean page;
 
+  @Topic(Heading.OUTPUT)
   @Option(names = "--json", description = "Print only the verdict, as JSON (default: text).")
   private boolean json;
 

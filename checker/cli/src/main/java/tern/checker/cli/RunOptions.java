@@ -8,6 +8,7 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tern.checker.ceph.run.RunSettings;
+import tern.checker.cli.Topic.Heading;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Shape;
 import tern.runtime.daemon.InjectedBug;
@@ -18,30 +19,35 @@ import tern.tla.UserError;
 final class RunOptions {
   private static final int MAX_ROUNDS = 10_000;
 
+  @Topic(Heading.CLUSTER)
   @Option(
       names = "--ranks",
       paramLabel = "N",
       description = "Run N ranks, from 2 to 8 (default: 3).")
   private int ranks = 3;
 
+  @Topic(Heading.CLUSTER)
   @Option(
       names = "--clients",
       paramLabel = "N",
       description = "Run N clients with sessions and caps, at most 8 (default: 1).")
   private int clients = 1;
 
+  @Topic(Heading.CLUSTER)
   @Option(
       names = "--dirfrags",
       paramLabel = "N",
       description = "Create N dirfrags in the subtree /a, at most 20,000 (default: 1).")
   private int dirfrags = 1;
 
+  @Topic(Heading.CLUSTER)
   @Option(
       names = "--files",
       paramLabel = "N",
       description = "Create N files in the subtree /a, at most 1,000,000 (default: 10,000).")
   private int files = 10_000;
 
+  @Topic(Heading.CLUSTER)
   @Option(
       names = "--handovers",
       paramLabel = "N",
@@ -50,12 +56,14 @@ final class RunOptions {
               + "how long the migrations take (default: 100).")
   private int handovers = 100;
 
+  @Topic(Heading.FAULTS)
   @Option(
       names = "--kill",
       paramLabel = "N",
       description = "Kill a rank N times, with kill -9 (default: 3).")
   private int kills = 3;
 
+  @Topic(Heading.FAULTS)
   @Option(
       names = "--pause",
       paramLabel = "N",
@@ -63,30 +71,35 @@ final class RunOptions {
           "Pause a rank N times, each time until the monitor declares it failed (default: 0).")
   private int pauses;
 
+  @Topic(Heading.FAULTS)
   @Option(
       names = "--stop",
       paramLabel = "N",
       description = "Cleanly stop and restart the highest-numbered rank N times (default: 0).")
   private int stops;
 
+  @Topic(Heading.FAULTS)
   @Option(
       names = "--kill-monitor",
       paramLabel = "N",
       description = "Kill the monitor N times (default: 0).")
   private int monitorKills;
 
+  @Topic(Heading.CLUSTER)
   @Option(
       names = "--mkdir",
       paramLabel = "N",
       description = "Create, rename and remove a directory N times (default: 0).")
   private int mkdirs;
 
+  @Topic(Heading.FAULTS)
   @Option(
       names = "--slow-disk",
       paramLabel = "MS",
       description = "Delay each journal sync by MS milliseconds, at most 500 (default: 0).")
   private int slowDisk;
 
+  @Topic(Heading.FAULTS)
   @Option(
       names = "--fault",
       paramLabel = "NAME",
@@ -95,12 +108,14 @@ final class RunOptions {
               + "detect it; valid names: ${COMPLETION-CANDIDATES} (default: none).")
   private @Nullable InjectedBug fault;
 
+  @Topic(Heading.CLUSTER)
   @Option(
       names = "--port",
       paramLabel = "N",
       description = "Listen on loopback ports from N upwards (default: any free ports).")
   private int port;
 
+  @Topic(Heading.SEARCH)
   @Option(
       names = "--random-seed",
       paramLabel = "N",

@@ -9,6 +9,7 @@ import picocli.CommandLine.Option;
 import tern.checker.binding.Binding;
 import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.binding.userclass.ServedProtocol;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.cli.html.PageFile;
 import tern.checker.cli.html.PageServer;
 import tern.checker.cli.html.SavedTrace;
@@ -36,6 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class ServeCommand extends AbstractPageCommand {
   private static final Duration REQUEST_TIME = Duration.ofSeconds(10);
 
+  @Topic(Heading.MODEL)
   @Option(
       names = "--model",
       paramLabel = "MODEL",

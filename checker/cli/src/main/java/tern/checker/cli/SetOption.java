@@ -6,10 +6,12 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import picocli.CommandLine.Option;
+import tern.checker.cli.Topic.Heading;
 import tern.tla.trace.TraceHeader;
 
 /// The option `--set`, which overrides constants of a model or record components of a user's class.
 final class SetOption {
+  @Topic(Heading.MODEL)
   @Option(
       names = "--set",
       paramLabel = "NAME=VALUE",

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tern.checker.binding.Binding;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.engine.Limits;
 import tern.checker.engine.StateGraph;
 import tern.tla.UserError;
@@ -19,6 +20,7 @@ final class SparkExploreOptions {
 
   @Mixin private SparkOption spark = new SparkOption();
 
+  @Topic(Heading.SPARK)
   @Option(
       names = "--work-dir",
       paramLabel = "DIR",

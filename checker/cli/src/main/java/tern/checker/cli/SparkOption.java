@@ -4,10 +4,12 @@ import java.util.Objects;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import tern.checker.cli.Topic.Heading;
 import tern.tla.UserError;
 
 /// The option `--spark`.
 final class SparkOption {
+  @Topic(Heading.SPARK)
   @Option(
       names = "--spark",
       paramLabel = "MASTER",

@@ -4,12 +4,14 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.conform.ComparisonOptions;
 
 /// The options that name the TLA+ spec of a user's class, and say how to compare the two.
 final class SpecOption {
   static final List<String> NAMES = List.of("--spec", "--config", "--library", "--without-names");
 
+  @Topic(Heading.MODEL)
   @Option(
       names = "--spec",
       paramLabel = "FILE.tla",
@@ -18,6 +20,7 @@ final class SpecOption {
               + "module FILE.tla (default: the module named after the class).")
   @Nullable Path file;
 
+  @Topic(Heading.MODEL)
   @Option(
       names = "--config",
       paramLabel = "FILE.cfg",
@@ -26,6 +29,7 @@ final class SpecOption {
               + "beside the module, or else the class's constants).")
   private @Nullable Path config;
 
+  @Topic(Heading.MODEL)
   @Option(
       names = "--library",
       paramLabel = "PATH",
@@ -34,6 +38,7 @@ final class SpecOption {
               + "repeated (default: only beside the module).")
   private List<Path> library = List.of();
 
+  @Topic(Heading.TLC)
   @Option(
       names = "--without-names",
       description =

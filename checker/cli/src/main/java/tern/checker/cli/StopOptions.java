@@ -2,6 +2,7 @@ package tern.checker.cli;
 
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.engine.EarlyStop;
 import tern.tla.UserError;
 
@@ -16,6 +17,7 @@ final class StopOptions {
     ALL
   }
 
+  @Topic(Heading.LIMITS)
   @Option(
       names = "--until",
       paramLabel = "first|all",
@@ -24,6 +26,7 @@ final class StopOptions {
               + "(default: all).")
   private Until until = Until.ALL;
 
+  @Topic(Heading.LIMITS)
   @Option(
       names = "--max-depth",
       paramLabel = "NUMBER",

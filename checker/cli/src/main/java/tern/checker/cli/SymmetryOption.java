@@ -2,9 +2,11 @@ package tern.checker.cli;
 
 import picocli.CommandLine.Option;
 import tern.checker.binding.userclass.ClassBinding;
+import tern.checker.cli.Topic.Heading;
 
 /// The option `--symmetry`.
 final class SymmetryOption {
+  @Topic(Heading.SEARCH)
   @Option(
       names = "--symmetry",
       description =

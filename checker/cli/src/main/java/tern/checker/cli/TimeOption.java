@@ -4,10 +4,12 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tern.checker.binding.report.Deadline;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.engine.Limits;
 
 /// The option `--time`, which limits the total running time of a command.
 final class TimeOption {
+  @Topic(Heading.LIMITS)
   @Option(
       names = "--time",
       paramLabel = "TIME",

@@ -3,11 +3,13 @@ package tern.checker.cli;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.tlc.TlcJar;
 import tern.tla.support.FilesInUse;
 
 /// The option `--tlc`, which selects the TLC jar to run.
 public final class TlcOption {
+  @Topic(Heading.TLC)
   @Option(
       names = "--tlc",
       paramLabel = "JAR",

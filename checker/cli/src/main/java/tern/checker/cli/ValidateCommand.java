@@ -19,6 +19,7 @@ import tern.checker.ceph.validate.SpecValidator;
 import tern.checker.ceph.validate.Validation;
 import tern.checker.ceph.validate.Validator;
 import tern.checker.ceph.validate.Validator.Mode;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.conform.SpecEvaluator;
 import tern.checker.engine.Text;
 import tern.checker.tlc.SpecService;
@@ -61,18 +62,21 @@ final class ValidateCommand extends Subcommand {
   @Parameters(paramLabel = "FILE", description = "The log, or - for standard input.")
   private Path file = Path.of("");
 
+  @Topic(Heading.MODEL)
   @Option(
       names = "--model",
       paramLabel = "MODEL",
       description = "Read the log as a trace of MODEL (default: the model that the log names).")
   private @Nullable String model;
 
+  @Topic(Heading.MODEL)
   @Option(
       names = "--spec",
       paramLabel = "FILE.tla",
       description = "Check the log against the TLA+ module FILE.tla (default: Ceph's protocol).")
   private @Nullable Path module;
 
+  @Topic(Heading.MODEL)
   @Option(
       names = "--config",
       paramLabel = "FILE.cfg",
@@ -80,6 +84,7 @@ final class ValidateCommand extends Subcommand {
           "With --spec: use the configuration FILE.cfg (default: the .cfg file beside the module).")
   private @Nullable Path config;
 
+  @Topic(Heading.MODEL)
   @Option(
       names = "--library",
       paramLabel = "PATH",
@@ -95,6 +100,7 @@ final class ValidateCommand extends Subcommand {
               + "[null |-> TRUE] (default: an object may omit keys, and null matches any value).")
   private boolean exact;
 
+  @Topic(Heading.TLC)
   @Option(
       names = "--kernel-only",
       description =
@@ -112,6 +118,7 @@ final class ValidateCommand extends Subcommand {
               + "repeated (default: an unknown key is an error).")
   private List<String> ignored = List.of();
 
+  @Topic(Heading.OUTPUT)
   @Option(names = "--json", description = "Print the result as one JSON object (default: text).")
   private boolean json;
 

@@ -1,6 +1,7 @@
 package tern.checker.cli;
 
 import picocli.CommandLine.Command;
+import tern.checker.binding.Installation;
 
 /// The command `tern version`, which prints the versions of Tern and the JDK.
 @Command(
@@ -16,7 +17,7 @@ final class VersionCommand extends Subcommand {
   boolean run() {
     out().println("tern  " + Main.VERSION);
     out().println("java  " + Runtime.version() + " in " + System.getProperty("java.home"));
-    out().println("home  " + System.getProperty("tern.home"));
+    out().println("home  " + Installation.home());
     return true;
   }
 }

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tern.checker.binding.Binding;
+import tern.checker.cli.Topic.Heading;
 import tern.tla.UserError;
 import tern.tla.trace.ValuePath;
 
@@ -11,6 +12,7 @@ import tern.tla.trace.ValuePath;
 /// command prints a report on one state of the trace instead of a sequence diagram. The report says
 /// what each migration, each recovery and each stopping server is waiting for.
 final class WaitingOptions {
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--waiting",
       description =
@@ -19,6 +21,7 @@ final class WaitingOptions {
               + "why it cannot end (default: off).")
   private boolean waiting;
 
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--at",
       paramLabel = "STEP",

@@ -31,6 +31,8 @@ final class AssignmentCommandTest {
     var project = directory.resolve("my rpc");
     assertEquals(0, MainTest.tern("assignment", "rpc", project.toString()).status());
     assertTrue(Files.exists(project.resolve("src/test/java/rpc/RpcTest.java")));
+    assertTrue(Files.exists(project.resolve(".gitignore")));
+    assertTrue(Files.exists(project.resolve("src/test/resources/tern-viewer.html")));
     assertFalse(Files.readString(project.resolve("pom.xml")).contains("@"));
     try (var jar = new JarFile(project.resolve("lib/tern-engine.jar").toFile())) {
       assertNotNull(jar.getEntry("tern/harness/Stage.class"));

@@ -69,7 +69,18 @@ final class HelpTest {
               .forEach(it -> assertTrue(list.contains(it.longestName()), name + " " + it));
         });
     var help = MainTest.tern("help", "explore").out();
-    assertTrue(help.matches("(?s).*\nLimits:\n.*--threads.*\nSaved state:\n.*--resume.*"), help);
+    assertTrue(help.matches("(?s).*\nLimits:\n.*--max-depth.*\nSaved state:\n.*--resume.*"), help);
+  }
+
+  @Test
+  void everyLimitIsListedUnderLimits() {
+    for (var command : Main.commandLine().getSubcommands().values()) {
+      for (var option : command.getCommandSpec().options()) {
+        if (option.longestName().matches("--max-.*|--time|--until")) {
+          assertEquals(Topic.Heading.LIMITS, HelpLayout.heading(option), option.longestName());
+        }
+      }
+    }
   }
 
   /// Returns the completions that bash offers for the last of `words`.

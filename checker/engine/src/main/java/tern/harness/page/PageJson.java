@@ -46,6 +46,18 @@ final class PageJson {
       List<String> violated,
       boolean partial,
       boolean cut) {
+    /// The facts of a state about which nothing is known.
+    static final Facts UNKNOWN = violating(List.of());
+
+    /// Returns the facts of a state of which only these violations are known.
+    static Facts violating(List<String> violated) {
+      return new Facts(List.of(), List.of(), violated, /* partial= */ true, /* cut= */ false);
+    }
+
+    Facts withoutViolations() {
+      return new Facts(properties, goals, List.of(), partial, cut);
+    }
+
     Facts with(List<Boolean> goals, boolean partial) {
       return new Facts(properties, goals, violated, partial, cut);
     }
@@ -71,7 +83,9 @@ final class PageJson {
   record Lasso(List<String> steps, int loop) {}
 
   /// The conclusion of a graph that is a single trace.
-  record Ending(String headline, List<String> lines, int loop) {}
+  ///
+  /// @param fails whether the last step is the one at which the trace fails
+  record Ending(String headline, List<String> lines, int loop, boolean fails) {}
 
   private record Row(
       String title,

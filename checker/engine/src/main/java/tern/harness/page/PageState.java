@@ -26,7 +26,9 @@ public record PageState(List<Map<String, String>> cards, List<InFlightMessage> l
     PROTOCOL,
     /// An optional step or a timeout.
     WORLD,
-    FAILURE
+    FAILURE,
+    /// A step that ends a trace with an exception, and so has no effect.
+    THROWS
   }
 
   /// The description of a step.

@@ -22,7 +22,9 @@ import tern.checker.engine.Thrown;
 import tern.checker.engine.guard.Guard;
 import tern.harness.ActorEvent;
 import tern.harness.Fault;
+import tern.harness.Happening;
 import tern.harness.Happening.Fate;
+import tern.harness.Happening.Received;
 import tern.harness.Plain;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
@@ -250,6 +252,33 @@ final class PageStates<S, N, M, E> {
     boolean stays =
         doubled || exit.link() < 0 || system.links().get(exit.link()).kind() == Link.Kind.SET;
     return before.to(after, caption, !stays);
+  }
+
+  /// Returns the action of a step that throws in the state `from`.
+  Action throwing(Happening step, Parts<N, M> from) {
+    var received = step.received();
+    var letter = received == null ? null : inFlight(received, step.node(), from);
+    var title = Plain.of(step.event()).replace(';', ',');
+    var label = letter == null ? PageState.brief(title) : letter.text();
+    var caption =
+        new Caption(title, label, step.node(), PageState.Kind.THROWS, letter, Fate.DELIVERED);
+    return new Action(caption, List.of(), List.of(), List.of());
+  }
+
+  /// Returns the message on its way to `node` that a diagram describes as `received`, if any.
+  private @Nullable InFlightMessage inFlight(Received received, int node, Parts<N, M> parts) {
+    for (int index = 0; index < parts.links().size(); index++) {
+      var link = system.links().get(index);
+      for (var message : parts.links().get(index)) {
+        var text = StableText.labelled(message instanceof Mail mail ? mail.content() : message);
+        if (link.to() == node
+            && link.sender(message) == received.from()
+            && text.equals(received.message())) {
+          return letter(index, message);
+        }
+      }
+    }
+    return null;
   }
 
   private static String label(Object event, @Nullable InFlightMessage letter, String title) {

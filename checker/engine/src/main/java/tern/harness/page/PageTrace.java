@@ -6,9 +6,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
+import tern.harness.Happening;
 import tern.harness.Property;
 import tern.harness.TraceEnd;
 import tern.harness.TraceFiles;
@@ -98,6 +100,13 @@ public final class PageTrace {
     var stops = follow(scenes, path);
     var scene = scenes.scene(stops.getFirst().parts);
     var json = new PageJson(scenes.nodes, scene);
+    var last = stops.getLast();
+    var violated = requireNonNull(last.facts).violated();
+    var throwing =
+        violated.isEmpty() ? Optional.<Happening>empty() : throwingStep(protocol, path, conclusion);
+    if (throwing.isPresent()) {
+      last.facts = last.facts.withoutViolations(); // they belong to the step that follows
+    }
     int number = 0;
     for (var stop : stops) {
       if (stop.exit != null) {
@@ -107,8 +116,19 @@ public final class PageTrace {
       }
       json.state(requireNonNull(stop.facts));
     }
+    if (throwing.isPresent()) {
+      json.step(scenes.throwing(throwing.get(), last.parts), number + 1);
+      json.state(Facts.violating(violated));
+    }
     var claims = scenes.properties.stream().map(it -> Claim.of(it, null, null)).toList();
     return packed(model, set, json.graph(claims, List.of()), end, conclusion);
+  }
+
+  /// Returns the step after `path` that throws the exception that `conclusion` names, if any.
+  private static <S, E> Optional<Happening> throwingStep(
+      NodeSystem<S, ?, ?, E> protocol, Path<S, E> path, List<String> conclusion) {
+    var walk = Walk.along(protocol, path).upToException(String.join("\n", conclusion));
+    return walk.happenings().stream().skip(path.length()).findFirst();
   }
 
   /// Returns a trace that was recorded as scenes, and whose properties are unknown.
@@ -126,10 +146,10 @@ public final class PageTrace {
             .filter(it -> it.startsWith(MARK))
             .map(it -> it.substring(MARK.length()));
     for (int i = 0; i < steps.size(); i++) {
-      json.state(new Facts(List.of(), List.of(), List.of(), true, false));
+      json.state(Facts.UNKNOWN);
       json.step(steps.get(i), i + 1);
     }
-    json.state(new Facts(List.of(), List.of(), violated.toList(), true, false));
+    json.state(Facts.violating(violated.toList()));
     return packed(
         "Simulation", "", json.graph(List.of(), List.of()), new TraceEnd.Finite(), conclusion);
   }
@@ -139,11 +159,12 @@ public final class PageTrace {
     var lines = new ArrayList<>(conclusion);
     lines.sort(Comparator.comparing(it -> !it.startsWith(MARK)));
     var headline = lines.isEmpty() ? "" : lines.removeFirst();
-    var ending = new PageJson.Ending(headline, lines, end.repeated().orElse(-1));
+    boolean fails = headline.startsWith(MARK) && end instanceof TraceEnd.Finite;
+    var ending = new PageJson.Ending(headline, lines, end.repeated().orElse(-1), fails);
     return PageJson.packed(model, set, ending, false, graph);
   }
 
-  /// Saves the trace of a failed test, and returns a line with the command that opens it.
+  /// Saves the trace of a failed test, and returns the lines that say how to open it.
   public static <S, E> String save(
       NodeSystem<S, ?, ?, E> protocol,
       List<Property<S>> properties,

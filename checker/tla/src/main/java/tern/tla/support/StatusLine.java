@@ -1,7 +1,11 @@
 package tern.tla.support;
 
 import java.io.PrintStream;
+import java.time.Duration;
+import java.util.Timer;
+import java.util.TimerTask;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import tern.harness.Plain;
 
 /// A progress line on standard error that is overwritten in place. Nothing is shown if standard
@@ -19,6 +23,7 @@ public final class StatusLine implements AutoCloseable {
   private final int columns;
   private long next;
   private boolean shown;
+  private @Nullable Timer clock;
 
   public StatusLine() {
     this(System.err, COLUMNS);
@@ -41,6 +46,36 @@ public final class StatusLine implements AutoCloseable {
     }
   }
 
+  /// Shows the name of some work with its running time, from a second after now until [#close].
+  public synchronized void showTime(String work) {
+    if (columns > 0 && clock == null) {
+      long start = System.nanoTime();
+      clock = new Timer(/* isDaemon= */ true);
+      var tick =
+          new TimerTask() {
+            @Override
+            public void run() {
+              tick(work, Duration.ofNanos(System.nanoTime() - start));
+            }
+          };
+      clock.scheduleAtFixedRate(tick, 1000, 1000);
+    }
+  }
+
+  private synchronized void tick(String work, Duration elapsed) {
+    if (clock != null) {
+      show(() -> work + ", " + elapsed.toSeconds() + " s");
+    }
+  }
+
+  /// Returns the result of some work that prints nothing, and meanwhile shows its running time.
+  public static <T> T during(String name, Supplier<T> work) {
+    try (var progress = new StatusLine()) {
+      progress.showTime(name);
+      return work.get();
+    }
+  }
+
   /// Erases the line, so that other output can be printed. The next [#show] draws it again.
   public synchronized void clear() {
     if (shown) {
@@ -51,7 +86,11 @@ public final class StatusLine implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
+    if (clock != null) {
+      clock.cancel();
+      clock = null;
+    }
     clear();
   }
 

@@ -11,6 +11,8 @@ import tern.checker.cli.Main;
 import tern.checker.cli.ModelOptions;
 import tern.checker.cli.TlcOption;
 import tern.checker.cli.ToolCommand;
+import tern.checker.cli.Topic;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.tools.bench.Bench;
 import tern.checker.tools.bench.FuzzBench;
 import tern.checker.tools.bench.Results;
@@ -33,6 +35,7 @@ import tern.tla.support.StatusLine;
     footerHeading = "%nExample:%n",
     footer = "  tern bench --json-file checker/tools/bench.json")
 public final class BenchCommand implements ToolCommand {
+  @Topic(Heading.OUTPUT)
   @Option(
       names = {"--json-file", "--json"},
       paramLabel = "FILE",

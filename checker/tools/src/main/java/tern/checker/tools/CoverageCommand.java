@@ -15,6 +15,8 @@ import tern.checker.cli.KnownModels;
 import tern.checker.cli.Main;
 import tern.checker.cli.ModelOptions;
 import tern.checker.cli.ToolCommand;
+import tern.checker.cli.Topic;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.engine.Text;
 import tern.checker.tools.corruption.DetectedCorruptions;
 import tern.checker.tools.corruption.Detector;
@@ -57,6 +59,7 @@ public final class CoverageCommand implements ToolCommand {
           "A model name or .cfg file (default: all but the large models; with --state, a fixed set of small models).")
   private List<String> names = List.of();
 
+  @Topic(Heading.OUTPUT)
   @Option(names = "--json", description = "Print the report as JSON, one object per line.")
   private boolean json;
 

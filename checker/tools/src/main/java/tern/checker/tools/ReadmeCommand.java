@@ -12,6 +12,8 @@ import tern.checker.ceph.model.Manifest.Size;
 import tern.checker.ceph.model.ModelFile;
 import tern.checker.cli.Main;
 import tern.checker.cli.ToolCommand;
+import tern.checker.cli.Topic;
+import tern.checker.cli.Topic.Heading;
 import tern.checker.tools.docs.CoverageReports;
 import tern.checker.tools.docs.Document;
 import tern.checker.tools.docs.Documents;
@@ -32,6 +34,7 @@ public final class ReadmeCommand implements ToolCommand {
   @Option(names = "--write", description = "Rewrite the stale tables (default: only list them).")
   private boolean write;
 
+  @Topic(Heading.OUTPUT)
   @Option(
       names = "--reports",
       paramLabel = "DIR",

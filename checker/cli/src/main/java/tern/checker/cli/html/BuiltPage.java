@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import tern.checker.binding.Installation;
 import tern.tla.UserError;
 import tern.tla.support.Cleanup;
+import tern.tla.support.StatusLine;
 import tern.tla.support.TextFiles;
 
 /// Locates the built files of Tern's browser page. In a Git clone of Tern, the launcher script
@@ -47,6 +48,20 @@ public final class BuiltPage {
     return built;
   }
 
+  /// Returns the HTML of the [#VIEWER], which needs no build.
+  public static String viewer() {
+    var shipped = Installation.home().resolve("page").resolve(VIEWER);
+    if (Files.isRegularFile(shipped)) {
+      return TextFiles.read(shipped);
+    }
+    var sources = new WebSources(Installation.home());
+    try {
+      return sources.viewer();
+    } catch (IOException e) {
+      throw TextFiles.unreadable(sources.directory().toString(), e);
+    }
+  }
+
   /// Whether using the page may start a build, which can take minutes.
   public static boolean mayNeedBuild() {
     return System.getProperty("tern.launcher") != null
@@ -59,12 +74,15 @@ public final class BuiltPage {
     try {
       var process = Cleanup.start(builder);
       var error = "the page could not be built";
-      try (var output = process.inputReader(UTF_8)) {
+      try (var output = process.inputReader(UTF_8);
+          var progress = new StatusLine()) {
         for (var line = output.readLine(); line != null; line = output.readLine()) {
           if (line.startsWith(PREFIX)) {
             error = line.substring(PREFIX.length());
           } else {
+            progress.clear();
             System.err.println(line);
+            progress.showTime("building the page");
           }
         }
       }

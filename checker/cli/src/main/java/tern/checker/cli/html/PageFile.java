@@ -1,8 +1,9 @@
 package tern.checker.cli.html;
 
 import java.nio.file.Path;
-import java.util.regex.Matcher;
+import java.util.function.Supplier;
 import tern.checker.binding.TraceView;
+import tern.harness.page.PageHtml;
 import tern.tla.support.TextFiles;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -25,32 +26,21 @@ public final class PageFile {
   /// Returns the page for the [data][TraceView#pageData] of a user's protocol, or for a trace of
   /// Ceph's.
   public static String of(ObjectNode data) {
-    return of(data, BuiltPage.directory());
+    return of(data, BuiltPage::directory);
   }
 
-  /// Like [#of(ObjectNode)], with the built page in `directory`.
-  public static String of(ObjectNode data, Path directory) {
-    boolean own = data.has("graphs");
-    var page = TextFiles.read(directory.resolve(own ? BuiltPage.VIEWER : BuiltPage.FILE));
-    return with(page, own ? "data" : "trace", data.toString());
+  /// Like [#of(ObjectNode)], with the directory of the built page, which only Ceph's traces need.
+  public static String of(ObjectNode data, Supplier<Path> built) {
+    return data.has("graphs")
+        ? PageHtml.with(BuiltPage.viewer(), "data", data.toString())
+        : PageHtml.with(
+            TextFiles.read(built.get().resolve(BuiltPage.FILE)), "trace", data.toString());
   }
 
   /// Returns the data that a page carries.
   public static ObjectNode dataOf(String page) {
-    int start = page.indexOf(open("data")) + open("data").length();
+    var tag = PageHtml.openingTag("data");
+    int start = page.indexOf(tag) + tag.length();
     return JsonMapper.shared().readTree(page.substring(start, page.indexOf('<', start))).asObject();
-  }
-
-  private static String open(String id) {
-    return "<script type=\"application/json\" id=\"%s\">".formatted(id);
-  }
-
-  /// Returns `page` with `json` as the content of the JSON `script` element that has the given
-  /// `id`.
-  public static String with(String page, String id, String json) {
-    var open = open(id);
-    // Escaping `<` is enough to keep the JSON from closing the script element.
-    var text = open + json.replace("<", "\\u003c") + "</script>";
-    return page.replaceFirst(open + "[^<]*</script>", Matcher.quoteReplacement(text));
   }
 }

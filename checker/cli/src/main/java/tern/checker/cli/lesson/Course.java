@@ -20,6 +20,7 @@ import tern.checker.ceph.model.ModelPath;
 import tern.checker.cli.html.PageFile;
 import tern.checker.engine.InvalidProtocolException;
 import tern.harness.page.PageGraph;
+import tern.harness.page.PageHtml;
 import tern.tla.UserError;
 import tern.tla.trace.TraceHeader;
 import tools.jackson.databind.json.JsonMapper;
@@ -167,7 +168,7 @@ public final class Course {
       }
     });
     all.remove("findings");
-    return PageFile.with(page, "data", all.setAll(data).toString());
+    return PageHtml.with(page, "data", all.setAll(data).toString());
   }
 
   /// Returns the page's `lessons` and `graphs`. The graph of the course's own class is whole, for

@@ -1,0 +1,27 @@
+package tern.launcher;
+
+/** Starts Tern from tern.jar. It is compiled for Java 11, so that it can refuse an old JDK. */
+public final class Launcher {
+  private static final int REQUIRED_RELEASE = 25;
+
+  private Launcher() {}
+
+  public static void main(String[] args) {
+    int release = Runtime.version().feature();
+    if (release < REQUIRED_RELEASE) {
+      fail("JDK " + REQUIRED_RELEASE + " or later is needed, but this is Java " + release);
+    }
+    try {
+      Class.forName("tern.checker.cli.JarMain")
+          .getMethod("main", String[].class)
+          .invoke(null, (Object) args);
+    } catch (ReflectiveOperationException | LinkageError e) {
+      fail("tern.jar needs the whole directory lib beside it; unpack the distribution again");
+    }
+  }
+
+  private static void fail(String message) {
+    System.err.println("tern: " + message);
+    System.exit(2);
+  }
+}
