@@ -38,7 +38,7 @@ export function more(seen) {
 /** @param {Scene} scene @param {number} count */
 function told(scene, count) {
   const where = scene.arrival ? `from ${node(scene.arrival.from)} to ${scene.at}` : scene.at && `at ${node(scene.at)}`;
-  return html`<p><span class="quiet">Step ${scene.n}${scene.n < count ? ` of ${count}` : ''}</span>${scene.n === state.trace?.failing ? html` <b class="failing">The failing step</b>` : nothing}
+  return html`<p><span class="quiet">Step ${scene.n}${scene.n < count ? ` of ${count}` : ''}</span>${scene.n === state.trace?.failing ? html` <b class="failing">${state.seen?.ending ? 'The failing step' : 'The test fails here'}</b>` : nothing}
     ${where ? html`${line(capital(where))}: ` : nothing}${isCeph() ? line(scene.label, false) : call(scene.label)}
     ${scene.fate === 'DIED' ? nothing : html`<span class="reason">${line(scene.reason ?? scene.changes.join('; '))}</span>`}</p>`;
 }
@@ -84,8 +84,8 @@ function failure({ headline, lines }, seen) {
   const others = seen.ending ? [seen.ending.headline, ...seen.ending.lines].filter(it => !it.includes(' throws ') && ![headline, ...lines].some(said => said.includes(it))) : [];
   const [first, ...rest] = lines.filter(it => !it.includes(explanation));
   const isStage = /^Steps? \d+( to \d+)?: /.test(first);
-  return html`<div class="ending" role="alert">${[explanation, ...others].map(text => html`<h3>${text}</h3>`)}
-    ${first && !isStage ? html`<p class="verbatim">${line(first, false)}</p>` : nothing}${report(isStage ? [first, ...rest] : rest)}</div>`;
+  return html`<div class="ending" role="alert"><h3>${explanation}</h3>
+    ${first && !isStage ? html`<p class="verbatim">${line(first, false)}</p>` : nothing}${report([...others, ...(isStage ? [first] : []), ...rest])}</div>`;
 }
 
 const isConcluded = () => state.place.view === 'lesson' && state.solution?.length === state.place.at;

@@ -148,8 +148,8 @@ export class Walker {
     const ignored = letter !== undefined && !fate && !throws && !action.sets.length && !receivers.size;
     return {
       n, title, label, at: this.name(at), sent: sent(says => says), ignored, throws,
-      changes: action.sets.length ? action.sets.map(change) : ['nothing changes'],
-      reason: throws ? 'The step does not complete, so the state below is the one before it.' : fate ? `The message is ${fate}.` : ignored ? `${this.name(at)} ignores it: nothing changes.` : `${brief.join('; ') || 'Nothing changes'}.`,
+      changes: action.sets.length ? action.sets.map(change) : [throws ? 'its result is discarded' : 'nothing changes'],
+      reason: throws ? 'The cards show the state before this step, because its result is discarded.' : fate ? `The message is ${fate}.` : ignored ? `${this.name(at)} ignores it: nothing changes.` : `${brief.join('; ') || 'Nothing changes'}.`,
       arrival: letter === undefined ? undefined : { ...this.letter(letter, this.end.mail[this.end.find(letter)]?.sentIn ?? 0), fate },
       fate: action.sets.some(([node, field, text]) => node === at && !field && text !== null) ? 'HALTED' : 'LIVES',
     };

@@ -18,7 +18,9 @@ final class BriefFailure {
   private BriefFailure() {}
 
   /// Returns the last steps of a trace, the effects of the very last, and an explanation.
-  static String of(List<Happening> steps, List<String> explanation) {
+  ///
+  /// @param completed the number of steps that have taken effect; any further one has thrown
+  static String of(List<Happening> steps, int completed, List<String> explanation) {
     var lines = new ArrayList<String>();
     int first = Math.max(0, steps.size() - MAX_STEPS);
     if (first > 0) {
@@ -27,7 +29,7 @@ final class BriefFailure {
     for (int i = first; i < steps.size(); i++) {
       lines.add(cut("%4s  %s".formatted(i + 1, steps.get(i).event())));
     }
-    if (!steps.isEmpty()) {
+    if (completed > 0 && completed == steps.size()) {
       var effects = new ArrayList<>(steps.getLast().changes());
       effects.addAll(steps.getLast().sent());
       first(MAX_EFFECTS, effects).forEach(it -> lines.add(cut("        " + it)));

@@ -213,7 +213,7 @@ public final class Stage<S, E> {
     if (TraceFiles.writesPages()) {
       var said = new ArrayList<>(List.of("FAILED: " + explanation));
       verdict.filter(it -> !it.contains(explanation)).ifPresent(said::add);
-      text = BriefFailure.of(walk.happenings(), said);
+      text = BriefFailure.of(walk.happenings(), path().length(), said);
     } else {
       text =
           legs.stream().map(it -> it + "\n").collect(joining())

@@ -74,6 +74,8 @@ public final class NodeFields {
       var entries = new TreeMap<String, String>(shorterFirst);
       map.forEach((key, it) -> entries.merge(text(key), labelled(it), (a, b) -> a + ", " + b));
       entries.forEach((key, it) -> put(name + "[" + key + "]", it));
+    } else if (name.equals("state") && value instanceof Record wrapped && hasParts(wrapped)) {
+      add(wrapped); // a wrapper keeps an actor's own state in this component
     } else {
       put(name, text(value));
     }
