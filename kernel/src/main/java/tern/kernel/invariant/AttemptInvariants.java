@@ -8,14 +8,11 @@ import tern.kernel.pinning.Remote;
 
 /// The invariants that a rank's migrations are well formed: their attempt numbers are distinct, no
 /// rank has two roles in one migration, and the objects that they refer to are cached.
+///
+/// [Invariants] states the meaning of each.
 final class AttemptInvariants {
   private AttemptInvariants() {}
 
-  /// The exports of a rank have distinct attempt numbers, none greater than the rank's counter. A
-  /// rank never migrates a subtree to or from itself, and neither the exporter nor the importer is
-  /// a bystander of an import.
-  ///
-  /// Without it: a message is applied to the wrong attempt, or a rank waits for its own answer.
   static boolean attemptsInv(Model model, Mds m) {
     var tids = m.exports().values().map(Export::tid);
     return tids.forAll(tid -> tid >= 1 && tid <= m.lastTid())
@@ -31,11 +28,6 @@ final class AttemptInvariants {
     return !twice && !entry.peer().equals(m.rank());
   }
 
-  /// Every object that an export's request refers to is cached, even after the export has ended. So
-  /// is the inode at which a pending discover starts. An export holds no auth pin inside the
-  /// subtree that it has frozen. The parts of a split export lie inside its subtree.
-  ///
-  /// Without it: a request uses a trimmed object, or the wrong subtree is queued again.
   static boolean referencesInv(Model model, Mds m) {
     var queue = m.exportQueue();
     var tree = model.rules().tree();

@@ -32,11 +32,7 @@ record BlacklistView(
     return TreeSet.ofAll(m.sessionMap().sessions().filterValues(s -> s.state() == state).keySet());
   }
 
-  /// A running rank never removes a client from its blacklist. It kills a session only if the
-  /// session is stale or the client is on that list. A restarted rank may also kill the session of
-  /// a client that did not reconnect.
-  ///
-  /// Without it: a blacklisted client opens a new session, or receives caps.
+  /// Checks `BlacklistProp`, whose meaning [Invariants] states.
   static boolean blacklistProp(
       Model model, TreeMap<Rank, BlacklistView> before, TreeMap<Rank, BlacklistView> after) {
     return before.forAll(rank -> rank._2.mayBecome(after.get(rank._1).get()));

@@ -5,14 +5,11 @@ import tern.kernel.Mds;
 import tern.kernel.cluster.Model;
 
 /// The invariant that one rank's cache is a connected tree.
+///
+/// [Invariants] states its meaning.
 final class CacheInvariants {
   private CacheInvariants() {}
 
-  /// A rank that owns a directory's inode also caches the directory's dirfrag. The parent of every
-  /// cached inode or dirfrag is cached.
-  ///
-  /// Without it: a rank cannot direct others to a directory's owner, and bystanders are not
-  /// notified.
   static boolean cacheTreeInv(Model model, Mds m) {
     var tree = model.rules().tree();
     return m.cache().keysIterator().forAll(d -> m.inodes().containsKey(d))

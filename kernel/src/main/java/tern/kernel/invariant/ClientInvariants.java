@@ -13,18 +13,11 @@ import tern.kernel.session.Client;
 import tern.kernel.session.Session;
 
 /// Invariants on clients, their sessions and their caps.
+///
+/// [Invariants] states the meaning of each.
 public final class ClientInvariants {
   private ClientInvariants() {}
 
-  /// In a quiescent state, a mounted client and the owner of a directory agree on the client's cap:
-  /// it has the same id, the same migration count, and no other issuer. A client that began with an
-  /// auth cap still has one. Exempt are caps that replica holders issued initially, and clients
-  /// whose session is being killed or has queued messages, which EvictionInv and SessionsAgreeInv
-  /// check. A client may have no cap if it was told that the cap has ended: with an incarnation
-  /// that had been replaced, or with its session at a replica holder. It then asks for a new cap
-  /// when it needs one.
-  ///
-  /// Without it: a client writes with a cap that no rank knows, or cannot write.
   static boolean capsInv(
       Model model, TreeMap<Rank, CapView> ranks, TreeMap<Client, ClientState> clients) {
     return clients.forAll(client ->
@@ -74,11 +67,6 @@ public final class ClientInvariants {
         && cap.mseq() == known.mseq();
   }
 
-  /// In a quiescent state, a session that is open at a rank is also open at its mounted client, and
-  /// has no queued messages. A session is exempt while an import is being journaled for it, since
-  /// its client cannot be evicted until then.
-  ///
-  /// Without it: the client does not renew the session, and is evicted after minutes.
   static boolean sessionsAgreeInv(
       Model model, TreeMap<Rank, SessionView> ranks, TreeMap<Client, ClientState> clients) {
     return clients.forAll(client ->
@@ -89,9 +77,6 @@ public final class ClientInvariants {
                         || client._2.sessions().get(rank._1).contains(Standing.OPEN))));
   }
 
-  /// No live client is evicted.
-  ///
-  /// Without it: a client loses its mount and any data that it has not written back.
   static boolean evictionInv(Model model, Mds m) {
     return m.sessionMap().evicted().isEmpty();
   }
@@ -101,10 +86,6 @@ public final class ClientInvariants {
     return m.state() == MdsMap.State.ACTIVE && m.journal().isEmpty();
   }
 
-  /// In a quiescent state, an unmounting client has no session left with an active rank, unless
-  /// that rank has pending journal entries or the client is blacklisted.
-  ///
-  /// Without it: an unmount never returns.
   static boolean unmountInv(
       Model model, TreeMap<Rank, Boolean> caughtUp, TreeMap<Client, ClientState> clients) {
     return clients
@@ -113,20 +94,10 @@ public final class ClientInvariants {
         .forAll(k -> !k.sessions().keysIterator().exists(r -> caughtUp.get(r).get()));
   }
 
-  /// A rank that knows a client to be blacklisted keeps its session only while an import marks the
-  /// session.
-  ///
-  /// Without it: an evicted client keeps its caps, and other clients wait for them.
   static boolean blacklistInv(Model model, Mds m) {
     return !m.sessionMap().blacklist().exists(m.sessionMap()::isKillable);
   }
 
-  /// A mounted client's caps for one file have distinct migration counts, and one of them is its
-  /// auth cap. Caps issued by replica holders are ignored. A file with such caps is exempt once a
-  /// rank has restarted: Ceph then ensures this only when its messages have arrived, which CapsInv
-  /// checks.
-  ///
-  /// Without it: a client cannot tell which of its caps is authoritative.
   static boolean clientCapsInv(Model model, ClientState k) {
     if (!k.isMounted()) {
       return true;
@@ -164,13 +135,6 @@ public final class ClientInvariants {
         .exists(from -> from.valuesIterator().exists(cap -> cap.mseq() > 0));
   }
 
-  /// A rank discards a client's caps only after fencing it, which it does by killing the session.
-  /// So a session that is closing has no caps; in reconnect the caps are unknown, so the rank must
-  /// own nothing. Ceph intends three exceptions, in which it tells the client instead: the client
-  /// has asked to close, the rank is stopping, or the rank denies a reconnect.
-  ///
-  /// Without it: a delayed write of a client that was cut off overwrites data that another client
-  /// has synced.
   static boolean fencingInv(Model model, Mds m) {
     return m.state() == MdsMap.State.STOPPING
         || m.sessionMap()
@@ -184,10 +148,6 @@ public final class ClientInvariants {
         || (m.state() == MdsMap.State.RECONNECT && m.cache().exists(held -> held._2.auth()));
   }
 
-  /// In a quiescent state, no mounted client is still opening a session with an active rank, unless
-  /// that rank has pending journal entries.
-  ///
-  /// Without it: the client's requests to that rank wait forever.
   static boolean sessionOpensInv(
       Model model, TreeMap<Rank, Boolean> caughtUp, TreeMap<Client, ClientState> clients) {
     return clients

@@ -8,14 +8,11 @@ import tern.kernel.session.Session;
 
 /// The invariant that a rank's deferred work can still be done. Such work waits for a migration to
 /// end, or for a journal entry to become durable.
+///
+/// [Invariants] states its meaning.
 final class DeferredInvariants {
   private DeferredInvariants() {}
 
-  /// Every deferred cache expire belongs to a migration in progress. Every session that is neither
-  /// open nor stale waits for a pending journal entry. The dirfrag of every pending EImportStart is
-  /// cached.
-  ///
-  /// Without it: deferred work is never done, or uses a trimmed object.
   static boolean deferredInv(Model model, Mds m) {
     return m.delayedExpires()
             .keysIterator()

@@ -61,11 +61,7 @@ record ExportProgress(
     };
   }
 
-  /// The first export in a cluster is neither cancelled nor refused unless something interferes: a
-  /// second export, a new map, a halted or read-only rank, a lock, or a request that waits for the
-  /// freeze. The exporter may cancel after a refusal, even if its cause has passed.
-  ///
-  /// Without it: exports fail without a cause, and no subtree migrates.
+  /// Checks `ExportSucceedsProp`, whose meaning [Invariants] states.
   static boolean exportSucceedsProp(
       Model model, TreeMap<Rank, ExportProgress> before, TreeMap<Rank, ExportProgress> after) {
     return !isUndisturbed(before)

@@ -37,12 +37,7 @@ record ExportResult(boolean exporter, boolean idle, TreeSet<Rank> firstOwners) {
         TreeSet.ofAll(owned.map(held -> model.shape().ownerAtStart(held._1))));
   }
 
-  /// In a quiescent state after a single export, whether requested or part of a stop, a subtree of
-  /// the exporter has a new owner, unless something may have interfered: a failure, a read-only
-  /// rank or the stop of another rank, or in the model a lock, a waiting request or a missing
-  /// export target.
-  ///
-  /// Without it: every export is cancelled, so load is never balanced and no rank can stop.
+  /// Checks `ExportMovesInv`, whose meaning [Invariants] states.
   static boolean exportMovesInv(Model model, TreeMap<Rank, ExportResult> ranks) {
     return ranks
         .filterValues(ExportResult::exporter)

@@ -26,10 +26,7 @@ final class JournalOrder {
         d -> claims(durable, d, OWNED).size() == 1 && claims(durable, d, AMBIGUOUS).isEmpty());
   }
 
-  /// Migration refines Handover: the ranks write the three journal entries of a migration in the
-  /// right order.
-  ///
-  /// Without it: a crash between two entries loses a subtree, or gives it two owners.
+  /// Checks `HandoverProp`, whose meaning [Invariants] states.
   static boolean handoverProp(
       Model model,
       TreeMap<Rank, TreeMap<Dir, Standing>> before,

@@ -48,10 +48,7 @@ public final class Ownership {
         .toVector();
   }
 
-  /// Migration refines Ownership: the durable journals always name exactly one owner of every
-  /// dirfrag, and a subtree changes its owner in one step.
-  ///
-  /// Without it: a crash at the wrong moment loses a directory.
+  /// Checks `OwnershipProp`, whose meaning [Invariants] states.
   static boolean ownershipProp(
       Model model,
       TreeMap<Rank, TreeMap<Dir, Standing>> before,

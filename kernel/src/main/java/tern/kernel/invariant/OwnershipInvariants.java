@@ -14,20 +14,15 @@ import tern.kernel.cache.Tree;
 import tern.kernel.cluster.Model;
 
 /// The invariants that a dirfrag has at most one owner and at most one writer.
+///
+/// [Invariants] states the meaning of each.
 final class OwnershipInvariants {
   private OwnershipInvariants() {}
 
-  /// At most one rank considers itself the sole authority of a dirfrag.
-  ///
-  /// Without it: two servers answer for one directory.
   static boolean singleOwnerInv(Model model, TreeMap<Rank, TreeSet<Dir>> owned) {
     return areDisjoint(owned);
   }
 
-  /// At most one rank may change a dirfrag. A rank may do so if it has the auth bit and has not
-  /// frozen the dirfrag.
-  ///
-  /// Without it: two servers change one directory.
   static boolean singleWriterInv(Model model, TreeMap<Rank, TreeSet<Dir>> writable) {
     return areDisjoint(writable);
   }

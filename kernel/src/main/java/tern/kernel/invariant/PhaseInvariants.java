@@ -16,13 +16,11 @@ import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 
 /// The invariants that the authority and the freeze of a subtree match the phase of its migration.
+///
+/// [Invariants] states the meaning of each.
 final class PhaseInvariants {
   private PhaseInvariants() {}
 
-  /// A rank has the auth bit of a dirfrag exactly if the authority pair names the rank first, or
-  /// the rank has yet to finish exporting the dirfrag.
-  ///
-  /// Without it: a rank changes a directory that it has exported.
   static boolean authBitInv(Model model, Mds m) {
     var tree = model.rules().tree();
     return m.cache()
@@ -39,9 +37,6 @@ final class PhaseInvariants {
         .exists(e -> e instanceof Export.LoggingFinish || e instanceof Export.Notifying);
   }
 
-  /// The authority pair of a migrating subtree matches the phase of its migration.
-  ///
-  /// Without it: requests are sent to the wrong server.
   static boolean dirAuthByPhaseInv(Model model, Mds m) {
     var tree = model.rules().tree();
     return m.exports().forAll(entry -> is(m, entry._1, pairOf(m.rank(), entry._2)))
@@ -92,11 +87,6 @@ final class PhaseInvariants {
     };
   }
 
-  /// A directory that an exporter has frozen is a subtree root, and no rank runs a request in that
-  /// subtree. The exception is an importer that sees the exporter fail after the export is durable:
-  /// it does not wait for the exporter's last message.
-  ///
-  /// Without it: a request changes data that have already been sent.
   static boolean frozenUntouchedInv(Model model, TreeMap<Rank, FreezeView> ranks) {
     return ranks.forAll(exporter ->
         exporter._2.rootsFrozen()
@@ -105,16 +95,10 @@ final class PhaseInvariants {
                 .forAll(other -> other.runsNoRequestIn(exporter._2, exporter._1)));
   }
 
-  /// A frozen dirfrag has no auth pin.
-  ///
-  /// Without it: an operation relies on a dirfrag that is migrating to another rank.
   static boolean frozenUnpinnedInv(Model model, Mds m) {
     return m.cache().forAll(entry -> entry._2.authPins() == 0 || !Freezing.isFrozen(m, entry._1));
   }
 
-  /// An export leaves LOCKING only after the dentry of its directory is committed.
-  ///
-  /// Without it: the importer journals a directory whose creation the exporter loses in a crash.
   static boolean committedExportInv(Model model, Mds m) {
     return m.exports()
         .forAll(entry -> entry._2 instanceof Export.Locking || !m.uncommitted().contains(entry._1));

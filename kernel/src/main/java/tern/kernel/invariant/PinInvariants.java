@@ -19,15 +19,13 @@ import tern.kernel.session.Client;
 
 /// The invariants that a migration leaks no auth pin, flag or reference to a session, and that its
 /// locks are exclusive.
+///
+/// [Invariants] states the meaning of each.
 final class PinInvariants {
   private static final TreeSet<Dir> NONE = TreeSet.empty();
 
   private PinInvariants() {}
 
-  /// Every auth pin on a dirfrag is held by a local or remote request, a lock, a migration, the
-  /// dirfrag's own freeze, or an import of caps from a replica holder.
-  ///
-  /// Without it: a leaked auth pin keeps a subtree from ever freezing.
   static boolean pinsAccountedInv(Model model, Mds m) {
     var pinned = pinned(model.rules().tree(), m);
     return m.cache()
@@ -77,11 +75,6 @@ final class PinInvariants {
         || export instanceof Export.Cancelling;
   }
 
-  /// Every migration flag of a dirfrag and every pin on an inode belongs to a migration in
-  /// progress, or to an import of caps from a replica holder. Only the owner of a dirfrag flags it
-  /// as empty.
-  ///
-  /// Without it: a cache can never be trimmed, or a server cannot stop.
   static boolean flagsAccountedInv(Model model, Mds m) {
     var prepared = m.imports().filterValues(Phases::isPrepared);
     var inner = inner(prepared);
@@ -105,11 +98,6 @@ final class PinInvariants {
     return count(taken.concat(gathered(m)));
   }
 
-  /// No request holds a lock on the path of a subtree while its export holds its locks, or on the
-  /// root of a subtree that an importer has frozen. The subtree's bounds are exempt, because some
-  /// arise after the export has taken its locks.
-  ///
-  /// Without it: a directory is renamed or changed while it migrates.
   static boolean locksExclusiveInv(Model model, Mds m) {
     var tree = model.rules().tree();
     var leaving = m.exports().filterValues(PinInvariants::holdsItsLocks).keySet();
@@ -134,10 +122,6 @@ final class PinInvariants {
     };
   }
 
-  /// A session has one importing mark for each import in ACKING that brought caps of its client,
-  /// and one for each pending journal entry that opens the session for imported caps.
-  ///
-  /// Without it: a session can never be closed, and its client never evicted.
   static boolean sessionsAccountedInv(Model model, Mds m) {
     int logging = m.journal().count(Entry.EImportStart.class::isInstance);
     int acknowledged = m.imports().valuesIterator().count(Import.Acking.class::isInstance);

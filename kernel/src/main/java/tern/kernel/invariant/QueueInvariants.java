@@ -7,14 +7,11 @@ import tern.kernel.cluster.Model;
 import tern.kernel.exporting.Export;
 
 /// The invariants that an exporter's counters are exact, and that its export queue does not stall.
+///
+/// [Invariants] states the meaning of each.
 final class QueueInvariants {
   private QueueInvariants() {}
 
-  /// The exporter's counters are exact: the number of exports in LOCKING, the total size of the
-  /// other exports, and the unfinished parts of each split export. An export past LOCKING counts at
-  /// least the size of its root dirfrag.
-  ///
-  /// Without it: too many exports run at the same time, or no export starts again.
   static boolean queueAccountedInv(Model model, Mds m) {
     var queue = m.exportQueue();
     var locking = m.exports().filterValues(Export.Locking.class::isInstance).keySet();
@@ -34,11 +31,6 @@ final class QueueInvariants {
         && queue.splits().mapValues(base -> base.pending()).equals(parts);
   }
 
-  /// If a rank has no export in progress, its queue holds no export that could begin. With the
-  /// repair ResumeAfterCancel, the queue may wait for the end of a recovery, since no export can
-  /// begin before that.
-  ///
-  /// Without it: a queued export waits until an unrelated event processes the queue.
   static boolean queueMovesInv(Model model, Mds m) {
     var queue = m.exportQueue();
     return !m.exports().isEmpty()

@@ -54,7 +54,7 @@ final class ReachClaims {
     return !m.ambiguousImports().isEmpty();
   }
 
-  /// A dirfrag has a new owner, and no migration is in progress.
+  /// Checks `ReachHandover`, whose meaning [Invariants] states.
   static boolean reachHandover(Model model, TreeMap<Rank, Held> ranks) {
     return ranks.valuesIterator().forAll(Held::idle)
         && ranks.valuesIterator().exists(Held::ownsWhatWasAnothers);

@@ -14,16 +14,11 @@ import tern.kernel.importing.Import;
 import tern.kernel.stopping.Shutdown;
 
 /// The invariants of states in which no fair action is enabled: the protocol must not be stuck.
+///
+/// [Invariants] states the meaning of each.
 public final class RestInvariants {
   private RestInvariants() {}
 
-  /// When no fair action is enabled, the system is quiescent: no migration, recovery or request of
-  /// an export is in progress. There are two exceptions, which Ceph ends when a daemon or client
-  /// arrives. If a failed rank has no standby, or has halted at the end of its stop, an import may
-  /// wait for its resolve and a recovery may wait for that rank, but no export remains. An import
-  /// that mds_inject_migrator_session_race delays may wait for a client to connect.
-  ///
-  /// Without it: a subtree stays frozen forever, or can never freeze.
   static boolean restInv(Model model, Cluster cluster) {
     return !cluster.isAlive()
         || QuietInvariants.isQuiet(cluster)
@@ -32,11 +27,6 @@ public final class RestInvariants {
         || owes(model, cluster);
   }
 
-  /// When no fair action is enabled and the system is quiescent, a rank that is still stopping has
-  /// a subtree that it could export. Ceph exports it in the next pass, of which the model has only
-  /// a few.
-  ///
-  /// Without it: a rank never stops.
   static boolean stopEndsInv(Model model, Mds m) {
     return !ServingRanks.isUp(m)
         || m.state() != State.STOPPING
@@ -109,9 +99,6 @@ public final class RestInvariants {
     };
   }
 
-  /// When no fair action is enabled and the system is quiescent, no serving rank has a waiter.
-  ///
-  /// Without it: a request or a look-up is never answered.
   static boolean waitersInv(Model model, Mds m) {
     return !ServingRanks.isUp(m) || m.waiting().isEmpty();
   }

@@ -3,54 +3,22 @@ package tern.kernel.invariant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vavr.collection.Vector;
-import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import tern.kernel.invariant.Property.Kind;
-import tern.kernel.invariant.Texts.Said;
+import tern.kernel.invariant.SpecTexts.PropertyText;
 
-/// Tests that each property has the same text in [Invariants], in its method's comment, and in the
-/// spec.
+/// Tests that each property has the same text in [Invariants] and in the spec.
 final class InvariantsTest {
   @Test
   void mustHoldMatchesTheModuleProperties() {
     assertSame(
-        Texts.ofProperties().sortBy(Said::name), Invariants.mustHold().sortBy(Property::name));
+        SpecTexts.ofProperties().sortBy(PropertyText::name),
+        Invariants.mustHold().sortBy(Property::name));
   }
 
   @Test
   void mustBeFoundMatchesTheModuleReachabilityInOrder() {
-    assertSame(Texts.ofModule("Reachability"), Invariants.mustBeFound());
-  }
-
-  @Test
-  void theCommentsOfTheMethodsAreTheSentencesOfTheTable() {
-    var comments =
-        Vector.of(
-                AssertionInvariants.class,
-                OwnershipInvariants.class,
-                JournalInvariants.class,
-                PhaseInvariants.class,
-                PinInvariants.class,
-                AttemptInvariants.class,
-                DeferredInvariants.class,
-                QueueInvariants.class,
-                CacheInvariants.class,
-                QuietInvariants.class,
-                ClientInvariants.class,
-                RestInvariants.class,
-                Ownership.class,
-                JournalOrder.class,
-                ExportProgress.class,
-                ExportResult.class,
-                BlacklistView.class,
-                ReachClaims.class)
-            .flatMap(Texts::ofClass);
-    var table =
-        Invariants.all()
-            .filter(property -> !property.sentence().isEmpty())
-            .map(InvariantsTest::said)
-            .map(said -> new Said(decapitalized(said.name()), said.sentence(), said.withoutIt()));
-    assertEquals(lines(table.sortBy(Said::name)), lines(comments.sortBy(Said::name)));
+    assertSame(SpecTexts.ofModule("Reachability"), Invariants.mustBeFound());
   }
 
   @Test
@@ -64,22 +32,18 @@ final class InvariantsTest {
     return name.startsWith("Reach") ? Kind.REACH : name.endsWith("Inv") ? Kind.INV : Kind.PROP;
   }
 
-  private static void assertSame(Vector<Said> spec, Vector<Property> kernel) {
-    assertEquals(lines(spec), lines(kernel.map(InvariantsTest::said)));
+  private static void assertSame(Vector<PropertyText> spec, Vector<Property> kernel) {
+    assertEquals(lines(spec), lines(kernel.map(InvariantsTest::textOf)));
   }
 
-  private static Said said(Property property) {
-    return new Said(property.name(), property.sentence(), property.withoutIt());
-  }
-
-  private static String decapitalized(String name) {
-    return name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1);
+  private static PropertyText textOf(Property property) {
+    return new PropertyText(property.name(), property.sentence(), property.withoutIt());
   }
 
   /// Formats one property on each line, so that a failure shows which property differs.
-  private static String lines(Vector<Said> all) {
+  private static String lines(Vector<PropertyText> all) {
     return all.map(
-            said -> said.name() + ": " + said.sentence() + " Without it: " + said.withoutIt())
+            text -> text.name() + ": " + text.sentence() + " Without it: " + text.withoutIt())
         .mkString("\n");
   }
 }
