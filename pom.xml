@@ -59,6 +59,8 @@
     <!-- The time limits of one JUnit test, and of a module in seconds. jqwik has no limit of its own. -->
     <tests.timeout>10m</tests.timeout>
     <surefire.timeout>2400</surefire.timeout>
+    <!-- Whether a module fails if none of its tests runs. The profiles that run a single class switch this off. -->
+    <tests.required>true</tests.required>
     <!-- Whether the test classes of a module run concurrently. -->
     <tests.classes>same_thread</tests.classes>
     <!-- `-Djava21=JDK/bin/java` runs the tests of the modules for Java 21 on that JVM, as .ci/run does. -->
@@ -342,7 +344,7 @@
             <include>**/*Test.java</include>
             <include>**/*Properties.java</include>
           </includes>
-          <failIfNoTests>true</failIfNoTests>
+          <failIfNoTests>${tests.required}</failIfNoTests>
           <jvm>${tests.jvm}</jvm>
           <!-- One fork: with more, Surefire loads the tests into Maven's own JVM, which may be too old. -->
           <argLine>-Xmx4g -XX:+UseParallelGC ${tests.compiler}</argLine>
@@ -480,13 +482,6 @@
         <module>checker/studies</module>
       </modules>
     </profile>
-    <!-- `-Prelint` compiles every class again. -->
-    <profile>
-      <id>relint</id>
-      <properties>
-        <relint.phase>initialize</relint.phase>
-      </properties>
-    </profile>
     <!-- `-Dquick` builds only the libraries and the commands, without tests. -->
     <profile>
       <id>quick</id>
@@ -530,16 +525,9 @@
         <tests.long-compiler>-XX:InlineSmallCode=1000</tests.long-compiler>
         <tests.timeout>7d</tests.timeout>
         <surefire.timeout>0</surefire.timeout>
+        <tests.required>false</tests.required>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration><failIfNoTests>false</failIfNoTests></configuration>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <!-- `mvn -Preplay -Dquick test` runs only the jqwik properties that replay TLC's traces on the kernel. -->
     <profile>
@@ -548,16 +536,9 @@
         <test>TraceReplayProperties</test>
         <excludedGroups/>
         <maven.test.skip>false</maven.test.skip>
+        <tests.required>false</tests.required>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration><failIfNoTests>false</failIfNoTests></configuration>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <!-- `mvn -Pkills -pl checker/cli -am test` kills 1,000 servers of Tern's runtime and replays every finding on them, instead of the tests. -->
     <profile>
@@ -567,16 +548,9 @@
         <tests.long-compiler>-XX:InlineSmallCode=1000</tests.long-compiler>
         <tests.timeout>7d</tests.timeout>
         <surefire.timeout>0</surefire.timeout>
+        <tests.required>false</tests.required>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration><failIfNoTests>false</failIfNoTests></configuration>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>
