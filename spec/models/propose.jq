@@ -2,6 +2,7 @@
 # for review as a diff. Violations stay as they are. docs/contributing.md has the commands.
 #
 # The input is manifest.json, and $results holds the lines that `tern check --json` has printed.
+# Results of only some models will do. If you name models, check `--protocol reef` separately.
 
 # Whether a result is complete, differs from the manifest, and shows no difference between the spec
 # and the kernel. `equal` is null if only the kernel was explored.

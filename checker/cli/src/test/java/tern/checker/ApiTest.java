@@ -29,7 +29,8 @@ import tern.runtime.Storage;
 /// Checks that the stable API is exactly the pinned one, and has every signature of each release.
 ///
 /// After an intended addition, run this test with `-Drewrite=true` and review the diff of
-/// `api/current`. The files of the releases never change.
+/// `api/current`. The files of the releases never change. They allow new types, members, enum
+/// constants and cases of a sealed type, but no new component of a released record.
 final class ApiTest {
   private static final Path PINS = Path.of("src/test/resources/api");
 
