@@ -24,36 +24,36 @@ final class DropStaleTest {
   }
 
   @Test
-  void aMessageFromARankThatHasStoppedIsLost() {
+  void aMessageFromAStoppedRankIsDropped() {
     var scene = mailed().with(R0, m -> without(m, R1));
     assertEquals(taken(scene.at(R0)), scene.step(DROP));
     assertEquals(Vector.empty(), scene.then(DROP).channel(R1, R0));
   }
 
   @Test
-  void aMessageToARankThatHasStoppedIsLostWhateverItRuns() {
+  void aMessageToAStoppedRankIsDroppedEvenWhileContextsRun() {
     var scene = mailed().with(R0, m -> without(m, R0).withDraining(true));
     assertEquals(taken(scene.at(R0)), scene.step(DROP));
   }
 
   @Test
-  void aMessageIsNotLookedAtBeforeABegunQueueHasEnded() {
+  void aMessageIsNotDroppedWhileQueuedContextsRun() {
     var scene = mailed().with(R0, m -> without(m, R1).withDraining(true));
     assertEquals(disabled("Stale(r, p)"), scene.step(DROP));
   }
 
   @Test
-  void aMessageBetweenRanksThatAreUpIsNotLost() {
+  void aMessageBetweenRanksThatAreUpIsNotDropped() {
     assertEquals(disabled("Stale(r, p)"), mailed().step(DROP));
   }
 
   @Test
-  void anEmptyChannelHasNothingToLose() {
+  void nothingIsDroppedFromAnEmptyChannel() {
     assertEquals(disabled("net[p][r] # <<>>"), Fixture.of("one").step(DROP));
   }
 
   @Test
-  void aMessageFromOrForAnInstanceThatIsGoneIsLost() {
+  void aMessageFromOrToAFormerIncarnationIsDropped() {
     var from = mailed().with(R0, m -> m.withMap(m.map().withInstance(R1, State.REPLAY)));
     assertEquals(taken(from.at(R0)), from.step(DROP));
     var to = mailed().with(R0, m -> m.begun(m.map().withInstance(R0, State.REPLAY)));
@@ -61,7 +61,7 @@ final class DropStaleTest {
   }
 
   @Test
-  void aMessageForTheNextInstanceWaitsForIt() {
+  void aMessageToTheNextIncarnationIsNotDropped() {
     var scene = Fixture.of("one").mail(R1, R0, new Message.MExportDirCancel(1, 1, 2, A, 1));
     for (var state : Vector.of(State.ACTIVE, State.STOPPED)) {
       var waits = scene.with(R0, m -> m.withMap(m.map().withState(R0, state)));
@@ -70,7 +70,7 @@ final class DropStaleTest {
   }
 
   @Test
-  void aMessageFromAnInstanceThatTheMapDoesNotKnowWaitsForTheMap() {
+  void aMessageFromAnIncarnationThatTheMapDoesNotKnowWaitsForTheMap() {
     var scene = Fixture.of("one").mail(R1, R0, new Message.MExportDirCancel(0, 2, 1, A, 1));
     for (var state : Vector.of(State.ACTIVE, State.FAILED)) {
       var waits = scene.with(R0, m -> m.withMap(m.map().withState(R1, state)));

@@ -35,7 +35,7 @@ final class EveryEventIsTestedTest {
   }
 
   @Test
-  void everyEventHasATestOfItsName() throws IOException {
+  void everyEventHasATestNamedAfterIt() throws IOException {
     var names = names();
     var events =
         Vector.of(Event.class.getDeclaredClasses())

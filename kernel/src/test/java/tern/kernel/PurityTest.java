@@ -49,12 +49,12 @@ final class PurityTest {
   /// The allowed list excludes `java.io`, `java.nio`, `java.net`, `java.time`, `java.util.Random`,
   /// `java.util.concurrent`, and the mutable `java.util.List`, `Map` and `Set`.
   @Test
-  void theKernelDependsOnValuesAlone() {
+  void theKernelDependsOnlyOnValueTypes() {
     classes().should().onlyDependOnClassesThat(VALUES).check(KERNEL);
   }
 
   @Test
-  void theKernelDoesNotTouchTheWorld() {
+  void theKernelUsesNoInputOutputOrRandomness() {
     noClasses().should().dependOnClassesThat(THE_WORLD).check(KERNEL);
     noClasses().should().callMethod(Math.class, "random").check(KERNEL);
   }

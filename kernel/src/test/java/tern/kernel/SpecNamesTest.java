@@ -99,7 +99,7 @@ final class SpecNamesTest {
   }
 
   @Test
-  void theKillPointsHaveTheSameNamesAndNumbersInBoth() throws IOException {
+  void theKillPointsHaveTheSameNamesAndNumbersInSpecAndKernel() throws IOException {
     var module = text("KillPoints");
     for (var role : KillPoint.Role.values()) {
       var list = role == KillPoint.Role.EXPORTER ? "ExportKillPoints" : "ImportKillPoints";
@@ -111,7 +111,7 @@ final class SpecNamesTest {
   }
 
   @Test
-  void everyKillPointIsAPlaceInBoth() throws IOException {
+  void everyKillPointIsUsedInSpecAndKernel() throws IOException {
     var points = TreeSet.of(KillPoint.values()).map(KillPoint::name);
     assertEquals(points, TreeSet.ofAll(lastNames("KillAt", allText())));
     assertEquals(points, found("killAt\\(KillPoint\\.(\\w+)\\)", kernelText()));

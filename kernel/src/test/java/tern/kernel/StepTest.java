@@ -69,7 +69,7 @@ final class StepTest {
   }
 
   @Test
-  void messagesAreOwedInTheOrderInWhichTheyWereSent() {
+  void messagesBecomeEffectsInTheOrderOfSending() {
     var other = new Message.MExportDirCancel(1, 1, 1, B, 2);
     assertEquals(
         Vector.of(new Effect.Send(ONE, CANCEL.stamped(1, 1, 1)), new Effect.Send(ONE, other)),
@@ -77,7 +77,7 @@ final class StepTest {
   }
 
   @Test
-  void aRankThatIsNotUpGetsNoMailButAnAnswer() {
+  void aRankThatIsDownGetsRepliesButNoOtherMessages() {
     var gone = begin().with(m -> m.withMap(m.map().withState(ONE, MdsMap.State.STOPPED)));
     assertEquals(Vector.empty(), gone.send(ONE, CANCEL).effects());
     assertEquals(
@@ -86,7 +86,7 @@ final class StepTest {
   }
 
   @Test
-  void aMessageIsFromOneInstanceToAnother() {
+  void aMessageIsStampedWithBothIncarnations() {
     var later =
         begin()
             .with(m -> m.begun(m.map().withInstance(ZERO, MdsMap.State.REPLAY)))
@@ -98,7 +98,7 @@ final class StepTest {
   }
 
   @Test
-  void aWaiterForSeveralDirfragsIsQueuedWithTheLast() {
+  void aWaiterForSeveralDirfragsIsQueuedWhenTheLastIsWoken() {
     var waiting = begin().waitFor(On.Dir, TreeSet.of(A, B), FIRST);
     var half = waiting.wake(On.Dir, A).mds();
     assertEquals(Vector.of(new Waiter(On.Dir, TreeSet.of(B), FIRST)), half.waiting());

@@ -41,7 +41,7 @@ final class HandleExportNotifyTest {
   }
 
   @Test
-  void aWarnedBystanderBelievesThatTwoRanksAnswer() {
+  void aWarnedBystanderRecordsTheAmbiguousAuthority() {
     var scene = told("bystander", news(OLD, BOTH));
     assertEquals(
         taken(scene.at(R2).withDirfrag(A, f -> f.withDirAuth(BOTH)), send(R0, answer(BOTH))),
@@ -49,7 +49,7 @@ final class HandleExportNotifyTest {
   }
 
   @Test
-  void theNewsNamesTheNewOwner() {
+  void theSecondNotifySetsTheNewOwner() {
     var scene = believing(BOTH, news(BOTH, NEW));
     assertEquals(
         taken(scene.at(R2).withDirfrag(A, f -> f.withDirAuth(NEW)), send(R0, answer(NEW))),
@@ -57,7 +57,7 @@ final class HandleExportNotifyTest {
   }
 
   @Test
-  void aTreeOfItsParentsOwnerMerges() {
+  void aSubtreeThatReturnsToItsParentsOwnerMerges() {
     var scene = believing(BOTH, news(BOTH, OLD));
     assertEquals(
         taken(
@@ -86,7 +86,7 @@ final class HandleExportNotifyTest {
   }
 
   @Test
-  void aBoundThatIsHereKeepsItsOwner() {
+  void aCachedBoundKeepsItsOwner() {
     var scene = told("bound", news(OLD, BOTH, B));
     assertEquals(
         taken(scene.at(R2).withDirfrag(A, f -> f.withDirAuth(BOTH)), send(R0, answer(BOTH))),
@@ -95,7 +95,7 @@ final class HandleExportNotifyTest {
   }
 
   @Test
-  void aBoundThatIsNotHereIsLeftOut() {
+  void anUncachedBoundIsIgnored() {
     var scene = believing(OLD, news(OLD, BOTH, B));
     assertEquals(
         taken(scene.at(R2).withDirfrag(A, f -> f.withDirAuth(BOTH)), send(R0, answer(BOTH))),
@@ -113,7 +113,7 @@ final class HandleExportNotifyTest {
   }
 
   @Test
-  void aRankThatRecoversNeitherBelievesNorAnswers() {
+  void aRecoveringRankIgnoresANotify() {
     var scene =
         told("bystander", news(OLD, BOTH))
             .with(R2, m -> m.withMap(m.map().withState(R2, State.REJOIN)));

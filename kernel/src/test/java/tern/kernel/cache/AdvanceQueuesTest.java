@@ -26,7 +26,7 @@ final class AdvanceQueuesTest {
   }
 
   @Test
-  void anExpireOfARankThatHasFailedOrStoppedKillsTheReceiver() {
+  void anExpireFromAFailedOrStoppedRankAbortsTheReceiver() {
     for (var state : new State[] {State.FAILED, State.STOPPED}) {
       assertEquals(
           new Transition.Died(Assertion.IsStaleMessageAddress), expired("laggy", state).step(LOOK));
@@ -34,17 +34,17 @@ final class AdvanceQueuesTest {
   }
 
   @Test
-  void anExpireOfARankThatIsUpDoesNot() {
+  void anExpireFromARankThatIsUpDisablesAdvanceQueues() {
     assertEquals(disabled("~IsUp(mds[r], p)"), expired("laggy", State.ACTIVE).step(LOOK));
   }
 
   @Test
-  void noMessageIsPutAsideWhereTheMonitorAnswers() {
+  void advanceQueuesIsDisabledWithoutTheLaggySetting() {
     assertEquals(disabled("Tree.settings.laggy"), expired("bystander", State.FAILED).step(LOOK));
   }
 
   @Test
-  void repairedTheExpireIsDropped() {
+  void withIgnoreExpireOfDownAnExpireFromAFailedRankIsDropped() {
     var scene = expired("laggy", State.FAILED, Repair.IgnoreExpireOfDown);
     assertEquals(taken(scene.at(R0)), scene.step(LOOK));
   }

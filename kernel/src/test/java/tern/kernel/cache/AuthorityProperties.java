@@ -134,7 +134,7 @@ final class AuthorityProperties {
   }
 
   @Property
-  void anAmbiguousPairCanSwallowNoRoot(@ForAll World w) {
+  void aBoundedAdjustmentToAnAmbiguousAuthorityAbortsAtAnUnlistedRoot(@ForAll World w) {
     var named = antichain(w);
     var t =
         adjustBoundedSubtreeAuth(w.begin(), w.d(), named, new DirAuth(new Rank(0), new Rank(1)));

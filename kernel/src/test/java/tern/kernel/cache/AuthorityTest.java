@@ -66,7 +66,7 @@ final class AuthorityTest {
   }
 
   @Test
-  void aSharedSubtreeDoesNotMerge() {
+  void aSubtreeWithAnAmbiguousAuthorityDoesNotMerge() {
     var t = Authority.adjustSubtreeAuth(begin("nested"), A, SHARED);
     assertEquals(t, Authority.trySubtreeMerge(t, A));
   }
@@ -82,7 +82,7 @@ final class AuthorityTest {
   }
 
   @Test
-  void theBoundsMergeToo() {
+  void aMergeAlsoMergesBoundsOfTheSameOwner() {
     var t = begin("nested");
     var split = Authority.adjustSubtreeAuth(t, B, DirAuth.sole(R1));
     var outer = Authority.adjustSubtreeAuth(split, A, DirAuth.sole(R1));
@@ -105,7 +105,7 @@ final class AuthorityTest {
   }
 
   @Test
-  void aBoundedAdjustmentCannotSwallowABoundOfAnExport() {
+  void aBoundedAdjustmentAbortsAtAnUnlistedBoundOfAnExport() {
     var t = with(begin("bound"), B, f -> f.flag(Flag.EXPORTBOUND));
     assertEquals(
         Assertion.AdjustBoundedSubtreeAuthExtra,
@@ -113,7 +113,7 @@ final class AuthorityTest {
   }
 
   @Test
-  void boundsThatAreNotTheOnesNamedKillTheRank() {
+  void verifyingTheWrongBoundsAborts() {
     var t = begin("bound");
     assertEquals(t, Authority.verifySubtreeBounds(t, A, TreeSet.of(B)));
     assertEquals(
@@ -121,14 +121,14 @@ final class AuthorityTest {
   }
 
   @Test
-  void aSubtreeRootWithinAnotherFreezeKillsTheRank() {
+  void aSubtreeRootWithinAnotherFreezeAbortsTheRank() {
     var t = with(begin("nested"), B, f -> f.withFreeze(A, true));
     assertEquals(
         Assertion.SetDirAuthFreeze, Authority.adjustSubtreeAuth(t, B, DirAuth.sole(R1)).died());
   }
 
   @Test
-  void aFrozenRootOfAnOwnInodeThatCeasesToBeASubtreeRootKillsTheRank() {
+  void mergingAFrozenRootOfAnOwnedInodeAborts() {
     var t =
         with(
             Authority.adjustSubtreeAuth(begin("nested"), A, DirAuth.sole(R0)),

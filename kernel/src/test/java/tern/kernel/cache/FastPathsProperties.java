@@ -41,13 +41,13 @@ final class FastPathsProperties {
   }
 
   @Property
-  void aRegionListsTheSameDirfragsInOrder(@ForAll World w) {
+  void aRegionListsTheSameDirfragsInOrderAsThePlainVersion(@ForAll World w) {
     assertEquals(names(w).toList(), entries(w).entries().map(entry -> entry._1));
     assertEquals(w.mds().cache().filterKeys(names(w)::contains), entries(w).toMap(f -> f));
   }
 
   @Property
-  void lookingUpwardsFindsTheSubtree(@ForAll World w) {
+  void isInSubtreeAgreesWithTheRegion(@ForAll World w) {
     var root = Authority.subtreeRoot(w.tree(), w.mds(), w.d());
     assertEquals(
         region(w.tree(), w.mds(), root),
@@ -57,7 +57,7 @@ final class FastPathsProperties {
   }
 
   @Property
-  void sharingEntriesChangesNothing(@ForAll World w) {
+  void changeAllEqualsChangingEachDirfrag(@ForAll World w) {
     var m = w.some().foldLeft(w.mds(), (x, d) -> x.withDirfrag(d, f -> f.addAuthPins(1)));
     UnaryOperator<Dirfrag> change = f -> f.withNonce(f.authPins() + 7);
     assertEquals(
@@ -66,7 +66,7 @@ final class FastPathsProperties {
   }
 
   @Property
-  void unfreezingEarlyGivesTheSameStep(@ForAll World w) {
+  void handOverGivesTheSameUnfreezeAsThePlainVersion(@ForAll World w) {
     Assume.that(w.mds().dirfrag(w.d()).auth());
     var t = waiting(w, freezeTree(w.begin(), w.d()), On.Unfreeze);
     var plain = t.foldDown(names(w), (x, d) -> x.with(m -> m.withDirfrag(d, f -> f.handedOver(1))));
@@ -75,7 +75,7 @@ final class FastPathsProperties {
   }
 
   @Property
-  void theSameWaitersAreWoken(@ForAll World w) {
+  void wakeEqualsWakingEachDirfrag(@ForAll World w) {
     var t = waiting(w, w.begin(), On.Unfreeze);
     assertEquals(
         t.foldDown(names(w), (x, d) -> x.wake(On.Unfreeze, d)),
@@ -83,7 +83,7 @@ final class FastPathsProperties {
   }
 
   @Property
-  void theSameWaitersAreDeferred(@ForAll World w) {
+  void deferToUnfreezeEqualsDeferringEachDirfrag(@ForAll World w) {
     var t = waiting(w, w.begin(), On.SingleAuth);
     assertEquals(
         t.foldDown(names(w), Step::deferToUnfreeze),
@@ -91,7 +91,7 @@ final class FastPathsProperties {
   }
 
   @Property
-  void theSameInodesAreAdded(@ForAll World w) {
+  void addInodesInEqualsAddingEachInode(@ForAll World w) {
     Mds m = w.mds().withInodes(w.mds().inodes().removeAll(w.some()));
     var inodes = names(w).flatMap(w.tree()::childrenOf);
     assertEquals(

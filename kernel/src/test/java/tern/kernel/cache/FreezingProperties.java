@@ -42,7 +42,7 @@ final class FreezingProperties {
   }
 
   @Property
-  void aTreeWithoutPinsFreezesAtOnceAndOnlyItself(@ForAll World w) {
+  void aSubtreeWithoutPinsFreezesAtOnceAndNothingElseDoes(@ForAll World w) {
     assumeMine(w);
     var m = freezeTree(w.begin(), w.d()).mds();
     assertTrue(isFrozenRoot(m, w.d()));
@@ -51,20 +51,20 @@ final class FreezingProperties {
   }
 
   @Property
-  void aThawUndoesAFreeze(@ForAll World w) {
+  void anUnfreezeUndoesAFreeze(@ForAll World w) {
     assumeMine(w);
     assertEquals(w.begin(), thawed(w, freezeTree(w.begin(), w.d())));
   }
 
   @Property
-  void aThawUndoesAFreezeThatIsNotComplete(@ForAll World w) {
+  void anUnfreezeUndoesAnIncompleteFreeze(@ForAll World w) {
     assumeMine(w);
     var pinned = authPinOn(w.begin(), w.d());
     assertEquals(pinned, thawed(w, freezeTree(pinned, w.d())));
   }
 
   @Property
-  void aTreeIsFrozenWithItsLastPinAndNotBefore(@ForAll World w) {
+  void aSubtreeIsFrozenExactlyWhenItsLastPinIsDropped(@ForAll World w) {
     assumeMine(w);
     var pins = w.some().intersect(region(w.tree(), w.mds(), w.d()));
     Assume.that(!pins.isEmpty());

@@ -27,7 +27,7 @@ final class FreezingTest {
   }
 
   @Test
-  void aTreeIsFrozenOnce() {
+  void freezingASubtreeTwiceAborts() {
     var t = Freezing.freezeTree(begin("nested"), A);
     assertEquals(Assertion.FreezeTreeTwice, Freezing.freezeTree(t, A).died());
   }
@@ -44,13 +44,13 @@ final class FreezingTest {
   }
 
   @Test
-  void aSharedTreeDoesNotFreeze() {
+  void freezingASubtreeWithAnAmbiguousAuthorityAborts() {
     var t = Authority.adjustSubtreeAuth(begin("nested"), A, new DirAuth(R0, R1));
     assertEquals(Assertion.FreezeTreeAmbiguous, Freezing.freezeTree(t, A).died());
   }
 
   @Test
-  void aFrozenTreeThatTwoRanksAnswerForDoesNotThaw() {
+  void unfreezingASubtreeWithAnAmbiguousAuthorityAborts() {
     var t =
         Authority.adjustSubtreeAuth(
             Freezing.freezeTree(begin("nested"), A), A, new DirAuth(R0, R1));
@@ -58,7 +58,7 @@ final class FreezingTest {
   }
 
   @Test
-  void aReplicaOfATreeInAnotherFreezeIsNotFrozen() {
+  void freezingAReplicaThatContainsAnotherFreezeAborts() {
     var t = begin("nested").with(m -> m.withDirfrag(B, f -> f.withFreeze(B, false)));
     assertEquals(Assertion.FreezeReplicaTreeBusy, Freezing.freezeReplicaTree(t, A).died());
   }

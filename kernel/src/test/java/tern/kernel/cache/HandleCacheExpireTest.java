@@ -68,7 +68,7 @@ final class HandleCacheExpireTest {
   }
 
   @Test
-  void theContainerMayBeTheSubtreeThatItIsIn() {
+  void anExpireMayNameTheEnclosingSubtreeAsItsContainer() {
     assertStruck(Fixture.of("bystander").mail(R2, R0, gone(ROOT, 1)));
   }
 
@@ -79,31 +79,31 @@ final class HandleCacheExpireTest {
   }
 
   @Test
-  void untilTheSenderIsWarnedItIsStruckAtOnce() {
+  void anExpireIsAppliedAtOnceUntilItsSenderIsWarned() {
     TreeSet<Rank> none = TreeSet.empty();
     assertStruck(exporting(new Export.Prepping(R1, 1, TreeSet.empty(), none, none)));
     assertStruck(exporting(warning(TreeSet.of(R2))));
   }
 
   @Test
-  void onceTheSenderIsWarnedTheExpireIsPutAside() {
+  void anExpireIsDelayedOnceItsSenderIsWarned() {
     assertPutAside(exporting(warning(TreeSet.of(Rank.NONE))));
   }
 
   @Test
-  void whileTheTreeIsOnItsWayTheExpireIsPutAside() {
+  void anExpireIsDelayedWhileTheExportIsSentOrLogged() {
     TreeSet<Dir> pins = TreeSet.empty();
     assertPutAside(exporting(new Export.Exporting(R1, 1, pins, TreeSet.of(R2))));
     assertPutAside(exporting(new Export.LoggingFinish(R1, 1, pins, TreeSet.of(R2))));
   }
 
   @Test
-  void untilTheSenderHasHeardTheNewsTheExpireIsPutAside() {
+  void anExpireIsDelayedUntilItsSenderAcksTheNewOwner() {
     assertPutAside(exporting(notifying(TreeSet.of(R2))));
   }
 
   @Test
-  void anImporterPutsTheExpireAsideUntilTheTreeHasCome() {
+  void anImporterDelaysAnExpireUntilTheSubtreeArrives() {
     assertPutAside(
         expired(1)
             .with(
@@ -131,7 +131,7 @@ final class HandleCacheExpireTest {
   }
 
   @Test
-  void anExpireThatIsPutAsideForATreeThatIsNotFrozenKillsTheAuthority() {
+  void delayingAnExpireForASubtreeThatIsNotFrozenAborts() {
     var scene =
         exporting(notifying(TreeSet.of(R2)))
             .with(R0, m -> m.withDirfrag(A, f -> f.withFreeze(A, false)));
@@ -139,12 +139,12 @@ final class HandleCacheExpireTest {
   }
 
   @Test
-  void anExpireOfAReplicaOfAnothersTreeKillsARank() {
+  void anExpireSentToAReplicaHolderAbortsIt() {
     assertEquals(died(Assertion.HandleCacheExpireFrozen), misled().step(EXPIRE));
   }
 
   @Test
-  void unlessSuchAnExpireIsIgnored() {
+  void withIgnoreExpireOfReplicaAReplicaHolderIgnoresAnExpire() {
     var scene = misled(Repair.IgnoreExpireOfReplica);
     assertEquals(scene.at(R0), scene.then(EXPIRE).at(R0));
   }
@@ -162,7 +162,7 @@ final class HandleCacheExpireTest {
   }
 
   @Test
-  void aContainerThatIsNotHereKillsTheAuthorityUnlessSuchAnExpireIsIgnored() {
+  void anExpireWithAnUncachedContainerAbortsUnlessRepaired() {
     UnaryOperator<Mds> without = m -> m.withCache(m.cache().remove(A));
     assertEquals(
         died(Assertion.HandleCacheExpireContainer), expired(1).with(R0, without).step(EXPIRE));
@@ -171,7 +171,7 @@ final class HandleCacheExpireTest {
   }
 
   @Test
-  void aDirfragThatIsNotTheReceiversKillsIt() {
+  void anExpireOfADirfragThatTheReceiverDoesNotOwnAborts() {
     var scene =
         Fixture.of("bystander")
             .mail(R2, R0, gone(ROOT, 1))
@@ -180,7 +180,7 @@ final class HandleCacheExpireTest {
   }
 
   @Test
-  void aSenderWithoutAReplicaKillsTheAuthorityUnlessSuchAnExpireIsIgnored() {
+  void anExpireFromARankWithoutAReplicaAbortsUnlessRepaired() {
     UnaryOperator<Mds> without = m -> m.withDirfrag(A, f -> f.withReplicas(TreeMap.empty()));
     assertEquals(
         died(Assertion.HandleCacheExpireReplica), expired(1).with(R0, without).step(EXPIRE));

@@ -89,7 +89,7 @@ final class HandleDiscoverReplyTest {
   }
 
   @Test
-  void aDirfragThatIsHereGetsTheNewNonceButIfItIsTheAskersOwn() {
+  void aCachedDirfragGetsTheNewNonceUnlessTheAskerOwnsIt() {
     var here = waiting("nested", On.Map, ROOT).mail(R0, R1, dirfrag(A, 3));
     assertEquals(taken(here.at(R1).withDirfrag(A, f -> f.withNonce(3))), here.step(REPLY));
     var mine = here.with(R1, m -> m.withDirfrag(A, f -> f.withAuth(true, TreeMap.empty(), 0)));
@@ -97,7 +97,7 @@ final class HandleDiscoverReplyTest {
   }
 
   @Test
-  void aPathComesFromTheTopDown() {
+  void aReplyCachesThePathFromTheTopDown() {
     var found =
         new Message.MDiscoverReply(
             0, 1, 1, ROOT, false, B, TreeMap.of(A, 1), TreeSet.of(A, B), Rank.UNKNOWN, false);
@@ -137,7 +137,7 @@ final class HandleDiscoverReplyTest {
   }
 
   @Test
-  void aDirfragThatHasComeMeanwhileIsNotAskedFor() {
+  void aHintIsNotFollowedIfTheDirfragHasArrivedMeanwhile() {
     var scene = waiting("bound", On.Dir, A).mail(R0, R1, hint(A, true, Dir.NONE, R2, false));
     assertEquals(taken(queued(scene.at(R1))), scene.step(REPLY));
   }
@@ -157,7 +157,7 @@ final class HandleDiscoverReplyTest {
   }
 
   @Test
-  void aPathIsAskedForWhereTheAskerBelievesItsOwnerToBe() {
+  void aPathIsRequestedFromTheAuthorityThatTheAskerKnows() {
     var scene = waitingForPath(hint(A, false, B, R1, false));
     assertEquals(
         taken(asking(scene.at(R1), R0, A, false, B), send(R0, ask(A, false, B))),
@@ -171,7 +171,7 @@ final class HandleDiscoverReplyTest {
   }
 
   @Test
-  void whileTwoRanksAnswerForTheDirfragThePathWaitsForOne() {
+  void aPathRequestWaitsWhileTheAuthorityIsAmbiguous() {
     var scene =
         waitingForPath(hint(A, false, B, R1, false))
             .with(R1, m -> m.withDirfrag(A, f -> f.withDirAuth(new DirAuth(R0, R1))));
@@ -187,7 +187,7 @@ final class HandleDiscoverReplyTest {
   }
 
   @Test
-  void anAnswerAboutAnInodeThatIsNotHereKillsTheAsker() {
+  void aReplyAboutAnUncachedInodeAbortsTheAsker() {
     var scene = Fixture.of("one").mail(R0, R1, dirfrag(A, 1));
     assertEquals(died(Assertion.HandleDiscoverReplyInode), scene.step(REPLY));
   }
@@ -201,7 +201,7 @@ final class HandleDiscoverReplyTest {
   }
 
   @Test
-  void inodesInADirfragThatIsNotHereKillTheAsker() {
+  void aReplyWithInodesInAnUncachedDirfragAbortsTheAsker() {
     var found =
         new Message.MDiscoverReply(
             0, 1, 1, B, false, C, NO_DIRS, TreeSet.of(C), Rank.UNKNOWN, false);

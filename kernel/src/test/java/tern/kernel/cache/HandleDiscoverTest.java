@@ -78,7 +78,7 @@ final class HandleDiscoverTest {
   }
 
   @Test
-  void theAnswerEndsWhereTheTreeIsFrozen() {
+  void theReplyEndsAtAFrozenSubtree() {
     var scene =
         asked("nested", ROOT, false, B).with(R0, m -> m.withDirfrag(A, f -> f.withFreeze(A, true)));
     var found =
@@ -88,7 +88,7 @@ final class HandleDiscoverTest {
   }
 
   @Test
-  void aTreeThatFreezesIsStillReplicated() {
+  void aSubtreeThatFreezesIsStillReplicated() {
     var scene =
         asked("one", A, true, Dir.NONE)
             .with(R0, m -> m.withDirfrag(A, f -> f.withFreeze(A, false)));
@@ -96,7 +96,7 @@ final class HandleDiscoverTest {
   }
 
   @Test
-  void theAskerWaitsForTheThawOfAFrozenBase() {
+  void aDiscoverOfAFrozenBaseWaitsForTheUnfreeze() {
     var message = new Message.MDiscover(1, 1, 1, B, true, Dir.NONE);
     var scene =
         Fixture.of("nested")
@@ -134,7 +134,7 @@ final class HandleDiscoverTest {
   }
 
   @Test
-  void aDirfragForWhichTwoRanksAnswerKillsTheAuthority() {
+  void aDiscoverOfADirfragWithAnAmbiguousAuthorityAborts() {
     var scene =
         asked("one", A, true, Dir.NONE)
             .with(R0, m -> m.withDirfrag(A, f -> f.withDirAuth(new DirAuth(R0, R1))));
@@ -142,7 +142,7 @@ final class HandleDiscoverTest {
   }
 
   @Test
-  void aRankThatRecoversListensOnceItRejoinsAndAnswersWhenItServes() {
+  void aDiscoverIsIgnoredBeforeRejoinAndThenWaitsUntilTheRankIsActive() {
     for (var state : Vector.of(State.REPLAY, State.RESOLVE)) {
       var deaf =
           asked("one", A, true, Dir.NONE).with(R0, m -> m.withMap(m.map().withState(R0, state)));

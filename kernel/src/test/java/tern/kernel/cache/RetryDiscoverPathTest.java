@@ -37,7 +37,7 @@ final class RetryDiscoverPathTest {
   }
 
   @Test
-  void theOnlyAuthorityIsAsked() {
+  void aRetryAsksTheSoleAuthority() {
     assertEquals(
         taken(
             asking(drained(single()), R0, ROOT, false, A),
@@ -46,7 +46,7 @@ final class RetryDiscoverPathTest {
   }
 
   @Test
-  void whileTwoRanksAnswerItWaitsAgain() {
+  void aRetryWaitsAgainWhileTheAuthorityIsAmbiguous() {
     var scene =
         single().with(R1, m -> m.withDirfrag(ROOT, f -> f.withDirAuth(new DirAuth(R0, R1))));
     var waiter = new Waiter(On.SingleAuth, TreeSet.of(ROOT), CONTEXT);
@@ -62,7 +62,7 @@ final class RetryDiscoverPathTest {
   }
 
   @Test
-  void reefAsksItselfAndAbortsUnlessItIsRepaired() {
+  void reefAsksItselfAndAbortsUnlessRepaired() {
     assertEquals(died(Assertion.HandleDiscoverSelf), retryAtReefOwner(Fixture.of("one")));
     var repaired = Fixture.of("one", Repair.SkipOwnDiscover);
     assertEquals(taken(repaired.at(R0)), retryAtReefOwner(repaired));

@@ -28,7 +28,7 @@ final class RetryDiscoverTest {
   }
 
   @Test
-  void theRequestThatWaitedForTheThawIsAnswered() {
+  void aDiscoverThatWaitedForTheUnfreezeIsAnswered() {
     var found =
         new Message.MDiscoverReply(
             0, 1, 1, A, true, Dir.NONE, TreeMap.of(A, 1), TreeSet.empty(), Rank.UNKNOWN, false);
@@ -43,13 +43,13 @@ final class RetryDiscoverTest {
   }
 
   @Test
-  void anAskerThatIsGoneGetsNoAnswer() {
+  void aStoppedAskerGetsNoReply() {
     var gone = thawed().with(R0, m -> m.withMap(m.map().withState(R1, State.STOPPED)));
     assertEquals(taken(gone.at(R0).withContexts(Vector.empty())), gone.step(RETRY));
   }
 
   @Test
-  void anAskerThatIsAnotherInstanceNowGetsNoAnswer() {
+  void aRestartedAskerGetsNoReply() {
     var gone = thawed().with(R0, m -> m.withMap(m.map().withInstance(R1, State.RESOLVE)));
     assertEquals(taken(gone.at(R0).withContexts(Vector.empty())), gone.step(RETRY));
   }

@@ -42,7 +42,7 @@ final class SnapshotsTest {
   }
 
   @Test
-  void onlyTheOwnerOfTheInodeSendsItAndNotWhileThatIsFrozen() {
+  void onlyTheOwnerOfAnUnfrozenInodeAnnouncesASnapshot() {
     var guard = disabled("HasInodeAuthBit(m, d)");
     assertEquals(guard, start().step(new Event.SendSnapUpdate(R1, A)));
     assertEquals(guard, start().step(new Event.SendSnapUpdate(R0, ROOT)));
@@ -60,7 +60,7 @@ final class SnapshotsTest {
   }
 
   @Test
-  void handleSnapUpdateAbortsTheOwnerAlone() {
+  void handleSnapUpdateAbortsOnlyTheOwnerOfTheInodeUnlessRepaired() {
     var sent = start().then(SEND);
     assertEquals(taken(sent.at(R2)), sent.step(new Event.HandleSnapUpdate(R2, R1)));
     var late = new Event.HandleSnapUpdate(R1, R0);

@@ -54,7 +54,7 @@ final class CapOrderProperties {
   }
 
   @Property
-  void eitherOrderEndsTheSame(
+  void capExportAndCapImportCommute(
       @ForAll @IntRange(min = 1, max = 9) int oldId,
       @ForAll @IntRange(min = 1, max = 9) int newId,
       @ForAll @IntRange(min = 1, max = 9) int oldSeq,
@@ -65,7 +65,7 @@ final class CapOrderProperties {
   }
 
   @Property
-  void eitherOrderEndsTheSameIfTheNewRankHadIssuedTheCapBefore(
+  void capExportAndCapImportCommuteIfTheImporterHadIssuedTheCapBefore(
       @ForAll @IntRange(min = 1, max = 9) int oldId,
       @ForAll @IntRange(min = 1, max = 9) int newId,
       @ForAll @IntRange(min = 1, max = 9) int sent,

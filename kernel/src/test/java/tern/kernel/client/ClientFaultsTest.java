@@ -33,7 +33,7 @@ final class ClientFaultsTest {
   }
 
   @Test
-  void clientGoneLosesAllThatIsUnderWayToItAndFromIt() {
+  void clientGoneLosesTheMessagesToAndFromTheClient() {
     var scene = flushing().says(C1, R1, new Call.RequestOpen()).then(new Event.ClientGone(C1));
     assertEquals(ClientState.GONE, scene.at(C1));
     assertTrue(scene.line(C1, R0).isSilent());
@@ -42,7 +42,7 @@ final class ClientFaultsTest {
   }
 
   @Test
-  void clientGoneHappensOnceToEach() {
+  void clientGoneHappensOncePerClient() {
     var gone = new Event.ClientGone(C1);
     assertEquals("clients[c].gone", guard(flushing().then(gone), gone));
   }
@@ -69,7 +69,7 @@ final class ClientFaultsTest {
   }
 
   @Test
-  void resetSessionLosesNothingElse() {
+  void resetSessionLosesOnlyFlushMessages() {
     var guard = "Head(calls[c][r].down).type \\in types";
     var reset = new Event.ResetSession(C1, R0);
     assertEquals(guard, guard(Fixture.of("client"), reset));
@@ -77,7 +77,7 @@ final class ClientFaultsTest {
   }
 
   @Test
-  void aFlushThatIsLostIsWaitedForForEverUnlessItIsAskedForAgain() {
+  void aLostFlushBlocksTheExportForeverWithoutResendFlush() {
     var reset = new Event.ResetSession(C1, R0);
     assertTrue(flushing().then(reset).rest().at(R0).exports().containsKey(A));
     var resent = flushing(Repair.ResendFlush).then(reset).rest();

@@ -63,21 +63,21 @@ final class ClientHandleCapsTest {
   }
 
   @Test
-  void aCapThatHasGoneIsProvisionalAtTheOtherRankAndCounts() {
+  void aCapExportCreatesAProvisionalCapAtTheImporter() {
     var provisional = MIGRATED.put(A, R1, new Held(5, 0, 1));
     assertEquals(taken(provisional), hears(BOTH, R0, EXPORT));
     assertEquals(taken(MIGRATED), hears(provisional, R1, IMPORT));
   }
 
   @Test
-  void aClientWithoutASessionThereAsksForOne() {
+  void aClientWithoutASessionAtTheImporterAsksForOne() {
     var provisional = MIGRATED.put(A, R1, new Held(5, 0, 1)).with(R1, Standing.OPENING);
     assertEquals(
         taken(provisional, new Reaction.Say(R1, new Call.RequestOpen())), hears(START, R0, EXPORT));
   }
 
   @Test
-  void aRankThatIsDownHasNoAddressForASession() {
+  void openingASessionAtARankThatIsDownAbortsTheClientUnlessRepaired() {
     var event = new Event.ClientHandleCaps(C1, R0);
     var down = TreeSet.of(R1);
     var died = START.with(R1, Standing.NO_ADDRESS);
@@ -97,7 +97,7 @@ final class ClientHandleCapsTest {
   }
 
   @Test
-  void aCapOfAnotherNumberIsNotMeant() {
+  void aMessageWithAnotherCapIdLeavesTheCapAlone() {
     var other = new Call.CapExport(A, 2, 0, EXPORT.peer());
     assertEquals(taken(BOTH), hears(BOTH, R0, other));
     var imported = new Call.CapImport(A, 5, 1, 1, new Cap.Peer(2, 1, 0, R0, 0));
@@ -106,13 +106,13 @@ final class ClientHandleCapsTest {
   }
 
   @Test
-  void aCapFromThereThatIsNewerThanTheExportStays() {
+  void aCapExportLeavesANewerCapAtTheImporterUnchanged() {
     var newer = BOTH.put(A, R1, new Held(5, 3, 1)).withAuthCap(A, R1);
     assertEquals(taken(newer.remove(A, R0)), hears(newer, R0, EXPORT));
   }
 
   @Test
-  void aCapFromThereThatIsOlderWaitsForTheWordOfItsRank() {
+  void aCapExportUpdatesAnOlderCapAtTheImporterOnlyProvisionally() {
     var older = BOTH.put(A, R1, new Held(5, 0, 0));
     var export = new Call.CapExport(A, 1, 2, new Cap.Peer(5, 2, 3, R1, 1));
     assertEquals(
@@ -121,14 +121,14 @@ final class ClientHandleCapsTest {
   }
 
   @Test
-  void anImportThatIsLateTakesNothingBack() {
+  void aLateCapImportLeavesANewerCapUnchanged() {
     var newer = BOTH.put(A, R1, new Held(5, 3, 2)).withAuthCap(A, R1);
     assertEquals(new Held(5, 3, 2), after(newer, R1, IMPORT).cap(A, R1));
     assertEquals(R1, after(newer, R1, IMPORT).authCap().get(A).get());
   }
 
   @Test
-  void aLateImportGoesByTheCountOfTheCapThatTheClientHas() {
+  void aLateCapImportUsesTheMigrationCountOfTheHeldCap() {
     var newer = BOTH.put(A, R0, new Held(2, 1, 1)).put(A, R1, new Held(5, 3, 2));
     assertEquals(R1, after(newer, R1, IMPORT).authCap().get(A).get());
   }
@@ -143,7 +143,7 @@ final class ClientHandleCapsTest {
   }
 
   @Test
-  void aCapThatHasMigratedLessDoesNotCount() {
+  void aCapWithALowerMigrationCountDoesNotBecomeTheAuthCap() {
     var often = BOTH.put(A, R0, new Held(2, 1, 4));
     assertEquals(R0, after(often, R1, IMPORT).authCap().get(A).get());
   }
@@ -159,13 +159,13 @@ final class ClientHandleCapsTest {
   }
 
   @Test
-  void aCapThatTheOtherRankDoesNotHaveIsGone() {
+  void aCapExportWithoutAPeerRemovesTheCap() {
     var dropped = new Call.CapExport(A, 1, 0, new Cap.Peer(0, 0, 0, Rank.NONE, 2));
     assertEquals(taken(BOTH.remove(A, R0)), hears(BOTH, R0, dropped));
   }
 
   @Test
-  void aCapAtAnInstanceThatIsGoneIsTakenUnlessThatIsRepaired() {
+  void aCapExportToAFormerIncarnationIsAppliedUnlessRepaired() {
     var again = BOTH.withIncarnation(R1, 2);
     var repaired = Fixture.of("client", Repair.MatchCapExport).model().rules();
     var event = new Event.ClientHandleCaps(C1, R0);
@@ -178,7 +178,7 @@ final class ClientHandleCapsTest {
   }
 
   @Test
-  void aCapFromTheNewInstanceCountsWhenTheOtherIsGivenUp() {
+  void withMatchCapExportTheCapOfTheNewIncarnationBecomesTheAuthCap() {
     var two = BOTH.withIncarnation(R1, 2).put(A, R1, new ClientState.Held(5, 1, 0));
     var repaired = Fixture.of("client", Repair.MatchCapExport).model().rules();
     assertEquals(
@@ -191,7 +191,7 @@ final class ClientHandleCapsTest {
       new Call.CapImport(A, 5, 1, 1, new Cap.Peer(1, 1, 0, R0, 1), true);
 
   @Test
-  void withTheRepairACapExportWaitsForThePeersNewInstance() {
+  void withTheRepairACapExportWaitsForThePeersNewIncarnation() {
     var rules = Fixture.of("client", Repair.AwaitInstance).model().rules();
     var event = new Event.ClientHandleCaps(C1, R0);
     var newer = new Call.CapExport(A, 1, 0, new Cap.Peer(4, 1, 1, R1, 2));
@@ -203,7 +203,7 @@ final class ClientHandleCapsTest {
   }
 
   @Test
-  void aCapThatAReplicaHadIsGivenBackThere() {
+  void aCapImportReleasesTheCapAtTheReplicaHolder() {
     assertEquals(
         taken(MIGRATED, new Reaction.Say(R0, new Call.CapRelease(A, 1, 1))),
         hears(BOTH, R1, RELEASE));
@@ -215,7 +215,7 @@ final class ClientHandleCapsTest {
   }
 
   @Test
-  void aCapOfALaterInstanceIsGivenBackUnlessThatIsRepaired() {
+  void aCapOfALaterIncarnationIsReleasedUnlessRepaired() {
     var again = BOTH.withIncarnation(R0, 2);
     var repaired = Fixture.of("client", Repair.MatchCapImport).model().rules();
     var event = new Event.ClientHandleCaps(C1, R1);

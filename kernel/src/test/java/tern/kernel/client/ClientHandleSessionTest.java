@@ -30,18 +30,18 @@ final class ClientHandleSessionTest {
   }
 
   @Test
-  void aSessionThatItHasAskedForIsOpen() {
+  void aRequestedSessionOpens() {
     var asked = START.with(R1, Standing.OPENING);
     assertEquals(taken(asked.with(R1, Standing.OPEN)), hears(asked, R1, new Call.SessionOpen()));
   }
 
   @Test
-  void aSessionThatClosesTakesItsCapsWithIt() {
+  void closingASessionRemovesItsCaps() {
     assertEquals(taken(ClientState.NEW), hears(START, R0, new Call.SessionClose()));
   }
 
   @Test
-  void capsFromElsewhereStay() {
+  void closingASessionKeepsTheCapsOfOtherRanks() {
     var both = START.with(R1, Standing.OPEN).put(A, R1, new ClientState.Held(4, 1, 1));
     var left = both.closed(R1);
     assertEquals(taken(left), hears(both, R1, new Call.SessionClose()));

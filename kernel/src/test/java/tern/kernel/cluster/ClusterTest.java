@@ -102,7 +102,7 @@ final class ClusterTest {
   }
 
   @Test
-  void mapsBeforeTheOneThatIsSeenAreSkipped() {
+  void handlingAMapSkipsTheEarlierOnes() {
     var cluster =
         after(
             model("one"),
@@ -115,7 +115,7 @@ final class ClusterTest {
   }
 
   @Test
-  void theHighestRankStopsFirstAndNeverTheRoots() {
+  void theHighestRankStopsFirstAndRank0Never() {
     var model = model("bystander");
     var start = Cluster.initial(model);
     assertDisabled("r # RootRank", model, start, new Event.PublishStopping(ZERO));
@@ -124,7 +124,7 @@ final class ClusterTest {
   }
 
   @Test
-  void nothingHappensOnceARankHasReachedAnAssertion() {
+  void noEventIsEnabledAfterAFailedAssertion() {
     var model = model("one");
     var start = Cluster.initial(model);
     var dead = start.mds().get(ONE).get().withAssertion(Assertion.Audit);
@@ -142,7 +142,7 @@ final class ClusterTest {
   }
 
   @Test
-  void aRankThatDiesKeepsTheValueThatItHadAndTheMessageIsGone() {
+  void anAbortKeepsTheRanksStateAndConsumesTheMessage() {
     var model = model("one");
     var cancelled =
         after(
@@ -166,7 +166,7 @@ final class ClusterTest {
   }
 
   @Test
-  void everyEnabledEventIsAmongTheEventsThatAreTried() {
+  void everyEnabledEventIsACandidate() {
     var model = model("bystander");
     var start = Cluster.initial(model);
     var ranks = model.shape().allRanks();

@@ -59,7 +59,7 @@ final class MonitorTest {
   }
 
   @Test
-  void publishStoppedLetsARankGoThatHasAsked() {
+  void publishStoppedStopsARankThatHasAsked() {
     var asked = in(State.STOPPING, R1).ask(R1, State.STOPPED);
     assertEquals(
         published(asked.map().withState(R1, State.STOPPED).nextEpoch()),
@@ -67,7 +67,7 @@ final class MonitorTest {
   }
 
   @Test
-  void publishStoppedAlsoLetsARankGoThatRecoversWithNothingLeft() {
+  void publishStoppedAlsoStopsARejoiningRankThatHasAsked() {
     var asked = in(State.REJOIN, R1).ask(R1, State.STOPPED);
     assertEquals(
         published(asked.map().withState(R1, State.STOPPED).nextEpoch()),
@@ -97,7 +97,7 @@ final class MonitorTest {
   }
 
   @Test
-  void publishReplayWaitsForTheFailureAndForTheEndOfTheInstance() {
+  void publishReplayWaitsForTheFailureAndForTheEndOfTheIncarnation() {
     assertEquals(
         disabled("monitor.map.state[r] = \"failed\""),
         step(START, new Event.PublishReplay(R1), Instance.HALTED));
@@ -106,7 +106,7 @@ final class MonitorTest {
   }
 
   @Test
-  void publishWantedGivesARankTheStateAfterItsOwn() {
+  void publishWantedGrantsTheNextState() {
     for (var step :
         Vector.of(
             Vector.of(State.REPLAY, State.RESOLVE),
@@ -122,7 +122,7 @@ final class MonitorTest {
   }
 
   @Test
-  void publishWantedGivesNothingElse() {
+  void publishWantedRefusesAnyOtherState() {
     for (var monitor :
         Vector.of(
             in(State.REPLAY, R1),
@@ -196,7 +196,7 @@ final class MonitorTest {
   }
 
   @Test
-  void publishFailedTellsEverybodyButTheRankThatIsSaidToHaveFailed() {
+  void publishFailedSendsTheMapToAllButTheFailedRank() {
     var asked = in(State.STOPPING, R1).ask(R1, State.STOPPED);
     var map = asked.map().withState(R1, State.FAILED).nextEpoch();
     assertEquals(
@@ -205,14 +205,14 @@ final class MonitorTest {
   }
 
   @Test
-  void publishFailedIsNotSaidOfARankThatIsNotUp() {
+  void publishFailedIsDisabledForARankThatIsDown() {
     for (var gone : Vector.of(State.STOPPED, State.FAILED)) {
       assertEquals(disabled("Member(r)"), step(in(gone, R1), new Event.PublishFailed(R1)));
     }
   }
 
   @Test
-  void publishFailedIsNotSaidOfAnInstanceThatHasNotBegun() {
+  void publishFailedIsDisabledForAnIncarnationThatHasNotBooted() {
     assertEquals(
         disabled("~Unbooted(r)"),
         step(in(State.REPLAY, R1), new Event.PublishFailed(R1), Instance.UNBOOTED));
@@ -239,7 +239,7 @@ final class MonitorTest {
   }
 
   @Test
-  void aRankThatStartsServesWhenItAsks() {
+  void aStartingRankBecomesActiveWhenItAsks() {
     var starting = in(State.STARTING, R1).ask(R1, State.ACTIVE);
     assertEquals(
         published(starting.map().withState(R1, State.ACTIVE).nextEpoch()),
@@ -247,7 +247,7 @@ final class MonitorTest {
   }
 
   @Test
-  void alsoWhileAnotherRecoversUnlessThatIsRepaired() {
+  void aStartingRankBecomesActiveDuringAnotherRanksRecoveryUnlessRepaired() {
     var starting =
         new Monitor(in(State.STARTING, R1).map().withState(R0, State.REPLAY), NONE)
             .ask(R1, State.ACTIVE);
@@ -295,7 +295,7 @@ final class MonitorTest {
   }
 
   @Test
-  void aMapGoesToEveryRankThatWasUpAlsoToTheOneThatItStops() {
+  void aMapGoesToEveryRankThatWasUpIncludingTheOneThatItStops() {
     var scene =
         Fixture.of("one").then(new Event.PublishStopping(R1), new Event.HandleMdsMap(R1, 1));
     var asked =

@@ -70,19 +70,19 @@ final class ShapeTest {
   }
 
   @Test
-  void aDirectoryInItselfIsRefused() {
+  void aCycleOfDirectoriesIsRefused() {
     refusedTree("/a is inside itself: its parents form a cycle", TREE.put(A, B));
     refusedTree("/a is inside itself: its parents form a cycle", TREE.put(A, A));
   }
 
   @Test
-  void thereIsARank() {
+  void aShapeWithoutRanksIsRefused() {
     refused("the number of ranks must be at least 1, not 0", _ -> shape(0, TREE, OWNER));
     refused("the number of ranks must be at least 1, not -1", _ -> shape(-1, TREE, OWNER));
   }
 
   @Test
-  void anOwnerIsARank() {
+  void aMissingOrUnknownOwnerIsRefused() {
     refused("/ has no owner", _ -> shape(2, TREE, TreeMap.empty()));
     refused(
         "rank 7 is the owner of /a, but the ranks are 0 to 1",
@@ -96,7 +96,7 @@ final class ShapeTest {
   }
 
   @Test
-  void replicasAreOfSomethingAndAtARank() {
+  void aReplicaOfAnUnknownDirectoryOrAtAnUnknownRankIsRefused() {
     refused(
         "rank 7 is given replicas, but the ranks are 0 to 1",
         shape -> shape.withHolds(TreeMap.of(R7, TreeSet.of(A))));
@@ -106,7 +106,7 @@ final class ShapeTest {
   }
 
   @Test
-  void anExportGoesFromARankToAnother() {
+  void anExportNeedsAKnownDirectoryAndTwoDifferentKnownRanks() {
     refused("/x is to be exported, but there is no such directory", wishing(wish(R0, NOWHERE, R1)));
     refused(
         "rank 7 is the source of an export of /a, but the ranks are 0 to 1",
@@ -162,7 +162,7 @@ final class ShapeTest {
   }
 
   @Test
-  void sizesAreNotBelowZero() {
+  void negativeSizesAreRefused() {
     TreeMap<Dir, Integer> sizes = TREE.mapValues(_ -> 0);
     TreeSet<Integer> others = TreeSet.of(0);
     refused(

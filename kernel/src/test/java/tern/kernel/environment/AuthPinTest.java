@@ -47,7 +47,7 @@ final class AuthPinTest {
   }
 
   @Test
-  void aRequestWaitsForABegunQueueToEnd() {
+  void noPinIsTakenWhileQueuedContextsRun() {
     var scene = Fixture.of("one").with(R0, m -> m.withDraining(true));
     assertEquals(disabled("~mds[r].draining"), scene.step(PIN));
   }

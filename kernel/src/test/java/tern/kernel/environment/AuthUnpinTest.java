@@ -47,12 +47,12 @@ final class AuthUnpinTest {
   }
 
   @Test
-  void withoutARequestNothingEnds() {
+  void authUnpinIsDisabledWithoutARequest() {
     assertEquals(disabled("d \\in mds[r].clientPins"), Fixture.of("one").step(UNPIN));
   }
 
   @Test
-  void aPinThatIsGoneAlreadyKillsTheRank() {
+  void droppingAMissingPinAbortsTheRank() {
     var scene = Fixture.of("one").with(R0, m -> m.withClientPins(TreeSet.of(A)));
     assertEquals(died(Assertion.AuthUnpinUnpinned), scene.step(UNPIN));
   }

@@ -29,7 +29,7 @@ final class ClearExportQueueTest {
   }
 
   @Test
-  void theRestOfASplitTreeDoesNotFollowThen() {
+  void clearingTheQueueDropsTheRestOfASplitExport() {
     var rest = Fixture.of("split").then(nicely("/a")).rest().at(R0);
     assertTrue(!rest.dirfrag(A).auth(), "without it, it does");
     var cleared = Fixture.of("split").then(nicely("/a"), CLEAR).rest().at(R0);

@@ -25,7 +25,7 @@ final class DirCommittedTest {
   }
 
   @Test
-  void anExportThatWaitsForItGoesOn() {
+  void anExportThatWaitsForTheCommitIsDispatchedAgain() {
     var scene =
         Fixture.of("oneWaits")
             .then(

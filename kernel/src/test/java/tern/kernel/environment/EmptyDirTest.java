@@ -30,7 +30,7 @@ final class EmptyDirTest {
   }
 
   @Test
-  void aDirectoryWithOthersInItIsNotEmpty() {
+  void aDirectoryWithSubdirectoriesIsNotEmptied() {
     assertEquals(disabled("\\A x \\in Dirs : Parent[x] # d"), Fixture.of("nested").step(EMPTY));
   }
 

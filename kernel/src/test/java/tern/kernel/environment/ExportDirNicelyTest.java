@@ -43,7 +43,7 @@ final class ExportDirNicelyTest {
   }
 
   @Test
-  void whileTheFirstTakesItsLocksASecondBeginsButNoThird() {
+  void aSecondExportBeginsWhileTheFirstIsLockingButNoThird() {
     var scene = Fixture.of("queue").then(new Event.TakeLock(R0, A), nicely(A));
     var second = scene.then(new Event.TakeLock(R0, B), nicely(B));
     assertEquals(2, at(second).exportQueue().locking());
@@ -64,7 +64,7 @@ final class ExportDirNicelyTest {
   }
 
   @Test
-  void theNextBeginsInTheStepInWhichTheOneBeforeItEnds() {
+  void theNextExportBeginsInTheStepThatEndsThePreviousOne() {
     var scene =
         Fixture.of("queue").then(nicely(A), nicely(B)).until(R0, m -> !m.exports().containsKey(A));
     assertEquals(TreeSet.of(B), at(scene).exports().keySet());
@@ -72,7 +72,7 @@ final class ExportDirNicelyTest {
   }
 
   @Test
-  void andInTheStepInWhichItIsCancelled() {
+  void theNextExportBeginsInTheStepThatCancelsThePreviousOne() {
     var scene =
         Fixture.of("queue")
             .then(nicely(A), nicely(B), new Event.RemoteWaiter(R0, A))
@@ -104,7 +104,7 @@ final class ExportDirNicelyTest {
   }
 
   @Test
-  void onlyTheBalancersWishesAreQueued() {
+  void onlyTheExportsThatTheModelListsAreQueued() {
     assertEquals(
         disabled("<<r, d, p>> \\in Tree.exports"),
         Fixture.of("queue").step(new Event.ExportDirNicely(R0, Dir.ROOT, R1)));

@@ -23,7 +23,7 @@ final class ExportDirTest {
   private static final Event.AtRank EXPORT = new Event.ExportDir(R0, A, R1);
 
   @Test
-  void anExportBeginsAndIsLockedAtOnceWhenNothingStandsInItsWay() {
+  void anUnobstructedExportTakesItsLocksAtOnce() {
     var m = Fixture.of("one").then(EXPORT).at(R0);
     assertEquals(new Export.Discovering(R1, 1, TreeSet.of(ROOT), false), m.exportOf(A));
     assertEquals(TreeSet.of(Flag.EXPORTING), m.dirfrag(A).state());
@@ -59,12 +59,12 @@ final class ExportDirTest {
   }
 
   @Test
-  void aTreeIsExportedOnceAtATime() {
+  void aSubtreeHasOneExportAtATime() {
     assertEquals(disabled("MayExport(m, d, p)"), Fixture.of("one").then(EXPORT).step(EXPORT));
   }
 
   @Test
-  void aRankThatStopsTakesNothing() {
+  void noExportGoesToAStoppingRank() {
     var scene =
         Fixture.of("one").then(new Event.PublishStopping(R1), new Event.HandleMdsMap(R0, 1));
     assertEquals(disabled("MayExport(m, d, p)"), scene.step(EXPORT));

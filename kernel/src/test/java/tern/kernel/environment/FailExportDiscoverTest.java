@@ -30,18 +30,18 @@ final class FailExportDiscoverTest {
   }
 
   @Test
-  void anImporterWhosePathLeadsElsewhereAborts() {
+  void aFailedLookUpOfThePathAbortsTheImporter() {
     assertEquals(died(Assertion.HandleExportDiscoverPath), cancelled("awayRenames").step(LOST));
   }
 
   @Test
-  void repairedItTakesTheCancel() {
+  void withAwaitCancelAFailedLookUpEndsTheImport() {
     var scene = cancelled("awayRenames", Repair.AwaitCancel);
     assertEquals(taken(scene.at(R2).withImports(TreeMap.empty())), scene.step(LOST));
   }
 
   @Test
-  void thePathIsLockedUntilTheExporterCancels() {
+  void theLookUpCannotFailBeforeTheExporterCancels() {
     var scene =
         Fixture.of("awayRenames")
             .then(new Event.ExportDir(R1, A, R2), new Event.HandleExportDiscover(R2, R1));
@@ -49,7 +49,7 @@ final class FailExportDiscoverTest {
   }
 
   @Test
-  void theExporterSaysSoAfterItsCancel() {
+  void theLookUpCannotFailIfItAsksTheExporter() {
     var scene =
         cancelled("awayRenames")
             .with(R2, m -> m.withDirfrag(Fixture.ROOT, f -> f.withDirAuth(DirAuth.sole(R1))));

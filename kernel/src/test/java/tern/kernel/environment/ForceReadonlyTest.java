@@ -18,14 +18,14 @@ final class ForceReadonlyTest {
   private static final Event.AtRank EXPORT = new Event.ExportDir(R0, A, R1);
 
   @Test
-  void aRankIsReadOnlyOnce() {
+  void aRankBecomesReadOnlyOnlyOnce() {
     var scene = Fixture.of("one");
     assertEquals(taken(scene.at(R0).withReadonly(true)), scene.step(FORCE));
     assertEquals(disabled("~mds[r].readonly"), scene.then(FORCE).step(FORCE));
   }
 
   @Test
-  void aRankThatRecoversWritesNothingThatCouldBeRefused() {
+  void aRecoveringRankDoesNotBecomeReadOnly() {
     var scene = Fixture.of("one").with(R0, m -> m.withMap(m.map().withState(R0, State.REJOIN)));
     assertEquals(disabled("State(mds[r]) \\in Serving"), scene.step(FORCE));
   }
@@ -45,12 +45,12 @@ final class ForceReadonlyTest {
   }
 
   @Test
-  void aRunningExportContinues() {
+  void aRunningExportContinuesAtAReadOnlyRank() {
     assertTrue(Fixture.of("one").then(EXPORT, FORCE).rest().at(R1).dirfrag(A).auth());
   }
 
   @Test
-  void theNextInstanceIsNotReadOnly() {
+  void theNextIncarnationIsNotReadOnly() {
     var scene = Fixture.of("one").then(FORCE, new Event.Halt(R0));
     assertEquals(false, scene.at(R0).readonly());
   }

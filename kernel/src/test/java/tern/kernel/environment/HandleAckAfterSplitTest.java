@@ -24,7 +24,7 @@ final class HandleAckAfterSplitTest {
       disabled("LocksWithout(mds[r], Head(net[p][r]).dir, p)");
 
   @Test
-  void theEventIsDisabledWithoutRenames() {
+  void handleAckAfterSplitIsDisabledWithoutRenames() {
     var answer = new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, true);
     assertEquals(
         disabled("Tree.settings.renames"), Fixture.of("away").mail(R2, R1, answer).step(SPLIT));
@@ -35,7 +35,7 @@ final class HandleAckAfterSplitTest {
   }
 
   @Test
-  void anAnswerThatFindsItsDirfragSplitKillsTheExporter() {
+  void anAckForASplitDirfragAbortsTheExporter() {
     assertEquals(
         died(Assertion.HandleExportDiscoverAckDir),
         answered(new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, true)).step(SPLIT));
@@ -45,7 +45,7 @@ final class HandleAckAfterSplitTest {
   }
 
   @Test
-  void repairedItIsIgnored() {
+  void withIgnoreAckForMissingDirAnAckForASplitDirfragIsIgnored() {
     var scene =
         answered(new Message.MExportDirPrepAck(1, 1, 1, A, 1, true), Repair.IgnoreAckForMissingDir);
     assertEquals(taken(scene.at(R1)), scene.step(SPLIT));

@@ -35,7 +35,7 @@ final class HandleConfChangeTest {
   }
 
   @Test
-  void theRepairedOneNoticesItAtOnce() {
+  void withResumeAfterResizeARaisedLimitTakesEffectAtOnce() {
     var scene =
         Fixture.of("queue", Repair.ResumeAfterResize).then(nicely(A), nicely(B), limit(2000));
     assertEquals(TreeSet.of(A, B), scene.at(R0).exports().keySet());
@@ -48,12 +48,12 @@ final class HandleConfChangeTest {
   }
 
   @Test
-  void theLimitThatThereIsCannotBeSet() {
+  void settingTheCurrentLimitIsDisabled() {
     assertEquals(disabled("n # mds[r].exportQueue.maxSize"), Fixture.of("queue").step(limit(1500)));
   }
 
   @Test
-  void theLimitOutlivesTheInstance() {
+  void theLimitSurvivesAHalt() {
     var scene = Fixture.of("queue").then(limit(2000), nicely(A), nicely(B), new Event.Halt(R0));
     assertEquals(2000, scene.at(R0).exportQueue().maxSize());
     assertEquals(0, scene.at(R0).exportQueue().exporting());

@@ -25,13 +25,13 @@ final class ReleaseLockTest {
   private static final Dir OTHER = new Dir("/b");
 
   @Test
-  void aLockThatIsLetGoTakesItsPinAlong() {
+  void releasingALockDropsItsPin() {
     var start = Fixture.of("one");
     assertEquals(taken(start.at(R0)), start.then(new Event.TakeLock(R0, A)).step(RELEASE));
   }
 
   @Test
-  void aLockWithoutAPinJustGoes() {
+  void releasingALockWithoutAPinDropsOnlyTheLock() {
     var start = Fixture.of("away");
     assertEquals(
         taken(start.at(R1)),
@@ -47,7 +47,7 @@ final class ReleaseLockTest {
   }
 
   @Test
-  void theOthersWaitOn() {
+  void anExportThatWaitsForAnotherLockKeepsWaiting() {
     var scene =
         Fixture.of("queue")
             .then(new Event.TakeLock(R0, A), new Event.TakeLock(R0, OTHER))
@@ -75,12 +75,12 @@ final class ReleaseLockTest {
   }
 
   @Test
-  void afterAnEvictionTheTreeMoves() {
+  void withEvictUnresponsiveTheExportCompletesDespiteAnUnansweredRevocation() {
     assertEquals(true, revoking(Repair.EvictUnresponsive).at(R1).dirfrag(A).auth());
   }
 
   @Test
-  void withoutALockNothingIsLetGo() {
+  void releaseLockIsDisabledWithoutALock() {
     assertEquals(disabled("d \\in DOMAIN m.locked"), Fixture.of("one").step(RELEASE));
   }
 }

@@ -73,7 +73,7 @@ final class RemotePinsTest {
   }
 
   @Test
-  void aFreezeKeepsItWaitingAndTakesNote() {
+  void aRemotePinRequestWaitsForAFreezeAndIsRecordedAsARemoteWaiter() {
     var m = waiting().at(R1);
     assertTrue(m.exportOf(B) instanceof Export.Freezable e && e.remoteWaiters());
     var message = new Message.MMDSSlaveAuthPin(1, 1, 1, A, B);
@@ -92,7 +92,7 @@ final class RemotePinsTest {
   }
 
   @Test
-  void retrySlaveAuthPinAnswersAfterTheThawUnlessTheAskerIsGone() {
+  void retrySlaveAuthPinAnswersAfterTheUnfreezeUnlessTheAskerHasFailed() {
     var thawed = waiting().then(new Event.FindStaleExportFreeze(R1, B));
     var retry = new Event.RetrySlaveAuthPin(R1);
     assertEquals(
@@ -109,7 +109,7 @@ final class RemotePinsTest {
   }
 
   @Test
-  void aRequestThatWaitsForARankThatIsGoneEnds() {
+  void aRequestThatWaitsForAFailedRankEnds() {
     var scene =
         Fixture.of("crossing")
             .then(AT_0, new Event.PublishFailed(R1), new Event.HandleMdsMap(R0, 1));
@@ -125,7 +125,7 @@ final class RemotePinsTest {
   }
 
   @Test
-  void withoutAnEndOfStaleFreezesTwoRequestsThatCrossWaitForEver() {
+  void twoCrossingRequestsDeadlockUnlessStaleFreezesAreCancelled() {
     var stuck = crossed("crossingFor");
     assertEquals(TreeSet.of(A), stuck.at(R0).requests().keySet());
     assertEquals(disabled("FreezesGoStale"), stuck.step(new Event.FindStaleExportFreeze(R0, A)));

@@ -23,7 +23,7 @@ final class RemoteWaiterTest {
   }
 
   @Test
-  void aFreezeNotesThatItKeepsAnotherRankWaiting() {
+  void aFreezingExportRecordsARemoteWaiter() {
     var scene = discovering();
     var expected =
         scene.at(R0).withExport(A, new Export.Discovering(R1, 1, TreeSet.of(ROOT), true));
@@ -48,7 +48,7 @@ final class RemoteWaiterTest {
   }
 
   @Test
-  void aTreeThatIsFrozenIsOutOfReach() {
+  void aFrozenSubtreeGetsNoRemoteWaiter() {
     var scene = discovering().with(R0, m -> m.withDirfrag(A, f -> f.withFreeze(A, true)));
     assertEquals(disabled("IsFreezing(m, d)"), scene.step(WAIT));
   }

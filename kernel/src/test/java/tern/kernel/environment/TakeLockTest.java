@@ -59,7 +59,7 @@ final class TakeLockTest {
   }
 
   @Test
-  void anExportLetsItsLocksGoWhileTheTreeFreezes() {
+  void anExportReleasesItsLocksWhileTheSubtreeFreezes() {
     var scene =
         Fixture.of("one")
             .then(new Event.AuthPin(R0, A), new Event.ExportDir(R0, A, R1))

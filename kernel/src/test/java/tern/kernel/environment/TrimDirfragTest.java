@@ -50,19 +50,19 @@ final class TrimDirfragTest {
   }
 
   @Test
-  void aSubtreeRootThatNothingNeedsGoesWithoutItsInode() {
+  void anUnusedSubtreeRootIsTrimmedAndItsInodeStays() {
     var scene = replica(DirAuth.sole(R0));
     assertEquals(taken(without(scene), send(R0, GONE)), scene.step(TRIM));
   }
 
   @Test
-  void bothRanksThatMayAnswerAreTold() {
+  void bothRanksOfAnAmbiguousAuthorityGetAnExpire() {
     var scene = replica(new DirAuth(R1, R0));
     assertEquals(taken(without(scene), send(R0, GONE), send(R1, GONE)), scene.step(TRIM));
   }
 
   @Test
-  void aRankDoesNotTellItself() {
+  void aRankSendsNoExpireToItself() {
     var scene = replica(new DirAuth(R0, R2));
     assertEquals(taken(without(scene), send(R0, GONE)), scene.step(TRIM));
   }
@@ -120,14 +120,14 @@ final class TrimDirfragTest {
   }
 
   @Test
-  void aStoppingRankTrimsInItsPasses() {
+  void trimDirfragIsDisabledAtAStoppingRank() {
     var scene =
         replica(DirAuth.sole(R0)).with(R2, m -> m.withMap(m.map().withState(R2, State.STOPPING)));
     assertEquals(disabled("State(mds[r]) = \"active\""), scene.step(TRIM));
   }
 
   @Test
-  void aRankThatRecoversIsToldOnlyIfItHasHeardOfTheReplica() {
+  void aRecoveringAuthorityGetsAnExpireOnlyAfterTheRejoinIsSent() {
     for (var state : Vector.of(State.REPLAY, State.RESOLVE, State.REJOIN)) {
       var scene = replica(DirAuth.sole(R0)).with(R2, m -> m.withMap(m.map().withState(R0, state)));
       assertEquals(Vector.empty(), scene.then(TRIM).channel(R2, R0));

@@ -29,7 +29,7 @@ final class TrimEmptyImportTest {
   }
 
   @Test
-  void anEmptyTreeGoesToTheOwnerOfItsInode() {
+  void anEmptyImportIsExportedToTheOwnerOfItsInode() {
     var m = empty().then(TRIM).at(R1);
     assertEquals(R0, m.exportOf(A).peer());
     assertEquals(Export.Discovering.class, m.exportOf(A).getClass());
@@ -71,7 +71,7 @@ final class TrimEmptyImportTest {
   }
 
   @Test
-  void theRootStays() {
+  void theRootIsNotHandedBack() {
     var scene =
         empty()
             .with(

@@ -50,13 +50,13 @@ final class TrimInodeTest {
   }
 
   @Test
-  void anInodeThatNothingNeedsTakesItsDirfragWithIt() {
+  void anUnusedInodeIsTrimmedWithItsDirfrag() {
     var gone = new Message.MCacheExpire(1, 1, 1, ROOT, A, 1);
     assertEquals(taken(without(replica().at(R2), A), send(R0, gone)), replica().step(TRIM));
   }
 
   @Test
-  void anInodeWithoutADirfragGoesWithoutAWord() {
+  void anInodeWithoutADirfragIsTrimmedWithoutAnExpire() {
     var scene = replica().with(R2, m -> m.withCache(m.cache().remove(A)));
     assertEquals(taken(without(scene.at(R2), A)), scene.step(TRIM));
   }
@@ -85,7 +85,7 @@ final class TrimInodeTest {
   }
 
   @Test
-  void theRootStays() {
+  void theRootIsNotTrimmed() {
     assertEquals(
         disabled("MayTrimInode(mds[r], d)"), replica().step(new Event.TrimInode(R2, ROOT)));
   }
@@ -97,7 +97,7 @@ final class TrimInodeTest {
   }
 
   @Test
-  void aSubtreeRootStaysAndWithItItsInode() {
+  void theInodeOfASubtreeRootIsNotTrimmed() {
     assertStays(m -> m.withDirfrag(A, f -> f.withDirAuth(DirAuth.sole(R1))));
   }
 
@@ -135,7 +135,7 @@ final class TrimInodeTest {
   }
 
   @Test
-  void aStoppingRankTrimsInItsPasses() {
+  void trimInodeIsDisabledAtAStoppingRank() {
     var scene = replica().with(R2, m -> m.withMap(m.map().withState(R2, State.STOPPING)));
     assertEquals(disabled("State(mds[r]) = \"active\""), scene.step(TRIM));
   }

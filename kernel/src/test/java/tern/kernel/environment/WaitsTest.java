@@ -65,7 +65,7 @@ final class WaitsTest {
   }
 
   @Test
-  void waitWithPinKeepsThePinUntilTheThaw() {
+  void waitWithPinKeepsThePinUntilTheUnfreeze() {
     var scene = frozen();
     var m = scene.at(R1);
     var waiter = new Waiter(On.Unfreeze, TreeSet.of(A), new Context.RetryRequest(B, A));
@@ -83,7 +83,7 @@ final class WaitsTest {
 
   /// A request drops its auth pins before it waits for a subtree that is only freezing.
   @Test
-  void waitWithPinIsForARequestThatMeetsAFrozenTree() {
+  void waitWithPinNeedsAListedRequestAndAFrozenSubtree() {
     assertEquals(disabled("IsKeptFrom(m, x)"), around().step(WAIT));
     assertEquals(disabled("IsKeptFrom(m, x)"), freezing().step(WAIT));
     assertEquals(
@@ -96,7 +96,7 @@ final class WaitsTest {
   /// The enclosing subtree migrates and unfreezes, so the request ends and the inner subtree can
   /// freeze. No export is cancelled.
   @Test
-  void retryRequestEndsWhenTheTreeAroundHasGone() {
+  void retryRequestEndsWhenTheEnclosingSubtreeIsExported() {
     var scene = frozen().then(WAIT);
     assertInstanceOf(Export.Freezing.class, scene.at(R1).exportOf(B));
     var gone = on(scene, m -> !m.exports().containsKey(A));

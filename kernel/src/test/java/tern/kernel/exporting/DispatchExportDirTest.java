@@ -79,7 +79,7 @@ final class DispatchExportDirTest {
   }
 
   @Test
-  void aLockThatIsTakenIsWaitedForWithThePinsKept() {
+  void anExportKeepsItsPinsWhileItWaitsForALock() {
     var m = waiting().at(R0);
     assertEquals(new Export.Locking(R1, 1, TreeSet.of(ROOT)), m.exportOf(A));
     assertEquals(2, m.dirfrag(ROOT).authPins());
@@ -110,7 +110,7 @@ final class DispatchExportDirTest {
   }
 
   @Test
-  void aLockOfARankThatHandsItsTreeOverIsWaitedForUntilItHasWithoutPins() {
+  void anExportWaitsWithoutPinsWhileALocksAuthorityIsAmbiguous() {
     var again = new Context.DispatchExportDir(B, 1, 0);
     assertEquals(
         Vector.of(new Waiter(On.SingleAuth, TreeSet.of(ROOT), again)),
@@ -120,7 +120,7 @@ final class DispatchExportDirTest {
   }
 
   @Test
-  void aPlaceThatCannotBePinnedTurnsTheExportBackWithoutAWait() {
+  void anExportIsCancelledIfTheParentCannotBePinned() {
     var scene =
         queued(waiting(), 1, 0)
             .with(R0, m -> m.withExport(A, new Export.Locking(R1, 1, TreeSet.empty())))
@@ -129,14 +129,14 @@ final class DispatchExportDirTest {
   }
 
   @Test
-  void aTreeThatFreezesMeanwhileTurnsTheExportBackAndDropsItsPins() {
+  void anExportIsCancelledAndDropsItsPinsIfAnotherFreezeCoversIt() {
     var scene = released().with(R0, m -> m.withDirfrag(A, f -> f.withFreeze(ROOT, false)));
     var expected = cancelled(scene).withDirfrag(ROOT, f -> f.addAuthPins(-1));
     assertEquals(taken(expected), scene.step(DISPATCH));
   }
 
   @Test
-  void aPeerThatIsNoTargetAnyMoreIsWaitedForWithoutPins() {
+  void anExportDropsItsPinsAndWaitsIfTheImporterIsNoLongerATarget() {
     var scene = released().with(R0, m -> m.withMap(untargeted(m.map())));
     var again = new Context.DispatchExportDir(A, 1, 1);
     var expected =
@@ -163,7 +163,7 @@ final class DispatchExportDirTest {
   }
 
   @Test
-  void theFifthLookForATargetIsTheLast() {
+  void anExportIsCancelledAtTheFifthCheckForItsTarget() {
     var start = Fixture.of("oneWaits").then(new Event.ExportDir(R0, A, R1));
     var fourth = queued(start, 1, 3).with(R0, m -> m.withWaiting(Vector.empty()));
     var again = new Context.DispatchExportDir(A, 1, 4);
@@ -198,13 +198,13 @@ final class DispatchExportDirTest {
   }
 
   @Test
-  void anExportThatHasItsLocksIsNotDispatchedAgain() {
+  void dispatchingAnExportThatHasItsLocksAborts() {
     var scene = queued(released().then(DISPATCH), 1, 0);
     assertEquals(died(Assertion.DispatchExportDirState), scene.step(DISPATCH));
   }
 
   @Test
-  void anExportThatThrashesMakesASubtreeThatStaysOneUntilItGoes() {
+  void thrashExportsMakesAnAuxiliarySubtreeUntilTheExportEnds() {
     var export = new Event.ExportDir(R0, A, R1);
     var begun = Fixture.of("thrash").then(export);
     assertEquals(DirAuth.sole(R0), begun.at(R0).dirfrag(A).dirAuth());

@@ -41,7 +41,7 @@ final class ExportEmptyImportTest {
   }
 
   @Test
-  void anImportThatIsEmptyGoesToTheOwnerOfItsInodeInTheStepInWhichItEnds() {
+  void anEmptyImportIsHandedBackInTheStepThatEndsIt() {
     var scene = finishing(ExportEmptyImportTest::emptied);
     var last =
         scene
@@ -53,7 +53,7 @@ final class ExportEmptyImportTest {
   }
 
   @Test
-  void inTheEndTheOwnerOfTheInodeHasIt() {
+  void anEmptyImportEndsUpAtTheOwnerOfItsInode() {
     var rest = finishing(ExportEmptyImportTest::emptied).rest();
     assertEquals(DirAuth.INHERIT, rest.at(R0).dirfrag(A).dirAuth());
     assertEquals(true, rest.at(R0).dirfrag(A).isEmpty());
@@ -66,7 +66,7 @@ final class ExportEmptyImportTest {
   }
 
   @Test
-  void whileTheOwnerOfTheInodeMayNotTakeItItStays() {
+  void anEmptyImportStaysWhileTheOwnerOfItsInodeIsStopping() {
     var rest =
         finishing(ExportEmptyImportTest::emptied)
             .with(R2, m -> m.withMap(m.map().withState(R0, State.STOPPING)))
@@ -87,12 +87,12 @@ final class ExportEmptyImportTest {
   }
 
   @Test
-  void withoutAnyReasonToStayItGoes() {
+  void anEmptyImportIsHandedBackIfNothingPreventsIt() {
     assertEquals(TreeSet.of(A), handedBack(m -> m).mds().exports().keySet());
   }
 
   @Test
-  void eachReasonToStayIsEnough() {
+  void anyOneObstacleKeepsAnImportFromBeingHandedBack() {
     assertStays(m -> m.withDirfrag(ROOT, f -> f.withAuth(true, TreeMap.empty(), 0)));
     assertStays(m -> m.withDirfrag(A, f -> f.withAuth(false, TreeMap.empty(), 1)));
     assertStays(m -> m.withDirfrag(A, f -> f.withFreeze(A, true)));

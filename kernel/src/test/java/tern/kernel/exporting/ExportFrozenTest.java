@@ -83,7 +83,7 @@ final class ExportFrozenTest {
   }
 
   @Test
-  void clientsWithCapabilitiesBelowAreAskedToFlush() {
+  void clientsWithCapsInTheSubtreeAreAskedToFlush() {
     var scene = frozen("oneCaps");
     var flushing =
         new Export.Prepping(R1, 1, TreeSet.of(ROOT), TreeSet.of(Rank.NONE), TreeSet.empty());
@@ -106,7 +106,7 @@ final class ExportFrozenTest {
   }
 
   @Test
-  void aLockThatIsTakenTurnsTheExportBackAndTheImporterHearsIt() {
+  void aTakenLockCancelsTheExportAndTheImporterIsTold() {
     var scene = frozen("one").with(R0, m -> m.withLocked(TreeMap.of(A, false)));
     assertEquals(
         taken(cancelled(scene), send(R1, new Message.MExportDirCancel(1, 1, 1, A, 1))),
@@ -114,7 +114,7 @@ final class ExportFrozenTest {
   }
 
   @Test
-  void aFrozenInodeTurnsTheExportBack() {
+  void aFrozenInodeCancelsTheExport() {
     var scene = frozen("one").with(R0, m -> m.withDirfrag(ROOT, f -> f.withFreeze(ROOT, true)));
     assertEquals(
         taken(cancelled(scene), send(R1, new Message.MExportDirCancel(1, 1, 1, A, 1))),
@@ -146,20 +146,20 @@ final class ExportFrozenTest {
   }
 
   @Test
-  void anExportThatIsNotFreezingKillsTheExporter() {
+  void anExportThatIsNotFreezingAbortsTheExporter() {
     var scene =
         frozen("one").with(R0, m -> m.withExport(A, new Export.Locking(R1, 1, TreeSet.empty())));
     assertEquals(died(Assertion.ExportFrozenState), scene.step(FROZEN));
   }
 
   @Test
-  void aTreeThatIsNotFrozenKillsTheExporter() {
+  void aSubtreeThatIsNotFrozenAbortsTheExporter() {
     var scene = frozen("one").with(R0, m -> m.withDirfrag(A, f -> f.withFreeze(A, false)));
     assertEquals(died(Assertion.ExportFrozenRoot), scene.step(FROZEN));
   }
 
   @Test
-  void aTreeThatDoesNotNameItsOwnerTwiceKillsTheExporter() {
+  void aFrozenSubtreeWithAnotherAuthorityAbortsTheExporter() {
     var scene =
         frozen("one").with(R0, m -> m.withDirfrag(A, f -> f.withDirAuth(new DirAuth(R0, R1))));
     assertEquals(died(Assertion.ExportFrozenAuth), scene.step(FROZEN));

@@ -42,7 +42,7 @@ final class ExportGoSyncedTest {
   }
 
   @Test
-  void theTreeGoesWithItsReplicasOnceEverybodyIsWarned() {
+  void theSubtreeIsSentWithItsReplicaMapsOnceAllBystandersAreWarned() {
     var scene = warned("bound");
     var expected =
         synced(scene)
@@ -96,14 +96,14 @@ final class ExportGoSyncedTest {
   }
 
   @Test
-  void aSyncInAnotherPhaseKillsTheExporter() {
+  void aSyncInAnotherPhaseAbortsTheExporter() {
     var e = new Export.Freezing(R1, 1, TreeSet.empty(), false);
     var scene = warned("one").with(R0, m -> m.withExport(A, e));
     assertEquals(died(Assertion.ExportGoSyncedState), scene.step(SYNCED));
   }
 
   @Test
-  void aTreeThatIsNotFrozenKillsTheExporter() {
+  void aSubtreeThatIsNotFrozenAbortsTheExporter() {
     var scene = warned("one").with(R0, m -> m.withDirfrag(A, f -> f.withFreeze(A, false)));
     assertEquals(died(Assertion.ExportGoSyncedRoot), scene.step(SYNCED));
   }

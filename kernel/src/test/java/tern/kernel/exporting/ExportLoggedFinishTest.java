@@ -103,28 +103,28 @@ final class ExportLoggedFinishTest {
   }
 
   @Test
-  void theBoundsAreBoundsNoMore() {
+  void theBoundsLoseTheirExportFlags() {
     var scene = Fixture.of("bound").then(new Event.ExportDir(R0, A, R1)).rest();
     assertEquals(TreeSet.empty(), scene.at(R0).dirfrag(B).state());
     assertEquals(DirAuth.sole(R2), scene.at(R0).dirfrag(B).dirAuth());
   }
 
   @Test
-  void anEntryThatDisagreesWithTheSubtreeMapKillsTheExporter() {
+  void anEntryThatDisagreesWithTheSubtreeMapAbortsTheExporter() {
     var prepped = new Import.Prepped(R1, 1, TreeSet.empty(), TreeSet.empty());
     var scene = logging("one").with(R0, m -> m.withImport(ROOT, prepped));
     assertEquals(died(Assertion.Audit), scene.step(LOGGED));
   }
 
   @Test
-  void aTreeThatIsNotTheExportersKillsIt() {
+  void aSubtreeWithoutItsAuthBitAbortsTheExporter() {
     var scene =
         logging("one").with(R0, m -> m.withDirfrag(A, f -> f.withAuth(false, f.replicas(), 1)));
     assertEquals(died(Assertion.FinishExportDirAuth), scene.step(LOGGED));
   }
 
   @Test
-  void anExportThatCannotBeThereIsOutOfScope() {
+  void aMissingOrLockingExportIsOutOfScope() {
     var over = logging("one").with(R0, m -> m.withExports(TreeMap.empty()));
     assertEquals(died(Assertion.OutOfScopeExport), over.step(LOGGED));
     var locking = new Export.Locking(R1, 2, TreeSet.empty());

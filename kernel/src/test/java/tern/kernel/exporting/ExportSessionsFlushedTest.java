@@ -46,7 +46,7 @@ final class ExportSessionsFlushedTest {
   }
 
   @Test
-  void aFlushThatIsWaitedForLastSyncsTheJournal() {
+  void aFlushThatEndsLastSyncsTheJournal() {
     var e = new Export.Warning(R1, 1, TreeSet.of(ROOT), TreeSet.empty(), TreeSet.empty());
     var expected =
         warning()
@@ -70,7 +70,7 @@ final class ExportSessionsFlushedTest {
   }
 
   @Test
-  void theFlushOfAnAttemptThatIsOverComesFirstAndIsForgotten() {
+  void theFlushOfAnEarlierAttemptEndsFirstAndIsIgnored() {
     var flushes = TreeSet.of(new Flush(A, 1), new Flush(A, 2), new Flush(B, 1));
     var scene =
         prepping().with(R0, m -> m.withFlushes(flushes).withExport(A, again(m.exportOf(A))));
@@ -90,21 +90,21 @@ final class ExportSessionsFlushedTest {
   }
 
   @Test
-  void aFlushInAnotherPhaseKillsTheExporter() {
+  void aFlushInAnotherPhaseAbortsTheExporter() {
     var e = new Export.Freezing(R1, 1, TreeSet.empty(), false);
     var scene = prepping().with(R0, m -> m.withExport(A, e));
     assertEquals(died(Assertion.ExportSessionsFlushedState), scene.step(FLUSHED));
   }
 
   @Test
-  void aFlushThatIsNotWaitedForKillsTheExporter() {
+  void aFlushThatIsNotWaitedForAbortsTheExporter() {
     var e = new Export.Prepping(R1, 1, TreeSet.empty(), TreeSet.empty(), TreeSet.empty());
     var scene = prepping().with(R0, m -> m.withExport(A, e));
     assertEquals(died(Assertion.ExportSessionsFlushedNone), scene.step(FLUSHED));
   }
 
   @Test
-  void withoutAFlushNothingIsFlushed() {
+  void exportSessionsFlushedIsDisabledWithoutAFlush() {
     assertEquals(disabled("flushes # {}"), Fixture.of("oneCaps").step(FLUSHED));
   }
 }

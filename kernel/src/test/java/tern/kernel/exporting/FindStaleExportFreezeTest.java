@@ -45,7 +45,7 @@ final class FindStaleExportFreezeTest {
   }
 
   @Test
-  void aRemoteWaiterTurnsADiscoveringExportBack() {
+  void aRemoteWaiterCancelsADiscoveringExport() {
     var scene = discovering().then(new Event.RemoteWaiter(R0, A));
     var expected =
         thawed(scene)
@@ -55,14 +55,14 @@ final class FindStaleExportFreezeTest {
   }
 
   @Test
-  void aRemoteWaiterTurnsAFreezingExportBack() {
+  void aRemoteWaiterCancelsAFreezingExport() {
     var scene = freezing().then(new Event.RemoteWaiter(R0, A));
     var expected = thawed(scene).withDirfrag(A, f -> f.addAuthPins(-1));
     assertEquals(taken(expected, send(R1, CANCEL)), scene.step(STALE));
   }
 
   @Test
-  void aFreezingParentTurnsTheExportBack() {
+  void aFreezingParentCancelsTheExport() {
     var scene = freezing().with(R0, m -> m.withDirfrag(ROOT, f -> f.withFreeze(ROOT, false)));
     var expected = thawed(scene).withDirfrag(A, f -> f.addAuthPins(-1));
     assertEquals(taken(expected, send(R1, CANCEL)), scene.step(STALE));
@@ -74,24 +74,24 @@ final class FindStaleExportFreezeTest {
   }
 
   @Test
-  void anExportInAnotherPhaseGoesOn() {
+  void aLockingExportIsNotCancelled() {
     var scene = Fixture.of("one").then(new Event.TakeLock(R0, A), new Event.ExportDir(R0, A, R1));
     assertEquals(disabled("e.state \\in {\"DISCOVERING\", \"FREEZING\"}"), scene.step(STALE));
   }
 
   @Test
-  void withoutAnExportThereIsNothingToFind() {
+  void findStaleExportFreezeIsDisabledWithoutAnExport() {
     assertEquals(disabled("d \\in DOMAIN m.exports"), Fixture.of("one").step(STALE));
   }
 
   @Test
-  void aStoppingRankDoesNotLook() {
+  void aStoppingRankCancelsNoStaleFreeze() {
     var scene = freezing().with(R0, m -> m.withMap(m.map().withState(R0, State.STOPPING)));
     assertEquals(disabled("State(m) = \"active\""), scene.step(STALE));
   }
 
   @Test
-  void aTreeThatDoesNotFreezeKillsTheExporter() {
+  void aSubtreeThatDoesNotFreezeAbortsTheExporter() {
     var scene =
         freezing()
             .then(new Event.RemoteWaiter(R0, A))

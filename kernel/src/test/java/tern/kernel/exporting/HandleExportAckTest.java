@@ -45,12 +45,12 @@ final class HandleExportAckTest {
   }
 
   @Test
-  void theExporterLogsThatTheTreeIsGoneAndNamesTheImporterFirst() {
+  void theExporterLogsTheExportAndNamesTheImporterFirst() {
     assertEquals(taken(logging(exporting())), acknowledged(1).step(ACK));
   }
 
   @Test
-  void theSenderIsNotCompared() {
+  void anAckFromAnyRankIsAccepted() {
     var scene = exporting().mail(R2, R0, new Message.MExportDirAck(1, 1, 1, A, 1, TreeMap.empty()));
     assertEquals(taken(logging(scene)), scene.step(new Event.HandleExportAck(R0, R2)));
   }
@@ -60,28 +60,28 @@ final class HandleExportAckTest {
   }
 
   @Test
-  void aDirfragThatIsNotHereKillsTheExporter() {
+  void anUncachedDirfragAbortsTheExporter() {
     assertDies(Assertion.HandleExportAckDir, m -> m.withCache(m.cache().remove(A)));
   }
 
   @Test
-  void aTreeThatIsNotFrozenKillsTheExporter() {
+  void aSubtreeThatIsNotFrozenAbortsTheExporter() {
     assertDies(Assertion.HandleExportAckFrozen, m -> m.withDirfrag(A, f -> f.withFreeze(A, false)));
   }
 
   @Test
-  void anExportThatIsNotThereKillsTheExporter() {
+  void aMissingExportAbortsTheExporter() {
     assertDies(Assertion.HandleExportAckEntry, m -> m.withExports(TreeMap.empty()));
   }
 
   @Test
-  void anExportInAnotherPhaseKillsTheExporter() {
+  void anExportInAnotherPhaseAbortsTheExporter() {
     var e = new Export.LoggingFinish(R1, 1, TreeSet.of(ROOT), TreeSet.empty());
     assertDies(Assertion.HandleExportAckState, m -> m.withExport(A, e));
   }
 
   @Test
-  void anotherAttemptKillsTheExporter() {
+  void anAckOfAnotherAttemptAbortsTheExporter() {
     assertEquals(died(Assertion.HandleExportAckTid), acknowledged(2).step(ACK));
   }
 }

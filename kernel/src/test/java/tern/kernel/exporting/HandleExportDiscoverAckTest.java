@@ -41,7 +41,7 @@ final class HandleExportDiscoverAckTest {
   }
 
   @Test
-  void consentLetsThePinsGoSoTheTreeFreezesAndExportFrozenIsQueued() {
+  void anAcceptanceDropsThePinsSoTheSubtreeFreezesAndExportFrozenIsQueued() {
     var expected =
         freezing(discovering().at(R0))
             .withDirfrag(
@@ -53,7 +53,7 @@ final class HandleExportDiscoverAckTest {
   }
 
   @Test
-  void aTreeThatAClientPinsGoesOnFreezing() {
+  void aSubtreeThatAClientPinsGoesOnFreezing() {
     var pinned =
         Fixture.of("one")
             .then(new Event.AuthPin(R0, A), new Event.ExportDir(R0, A, R1))
@@ -68,7 +68,7 @@ final class HandleExportDiscoverAckTest {
   }
 
   @Test
-  void aRefusalTurnsTheExportBackWithoutAWord() {
+  void aRefusalCancelsTheExportWithoutAMessage() {
     var expected =
         discovering()
             .at(R0)
@@ -102,7 +102,7 @@ final class HandleExportDiscoverAckTest {
   }
 
   @Test
-  void aSecondAnswerKillsTheExporter() {
+  void aSecondAnswerAbortsTheExporter() {
     var twice =
         answered(1, true)
             .then(ACK, new Event.ExportFrozen(R0))
@@ -111,7 +111,7 @@ final class HandleExportDiscoverAckTest {
   }
 
   @Test
-  void anAnswerForADirfragThatIsNotHereKillsTheExporter() {
+  void anAnswerForAnUncachedDirfragAbortsTheExporter() {
     var scene = answered(1, true).with(R0, m -> m.withCache(m.cache().remove(A)));
     assertEquals(died(Assertion.HandleExportDiscoverAckDir), scene.step(ACK));
   }

@@ -40,7 +40,7 @@ final class HandleExportNotifyAckTest {
   }
 
   @Test
-  void theLastAnswerToTheWarningSyncsTheJournal() {
+  void theLastAckOfTheWarningSyncsTheJournal() {
     var scene = answered(in(Export.Warning.class));
     var heard = new Export.Warning(R1, 1, TreeSet.of(ROOT), TreeSet.empty(), TreeSet.of(R2));
     assertEquals(
@@ -49,7 +49,7 @@ final class HandleExportNotifyAckTest {
   }
 
   @Test
-  void anAnswerToTheWarningBeforeTheLastIsStruck() {
+  void anEarlierAckOfTheWarningOnlyRemovesItsSender() {
     var e = new Export.Warning(R1, 1, TreeSet.of(ROOT), TreeSet.of(Rank.NONE, R2), TreeSet.of(R2));
     var scene = answered(in(Export.Warning.class)).with(R0, m -> m.withExport(A, e));
     assertEquals(
@@ -58,7 +58,7 @@ final class HandleExportNotifyAckTest {
   }
 
   @Test
-  void theLastAnswerToTheNewsEndsTheExport() {
+  void theLastAckOfTheNewOwnerEndsTheExport() {
     var scene = answered(in(Export.Notifying.class));
     assertEquals(
         taken(
@@ -68,7 +68,7 @@ final class HandleExportNotifyAckTest {
   }
 
   @Test
-  void anAnswerToTheNewsBeforeTheLastIsStruck() {
+  void anEarlierAckOfTheNewOwnerOnlyRemovesItsSender() {
     var e = new Export.Notifying(R1, 1, TreeSet.of(ROOT), TreeSet.of(R1, R2));
     var scene = answered(in(Export.Notifying.class)).with(R0, m -> m.withExport(A, e));
     assertEquals(
@@ -76,7 +76,7 @@ final class HandleExportNotifyAckTest {
   }
 
   @Test
-  void theAttemptThatAnAnswerSpeaksOfIsNotCompared() {
+  void anAckOfAnyAttemptIsAccepted() {
     var scene =
         in(Export.Warning.class)
             .mail(R2, R0, new Message.MExportDirNotifyAck(1, 1, 1, A, 99, DirAuth.sole(R0)));
@@ -95,7 +95,7 @@ final class HandleExportNotifyAckTest {
   }
 
   @Test
-  void anAnswerForADirfragThatIsNotHereKillsTheExporter() {
+  void anAnswerForAnUncachedDirfragAbortsTheExporter() {
     var scene = answered(start()).with(R0, m -> m.withCache(TreeMap.empty()));
     assertEquals(died(Assertion.HandleExportNotifyAckDir), scene.step(ACK));
   }

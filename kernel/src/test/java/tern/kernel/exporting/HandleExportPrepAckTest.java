@@ -45,7 +45,7 @@ final class HandleExportPrepAckTest {
   }
 
   @Test
-  void everyOtherHolderIsWarnedThatTwoRanksMayAnswer() {
+  void everyBystanderIsWarnedOfTheAmbiguousAuthority() {
     var scene = answered(prepping("bound"), true);
     var warned = new DirAuth(R0, R1);
     var notify =
@@ -69,7 +69,7 @@ final class HandleExportPrepAckTest {
   }
 
   @Test
-  void aFlushThatIsNotOverIsWaitedForFirst() {
+  void aPendingFlushDelaysTheSyncOfTheJournal() {
     var scene = answered(prepping("oneCaps"), true);
     assertEquals(
         taken(scene.at(R0).withExport(A, warning(TreeSet.of(Rank.NONE), TreeSet.empty()))),
@@ -77,7 +77,7 @@ final class HandleExportPrepAckTest {
   }
 
   @Test
-  void aBystanderThatIsNotUpIsWaitedForThoughItHearsNothing() {
+  void aBystanderThatIsDownIsAwaitedAlthoughItGetsNoWarning() {
     var scene = answered(gone(prepping("bystander")), true);
     assertEquals(
         taken(scene.at(R0).withExport(A, warning(TreeSet.of(R2), TreeSet.of(R2)))),
@@ -85,7 +85,7 @@ final class HandleExportPrepAckTest {
   }
 
   @Test
-  void aBystanderThatIsNotUpCanBeSkipped() {
+  void withSkipDownBystanderABystanderThatIsDownIsNotAwaited() {
     var scene = answered(gone(prepping("bystander", Repair.SkipDownBystander)), true);
     assertEquals(
         taken(
@@ -97,7 +97,7 @@ final class HandleExportPrepAckTest {
   }
 
   @Test
-  void aBystanderThatStartsAgainIsSkippedToo() {
+  void withSkipDownBystanderAStartingBystanderIsNotAwaited() {
     var starting =
         prepping("bystander", Repair.SkipDownBystander)
             .with(R0, m -> m.withMap(m.map().withState(R2, State.STARTING)));
@@ -110,7 +110,7 @@ final class HandleExportPrepAckTest {
   }
 
   @Test
-  void aRefusalTurnsTheExportBackWithoutAWord() {
+  void aRefusalCancelsTheExportWithoutAMessage() {
     var scene = answered(prepping("bound"), false);
     var expected =
         scene
@@ -141,19 +141,19 @@ final class HandleExportPrepAckTest {
   }
 
   @Test
-  void aSecondAnswerKillsTheExporter() {
+  void aSecondAnswerAbortsTheExporter() {
     var scene = answered(answered(prepping("one"), true).then(ACK), false);
     assertEquals(died(Assertion.HandleExportPrepAckState), scene.step(ACK));
   }
 
   @Test
-  void anAnswerForADirfragThatIsNotHereKillsTheExporter() {
+  void anAnswerForAnUncachedDirfragAbortsTheExporter() {
     var scene = answered(prepping("one"), true).with(R0, m -> m.withCache(m.cache().remove(A)));
     assertEquals(died(Assertion.HandleExportPrepAckDir), scene.step(ACK));
   }
 
   @Test
-  void anybodyWaitedForBeforeTheWarningKillsTheExporter() {
+  void aRankThatIsAwaitedBeforeTheWarningAbortsTheExporter() {
     var early = new Export.Prepping(R1, 1, TreeSet.of(ROOT), TreeSet.of(R1), TreeSet.empty());
     var scene = answered(prepping("one"), true).with(R0, m -> m.withExport(A, early));
     assertEquals(died(Assertion.HandleExportPrepAckWaiting), scene.step(ACK));

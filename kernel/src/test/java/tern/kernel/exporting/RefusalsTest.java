@@ -35,7 +35,7 @@ final class RefusalsTest {
   }
 
   @Test
-  void thePinOfADirectoryCountsBeforeThatOfTheOneAroundIt() {
+  void theExportPinOfADirectoryOverridesThatOfItsParent() {
     var rules = Fixture.of("pinned").model().rules();
     assertEquals(R1, rules.exportPin(A));
     assertEquals(R0, rules.exportPin(B));
@@ -49,12 +49,12 @@ final class RefusalsTest {
   }
 
   @Test
-  void nothingGoesToARankThatIsNotActive() {
+  void nothingIsExportedToARankThatIsNotActive() {
     assertRefused(m -> m.withMap(m.map().withState(R1, State.STOPPING)));
   }
 
   @Test
-  void nothingGoesWhileTheClusterIsDegraded() {
+  void nothingIsExportedWhileTheClusterIsDegraded() {
     UnaryOperator<Mds> degraded = m -> m.withMap(m.map().withState(new Rank(2), State.FAILED));
     assertEquals(true, may("bystander", A, R1, m -> m));
     assertEquals(false, may("bystander", A, R1, degraded));

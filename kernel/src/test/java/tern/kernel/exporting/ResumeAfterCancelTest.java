@@ -32,7 +32,7 @@ final class ResumeAfterCancelTest {
   }
 
   @Test
-  void theRepairExportsItOnceTheClusterHasRecovered() {
+  void theRepairRunsTheSecondExportOnceTheClusterHasRecovered() {
     assertTrue(recovered(Repair.ResumeAfterCancel).at(R1).durable().containsKey(SECOND));
   }
 }

@@ -36,7 +36,7 @@ final class SplitExportTest {
   }
 
   @Test
-  void thePartsBeginInTheSameStepAndTheTreeItselfTurnsBack() {
+  void aSplitStartsThePartsAndCancelsTheWholeInOneStep() {
     var m = split().at(R0);
     assertEquals(
         TreeMap.of(
@@ -52,7 +52,7 @@ final class SplitExportTest {
   }
 
   @Test
-  void whenThePartsHaveGoneTheRestGoes() {
+  void theRestIsExportedAfterTheParts() {
     var scene = split().until(R0, m -> m.exports().containsKey(A));
     var m = scene.at(R0);
     assertEquals(TreeSet.of(A), m.exports().keySet());
@@ -62,7 +62,7 @@ final class SplitExportTest {
   }
 
   @Test
-  void ifAllPartsTurnBackNothingFollows() {
+  void theRestIsNotExportedIfAllPartsAreCancelled() {
     var scene = cancelled(cancelled(split(), B), C);
     var m = scene.at(R0);
     assertEquals(TreeMap.empty(), m.exports());
@@ -72,7 +72,7 @@ final class SplitExportTest {
   }
 
   @Test
-  void ifOneOfThemTurnsBackItIsTriedAgainWithTheRest() {
+  void aCancelledPartIsTriedAgainWithTheRest() {
     var scene = cancelled(split(), B);
     assertEquals(1, scene.at(R0).exportQueue().splits().get(1).get().pending());
     var again = scene.until(R0, m -> m.exports().containsKey(B));
@@ -82,13 +82,13 @@ final class SplitExportTest {
   }
 
   @Test
-  void theSearchStopsAtTheFirstThatIsEnough() {
+  void theSplitStopsAtTheFirstPartThatReachesTheLimit() {
     var scene = Fixture.of("split").then(new Event.HandleConfChange(R0, 1500), ASK);
     assertEquals(TreeSet.of(B), scene.at(R0).exports().keySet());
   }
 
   @Test
-  void aTreeThatIsNotTooLargeGoesAsAWhole() {
+  void aSubtreeWithinTheLimitIsExportedWhole() {
     var scene = Fixture.of("split").then(new Event.HandleConfChange(R0, 7000), ASK);
     assertEquals(TreeSet.of(A), scene.at(R0).exports().keySet());
     assertEquals(2802 + 2 * 1801, scene.at(R0).exportQueue().exporting());
@@ -102,7 +102,7 @@ final class SplitExportTest {
   }
 
   @Test
-  void aPartIsLookedAtAgainWhenItHasItsLocks() {
+  void aPartCountsAsLockingUntilItHasItsLocks() {
     var locked = Fixture.of("split").then(new Event.TakeLock(R0, C), ASK);
     assertEquals(new Export.Locking(R1, 3, TreeSet.of(ROOT, A)), locked.at(R0).exportOf(C));
     assertEquals(1, locked.at(R0).exportQueue().locking());
@@ -112,7 +112,7 @@ final class SplitExportTest {
   }
 
   @Test
-  void theRestWaitsAtTheFrontForItsTurn() {
+  void theRestOfASplitGoesToTheFrontOfTheQueue() {
     var scene =
         split()
             .then(new Event.HandleConfChange(R0, 1500))

@@ -68,7 +68,7 @@ final class HaltTest {
   }
 
   @Test
-  void aRankThatHasHaltedTakesNothing() {
+  void aHaltedRankTakesNoStep() {
     var halted = exporting().then(HALT, new Event.PublishEpoch());
     for (var event : halted.cluster().enabled(halted.model())) {
       assertFalse(event instanceof Event.AtRank at && at.r().equals(R0), event.toString());
@@ -76,7 +76,7 @@ final class HaltTest {
   }
 
   @Test
-  void theFirstHalfOfAFailureIsPaidForAndTheSecondIsOwed() {
+  void theFirstEventOfAFailureSpendsTheBudgetAndTheSecondIsWeaklyFair() {
     var start = Fixture.of("one");
     var halted = start.then(HALT);
     var failed = start.then(new Event.PublishFailed(R0));

@@ -164,7 +164,7 @@ final class KillPointTest {
   }
 
   @Test
-  void atTheImportersLastPointTheBystandersAreAskedToForget() {
+  void theImportersLastKillPointComesAfterItNotifiesTheBystanders() {
     var prepped = exporterGone(Import.Prepped.class);
     var killed = taken(prepped.step(armed(prepped.scene(), KillPoint.ImportAborting)));
     assertEquals("MExportDirNotify 2", sent(killed.effects()));
@@ -180,7 +180,7 @@ final class KillPointTest {
   }
 
   @Test
-  void withoutBystandersAnImportThatWasPreppedStillComesToItsLastPoint() {
+  void aPreppedImportWithoutBystandersStillReachesTheLastKillPoint() {
     var scene =
         Fixture.of("one")
             .then(new Event.ExportDir(R0, A, R1))
@@ -232,7 +232,7 @@ final class KillPointTest {
   }
 
   @Test
-  void aPointThatIsNotArmedIsPassed() {
+  void aKillPointThatIsNotArmedHasNoEffect() {
     var scene = Fixture.of("bystander");
     var model = armed(scene, KillPoint.ImportAborting);
     var end = new Fixture(model, scene.cluster()).then(new Event.ExportDir(R0, A, R1)).rest();
@@ -241,7 +241,7 @@ final class KillPointTest {
   }
 
   @Test
-  void theInstanceThatTakesItsPlacePasses() {
+  void theNextIncarnationIgnoresTheKillPoint() {
     var start = Fixture.of("bystander");
     var replaced =
         new Fixture(armed(start, KillPoint.ImportDiscovering), start.cluster())

@@ -64,7 +64,7 @@ final class LossTest {
   }
 
   @Test
-  void anExportThatWarnsTurnsBackAndWaitsUntilTheBystandersKnow() {
+  void aWarningExportIsCancelledAndWaitsForTheBystandersAcks() {
     var before = exporter(Export.Warning.class);
     var after = fails(before, R1, R0);
     var e = (Export.Warning) exported(before);
@@ -79,7 +79,7 @@ final class LossTest {
   }
 
   @Test
-  void anExportWithoutBystandersIsOverAtOnce() {
+  void aCancelledExportWithoutBystandersEndsAtOnce() {
     var before = exporter(Export.Exporting.class);
     var alone =
         before.with(
@@ -93,7 +93,7 @@ final class LossTest {
   }
 
   @Test
-  void anExportWhoseTreeIsOnItsWayIsReversed() {
+  void anExportWhoseDataAreInFlightIsReversed() {
     var after = fails(exporter(Export.Exporting.class), R1, R0);
     assertEquals(new Export.Cancelling(R1, 1, TreeSet.empty(), NOBODY, BYSTANDER), exported(after));
     assertEquals(WARNED, after.channel(R0, R2).last());
@@ -158,7 +158,7 @@ final class LossTest {
   }
 
   @Test
-  void aJournalThatIsSafeAfterTheExportTurnedBackSendsNothing() {
+  void aJournalSyncAfterTheCancelSendsNothing() {
     var warned =
         exporter(Export.Warning.class)
             .until(R0, m -> m.journal().exists(Entry.ExportGo.class::isInstance));
@@ -169,7 +169,7 @@ final class LossTest {
   }
 
   @Test
-  void anImportThatIsPreparedTellsTheBystandersAndStaysFrozenUntilTheyKnow() {
+  void aPreppedImportNotifiesTheBystandersAndStaysFrozenUntilTheyAck() {
     var after = fails(importer(Import.Prepped.class), R0, R1);
     assertEquals(new Import.Aborting(R0, 1, TreeSet.empty(), BYSTANDER), imported(after));
     assertEquals(DirAuth.sole(R0), after.at(R1).dirfrag(A).dirAuth());
@@ -180,7 +180,7 @@ final class LossTest {
   }
 
   @Test
-  void anImportThatIsBeingLoggedIsGivenBackAndThatIsLogged() {
+  void anImportThatIsBeingLoggedIsReversedAndTheReversalLogged() {
     var after = fails(importer(Import.LoggingStart.class), R0, R1);
     assertEquals(new Import.Aborting(R0, 1, TreeSet.empty(), BYSTANDER), imported(after));
     assertFalse(after.at(R1).dirfrag(A).auth());
@@ -202,7 +202,7 @@ final class LossTest {
   }
 
   @Test
-  void anImportThatTheExporterHasLetGoOfEndsAndTellsTheBystandersWithoutAsking() {
+  void aFinishingImportEndsAndNotifiesTheBystandersWithoutAskingForAcks() {
     var after = fails(importer(Import.Finishing.class), R0, R1);
     assertEquals(TreeMap.empty(), after.at(R1).imports());
     var news = (Message.MExportDirNotify) after.channel(R1, R2).last();
@@ -220,7 +220,7 @@ final class LossTest {
   }
 
   @Test
-  void anAckFromARankThatWasNotNotifiedKillsAnAbortingImporter() {
+  void anAckFromARankThatWasNotNotifiedAbortsAnAbortingImporter() {
     var aborting = fails(importer(Import.Prepped.class), R0, R1);
     var other =
         aborting.with(
@@ -256,7 +256,7 @@ final class LossTest {
   }
 
   @Test
-  void anImportThatIsGivenBackMustBeASubtreeRoot() {
+  void reversingAnImportThatIsNoSubtreeRootAborts() {
     var lost =
         importer(Import.LoggingStart.class)
             .with(R1, m -> m.withDirfrag(A, f -> f.withDirAuth(DirAuth.INHERIT)));

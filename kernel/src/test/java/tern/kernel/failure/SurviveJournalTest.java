@@ -42,12 +42,12 @@ final class SurviveJournalTest {
   }
 
   @Test
-  void theEventIsOptional() {
+  void surviveJournalIsOptional() {
     assertFalse(halted().cluster().isOwed(SURVIVE));
   }
 
   @Test
-  void thereIsNothingToSurviveInAnEmptyJournalOrWhileTheInstanceRuns() {
+  void surviveJournalNeedsAHaltedRankWithJournalEntries() {
     assertEquals(disabled("mds[r].journal # <<>>"), halted().then(SURVIVE).step(SURVIVE));
     assertEquals(disabled("mds[r].halted"), Fixture.of("one").step(SURVIVE));
   }

@@ -47,13 +47,13 @@ final class HandleExportCancelTest {
   }
 
   @Test
-  void anImportThatLooksForItsInodeIsForgotten() {
+  void aCancelRemovesADiscoveringImport() {
     var scene = cancelled(in(Import.Discovering.class), 1);
     assertEquals(taken(forgotten(scene)), scene.step(CANCEL));
   }
 
   @Test
-  void anImportThatHasItsInodeLetsItGo() {
+  void aCancelUnpinsTheInodeOfADiscoveredImport() {
     var scene = cancelled(in(Import.Discovered.class), 1);
     assertEquals(taken(forgotten(scene).unpin(A, Pin.IMPORTING)), scene.step(CANCEL));
   }
@@ -63,13 +63,13 @@ final class HandleExportCancelTest {
   }
 
   @Test
-  void anImportThatOpensItsBoundsLetsGoOfThem() {
+  void aCancelUnpinsTheBoundsOfAPreppingImport() {
     var scene = cancelled(in(Import.Prepping.class), 1);
     assertEquals(taken(unpinned(forgotten(scene))), scene.step(CANCEL));
   }
 
   @Test
-  void anImportThatIsPreppedThawsAndMergesAndForgetsExpires() {
+  void aCancelUnfreezesAndMergesAPreppedImportAndDropsDelayedExpires() {
     var late = new Late(R2, new Message.MCacheExpire(1, 1, 1, A, A, 1));
     var scene =
         cancelled(in(Import.Prepped.class), 1)
@@ -83,7 +83,7 @@ final class HandleExportCancelTest {
   }
 
   @Test
-  void aCancelForAnUnknownImportKillsTheImporterUnlessItIsIgnored() {
+  void aCancelForAnUnknownImportAbortsTheImporterUnlessItIsIgnored() {
     var unknown = new Message.MExportDirCancel(1, 1, 1, A, 1);
     var seed = Fixture.of("one").mail(R0, R1, unknown);
     assertEquals(died(Assertion.HandleExportCancelUnknown), seed.step(CANCEL));
@@ -92,7 +92,7 @@ final class HandleExportCancelTest {
   }
 
   @Test
-  void neitherTheSenderNorTheAttemptIsComparedUnlessTheyMustMatch() {
+  void aCancelOfAnySenderOrAttemptAppliesWithoutMatchCancel() {
     var seed = cancelled(in(Import.Discovering.class), 9);
     assertEquals(taken(forgotten(seed)), seed.step(CANCEL));
     var repaired = cancelled(in(Import.Discovering.class, Repair.MatchCancel), 9);
@@ -115,7 +115,7 @@ final class HandleExportCancelTest {
   }
 
   @Test
-  void resolvesThatWaitGoOutWhenAnImportThatOpensItsBoundsEndsAndBeforeThatIfTheyAreToo() {
+  void aCancelSendsPendingResolvesInPreppingAndInEarlierPhasesOnlyIfRepaired() {
     assertFalse(isPending(pending(Import.Prepping.class)));
     assertTrue(isPending(pending(Import.Discovering.class)));
     assertTrue(isPending(pending(Import.Discovered.class)));
@@ -124,20 +124,20 @@ final class HandleExportCancelTest {
   }
 
   @Test
-  void aCancelForATreeThatHasComeKillsTheImporter() {
+  void aCancelAfterTheDataHaveArrivedAbortsTheImporter() {
     var scene = cancelled(in(Import.LoggingStart.class), 1);
     assertEquals(died(Assertion.HandleExportCancelState), scene.step(CANCEL));
   }
 
   @Test
-  void anInodeThatIsNotHereKillsTheImporter() {
+  void anUncachedInodeAbortsTheImporter() {
     var scene =
         cancelled(in(Import.Discovered.class), 1).with(R1, m -> m.withInodes(m.inodes().remove(A)));
     assertEquals(died(Assertion.HandleExportCancelInode), scene.step(CANCEL));
   }
 
   @Test
-  void aTreeThatIsNotHereKillsTheImporter() {
+  void anUncachedSubtreeAbortsTheImporter() {
     var prepping =
         cancelled(in(Import.Prepping.class), 1).with(R1, m -> m.withCache(m.cache().remove(A)));
     assertEquals(died(Assertion.HandleExportCancelDir), prepping.step(CANCEL));
@@ -147,7 +147,7 @@ final class HandleExportCancelTest {
   }
 
   @Test
-  void aPreppedTreeThatIsTheImportersAlreadyKillsIt() {
+  void aPreppedSubtreeThatTheImporterAlreadyOwnsAbortsIt() {
     var scene =
         cancelled(in(Import.Prepped.class), 1)
             .with(R1, m -> m.withDirfrag(A, f -> f.withAuth(true, TreeMap.empty(), 0)));

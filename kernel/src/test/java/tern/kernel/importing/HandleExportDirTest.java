@@ -49,7 +49,7 @@ final class HandleExportDirTest {
   }
 
   @Test
-  void theTreeIsTheImportersWithItsReplicasAndThatIsLogged() {
+  void theImporterTakesTheSubtreeWithItsReplicaMapsAndLogsTheImport() {
     var scene = sent("bound");
     var expected =
         logging(scene, TreeSet.of(B))
@@ -91,53 +91,53 @@ final class HandleExportDirTest {
   }
 
   @Test
-  void aTreeThatIsNotHereKillsTheImporter() {
+  void anUncachedSubtreeAbortsTheImporter() {
     assertDies(Assertion.HandleExportDirDir, m -> m.withCache(m.cache().remove(A)));
   }
 
   @Test
-  void aTreeThatIsTheImportersAlreadyKillsIt() {
+  void aSubtreeThatTheImporterAlreadyOwnsAbortsIt() {
     assertDies(
         Assertion.HandleExportDirAuth,
         m -> m.withDirfrag(A, f -> f.withAuth(true, TreeMap.empty(), 0)));
   }
 
   @Test
-  void aTreeThatIsNotFrozenKillsTheImporter() {
+  void aSubtreeThatIsNotFrozenAbortsTheImporter() {
     assertDies(
         Assertion.HandleExportDirFreeze, m -> m.withDirfrag(A, f -> f.withFreeze(Dir.NONE, false)));
   }
 
   @Test
-  void anImportThatIsNotThereKillsTheImporter() {
+  void aMissingImportAbortsTheImporter() {
     assertDies(Assertion.HandleExportDirEntry, m -> m.withImports(TreeMap.empty()));
   }
 
   @Test
-  void anImportInAnotherPhaseKillsTheImporter() {
+  void anImportInAnotherPhaseAbortsTheImporter() {
     var e = new Import.Discovered(R0, 1);
     assertDies(Assertion.HandleExportDirState, m -> m.withImport(A, e));
   }
 
   @Test
-  void anotherAttemptKillsTheImporter() {
+  void dataOfAnotherAttemptAbortTheImporter() {
     var e = new Import.Prepped(R0, 2, TreeSet.of(B), TreeSet.empty());
     assertDies(Assertion.HandleExportDirTid, m -> m.withImport(A, e));
   }
 
   @Test
-  void anotherExporterKillsTheImporter() {
+  void dataFromAnotherExporterAbortTheImporter() {
     var e = new Import.Prepped(R2, 1, TreeSet.of(B), TreeSet.empty());
     assertDies(Assertion.HandleExportDirPeer, m -> m.withImport(A, e));
   }
 
   @Test
-  void aBoundThatIsNotHereKillsTheImporter() {
+  void anUncachedBoundAbortsTheImporter() {
     assertDies(Assertion.HandleExportDirBound, m -> m.withCache(m.cache().remove(B)));
   }
 
   @Test
-  void aTreeWithOtherBoundsKillsTheImporter() {
+  void aSubtreeWithOtherBoundsAbortsTheImporter() {
     var replicas = TreeMap.of(A, TreeMap.of(R1, 1));
     var scene =
         Fixture.of("bound")

@@ -52,7 +52,7 @@ final class HandleExportDiscoverTest {
   }
 
   @Test
-  void anInodeThatIsHereIsPinned() {
+  void aCachedInodeIsPinned() {
     var scene = Fixture.of("bystander").mail(R0, R2, ASKED);
     assertEquals(
         taken(
@@ -62,7 +62,7 @@ final class HandleExportDiscoverTest {
   }
 
   @Test
-  void anInodeThatIsMissingIsAskedForWhereTheDirfragAboveItIs() {
+  void anUncachedInodeIsRequestedFromTheAuthorityOfItsParent() {
     assertEquals(
         taken(
             asking(waiting(asked(), On.Dentry, A), R0, ROOT, false, A),
@@ -71,7 +71,7 @@ final class HandleExportDiscoverTest {
   }
 
   @Test
-  void aMissingDirfragOnTheWayIsAskedForFirst() {
+  void anUncachedDirfragOnThePathIsRequestedFirst() {
     var message = new Message.MExportDirDiscover(1, 1, 1, B, 1);
     var scene =
         Fixture.of("nested")
@@ -111,7 +111,7 @@ final class HandleExportDiscoverTest {
   }
 
   @Test
-  void anInodeThatTheImporterShouldHaveItselfKillsIt() {
+  void anUncachedInodeInAnOwnedDirfragAbortsTheImporter() {
     var scene = asked().with(R1, m -> m.withDirfrag(ROOT, f -> f.withAuth(true, f.replicas(), 0)));
     assertEquals(died(Assertion.PathTraverseNoEntry), scene.step(DISCOVER));
   }
@@ -127,7 +127,7 @@ final class HandleExportDiscoverTest {
   }
 
   @Test
-  void whileARankHasFailedAnImportBeginsUnlessThatIsDeclined() {
+  void anImportBeginsInADegradedClusterUnlessRepaired() {
     var failed = Fixture.of("bystander").at(R1).map().withState(R2, State.FAILED);
     var seed = Fixture.of("bystander").mail(R0, R1, ASKED).with(R1, m -> m.withMap(failed));
     assertEquals(
@@ -154,14 +154,14 @@ final class HandleExportDiscoverTest {
   }
 
   @Test
-  void anEntryOfAnotherAttemptIsNotForgotten() {
+  void decliningKeepsTheImportEntryOfAnotherAttempt() {
     var e = new Import.Discovering(R0, 2);
     var scene = stopping(asked(Repair.EraseDeclinedImport)).with(R1, m -> m.withImport(A, e));
     assertEquals(taken(scene.at(R1), send(R0, answer(false))), scene.step(DISCOVER));
   }
 
   @Test
-  void aSecondDiscoverKillsTheImporterUnlessItIsDeclined() {
+  void aSecondDiscoverAbortsTheImporterUnlessItIsDeclined() {
     var e = new Import.Discovering(R0, 1);
     var seed = asked().with(R1, m -> m.withImport(A, e));
     assertEquals(died(Assertion.HandleExportDiscoverEntry), seed.step(DISCOVER));

@@ -56,7 +56,7 @@ final class HandleExportFinishTest {
   }
 
   @Test
-  void theEarlyWordLetsClientsInWhileTheTreeStaysFrozen() {
+  void theFirstFinishAdmitsClientsWhileTheSubtreeStaysFrozen() {
     var scene = told(acking("bystander"), false);
     var e = new Import.Finishing(R0, 1, TreeSet.empty(), TreeSet.of(R2));
     assertEquals(
@@ -70,26 +70,26 @@ final class HandleExportFinishTest {
   }
 
   @Test
-  void theLastWordEndsTheImportAndLogsThatTheTreeHasComeToStay() {
+  void theLastFinishEndsTheImportAndLogsItsSuccess() {
     var scene = told(told(acking("bound"), false).then(FINISH), true);
     assertEquals(taken(ended(scene)), scene.step(FINISH));
   }
 
   @Test
-  void theLastWordIsEnough() {
+  void theLastFinishEndsTheImportWithoutAFirst() {
     var scene = told(acking("bound"), true);
     assertEquals(taken(ended(scene)), scene.step(FINISH));
   }
 
   @Test
-  void aTreeThatComesHomeMergesWithItsParents() {
+  void aSubtreeImportedByItsParentsOwnerMerges() {
     var scene = Fixture.of("awayHome").then(new Event.ExportDir(R1, A, R0)).rest();
     assertEquals(DirAuth.INHERIT, scene.at(R0).dirfrag(A).dirAuth());
     assertEquals(DirAuth.INHERIT, scene.at(R1).dirfrag(A).dirAuth());
   }
 
   @Test
-  void anExpireThatWasPutAsideIsLookedAtAgain() {
+  void aDelayedExpireIsAppliedWhenTheImportEnds() {
     var late = new Late(R2, new Message.MCacheExpire(1, 1, 1, A, A, 1));
     var scene =
         told(acking("bound"), true)
@@ -102,13 +102,13 @@ final class HandleExportFinishTest {
   }
 
   @Test
-  void theSenderIsNotCompared() {
+  void aFinishFromAnyRankIsAccepted() {
     var scene = acking("bound").mail(R2, R1, new Message.MExportDirFinish(1, 1, 1, A, 1, true));
     assertEquals(taken(ended(scene)), scene.step(new Event.HandleExportFinish(R1, R2)));
   }
 
   @Test
-  void bystandersHearItFromTheImporterWhenTheExporterIsGone() {
+  void theImporterNotifiesTheBystandersIfTheExporterIsGone() {
     var scene = acking("bound");
     var t = Conclude.importFinish(Step.begin(scene.model().rules(), scene.at(R1)), A, true, true);
     var news =
@@ -123,48 +123,48 @@ final class HandleExportFinishTest {
   }
 
   @Test
-  void aTreeThatIsNotHereKillsTheImporter() {
+  void anUncachedSubtreeAbortsTheImporter() {
     assertDies(Assertion.HandleExportFinishDir, m -> m.withCache(m.cache().remove(A)));
   }
 
   @Test
-  void anImportThatIsNotThereKillsTheImporter() {
+  void aMissingImportAbortsTheImporter() {
     assertDies(Assertion.HandleExportFinishEntry, m -> m.withImports(TreeMap.empty()));
   }
 
   @Test
-  void anotherAttemptKillsTheImporter() {
+  void aFinishOfAnotherAttemptAbortsTheImporter() {
     var e = new Import.Acking(R0, 2, TreeSet.of(B), TreeSet.empty());
     assertDies(Assertion.HandleExportFinishTid, m -> m.withImport(A, e));
   }
 
   @Test
-  void anImportThatHasNotBeenAcknowledgedKillsTheImporter() {
+  void anImportThatHasNotBeenAcknowledgedAbortsTheImporter() {
     var e = new Import.LoggingStart(R0, 1, TreeSet.of(B), TreeSet.empty());
     assertDies(Assertion.ImportFinishState, m -> m.withImport(A, e));
   }
 
   @Test
-  void aTreeThatIsNotTheImportersKillsIt() {
+  void aSubtreeWithoutItsAuthBitAbortsTheImporter() {
     assertDies(
         Assertion.ImportFinishAuth,
         m -> m.withDirfrag(A, f -> f.withAuth(false, TreeMap.empty(), 1)));
   }
 
   @Test
-  void aSecondEarlyWordKillsTheImporter() {
+  void aRepeatedFirstFinishAbortsTheImporter() {
     var scene = told(told(acking("bound"), false).then(FINISH), false);
     assertEquals(died(Assertion.ImportFinishEarly), scene.step(FINISH));
   }
 
   @Test
-  void aBoundThatIsNotMarkedKillsTheImporter() {
+  void aBoundThatIsNotMarkedAbortsTheImporter() {
     assertDies(
         Assertion.ImportRemovePinsBound, m -> m.withDirfrag(B, f -> f.unflag(Flag.IMPORTBOUND)));
   }
 
   @Test
-  void aBoundWithoutItsInodeKillsTheImporter() {
+  void aBoundWithoutItsInodeAbortsTheImporter() {
     assertDies(Assertion.ImportRemovePinsInode, m -> m.withInodes(m.inodes().remove(B)));
   }
 }

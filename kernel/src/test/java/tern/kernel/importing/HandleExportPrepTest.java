@@ -68,19 +68,19 @@ final class HandleExportPrepTest {
   }
 
   @Test
-  void aTreeWithoutBoundsIsFrozenAtOnceAndTwoRanksAnswerForIt() {
+  void aSubtreeWithoutBoundsIsFrozenAtOnceWithAnAmbiguousAuthority() {
     var scene = asked("one", message(1, NO_DIRS));
     assertEquals(taken(prepped(scene.at(R1), 1), send(R0, answer(1, true))), scene.step(PREP));
   }
 
   @Test
-  void theAttemptIsNotCompared() {
+  void aPrepOfAnyAttemptIsAccepted() {
     var scene = asked("one", message(9, NO_DIRS));
     assertEquals(taken(prepped(scene.at(R1), 1), send(R0, answer(9, true))), scene.step(PREP));
   }
 
   @Test
-  void aBoundThatIsMissingIsAskedForWhereItsInodeIs() {
+  void anUncachedBoundIsRequestedFromTheAuthorityOfItsInode() {
     var prep = message(1, TreeSet.of(B));
     var scene = asked("bound", prep);
     var root = Dirfrag.replica(DirAuth.INHERIT, 7).flag(Flag.IMPORTING);
@@ -110,7 +110,7 @@ final class HandleExportPrepTest {
   }
 
   @Test
-  void aBoundThatIsHereIsMarked() {
+  void aCachedBoundIsFlagged() {
     var prep = message(1, TreeSet.of(B));
     var scene = Fixture.of("bound").with(R2, HandleExportPrepTest::discovered).mail(R0, R2, prep);
     var expected =
@@ -134,7 +134,7 @@ final class HandleExportPrepTest {
   }
 
   @Test
-  void aRankThatIsNotActiveTurnsBackAndForgetsTheImport() {
+  void aRankThatIsNotActiveRefusesAndForgetsTheImport() {
     var scene =
         asked("bound", message(1, TreeSet.of(B)))
             .with(R1, m -> m.withMap(m.map().withState(R1, State.STOPPING)));
@@ -142,7 +142,7 @@ final class HandleExportPrepTest {
   }
 
   @Test
-  void aLockThatIsTakenTurnsTheImportBack() {
+  void aTakenLockMakesTheImporterRefuse() {
     var scene = asked("one", message(1, NO_DIRS)).with(R1, m -> m.withLocked(TreeMap.of(A, false)));
     assertEquals(taken(reversed(scene), send(R0, answer(1, false))), scene.step(PREP));
   }
@@ -153,35 +153,35 @@ final class HandleExportPrepTest {
   }
 
   @Test
-  void anImportThatIsNotThereKillsTheImporter() {
+  void aMissingImportAbortsTheImporter() {
     assertDies(Assertion.HandleExportPrepEntry, m -> m.withImports(TreeMap.empty()));
   }
 
   @Test
-  void anImportInAnotherPhaseKillsTheImporter() {
+  void anImportInAnotherPhaseAbortsTheImporter() {
     var e = new Import.Discovering(R0, 1);
     assertDies(Assertion.HandleExportPrepState, m -> m.withImport(A, e));
   }
 
   @Test
-  void anotherExporterKillsTheImporter() {
+  void aPrepFromAnotherExporterAbortsTheImporter() {
     var e = new Import.Discovered(R1, 1);
     assertDies(Assertion.HandleExportPrepPeer, m -> m.withImport(A, e));
   }
 
   @Test
-  void anInodeThatIsNotHereKillsTheImporter() {
+  void anUncachedInodeAbortsTheImporter() {
     assertDies(Assertion.HandleExportPrepInode, m -> m.withInodes(m.inodes().remove(A)));
   }
 
   @Test
-  void aTreeThatIsTheImportersAlreadyKillsIt() {
+  void aSubtreeThatTheImporterAlreadyOwnsAbortsIt() {
     var mine = Dirfrag.auth(DirAuth.sole(R1), TreeMap.empty());
     assertDies(Assertion.HandleExportPrepAuth, m -> holding(m, A, mine));
   }
 
   @Test
-  void aMissingBoundInADirfragOfTheImporterKillsIt() {
+  void aMissingBoundInADirfragOfTheImporterAbortsIt() {
     var mine = Dirfrag.auth(DirAuth.sole(R1), TreeMap.empty());
     var scene =
         asked("enclosing", message(1, TreeSet.of(C)))

@@ -37,7 +37,7 @@ final class JournalSafeTest {
   }
 
   @Test
-  void anotherEntryComesFirst() {
+  void journalSafeIsDisabledWhileAnEntryWithACallbackIsDue() {
     var scene =
         Fixture.of("bound")
             .then(new Event.ExportDir(R0, A, R1))

@@ -46,7 +46,7 @@ final class ResumeExportDiscoverTest {
   }
 
   @Test
-  void theInodeThatHasComeIsPinned() {
+  void aDiscoveredInodeIsPinned() {
     assertEquals(
         taken(
             resumed(found()).withImport(A, new Import.Discovered(R0, 1)).pin(A, Pin.IMPORTING),
@@ -55,7 +55,7 @@ final class ResumeExportDiscoverTest {
   }
 
   @Test
-  void anInodeThatIsGoneAgainIsAskedForAgain() {
+  void anInodeThatWasTrimmedMeanwhileIsRequestedAgain() {
     var scene = found().with(R1, m -> m.withInodes(m.inodes().remove(A)));
     assertEquals(
         taken(
@@ -103,7 +103,7 @@ final class ResumeExportDiscoverTest {
   }
 
   @Test
-  void aLaterInstanceOfTheExporterIsNotDeclinedUnderTheRepair() {
+  void aLaterIncarnationOfTheExporterIsNotDeclinedUnderTheRepair() {
     var same = stopping(found(Repair.MatchDecline));
     assertEquals(taken(resumed(same), send(R0, answer(false))), same.step(RESUME));
     var later = same.with(R1, m -> m.withMap(m.map().withInstance(R0, State.ACTIVE)));
@@ -111,7 +111,7 @@ final class ResumeExportDiscoverTest {
   }
 
   @Test
-  void anImportThatHasItsInodeKillsTheImporterUnlessTheLookUpIsOver() {
+  void resumingADiscoveredImportAbortsTheImporterUnlessRepaired() {
     var e = new Import.Discovered(R0, 1);
     var seed = found().with(R1, m -> m.withImport(A, e));
     assertEquals(died(Assertion.ResumeExportDiscoverState), seed.step(RESUME));
@@ -122,7 +122,7 @@ final class ResumeExportDiscoverTest {
   }
 
   @Test
-  void anotherContextComesFirst() {
+  void resumeExportDiscoverIsDisabledBehindAnotherContext() {
     var first = Vector.<Context>of(new Context.RetryDiscoverPath(ROOT, A));
     var scene = found().with(R1, m -> m.withContexts(first.appendAll(m.contexts())));
     assertEquals(disabled("Head(mds[r].contexts).kind = kind"), scene.step(RESUME));

@@ -47,7 +47,7 @@ final class ResumeExportPrepTest {
   }
 
   @Test
-  void withTheBoundsOpenTheTreeIsFrozenAndTwoRanksAnswerForIt() {
+  void onceTheBoundsAreCachedTheSubtreeIsFrozenWithAnAmbiguousAuthority() {
     var expected =
         resumed(open())
             .withImport(A, new Import.Prepped(R0, 1, TreeSet.of(B), BYSTANDERS))
@@ -60,7 +60,7 @@ final class ResumeExportPrepTest {
   }
 
   @Test
-  void aBoundThatIsGoneAgainIsAskedForAgain() {
+  void aBoundThatWasTrimmedMeanwhileIsRequestedAgain() {
     var scene = open().with(R1, m -> m.withCache(m.cache().remove(B)));
     var again = new Waiter(On.Dir, TreeSet.of(B), scene.at(R1).contexts().head());
     assertEquals(
@@ -87,7 +87,7 @@ final class ResumeExportPrepTest {
   }
 
   @Test
-  void anImportThatIsPreppedKillsTheImporter() {
+  void anImportThatIsPreppedAbortsTheImporter() {
     var e = new Import.Prepped(R0, 1, TreeSet.of(B), BYSTANDERS);
     assertDies(Assertion.ResumeExportPrepState, m -> m.withImport(A, e));
   }
@@ -99,7 +99,7 @@ final class ResumeExportPrepTest {
   }
 
   @Test
-  void aLookUpOfTheInstanceBeforeCountsUnlessTheyMustMatch() {
+  void aLookUpForAFormerIncarnationIsResumedWithoutMatchResumedPrep() {
     var found = new Import.Discovered(R0, 1);
     var opens = new Import.Prepping(R0, 1, TreeSet.of(B), BYSTANDERS);
     assertEquals(died(Assertion.ResumeExportPrepState), another(found).step(RESUME));
@@ -112,12 +112,12 @@ final class ResumeExportPrepTest {
   }
 
   @Test
-  void aTreeThatIsNotHereKillsTheImporter() {
+  void anUncachedSubtreeAbortsTheImporter() {
     assertDies(Assertion.ResumeExportPrepDir, m -> m.withCache(m.cache().remove(A)));
   }
 
   @Test
-  void aTreeThatIsTheImportersAlreadyKillsIt() {
+  void aSubtreeThatTheImporterAlreadyOwnsAbortsIt() {
     assertDies(
         Assertion.HandleExportPrepAuth,
         m -> m.withDirfrag(A, f -> f.withAuth(true, TreeMap.empty(), 0)));

@@ -41,7 +41,7 @@ final class BrokenTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> anInvariantFailsWhen() {
+  Stream<DynamicTest> everyBrokenStateViolatesItsInvariant() {
     return Broken.all().map(BrokenTest::fails).toJavaStream();
   }
 
@@ -75,7 +75,7 @@ final class BrokenTest {
   }
 
   @Test
-  void noInvariantIsLeftOut() {
+  void everyInvariantHasABrokenState() {
     assertEquals(
         Invariants.mustHold()
             .filter(property -> property.kind() == Kind.INV)

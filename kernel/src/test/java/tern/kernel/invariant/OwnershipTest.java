@@ -35,7 +35,7 @@ final class OwnershipTest {
   }
 
   @Test
-  void atTheStartEveryDirfragIsWhereTheShapePutsIt() {
+  void initiallyEveryDirfragHasTheOwnerThatTheShapeNames() {
     assertEquals(
         TreeMap.of(Dir.ROOT, rank(0), A, rank(0), B, rank(2)),
         Ownership.ownerByJournal(MODEL, START.mds().mapValues(Mds::durable)));
@@ -43,7 +43,7 @@ final class OwnershipTest {
   }
 
   @Test
-  void aRankInDoubtStandsBehindOneThatIsSure() {
+  void anAmbiguousImportOwnsADirfragOnlyIfNoJournalOwnsIt() {
     var both = says(START, 1, A, Standing.AMBIGUOUS);
     assertEquals(rank(0), ownerOfA(both));
     assertEquals(rank(1), ownerOfA(forgets(both, 0, A)));
@@ -62,7 +62,7 @@ final class OwnershipTest {
   }
 
   @Test
-  void aStepMayChangeNoOwner() {
+  void aStepThatChangesNoOwnerIsAllowed() {
     assertTrue(PROP.allows(MODEL, START, START));
     assertTrue(PROP.allows(MODEL, START, says(START, 1, A, Standing.AMBIGUOUS)));
   }
@@ -74,13 +74,13 @@ final class OwnershipTest {
   }
 
   @Test
-  void aStepMayNotHandOverToTwo() {
+  void aStepMayNotHandOverToTwoRanks() {
     var three = says(says(START, 1, A, Standing.AMBIGUOUS), 2, Dir.ROOT, Standing.AMBIGUOUS);
     assertFalse(PROP.allows(MODEL, three, forgets(forgets(three, 0, A), 0, Dir.ROOT)));
   }
 
   @Test
-  void aStepMayNotHandOverFromTwo() {
+  void aStepMayNotHandOverFromTwoRanks() {
     var next =
         says(says(forgets(forgets(START, 0, A), 2, B), 1, A, Standing.OWNED), 1, B, Standing.OWNED);
     assertFalse(PROP.allows(MODEL, START, next));

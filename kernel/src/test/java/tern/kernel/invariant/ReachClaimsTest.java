@@ -22,7 +22,7 @@ final class ReachClaimsTest {
   }
 
   @Test
-  void oneAfterTheOther() {
+  void aRecoveryReachesEachOfItsPhasesInTurn() {
     var scene =
         Fixture.of("client")
             .then(

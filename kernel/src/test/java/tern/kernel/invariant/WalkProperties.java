@@ -56,7 +56,7 @@ final class WalkProperties {
 
   @Property(edgeCases = EdgeCasesMode.NONE, tries = 300)
   @Tag("exhaustive")
-  void aStepIsOwedExactlyIfAnEnabledEventIs(
+  void owesIsTrueExactlyIfAWeaklyFairEventIsEnabled(
       @ForAll("shapes") String shape, @ForAll("choices") List<Integer> choices) {
     var model = Model.of(Shapes.named(shape), GENEROUS, TreeSet.empty());
     for (var cluster : walk(model, choices)) {

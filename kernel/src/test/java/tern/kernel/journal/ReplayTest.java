@@ -39,21 +39,21 @@ final class ReplayTest {
   }
 
   @Test
-  void aTreeThatIsGoneIsGoneDownToItsBounds() {
+  void anExportRemovesTheSubtreeDownToItsBounds() {
     assertEquals(
         durable(TreeMap.of(ROOT, Standing.OWNED, C, Standing.OWNED), B),
         replay(durable(ALL, B), new Entry.EExport(A, TreeSet.of(C))));
   }
 
   @Test
-  void aTreeThatHasComeMayGoBack() {
+  void aStartedImportIsAmbiguous() {
     assertEquals(
         durable(TreeMap.of(B, Standing.AMBIGUOUS, C, Standing.AMBIGUOUS), B),
         replay(durable(TreeMap.empty()), START));
   }
 
   @Test
-  void aTreeThatHasComeToStayIsOwned() {
+  void aSuccessfulImportIsOwned() {
     var start = new Entry.EImportStart(A, TreeSet.of(C), R0);
     var finish = new Entry.EImportFinish(A, TreeSet.of(C), true);
     assertEquals(
@@ -62,13 +62,13 @@ final class ReplayTest {
   }
 
   @Test
-  void aTreeThatHasGoneBackIsNot() {
+  void aFailedImportIsRemoved() {
     var finish = new Entry.EImportFinish(B, TreeSet.empty(), false);
     assertEquals(durable(TreeMap.empty()), replay(durable(TreeMap.empty()), START, finish));
   }
 
   @Test
-  void aSyncSaysNothing() {
+  void aSyncChangesNothing() {
     assertEquals(durable(ALL), replay(durable(ALL), new Entry.ExportGo(A, 1)));
   }
 

@@ -60,7 +60,7 @@ final class RemotePinningTest {
   }
 
   @Test
-  void aLockThatIsTakenOfAnotherRanksInodeNeedsAPinThere() {
+  void aTakenLockOnAnotherRanksInodeNeedsARemotePin() {
     var scene = asking();
     assertEquals(new Export.Locking(R2, 1, TreeSet.empty(), waiting()), scene.at(R1).exportOf(A));
     assertEquals(Vector.of(QUESTION), scene.channel(R1, R0));
@@ -106,7 +106,7 @@ final class RemotePinningTest {
   }
 
   @Test
-  void handleExportAuthPinAckLooksAgain() {
+  void handleExportAuthPinAckDispatchesTheExportAgain() {
     var m = asking().then(ASKED, ANSWERED).at(R1);
     assertEquals(new Export.Locking(R2, 1, TreeSet.empty(), pinned(false)), m.exportOf(A));
     var again = new Context.DispatchExportDir(A, 1, 0);
@@ -114,7 +114,7 @@ final class RemotePinningTest {
   }
 
   @Test
-  void handleExportAuthPinAckTurnsBackIfAPinIsRefused() {
+  void handleExportAuthPinAckCancelsTheExportIfAPinIsRefused() {
     var scene = asking().then(new Event.ForceReadonly(R0), ASKED, ANSWERED);
     assertTrue(scene.at(R1).exports().isEmpty());
     assertEquals(
@@ -122,7 +122,7 @@ final class RemotePinningTest {
   }
 
   @Test
-  void handleExportAuthPinAckIsOfARequestThatWaitsForIt() {
+  void handleExportAuthPinAckAbortsUnlessARequestAwaitsIt() {
     var none = Fixture.of("away").mail(R0, R1, answer(TreeSet.of(A), false));
     assertEquals(died(Assertion.RequestGet), none.step(ANSWERED));
     var twice = asking().then(ASKED, ANSWERED).mail(R0, R1, answer(TreeSet.of(A), false));
@@ -198,7 +198,7 @@ final class RemotePinningTest {
   }
 
   @Test
-  void aRequestThatWaitsForARankThatFailsEndsWhenThatIsActiveAgain() {
+  void aRequestThatWaitsForAFailedRankEndsWhenThatRankIsActiveAgain() {
     var asked = new Remote(TreeMap.empty(), TreeSet.of(A), TreeSet.empty(), true);
     var failed = sees(asking(), R0, State.FAILED);
     assertEquals(outliving(asked, R0), failed.at(R1).remoteRequests());
@@ -209,7 +209,7 @@ final class RemotePinningTest {
   }
 
   @Test
-  void theRequestsOfARankThatFailsEndAndUnderARepairOfOneThatStops() {
+  void aFailedRanksRequestsEndButAStoppedRanksOnlyIfRepaired() {
     var grants = asking().then(ASKED).at(R0).remoteRequests();
     assertEquals(RemoteRequests.NONE, ended(State.FAILED));
     assertEquals(grants, ended(State.STOPPED));

@@ -11,7 +11,7 @@ import net.jqwik.api.constraints.IntRange;
 /// Property tests of the throttle on exports.
 final class AdmissionProperties {
   @Property
-  void theNextMayBeginBesideOneThatLocksOrBesideOthersThatAreSmallTogether(
+  void anExportIsAdmittedBesideOneLockingExportOrBesideOthersWithinTheLimit(
       @ForAll @IntRange(min = 1, max = 8) int maxSize,
       @ForAll @IntRange(max = 24) int exporting,
       @ForAll @IntRange(max = 4) int locking) {
@@ -21,7 +21,7 @@ final class AdmissionProperties {
   }
 
   @Property
-  void theSameHoldsForSizesThatAreNear2To31(
+  void admissionDoesNotOverflowForLargeSizes(
       @ForAll @IntRange(min = 1) int maxSize,
       @ForAll @IntRange int exporting,
       @ForAll @IntRange(max = 2) int locking) {
@@ -30,7 +30,7 @@ final class AdmissionProperties {
   }
 
   @Property
-  void nothingBeginsIfEverythingIsTooLarge(
+  void aLimitOfZeroAdmitsNoExport(
       @ForAll @IntRange(max = 24) int exporting, @ForAll @IntRange(max = 4) int locking) {
     assertFalse(admits(0, exporting, locking));
   }

@@ -7,12 +7,12 @@ import org.junit.jupiter.api.Test;
 
 final class DirfragSizeTest {
   @Test
-  void anEmptyDirfragHasASizeOfItsOwn() {
+  void anEmptyDirfragHasAFixedSize() {
     assertEquals(800, DirfragSize.of(Vector.empty()));
   }
 
   @Test
-  void aNameCountsWhateverItNames() {
+  void everyKindOfDentryCountsItsName() {
     assertEquals(800 + 7 + 1, DirfragSize.of(Vector.of(new Dentry.Null(7))));
     assertEquals(800 + 7 + 10, DirfragSize.of(Vector.of(new Dentry.Remote(7))));
     assertEquals(800 + 7 + 1000, DirfragSize.of(Vector.of(new Dentry.Primary(7, 0))));
@@ -24,7 +24,7 @@ final class DirfragSizeTest {
   }
 
   @Test
-  void theEntriesAddUp() {
+  void theSizesOfDentriesAddUp() {
     assertEquals(
         800 + (2 + 1) + (3 + 10) + (4 + 1080),
         DirfragSize.of(

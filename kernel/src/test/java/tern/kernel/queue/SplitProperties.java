@@ -106,7 +106,7 @@ final class SplitProperties {
   }
 
   @Property
-  void onlyAPartOfASplitCanComeToNothing(@ForAll Forest tree) {
+  void aSplitIsEmptyOnlyIfNullIsOkay(@ForAll Forest tree) {
     assertFalse(split(tree, false).equals(new Split.Parts(Vector.empty())));
   }
 
@@ -119,7 +119,7 @@ final class SplitProperties {
   }
 
   @Property
-  void butIfPartOfItIsBusyTheOthersAreSplitOffHoweverSmall(
+  void theIdlePartsOfAPartlyBusyTreeAreSplitOffHoweverSmall(
       @ForAll Forest tree, @ForAll boolean nullOkay) {
     var large = new Forest(tree.children(), tree.sizes(), tree.underWay(), 1000);
     var free = tree.nested(TOP).filter(x -> isComplete(tree, x));

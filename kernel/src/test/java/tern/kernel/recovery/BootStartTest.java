@@ -58,7 +58,7 @@ final class BootStartTest {
   }
 
   @Test
-  void aNewInstanceRebuildsItsCacheFromTheJournalAndAsksToResolve() {
+  void aNewIncarnationRebuildsItsCacheFromTheJournalAndAsksToResolve() {
     var scene = Comeback.failed(Fixture.of("bound"), R0);
     var cache = TreeMap.of(ROOT, own(DirAuth.sole(R0)), A, own(DirAuth.INHERIT), B, UNKNOWN);
     assertEquals(
@@ -81,7 +81,7 @@ final class BootStartTest {
   }
 
   @Test
-  void anImportThatMayGoBackIsInDoubtAndNotFrozen() {
+  void anUnfinishedImportIsAmbiguousAndNotFrozen() {
     var scene = Comeback.failed(Comeback.importer("bound", Import.Acking.class), R1);
     var cache = TreeMap.of(ROOT, UNKNOWN, A, own(new DirAuth(R1, R1)), B, UNKNOWN);
     var expected =
@@ -160,7 +160,7 @@ final class BootStartTest {
   }
 
   @Test
-  void aRankThatComesBackAfterItHasStoppedHasNothing() {
+  void aRankThatRestartsAfterAStopBeginsEmpty() {
     var scene = stopped().then(new Event.PublishStarting(R1));
     var expected =
         scene
@@ -191,7 +191,7 @@ final class BootStartTest {
   }
 
   @Test
-  void anInstanceBeginsOnceAndWithAMapThatIsMeantForIt() {
+  void anIncarnationBootsOnceAndOnlyWithAMapThatNamesIt() {
     var begun = Comeback.booted(Fixture.of("one"), R1).then(new Event.PublishEpoch());
     assertEquals(
         disabled("m.halted \\/ State(m) = \"stopped\""), begun.step(new Event.BootStart(R1, 1)));
@@ -202,7 +202,7 @@ final class BootStartTest {
   }
 
   @Test
-  void mapsBeforeTheOneItBeginsWithAreSkipped() {
+  void bootingSkipsTheEarlierMaps() {
     var scene = Comeback.failed(Fixture.of("one"), R1).then(new Event.PublishEpoch());
     assertEquals(2, scene.cluster().maps().get(R1).get().size());
     var late = scene.then(new Event.BootStart(R1, 2));
@@ -210,7 +210,7 @@ final class BootStartTest {
   }
 
   @Test
-  void messagesToThePreviousInstanceAreLost() {
+  void messagesToThePreviousIncarnationAreLost() {
     var scene = Comeback.booted(Fixture.of("one").then(new Event.ExportDir(R0, A, R1)), R1);
     assertEquals(Vector.empty(), scene.channel(R0, R1));
     var late = Fixture.of("one").then(new Event.Halt(R1), new Event.ExportDir(R0, A, R1));
@@ -224,7 +224,7 @@ final class BootStartTest {
   }
 
   @Test
-  void aSegmentOfTheJournalThatIsWrongIsAnErrorOfTheReplay() {
+  void aWrongSubtreeMapInTheJournalAbortsTheReplay() {
     var wrong = new Entry.ESubtreeMap(TreeMap.empty(), TreeSet.empty());
     var scene = Fixture.of("one").with(R0, m -> m.withJournal(Vector.of(wrong)));
     var halted =

@@ -63,13 +63,13 @@ final class FollowTest {
   }
 
   @Test
-  void theWordOfARankThatHasFailedIsWaitedFor() {
+  void aFailedRanksResolveAndRejoinAreAwaited() {
     var scene = changed(Fixture.of("one"), map -> map.withState(R1, State.FAILED));
     assertEquals(taken(with(seen(scene), r -> missing(r, R1))), scene.step(SEE));
   }
 
   @Test
-  void aRankThatFailsAgainNeedsAllOnceMore() {
+  void aSecondFailureOfAPeerRestartsItsResolveAndRejoin() {
     var all = TreeSet.of(R1, R2);
     UnaryOperator<Recovery> before =
         r -> r.withRejoinSent(all).withRejoinAckSent(all).withRejoinAckGather(all);
@@ -124,7 +124,7 @@ final class FollowTest {
   }
 
   @Test
-  void noRankGetsAsFarAsRejoiningUnseen() {
+  void aPeerThatIsFirstSeenInRejoinAbortsTheRank() {
     assertEquals(
         died(Assertion.HandleMdsMapIncarnation),
         changed(Fixture.of("one"), map -> map.withInstance(R1, State.REJOIN)).step(SEE));
@@ -135,7 +135,7 @@ final class FollowTest {
   }
 
   @Test
-  void aRankThatStopsAgainBeforeItsComebackIsHeardOfKillsTheOthersUnlessThatIsAccepted() {
+  void aPeerWhoseRestartIsFirstSeenAsStoppingAbortsTheRankUnlessRepaired() {
     UnaryOperator<MdsMap> stopsAgain = map -> map.withInstance(R1, State.STOPPING);
     assertEquals(
         died(Assertion.HandleMdsMapJoined),
@@ -160,7 +160,7 @@ final class FollowTest {
   }
 
   @Test
-  void aRankThatReplaysOnlyTakesNote() {
+  void aReplayingRankOnlyStoresTheMap() {
     var replaying = Comeback.booted(Fixture.of("one"), R0);
     var scene =
         changed(replaying, map -> map.withInstance(R1, State.REPLAY).withState(R1, State.RESOLVE));
@@ -204,7 +204,7 @@ final class FollowTest {
   }
 
   @Test
-  void ownTreesThatTouchAreOneClaimAndThoseOfOthersAreBounds() {
+  void adjacentOwnedSubtreesAreOneClaimBoundedByThoseOfOtherRanks() {
     var nested =
         Fixture.of("enclosing")
             .with(
@@ -218,7 +218,7 @@ final class FollowTest {
   }
 
   @Test
-  void aMigrationUnderWayKeepsTheResolvesBack() {
+  void aRunningMigrationDelaysTheResolves() {
     var exporting = Comeback.exporter("bystander", Export.Exporting.class);
     var scene = changed(exporting, map -> map.withInstance(R1, State.RESOLVE));
     var waiting = scene.then(SEE);
@@ -244,7 +244,7 @@ final class FollowTest {
   }
 
   @Test
-  void resolvesGoOutAgainForARankThatIsAnotherInstance() {
+  void resolvesAreSentAgainToANewIncarnation() {
     var resolving =
         knows(Fixture.of("one"), State.RESOLVE).with(R0, m -> m.withMap(m.map().nextEpoch()));
     var again = changed(resolving, map -> map.withInstance(R1, State.RESOLVE));

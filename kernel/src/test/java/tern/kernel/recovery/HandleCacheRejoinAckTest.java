@@ -42,7 +42,7 @@ final class HandleCacheRejoinAckTest {
   }
 
   @Test
-  void aReplicaHasTheNonceThatItsOwnerSays() {
+  void aReplicaTakesTheNonceFromTheAck() {
     var scene = waits(false);
     var recovery = scene.at(R2).recovery();
     assertEquals(
@@ -55,7 +55,7 @@ final class HandleCacheRejoinAckTest {
   }
 
   @Test
-  void theLastAnswerEndsTheRecovery() {
+  void theLastAckEndsTheRecovery() {
     var scene = waits(true);
     var recovery = scene.at(R2).recovery();
     assertEquals(

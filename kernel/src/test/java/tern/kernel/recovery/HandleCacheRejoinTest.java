@@ -45,7 +45,7 @@ final class HandleCacheRejoinTest {
   }
 
   @Test
-  void anOwnerThatServesCountsThoseThatAreDeclaredAndNoOthersAndAnswersAtOnce() {
+  void aServingOwnerRecordsExactlyTheDeclaredReplicasAndAcksAtOnce() {
     var scene = rejoining("bystander", R2, R0);
     var epoch = scene.at(R0).map().epoch();
     assertEquals(TreeMap.of(R2, 1), scene.at(R0).dirfrag(A).replicas());
@@ -114,7 +114,7 @@ final class HandleCacheRejoinTest {
   }
 
   @Test
-  void theLastWordEndsTheRecovery() {
+  void theLastRejoinEndsTheRecovery() {
     var scene =
         rejoining("one", R0, R0)
             .with(R0, m -> m.withRecovery(m.recovery().withRejoinAckGather(TreeSet.empty())));
@@ -141,14 +141,14 @@ final class HandleCacheRejoinTest {
   }
 
   @Test
-  void aRankThatResolvesDiesOfIt() {
+  void aRejoinAbortsARankInResolve() {
     var scene = Comeback.sees(Comeback.resolving(Fixture.of("one"), R0), R0);
     assertEquals(died(Assertion.HandleCacheRejoinState), hears(scene, R0, R1, STRONG));
     assertEquals(died(Assertion.HandleCacheRejoinState), hears(scene, R0, R1, WEAK));
   }
 
   @Test
-  void aSurvivorSaysWhichNoncesItHas() {
+  void aSurvivorsRejoinListsItsNonces() {
     var scene = Comeback.until(Comeback.booted(Fixture.of("bystander"), R0), R0, State.REJOIN);
     var before = scene.with(R2, m -> m.withDirfrag(A, f -> f.withNonce(4)));
     var after = Comeback.sees(before, R2);
@@ -200,7 +200,7 @@ final class HandleCacheRejoinTest {
   }
 
   @Test
-  void ofTwoAuthoritiesOnlyTheExporterMayBeWrittenTo() {
+  void anAmbiguousAuthorityAbortsUnlessOnlyItsFirstRankGetsARejoin() {
     var moving = new DirAuth(R0, R1);
     assertInstanceOf(Transition.Taken.class, rejoins(moving, TreeSet.empty()));
     assertEquals(
@@ -210,7 +210,7 @@ final class HandleCacheRejoinTest {
   }
 
   @Test
-  void notEvenIfItHasBeenWrittenToBeforeUnlessThatIsRepaired() {
+  void anAmbiguousAuthorityThatAlreadyHasARejoinAbortsUnlessRepaired() {
     var moving = new DirAuth(R0, R1);
     assertEquals(died(Assertion.RejoinSendRejoinsFirst), rejoins(moving, TreeSet.of(R0)));
     assertInstanceOf(

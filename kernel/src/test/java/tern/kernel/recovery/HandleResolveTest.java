@@ -66,7 +66,7 @@ final class HandleResolveTest {
   }
 
   @Test
-  void aTreeThatTheExporterClaimsGoesBack() {
+  void anImportThatTheExporterClaimsIsReversed() {
     var scene = doubtful("bystander");
     assertEquals(TreeMap.of(A, TreeSet.empty()), scene.at(R1).ambiguousImports());
     var after = after(hears(scene, ALL, NOTHING));
@@ -77,14 +77,14 @@ final class HandleResolveTest {
   }
 
   @Test
-  void theSessionsOfATreeThatGoesBackStayMarkedUnlessTheyAreReleased() {
+  void theSessionsOfAReversedImportStayMarkedUnlessRepaired() {
     assertEquals(1, after(hears(doubtful("bystander"), ALL, NOTHING)).importing());
     var repaired = doubtful("bystander", Repair.ReleaseSessions);
     assertEquals(0, after(hears(repaired, ALL, NOTHING)).importing());
   }
 
   @Test
-  void aTreeThatTheExporterDoesNotClaimStays() {
+  void anImportThatTheExporterDoesNotClaimSucceeds() {
     for (var claim : Vector.of(NOTHING, ALL_BUT_A, TreeMap.of(B, TreeSet.<Dir>empty()))) {
       var result = hears(doubtful("bystander"), claim, NOTHING);
       var after = after(result);
@@ -128,7 +128,7 @@ final class HandleResolveTest {
   }
 
   @Test
-  void anImportInDoubtMustHaveItsRootAndItsPhase() {
+  void anAmbiguousImportInAnotherPhaseOrWithoutItsRootAborts() {
     UnaryOperator<Mds> phase =
         m -> m.withImport(A, new Import.Finishing(R0, 1, TreeSet.empty(), TreeSet.empty()));
     assertEquals(
@@ -140,7 +140,7 @@ final class HandleResolveTest {
   }
 
   @Test
-  void aSurvivorThatIsStillInDoubtWhenAllHaveSpokenDies() {
+  void aSurvivorWithAnAmbiguousImportAfterTheLastResolveAborts() {
     var scene = doubtful("one").with(R1, m -> m.withImports(TreeMap.empty()));
     assertEquals(died(Assertion.DisambiguateMyImports), hears(scene, NOTHING, NOTHING));
   }
@@ -167,7 +167,7 @@ final class HandleResolveTest {
   }
 
   @Test
-  void aRankThatReplaysDoesNotListen() {
+  void aReplayingRankIgnoresAResolve() {
     var scene = Comeback.booted(Fixture.of("one"), R0);
     assertEquals(taken(scene.at(R0)), hears(scene, R0, R1, new Message.MMDSResolve(ALL, NOTHING)));
   }
@@ -180,7 +180,7 @@ final class HandleResolveTest {
   }
 
   @Test
-  void aRankThatResolvesWaitsForAll() {
+  void aResolvingRankWaitsForTheResolvesOfAllPeers() {
     var scene = resolving("bystander");
     assertEquals(TreeSet.of(R0, R2), scene.at(R1).recovery().resolveGather());
     var after = after(hears(scene, ALL_BUT_A, NOTHING));
@@ -225,7 +225,7 @@ final class HandleResolveTest {
   }
 
   @Test
-  void anImportInDoubtMustBeHereWhenAllHaveSpoken() {
+  void anUncachedAmbiguousImportAbortsAfterTheLastResolve() {
     var gone = resolving("one").with(R1, m -> m.withCache(m.cache().remove(A)));
     assertEquals(died(Assertion.DisambiguateMyImportsDir), hears(gone, NOTHING, NOTHING));
   }
@@ -238,7 +238,7 @@ final class HandleResolveTest {
   }
 
   @Test
-  void twoRanksMustNotAnswerWhenAllHaveSpoken() {
+  void anAmbiguousAuthorityAfterTheLastResolveAborts() {
     var half =
         resolving("one")
             .with(R1, m -> m.withDirfrag(ROOT, f -> f.withDirAuth(new DirAuth(R0, R1))));
@@ -246,7 +246,7 @@ final class HandleResolveTest {
   }
 
   @Test
-  void rejoinsThatWaitedForTheLastWordGoOutThen() {
+  void pendingRejoinsAreSentAfterTheLastResolve() {
     var scene =
         doubtful("one")
             .with(

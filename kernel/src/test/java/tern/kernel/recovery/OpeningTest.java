@@ -64,7 +64,7 @@ final class OpeningTest {
   }
 
   @Test
-  void theCapGoesToTheOwner() {
+  void aReconnectedCapMovesToTheOwnerOfItsFile() {
     var end = asking(R0).rest();
     assertEquals(State.ACTIVE, end.at(R1).state());
     assertEquals(TreeMap.empty(), end.at(R1).recovery().openInos());
@@ -97,7 +97,7 @@ final class OpeningTest {
   }
 
   @Test
-  void aRankThatHasStoppedIsWaitedForUnlessThatIsRepaired() {
+  void aRankThatHasStoppedIsWaitedForUnlessRepaired() {
     assertEquals(R2, lookUp(stopped(asking(R2))).checking());
     assertEquals(R0, lookUp(stopped(asking(R2, Repair.ForgetStopped))).checking());
   }

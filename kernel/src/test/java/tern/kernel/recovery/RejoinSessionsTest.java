@@ -71,7 +71,7 @@ final class RejoinSessionsTest {
   }
 
   @Test
-  void theClientHasItsCapFromTheOwnerThen() {
+  void afterTheRejoinTheClientHasItsCapFromTheOwner() {
     var scene = both("clientGather").rest();
     assertEquals(TreeMap.of(R0, new Held(1, 1, 1)), scene.at(C1).caps().get(A).get());
     assertEquals(TreeMap.empty(), scene.at(R1).sessionMap().capsOn(A));
@@ -112,14 +112,14 @@ final class RejoinSessionsTest {
   }
 
   @Test
-  void aLateClientGetsNoCap() {
+  void aClientReportedAfterTheSessionsOpenGetsNoCap() {
     var scene = late().rest();
     assertEquals(TreeSet.of(C2), caps(scene).keySet());
     assertEquals(TreeMap.empty(), scene.at(C1).caps());
   }
 
   @Test
-  void orOneIfThatIsRepaired() {
+  void aLateClientGetsACapWithOpenSessionsAgain() {
     var scene = late(Repair.OpenSessionsAgain).rest();
     assertEquals(TreeSet.of(C1, C2), caps(scene).keySet());
   }
@@ -135,7 +135,7 @@ final class RejoinSessionsTest {
   }
 
   @Test
-  void unlessThatIsRepaired() {
+  void capsFromARankThatFailsAgainAreDroppedWithForgetRejoinedCaps() {
     var noted =
         Comeback.failed(
                 Comeback.failed(Fixture.of("clientGather", Repair.ForgetRejoinedCaps), R0), R1)
@@ -161,7 +161,7 @@ final class RejoinSessionsTest {
   }
 
   @Test
-  void aRankThatServesBeforeItsSessionsAreOpenDies() {
+  void aRankThatServesBeforeItsSessionsAreOpenAborts() {
     assertEquals(
         died(Assertion.RejoinGatherFinishState),
         early().step(new Event.RejoinOpenSessionsFinish(R0)));
@@ -176,14 +176,14 @@ final class RejoinSessionsTest {
   }
 
   @Test
-  void aRankThatHasAnsweredBeforeItsSessionsAreOpenDies() {
+  void aRankThatHasAckedBeforeItsSessionsAreOpenAborts() {
     assertEquals(
         died(Assertion.RejoinGatherFinishAnswered),
         answered().step(new Event.RejoinOpenSessionsFinish(R0)));
   }
 
   @Test
-  void reefDoesNotAnswerASecondTime() {
+  void reefDoesNotAckARejoinASecondTime() {
     var scene =
         answered()
             .with(R0, m -> m.withRecovery(m.recovery().withRejoinAckSent(TreeSet.of(R1))))
@@ -211,7 +211,7 @@ final class RejoinSessionsTest {
   }
 
   @Test
-  void anAnswerAboutACapThatWasNotSentKills() {
+  void anAckAboutACapThatWasNotSentAborts() {
     var scene = Comeback.until(Comeback.booted(Fixture.of("bound"), R1), R1, State.REJOIN);
     var ack =
         new Message.MMDSCacheRejoinAck(

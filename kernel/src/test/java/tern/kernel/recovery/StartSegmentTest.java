@@ -102,7 +102,7 @@ final class StartSegmentTest {
   }
 
   @Test
-  void aRankThatRecoversBeginsNone() {
+  void aRecoveringRankStartsNoSegment() {
     assertEquals(
         disabled("State(mds[r]) \\in Serving"),
         Comeback.booted(Fixture.of("one"), R0).step(new Event.StartSegment(R0)));

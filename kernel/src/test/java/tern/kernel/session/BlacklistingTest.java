@@ -48,7 +48,7 @@ final class BlacklistingTest {
   }
 
   @Test
-  void blacklistClientChangesNothingButTheEntry() {
+  void blacklistClientChangesOnlyTheBlacklist() {
     var scene = of("client").then(BAR);
     assertEquals(TreeSet.of(C1), scene.cluster().blacklisted());
     assertEquals(of("client").at(C1).caps(), scene.at(C1).caps());
@@ -73,7 +73,7 @@ final class BlacklistingTest {
   }
 
   @Test
-  void anImporterPassesItOverAndTheExporterSaysThatTheCapIsNowhere() {
+  void anImporterSkipsABlacklistedClientAndTheExporterReportsNoPeerCap() {
     var scene =
         of("client")
             .then(EXPORT)
@@ -88,7 +88,7 @@ final class BlacklistingTest {
   }
 
   @Test
-  void anOwnerTakesNoCapOfItFromAReplica() {
+  void anOwnerImportsNoCapOfABlacklistedClientFromAReplica() {
     var scene =
         of("clientGather")
             .then(
@@ -104,7 +104,7 @@ final class BlacklistingTest {
   }
 
   @Test
-  void aMarkedSessionStaysWithItsCapUnlessItIsKilledLater() {
+  void aSessionMarkedByAnImportKeepsItsCapWithoutKillBlacklisted() {
     assertEquals(TreeSet.of(C1), spared().at(R1).sessionMap().capsOn(A).keySet());
     var killed = spared(Repair.KillBlacklisted).at(R1).sessionMap();
     assertEquals(TreeMap.empty(), killed.sessions());
@@ -112,7 +112,7 @@ final class BlacklistingTest {
   }
 
   @Test
-  void aRecoveringRankWaitsNoLongerAndDeniesTheLateReconnect() {
+  void aRecoveringRankStopsWaitingForABlacklistedClientAndDeniesItsReconnect() {
     var scene =
         of("client")
             .then(new Event.Halt(R0), new Event.PublishFailed(R0), new Event.PublishReplay(R0))

@@ -131,7 +131,7 @@ final class CapExportsTest {
   }
 
   @Test
-  void handleExportCapsInsistsOnAFileOfItsOwnAndOnCaps() {
+  void handleExportCapsAbortsWithoutAnOwnedFileOrWithoutCaps() {
     var gone = exported().with(R0, m -> m.withCache(m.cache().remove(A)));
     assertEquals(died(Assertion.HandleExportCapsInode), gone.step(EXPORTED));
     var theirs = exported().with(R0, m -> m.withDirfrag(A, f -> Dirfrag.replica(f.dirAuth(), 1)));
@@ -143,7 +143,7 @@ final class CapExportsTest {
   }
 
   @Test
-  void capsThatComeToATreeThatFreezesAreLost() {
+  void capsThatArriveAtAFreezingSubtreeAreLost() {
     var freezing = exported().with(R0, m -> m.withDirfrag(A, f -> f.withFreeze(A, false)));
     assertEquals(taken(freezing.at(R0)), freezing.step(EXPORTED));
     assertTrue(freezing.then(EXPORTED).channel(R0, R1).isEmpty(), "nobody says so");
@@ -167,7 +167,7 @@ final class CapExportsTest {
   }
 
   @Test
-  void loggedImportCapsTellsAClientItself() {
+  void loggedImportCapsTellsAConnectedClientDirectly() {
     var scene = Fixture.of("clientsGather").then(GATHER, GATHERED, EXPORTED, LOGGED);
     assertEquals(
         Vector.of(new Call.CapImport(A, 2, 1, 0, new Cap.Peer(2, 1, 0, R1, 1), true)),
@@ -176,7 +176,7 @@ final class CapExportsTest {
   }
 
   @Test
-  void loggedImportCapsSendsACapThatItHasOnceMore() {
+  void loggedImportCapsSendsAnExistingCapAgain() {
     var twice =
         Fixture.of("clientGather")
             .then(GATHER, GATHER, GATHERED, GATHERED, EXPORTED, EXPORTED, LOGGED, LOGGED);
@@ -184,7 +184,7 @@ final class CapExportsTest {
   }
 
   @Test
-  void loggedImportCapsInsistsOnAFileOfItsOwn() {
+  void loggedImportCapsAbortsWithoutAnOwnedFile() {
     var scene =
         exported()
             .then(EXPORTED)
@@ -216,7 +216,7 @@ final class CapExportsTest {
   }
 
   @Test
-  void anAckThatFindsTheFileThisRanksKillsItUnlessRepaired() {
+  void anAckForAFileThatTheRankNowOwnsAbortsItUnlessRepaired() {
     var late = late();
     assertEquals(died(Assertion.HandleExportCapsAckAuth), late.step(ACKED));
     var repaired = late(Repair.IgnoreLateCapsAck);
@@ -230,7 +230,7 @@ final class CapExportsTest {
   }
 
   @Test
-  void theClientsCapMovesAndTheReplicaCanGo() {
+  void gatheringMovesTheClientsCapToTheOwner() {
     var rest = exported().then(EXPORTED, LOGGED).rest();
     assertEquals(TreeSet.of(R0), rest.at(C1).caps().get(A).get().keySet());
     assertEquals(TreeMap.empty(), rest.at(R1).sessionMap().caps());

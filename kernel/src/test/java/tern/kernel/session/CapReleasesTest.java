@@ -41,7 +41,7 @@ final class CapReleasesTest {
   }
 
   @Test
-  void aCapWithAnotherNumberOrSentOnceMoreOrOfAFileThatIsGoneStays() {
+  void aReleaseWithAnotherIdOrSequenceNumberOrWithoutACapIsIgnored() {
     for (var message : Vector.of(new Call.CapRelease(A, 2, 1), new Call.CapRelease(A, 1, 2))) {
       assertEquals(taken(given(message).at(R1)), given(message).step(RELEASE));
     }
@@ -57,13 +57,13 @@ final class CapReleasesTest {
   }
 
   @Test
-  void inAFrozenTreeItWaitsForTheThaw() {
+  void aReleaseInAFrozenSubtreeWaitsForTheUnfreeze() {
     var frozen = given(MESSAGE).with(R1, m -> m.withDirfrag(A, f -> f.withFreeze(A, true)));
     assertEquals(taken(waiting(frozen.at(R1))), frozen.step(RELEASE));
   }
 
   @Test
-  void inATreeThatFreezesItWaitsUnlessTheFileIsPinned() {
+  void aReleaseInAFreezingSubtreeWaitsUnlessTheFileIsPinned() {
     var freezing = given(MESSAGE).with(R1, m -> m.withDirfrag(A, f -> f.withFreeze(A, false)));
     assertEquals(taken(waiting(freezing.at(R1))), freezing.step(RELEASE));
     var pin = new Entry.ESessions(A, new Rank(0), TreeMap.empty(), TreeMap.empty());
@@ -72,7 +72,7 @@ final class CapReleasesTest {
   }
 
   @Test
-  void retryCapReleaseLooksAtItAgainAfterTheThaw() {
+  void retryCapReleaseRemovesTheCapAfterTheUnfreeze() {
     var retry = new Context.RetryCapRelease(C1, MESSAGE);
     var scene = Fixture.of("clientGather").with(R1, m -> m.withContexts(Vector.of(retry)));
     assertEquals(

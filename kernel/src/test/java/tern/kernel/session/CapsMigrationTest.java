@@ -61,7 +61,7 @@ final class CapsMigrationTest {
   }
 
   @Test
-  void capsOfSomethingElseStay() {
+  void capsOutsideTheSubtreeAreNotExported() {
     var tree = (Message.MExportDir) sent("clientPair").channel(R0, R1).last();
     assertEquals(TreeSet.of(A), tree.caps().keySet());
   }
@@ -87,7 +87,7 @@ final class CapsMigrationTest {
   }
 
   @Test
-  void aCapThatIsThereAlreadyStaysAsItIs() {
+  void anImportLeavesAnExistingCapUnchanged() {
     var known = new Cap(4, 7, 2, false);
     var scene =
         sent("client")
@@ -126,7 +126,7 @@ final class CapsMigrationTest {
   }
 
   @Test
-  void aCapOfWhichTheImporterHasNotHeardKillsTheExporter() {
+  void aCapOfWhichTheImporterHasNotHeardAbortsTheExporter() {
     var scene =
         acknowledged()
             .then(ACK)
@@ -152,7 +152,7 @@ final class CapsMigrationTest {
   }
 
   @Test
-  void aCapThatIsGoneByThenKillsTheImporter() {
+  void aCapThatIsMissingAtTheFinishAbortsTheImporter() {
     var scene =
         acknowledged()
             .with(R1, m -> m.withSessionMap(m.sessionMap().withCaps(A, TreeMap.empty())))
@@ -175,7 +175,7 @@ final class CapsMigrationTest {
   }
 
   @Test
-  void inTheEndRankAndClientAgree() {
+  void afterTheMigrationImporterAndClientAgreeOnTheCap() {
     var end = sent("client").rest();
     assertEquals(TreeMap.of(C1, new Cap(1, 1, 1, false)), cap(end, R1));
     assertEquals(TreeMap.of(A, TreeMap.of(R1, new ClientState.Held(1, 1, 1))), end.at(C1).caps());
@@ -183,7 +183,7 @@ final class CapsMigrationTest {
   }
 
   @Test
-  void aFileWithACapThatComesIsNotTrimmed() {
+  void aFileWithAnArrivingCapIsNotTrimmed() {
     var map = clients(sent("client").then(TAKE), R1);
     assertEquals(true, map.keeps(A));
     assertFalse(map.keeps(ROOT));
@@ -198,7 +198,7 @@ final class CapsMigrationTest {
   }
 
   @Test
-  void anImportThatTurnsBackLeavesItsCapsItsPinsAndItsMarks() {
+  void aReversedImportLeavesItsCapsPinsAndMarksBehind() {
     var end = reversed(acknowledged());
     assertEquals(TreeMap.empty(), end.at(R1).imports());
     assertEquals(TreeMap.of(C1, new Cap(1, 0, 0, true)), cap(end, R1));
@@ -225,7 +225,7 @@ final class CapsMigrationTest {
   }
 
   @Test
-  void aSessionOfWhichTheClientKnowsStaysWhenAnImportTurnsBack() {
+  void aSessionThatTheClientKnowsSurvivesAReversedImport() {
     var taken = sent("clientKnown", Repair.ReleaseSessions, Repair.CloseForcedSessions);
     var end = reversed(taken.then(TAKE, LOGGED));
     assertEquals(State.OPEN, clients(end, R1).session(C1).state());

@@ -45,7 +45,7 @@ final class FindIdleSessionsTest {
   }
 
   @Test
-  void aClientThatIsThereRenewsItsLease() {
+  void theSessionOfALiveClientDoesNotGoStale() {
     assertEquals(disabled("Lapses(r, c)"), Fixture.of("client").step(IDLE));
   }
 

@@ -57,7 +57,7 @@ final class HandleClientSessionTest {
   }
 
   @Test
-  void aSessionThatIsThereOrIsBeingKilledIsNotOpened() {
+  void anOpeningOpenOrKillingSessionIsNotOpenedAgain() {
     for (var state : Vector.of(State.OPENING, State.OPEN, State.KILLING)) {
       var scene = withSession(asked(), R1, in(state));
       assertEquals(taken(scene.at(R1)), scene.step(HEARD), state.toString());
@@ -74,13 +74,13 @@ final class HandleClientSessionTest {
   }
 
   @Test
-  void aRankThatStopsOpensNone() {
+  void aStoppingRankOpensNoSession() {
     var stopping = asked().with(R1, m -> m.withMap(m.map().withState(R1, MdsMap.State.STOPPING)));
     assertEquals(taken(stopping.at(R1)), stopping.step(HEARD));
   }
 
   @Test
-  void aFlushIsOverWhenTheLastClientHasGotAllThatWasSaid() {
+  void aFlushEndsWhenTheLastClientAcksAllItsMessages() {
     var scene = withSession(acknowledged(1), R1, flushing(State.OPEN));
     var heard = withSession(scene.at(R1), in(State.OPEN).counted());
     assertEquals(taken(heard.withFlushes(TreeSet.of(new Flush(A, 1)))), scene.step(HEARD));
@@ -92,7 +92,7 @@ final class HandleClientSessionTest {
   }
 
   @Test
-  void anAckOfLessEndsNothing() {
+  void anAckOfAnEarlierMessageDoesNotEndTheFlush() {
     var scene = withSession(acknowledged(0), R1, flushing(State.OPEN));
     assertEquals(taken(scene.at(R1)), scene.step(HEARD));
   }
@@ -110,7 +110,7 @@ final class HandleClientSessionTest {
   }
 
   @Test
-  void aRankThatRecoversDoesNotListen() {
+  void aRecoveringRankHandlesNoSessionMessage() {
     var scene = asked().with(R1, m -> m.withMap(m.map().withState(R1, MdsMap.State.REJOIN)));
     assertEquals(disabled("State(mds[r]) \\in states"), scene.step(HEARD));
   }

@@ -40,7 +40,7 @@ final class ReconnectTest {
   }
 
   @Test
-  void theSessionsOfTheJournalAreOpenAndTheirClientsAreCalledOn() {
+  void replayedSessionsAreOpenAndTheirClientsAreAskedToReconnect() {
     var scene = waiting();
     var map = scene.at(R0).sessionMap();
     assertEquals(TreeMap.of(C1, Session.replayed()), map.sessions());
@@ -49,7 +49,7 @@ final class ReconnectTest {
   }
 
   @Test
-  void clientReconnectSaysWhichCapsItHasAndCountsThemAnew() {
+  void clientReconnectReportsTheCapsAndResetsTheirCounters() {
     var scene = waiting().then(new Event.ClientReconnect(C1, R0));
     assertEquals(Vector.of(new Call.ClientReconnect(TreeMap.of(A, 1))), scene.line(C1, R0).up());
     assertEquals(TreeMap.of(A, TreeMap.of(R0, new Held(1, 0, 0))), scene.at(C1).caps());
@@ -77,7 +77,7 @@ final class ReconnectTest {
   }
 
   @Test
-  void handleClientReconnectWhenItIsBackItsSessionGoesOnAndTheRankTooIfItWasTheLast() {
+  void handleClientReconnectResumesTheSessionAndTheLastOneEndsThePhase() {
     var scene =
         waiting().then(new Event.ClientReconnect(C1, R0), new Event.HandleClientReconnect(R0, C1));
     var map = scene.at(R0).sessionMap();
@@ -146,7 +146,7 @@ final class ReconnectTest {
   }
 
   @Test
-  void aClientOfWhichTheJournalKnowsNothingIsToldThatItsSessionIsClosed() {
+  void aClientWithoutAJournalledSessionIsToldThatItIsClosed() {
     var scene =
         waiting()
             .with(
@@ -173,7 +173,7 @@ final class ReconnectTest {
   }
 
   @Test
-  void aClientThatComesLateIsDeniedAndTheSessionThatWasOpenedKilled() {
+  void aLateReconnectIsDeniedAndItsOpenSessionKilled() {
     var scene = late(Session.State.OPEN, 0);
     assertEquals(
         OUTBOX.append(new Call.SessionClose()), scene.line(C1, R0).down(), "it has connected");
@@ -207,7 +207,7 @@ final class ReconnectTest {
   }
 
   @Test
-  void aRankWithoutSubtreesClosesThatSessionIfRepaired() {
+  void withSpareForcedSessionsARankWithoutSubtreesClosesASessionUnknownToItsClient() {
     var scene = untold(Repair.SpareForcedSessions);
     assertEquals(TreeSet.empty(), scene.at(R1).sessionMap().evicted());
     assertEquals(Session.State.CLOSING, scene.at(R1).sessionMap().session(C1).state());
@@ -230,7 +230,7 @@ final class ReconnectTest {
   }
 
   @Test
-  void reconnectTickAClientThatIsGoneIsNotWaitedForForEver() {
+  void reconnectTickEndsTheWaitForAClientThatIsGone() {
     var scene = waiting().then(new Event.ClientGone(C1), new Event.ReconnectTick(R0, C1));
     assertEquals(TreeSet.empty(), scene.at(R0).sessionMap().reconnectGather());
     assertEquals(TreeSet.empty(), scene.at(R0).sessionMap().evicted());
@@ -266,7 +266,7 @@ final class ReconnectTest {
   }
 
   @Test
-  void sessionsThatAnImportOpensAreMarkedAsSuchInTheJournalUnlessTheClientHasOneAlready() {
+  void replayMarksASessionAsForcedOpenOnlyIfAnImportCreatedIt() {
     var start = new Entry.EImportStart(A, TreeSet.empty(), R0, TreeMap.of(C1, 1));
     var opened = new Entry.ESession(C1, true, 1);
     var closed = new Entry.ESession(C1, false, 2);

@@ -57,7 +57,7 @@ final class RetryExportDirTest {
   }
 
   @Test
-  void clientConnectSaysThatItIsThereAndAsksForASession() {
+  void clientConnectConnectsAndAsksForASession() {
     var scene = sent().then(CONNECT);
     assertEquals(Vector.of(new Call.Accept(), new Call.RequestOpen()), scene.line(C1, R1).up());
     assertEquals(TreeMap.of(R0, Standing.OPEN, R1, Standing.OPENING), scene.at(C1).sessions());

@@ -39,7 +39,7 @@ final class SessionLoggedTest {
   }
 
   @Test
-  void aSessionIsOpenAndTheClientHearsOfIt() {
+  void aLoggedOpenOpensTheSessionAndTellsTheClient() {
     var scene = logging(in(State.OPENING), true, 3);
     assertEquals(
         taken(
@@ -82,7 +82,7 @@ final class SessionLoggedTest {
   }
 
   @Test
-  void anotherEntryIsNotTakenForASession() {
+  void sessionLoggedIsDisabledUnlessASessionEntryIsDue() {
     assertEquals(disabled("mds[r].journal # <<>>"), Fixture.of("client").step(LOGGED));
     var other =
         Fixture.of("client")

@@ -56,13 +56,13 @@ final class HandleMdsMapTest {
   }
 
   @Test
-  void aRankSeesAMap() {
+  void aRankStoresANewMap() {
     var scene = Fixture.of("one").then(new Event.PublishEpoch());
     assertEquals(taken(seen(scene)), scene.step(SEE));
   }
 
   @Test
-  void withoutAMapThereIsNothingToSee() {
+  void handleMdsMapIsDisabledWithoutAPendingMap() {
     assertEquals(disabled("k <= Len(maps[r])"), Fixture.of("one").step(SEE));
   }
 
@@ -78,13 +78,13 @@ final class HandleMdsMapTest {
   }
 
   @Test
-  void anImportFromARankThatHasStoppedIsForgottenWhileItHasNothing() {
+  void aDiscoveringImportFromAStoppedRankIsRemoved() {
     var scene = stopped(importing(new Import.Discovering(R1, 1)));
     assertEquals(taken(seen(scene).withImports(TreeMap.empty())), scene.step(SEE));
   }
 
   @Test
-  void anImportThatHasTheInodeAlsoLetsItGo() {
+  void aDiscoveredImportFromAStoppedRankIsRemovedAndUnpinsItsInode() {
     var scene = stopped(m -> m.withImport(A, new Import.Discovered(R1, 1)).pin(A, Pin.IMPORTING));
     var expected = seen(scene).withImports(TreeMap.empty()).unpin(A, Pin.IMPORTING);
     assertEquals(taken(expected), scene.step(SEE));
@@ -97,7 +97,7 @@ final class HandleMdsMapTest {
   }
 
   @Test
-  void anImportWhoseRootIsGoneMustNotLoseARank() {
+  void losingAPeerAbortsIfTheRootOfAnImportIsUncached() {
     var scene =
         stopped(m ->
             importing(new Import.Prepped(R1, 1, NONE, NOBODY))
@@ -106,7 +106,7 @@ final class HandleMdsMapTest {
   }
 
   @Test
-  void anImportWhoseInodeIsGoneMustNotLoseItsExporter() {
+  void losingTheExporterAbortsIfTheInodeOfTheImportIsUncached() {
     var scene =
         stopped(
             m -> importing(new Import.Discovered(R1, 1)).apply(m.withInodes(m.inodes().remove(B))));
@@ -121,7 +121,7 @@ final class HandleMdsMapTest {
   }
 
   @Test
-  void anExportThatWarnsGoesOnWithoutTheBystander() {
+  void aWarningExportContinuesWithoutAStoppedBystander() {
     var who = TreeSet.of(R1);
     var scene = stopped(m -> m.withExport(B, new Export.Warning(R2, 4, NONE, who, who)));
     var expected =
@@ -132,7 +132,7 @@ final class HandleMdsMapTest {
   }
 
   @Test
-  void anExportThatWarnsStillWaitsForTheOthers() {
+  void aWarningExportStillWaitsForTheOtherBystanders() {
     var who = TreeSet.of(R1, R2);
     var scene = stopped(m -> m.withExport(B, new Export.Warning(R2, 4, NONE, who, who)));
     var others = new Export.Warning(R2, 4, NONE, TreeSet.of(R2), TreeSet.of(R2));

@@ -29,7 +29,7 @@ final class ShutdownExportTest {
   }
 
   @Test
-  void aStoppingRankSendsASubtreeHome() {
+  void aStoppingRankExportsASubtreeToTheOwnerOfItsInode() {
     var scene = stopping();
     assertEquals(1, scene.then(DRAIN).at(R2).lastTid());
     assertEquals(R0, scene.then(DRAIN).at(R2).exportOf(B).peer());
@@ -37,7 +37,7 @@ final class ShutdownExportTest {
   }
 
   @Test
-  void aSubtreeWhoseHomeCannotTakeItGoesToTheOwnerOfTheRoot() {
+  void aSubtreeGoesToRank0IfTheOwnerOfItsInodeHasStopped() {
     var scene =
         stopping()
             .with(R2, m -> m.withDirfrag(A, f -> f.withDirAuth(DirAuth.sole(R1))))
@@ -51,7 +51,7 @@ final class ShutdownExportTest {
   }
 
   @Test
-  void aSubtreeOnTheMoveIsNotSentAgain() {
+  void aSubtreeThatIsBeingExportedIsNotExportedAgain() {
     assertEquals(disabled("Drains(m) # {}"), stopping().then(DRAIN).step(DRAIN));
   }
 
@@ -82,7 +82,7 @@ final class ShutdownExportTest {
   }
 
   @Test
-  void whileItIsReadOnlyNothingGoes() {
+  void aReadOnlyRankDrainsNothing() {
     var scene = withTwo().then(new Event.ForceReadonly(R1));
     assertEquals(disabled("Drains(m) # {}"), scene.step(DRAIN_TWO));
   }

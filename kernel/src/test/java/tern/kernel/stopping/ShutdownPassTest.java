@@ -33,7 +33,7 @@ final class ShutdownPassTest {
   }
 
   @Test
-  void aRankWithNothingLeftAsksToBeLetGo() {
+  void aRankWithNothingLeftAsksToStop() {
     var scene = empty();
     assertEquals(
         taken(scene.at(R1).withAskedToStop(true), new Effect.Ask(State.STOPPED)), scene.step(PASS));
@@ -59,7 +59,7 @@ final class ShutdownPassTest {
   }
 
   @Test
-  void aMigrationThatIsLeftKillsIt() {
+  void aRemainingMigrationAbortsTheStoppingRank() {
     var scene = empty().with(R1, m -> m.withImport(A, new Import.Discovering(R0, 1)));
     assertEquals(died(Assertion.ShutdownPassMigration), scene.step(PASS));
     assertEquals(TreeMap.empty(), scene.then(PASS).cluster().monitor().asked());

@@ -62,7 +62,7 @@ final class ShutdownSessionsTest {
   }
 
   @Test
-  void aRankThatOwnsSomethingDoesNot() {
+  void aRankThatOwnsASubtreeKeepsItsSessions() {
     var scene =
         stopping()
             .with(R2, m -> m.withDirfrag(Fixture.ROOT, f -> f.withAuth(true, f.replicas(), 0)));
@@ -70,7 +70,7 @@ final class ShutdownSessionsTest {
   }
 
   @Test
-  void aRankThatDoesNotStopDoesNot() {
+  void aRankThatIsNotStoppingKeepsItsSessions() {
     assertInstanceOf(Transition.Disabled.class, Fixture.of("clientThird").step(CLOSE));
   }
 
@@ -84,12 +84,12 @@ final class ShutdownSessionsTest {
   }
 
   @Test
-  void theTreeThatComesIsItsOwnSoThatItsSessionsStay() {
+  void aRankThatHasTakenAnImportKeepsItsSessions() {
     assertEquals(disabled("MayTerminate(mds[r])"), importing().step(CLOSE));
   }
 
   @Test
-  void aTreeThatIsStillToComeKeepsThemOnlyIfRepaired() {
+  void anImportWhoseDataAreInFlightKeepsTheSessionsOnlyIfRepaired() {
     assertEquals(Session.State.CLOSING, state(stopping(sent()).then(CLOSE)));
     assertEquals(
         disabled("MayTerminate(mds[r])"), stopping(sent(Repair.AwaitImportedSessions)).step(CLOSE));
@@ -104,7 +104,7 @@ final class ShutdownSessionsTest {
   }
 
   @Test
-  void marksOfAnImportThatIsBeingLoggedAreNotLookedAtUnlessItIsRepaired() {
+  void theMarksOfAnImportThatIsBeingLoggedKeepTheSessionsOnlyIfRepaired() {
     assertEquals(Session.State.CLOSING, state(back().then(CLOSE)));
     assertEquals(disabled("MayTerminate(mds[r])"), back(Repair.AwaitImportedSessions).step(CLOSE));
   }

@@ -39,7 +39,7 @@ final class ShutdownTrimDirfragTest {
   }
 
   @Test
-  void aRankThatIsActiveDoesNot() {
+  void shutdownTrimDirfragIsDisabledAtAnActiveRank() {
     assertEquals(disabled("Stopping(r)"), Fixture.of("one").step(TRIM));
   }
 

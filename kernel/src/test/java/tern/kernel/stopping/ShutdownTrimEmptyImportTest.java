@@ -26,7 +26,7 @@ final class ShutdownTrimEmptyImportTest {
   }
 
   @Test
-  void anEmptyTreeGoesAtOnceWhereAnotherWaitsForItsTurn() {
+  void anEmptyImportIsExportedAtOnceWithoutWaitingInTheQueue() {
     var queued = stopping().then(new Event.ShutdownExport(R1));
     assertEquals(TreeSet.of(OTHER), queued.at(R1).exports().keySet());
     assertEquals(Vector.of(new Queued(EMPTY, R0)), queued.at(R1).exportQueue().entries());

@@ -35,12 +35,12 @@ final class ShutdownTrimInodeTest {
   }
 
   @Test
-  void aRankThatIsActiveDoesNot() {
+  void shutdownTrimInodeIsDisabledAtAnActiveRank() {
     assertEquals(disabled("Stopping(r)"), Fixture.of("bystander").step(TRIM));
   }
 
   @Test
-  void theRootStays() {
+  void theRootIsNotTrimmed() {
     assertEquals(
         disabled("MayTrimInode(mds[r], d)"),
         stopping().step(new Event.ShutdownTrimInode(R2, ROOT)));
