@@ -25,7 +25,8 @@ final class HandleExportNotifyTest {
   private static final DirAuth NEW = DirAuth.sole(R1);
 
   private static Message news(DirAuth before, DirAuth after, Dir... bounds) {
-    return new Message.MExportDirNotify(1, 1, 1, A, 1, true, before, after, TreeSet.of(bounds));
+    return new Message.MExportDirNotify(
+        1, 1, 1, A, 1, /* wantsAck= */ true, before, after, TreeSet.of(bounds));
   }
 
   private static Message answer(DirAuth after) {
@@ -80,7 +81,9 @@ final class HandleExportNotifyTest {
 
   @Test
   void noAckIsSentUnlessRequested() {
-    var quiet = new Message.MExportDirNotify(1, 1, 1, A, 1, false, OLD, BOTH, TreeSet.empty());
+    var quiet =
+        new Message.MExportDirNotify(
+            1, 1, 1, A, 1, /* wantsAck= */ false, OLD, BOTH, TreeSet.empty());
     var scene = told("bystander", quiet);
     assertEquals(taken(scene.at(R2).withDirfrag(A, f -> f.withDirAuth(BOTH))), scene.step(NOTIFY));
   }

@@ -53,7 +53,16 @@ final class DiscoversTest {
   private static Fixture answered(Mds m, Rank from) {
     var reply =
         new Message.MDiscoverReply(
-            0, 1, 1, ROOT, false, A, TreeMap.empty(), TreeSet.of(A), Rank.UNKNOWN, false);
+            0,
+            1,
+            1,
+            ROOT,
+            /* wantsBaseDir= */ false,
+            A,
+            TreeMap.empty(),
+            TreeSet.of(A),
+            Rank.UNKNOWN,
+            /* error= */ false);
     return BOUND.with(R1, _ -> m).mail(from, R1, reply);
   }
 
@@ -63,8 +72,8 @@ final class DiscoversTest {
     var after = seen(m, R0, State.RESOLVE, State.REJOIN);
     assertEquals(
         Vector.of(
-            new Message.MDiscover(2, 1, 1, A, true, B),
-            new Message.MDiscover(2, 1, 1, ROOT, false, B)),
+            new Message.MDiscover(2, 1, 1, A, /* wantsBaseDir= */ true, B),
+            new Message.MDiscover(2, 1, 1, ROOT, /* wantsBaseDir= */ false, B)),
         discovers(after, R0));
     assertEquals(m.discovers(), after.at(R1).discovers());
   }
@@ -77,7 +86,8 @@ final class DiscoversTest {
     assertEquals(Vector.empty(), discovers(other, R0).appendAll(discovers(other, R2)));
     var asked = seen(m, R2, State.RESOLVE, State.REJOIN);
     assertEquals(
-        Vector.of(new Message.MDiscover(2, 1, 1, B, true, Dir.NONE)), discovers(asked, R2));
+        Vector.of(new Message.MDiscover(2, 1, 1, B, /* wantsBaseDir= */ true, Dir.NONE)),
+        discovers(asked, R2));
     assertEquals(Vector.empty(), discovers(asked, R0));
   }
 
@@ -85,7 +95,7 @@ final class DiscoversTest {
   void aRankThatHasStartedIsAskedAgain() {
     var m = asking(holder(), R2, B, true, Dir.NONE);
     assertEquals(
-        Vector.of(new Message.MDiscover(2, 1, 1, B, true, Dir.NONE)),
+        Vector.of(new Message.MDiscover(2, 1, 1, B, /* wantsBaseDir= */ true, Dir.NONE)),
         discovers(seen(m, R2, State.STARTING, State.ACTIVE), R2));
   }
 

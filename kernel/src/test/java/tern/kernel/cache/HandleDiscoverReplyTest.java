@@ -53,14 +53,32 @@ final class HandleDiscoverReplyTest {
 
   private static Message dirfrag(Dir d, int nonce) {
     return new Message.MDiscoverReply(
-        0, 1, 1, d, true, Dir.NONE, TreeMap.of(d, nonce), NO_INODES, Rank.UNKNOWN, false);
+        0,
+        1,
+        1,
+        d,
+        /* wantsBaseDir= */ true,
+        Dir.NONE,
+        TreeMap.of(d, nonce),
+        NO_INODES,
+        Rank.UNKNOWN,
+        /* error= */ false);
   }
 
   @Test
   void aDiscoveredInodeIsCachedAndWakesItsWaiters() {
     var found =
         new Message.MDiscoverReply(
-            0, 1, 1, ROOT, false, A, NO_DIRS, TreeSet.of(A), Rank.UNKNOWN, false);
+            0,
+            1,
+            1,
+            ROOT,
+            /* wantsBaseDir= */ false,
+            A,
+            NO_DIRS,
+            TreeSet.of(A),
+            Rank.UNKNOWN,
+            /* error= */ false);
     var scene =
         Fixture.of("one")
             .with(R1, m -> m.withWaiting(Vector.of(new Waiter(On.Dentry, TreeSet.of(A), CONTEXT))))
@@ -100,7 +118,16 @@ final class HandleDiscoverReplyTest {
   void aReplyCachesThePathFromTheTopDown() {
     var found =
         new Message.MDiscoverReply(
-            0, 1, 1, ROOT, false, B, TreeMap.of(A, 1), TreeSet.of(A, B), Rank.UNKNOWN, false);
+            0,
+            1,
+            1,
+            ROOT,
+            /* wantsBaseDir= */ false,
+            B,
+            TreeMap.of(A, 1),
+            TreeSet.of(A, B),
+            Rank.UNKNOWN,
+            /* error= */ false);
     var scene = Fixture.of("nested").mail(R0, R1, found).then(REPLY);
     assertEquals(TreeSet.of(ROOT, A, B), scene.at(R1).inodes().keySet());
     assertEquals(Dirfrag.replica(DirAuth.INHERIT, 1), scene.at(R1).dirfrag(A));
@@ -204,7 +231,16 @@ final class HandleDiscoverReplyTest {
   void aReplyWithInodesInAnUncachedDirfragAbortsTheAsker() {
     var found =
         new Message.MDiscoverReply(
-            0, 1, 1, B, false, C, NO_DIRS, TreeSet.of(C), Rank.UNKNOWN, false);
+            0,
+            1,
+            1,
+            B,
+            /* wantsBaseDir= */ false,
+            C,
+            NO_DIRS,
+            TreeSet.of(C),
+            Rank.UNKNOWN,
+            /* error= */ false);
     var scene = waiting("enclosing", On.Map, ROOT).mail(R0, R1, found);
     assertEquals(died(Assertion.HandleDiscoverReplyDir), scene.step(REPLY));
   }

@@ -24,6 +24,7 @@ import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Rank;
+import tern.kernel.SampleMessages;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 
@@ -45,7 +46,16 @@ final class HandleDiscoverTest {
     var scene = asked("one", ROOT, false, A);
     var found =
         new Message.MDiscoverReply(
-            0, 1, 1, ROOT, false, A, NO_DIRS, TreeSet.of(A), Rank.UNKNOWN, false);
+            0,
+            1,
+            1,
+            ROOT,
+            /* wantsBaseDir= */ false,
+            A,
+            NO_DIRS,
+            TreeSet.of(A),
+            Rank.UNKNOWN,
+            /* error= */ false);
     assertEquals(taken(scene.at(R0), send(R1, found)), scene.step(DISCOVER));
   }
 
@@ -54,7 +64,16 @@ final class HandleDiscoverTest {
     var scene = asked("one", A, true, Dir.NONE);
     var found =
         new Message.MDiscoverReply(
-            0, 1, 1, A, true, Dir.NONE, TreeMap.of(A, 1), NO_INODES, Rank.UNKNOWN, false);
+            0,
+            1,
+            1,
+            A,
+            /* wantsBaseDir= */ true,
+            Dir.NONE,
+            TreeMap.of(A, 1),
+            NO_INODES,
+            Rank.UNKNOWN,
+            /* error= */ false);
     assertEquals(taken(replicated(scene.at(R0), A), send(R1, found)), scene.step(DISCOVER));
   }
 
@@ -63,7 +82,7 @@ final class HandleDiscoverTest {
     var again =
         asked("one", A, true, Dir.NONE)
             .then(DISCOVER)
-            .mail(R1, R0, new Message.MDiscover(1, 1, 1, A, true, Dir.NONE))
+            .mail(R1, R0, SampleMessages.discoverOfDirfrag(A))
             .then(DISCOVER);
     assertEquals(TreeMap.of(R1, 2), again.at(R0).dirfrag(A).replicas());
   }
@@ -73,7 +92,16 @@ final class HandleDiscoverTest {
     var scene = asked("nested", ROOT, false, B);
     var found =
         new Message.MDiscoverReply(
-            0, 1, 1, ROOT, false, B, TreeMap.of(A, 1), TreeSet.of(A, B), Rank.UNKNOWN, false);
+            0,
+            1,
+            1,
+            ROOT,
+            /* wantsBaseDir= */ false,
+            B,
+            TreeMap.of(A, 1),
+            TreeSet.of(A, B),
+            Rank.UNKNOWN,
+            /* error= */ false);
     assertEquals(taken(replicated(scene.at(R0), A), send(R1, found)), scene.step(DISCOVER));
   }
 
@@ -83,7 +111,16 @@ final class HandleDiscoverTest {
         asked("nested", ROOT, false, B).with(R0, m -> m.withDirfrag(A, f -> f.withFreeze(A, true)));
     var found =
         new Message.MDiscoverReply(
-            0, 1, 1, ROOT, false, B, NO_DIRS, TreeSet.of(A), Rank.UNKNOWN, false);
+            0,
+            1,
+            1,
+            ROOT,
+            /* wantsBaseDir= */ false,
+            B,
+            NO_DIRS,
+            TreeSet.of(A),
+            Rank.UNKNOWN,
+            /* error= */ false);
     assertEquals(taken(scene.at(R0), send(R1, found)), scene.step(DISCOVER));
   }
 
@@ -97,7 +134,7 @@ final class HandleDiscoverTest {
 
   @Test
   void aDiscoverOfAFrozenBaseWaitsForTheUnfreeze() {
-    var message = new Message.MDiscover(1, 1, 1, B, true, Dir.NONE);
+    var message = SampleMessages.discoverOfDirfrag(B);
     var scene =
         Fixture.of("nested")
             .mail(R1, R0, message)
@@ -108,7 +145,16 @@ final class HandleDiscoverTest {
 
   private static Message hint(Dir base, Rank owner) {
     return new Message.MDiscoverReply(
-        0, 1, 1, base, true, Dir.NONE, NO_DIRS, NO_INODES, owner, false);
+        0,
+        1,
+        1,
+        base,
+        /* wantsBaseDir= */ true,
+        Dir.NONE,
+        NO_DIRS,
+        NO_INODES,
+        owner,
+        /* error= */ false);
   }
 
   @Test
@@ -125,10 +171,19 @@ final class HandleDiscoverTest {
 
   @Test
   void anUnknownInodeIsAnsweredWithAnError() {
-    var scene = Fixture.of("one").mail(R0, R1, new Message.MDiscover(1, 1, 1, A, true, Dir.NONE));
+    var scene = Fixture.of("one").mail(R0, R1, SampleMessages.discoverOfDirfrag(A));
     var error =
         new Message.MDiscoverReply(
-            0, 1, 1, A, true, Dir.NONE, NO_DIRS, NO_INODES, Rank.UNKNOWN, true);
+            0,
+            1,
+            1,
+            A,
+            /* wantsBaseDir= */ true,
+            Dir.NONE,
+            NO_DIRS,
+            NO_INODES,
+            Rank.UNKNOWN,
+            /* error= */ true);
     assertEquals(
         taken(scene.at(R1), send(R0, error)), scene.step(new Event.HandleDiscover(R1, R0)));
   }
@@ -151,7 +206,7 @@ final class HandleDiscoverTest {
     var rejoins =
         asked("one", A, true, Dir.NONE)
             .with(R0, m -> m.withMap(m.map().withState(R0, State.REJOIN)));
-    var context = new Context.RetryDiscover(R1, new Message.MDiscover(1, 1, 1, A, true, Dir.NONE));
+    var context = new Context.RetryDiscover(R1, SampleMessages.discoverOfDirfrag(A));
     var waiting = Vector.of(new Waiter(On.Active, TreeSet.of(ROOT), context));
     assertEquals(taken(rejoins.at(R0).withWaiting(waiting)), rejoins.step(DISCOVER));
   }

@@ -18,8 +18,8 @@ import tern.kernel.Context;
 import tern.kernel.Event;
 import tern.kernel.Fixture;
 import tern.kernel.Mds;
-import tern.kernel.Message;
 import tern.kernel.Repair;
+import tern.kernel.SampleMessages;
 import tern.kernel.Transition;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
@@ -41,7 +41,7 @@ final class RetryDiscoverPathTest {
     assertEquals(
         taken(
             asking(drained(single()), R0, ROOT, false, A),
-            send(R0, new Message.MDiscover(1, 1, 1, ROOT, false, A))),
+            send(R0, SampleMessages.discoverOfPath(ROOT, A))),
         single().step(RETRY));
   }
 

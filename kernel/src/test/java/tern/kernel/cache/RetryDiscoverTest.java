@@ -18,12 +18,13 @@ import tern.kernel.Fixture;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Rank;
+import tern.kernel.SampleMessages;
 
 final class RetryDiscoverTest {
   private static final Event.AtRank RETRY = new Event.RetryDiscover(R0);
 
   private static Fixture thawed() {
-    var context = new Context.RetryDiscover(R1, new Message.MDiscover(1, 1, 1, A, true, Dir.NONE));
+    var context = new Context.RetryDiscover(R1, SampleMessages.discoverOfDirfrag(A));
     return Fixture.of("one").with(R0, m -> m.withContexts(Vector.of(context)));
   }
 
@@ -31,7 +32,16 @@ final class RetryDiscoverTest {
   void aDiscoverThatWaitedForTheUnfreezeIsAnswered() {
     var found =
         new Message.MDiscoverReply(
-            0, 1, 1, A, true, Dir.NONE, TreeMap.of(A, 1), TreeSet.empty(), Rank.UNKNOWN, false);
+            0,
+            1,
+            1,
+            A,
+            /* wantsBaseDir= */ true,
+            Dir.NONE,
+            TreeMap.of(A, 1),
+            TreeSet.empty(),
+            Rank.UNKNOWN,
+            /* error= */ false);
     assertEquals(
         taken(
             thawed()

@@ -188,7 +188,7 @@ final class ClientHandleCapsTest {
 
   /// An import message for that cap that asks the client to release its cap from rank 0.
   private static final Call.CapImport RELEASE =
-      new Call.CapImport(A, 5, 1, 1, new Cap.Peer(1, 1, 0, R0, 1), true);
+      new Call.CapImport(A, 5, 1, 1, new Cap.Peer(1, 1, 0, R0, 1), /* release= */ true);
 
   @Test
   void withTheRepairACapExportWaitsForThePeersNewIncarnation() {

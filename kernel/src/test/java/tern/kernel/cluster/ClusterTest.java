@@ -27,7 +27,15 @@ final class ClusterTest {
   private static final Rank TWO = new Rank(2);
 
   private static final Budget ALL =
-      new Budget(1, 1, 1, 1, 1, 1, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+      Budget.NONE
+          .with(Budget.Kind.EXPORTS, 1)
+          .with(Budget.Kind.PINS, 1)
+          .with(Budget.Kind.LOCKS, 1)
+          .with(Budget.Kind.WAITERS, 1)
+          .with(Budget.Kind.TRIMS, 1)
+          .with(Budget.Kind.STOPS, 1)
+          .with(Budget.Kind.DRAINS, 1)
+          .with(Budget.Kind.EPOCHS, 1);
 
   private static Model model(String shape) {
     return Model.of(Shapes.named(shape), ALL, TreeSet.empty());

@@ -40,14 +40,23 @@ final class ExplorationTest {
 
   @Test
   void oneExportWithAPinALockAndARemoteWaiterHasAsManyStatesAsTheSpec() {
-    var bounds = new Budget(1, 1, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+    var bounds =
+        Budget.NONE
+            .with(Budget.Kind.EXPORTS, 1)
+            .with(Budget.Kind.PINS, 1)
+            .with(Budget.Kind.LOCKS, 1)
+            .with(Budget.Kind.WAITERS, 1);
     var model = Model.of(Shapes.named("one"), bounds, TreeSet.empty());
     assertEquals(new Counts(510, 1270, 22), explore(model));
   }
 
   @Test
   void anExportWithARankThatFailsAndComesBackHasAsManyStatesAsTheSpec() {
-    var bounds = new Budget(1, 0, 0, 0, 0, 0, 0, 0, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+    var bounds =
+        Budget.NONE
+            .with(Budget.Kind.EXPORTS, 1)
+            .with(Budget.Kind.FAILURES, 1)
+            .with(Budget.Kind.STANDBYS, 1);
     var model = Model.of(Shapes.named("one"), bounds, TreeSet.empty());
     assertEquals(new Counts(1491, 3295, 42), explore(model));
   }

@@ -15,7 +15,7 @@ import tern.kernel.Assertion;
 import tern.kernel.Context;
 import tern.kernel.Event;
 import tern.kernel.Fixture;
-import tern.kernel.Message;
+import tern.kernel.SampleMessages;
 import tern.kernel.cache.DirAuth;
 
 final class AuthUnpinTest {
@@ -33,7 +33,7 @@ final class AuthUnpinTest {
     var scene =
         Fixture.of("one")
             .then(new Event.AuthPin(R0, A), new Event.ExportDir(R0, A, R1))
-            .mail(R1, R0, new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, true))
+            .mail(R1, R0, SampleMessages.discoverAccepted(A))
             .then(new Event.HandleExportDiscoverAck(R0, R1));
     var expected =
         scene

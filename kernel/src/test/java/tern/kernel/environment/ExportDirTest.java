@@ -25,7 +25,8 @@ final class ExportDirTest {
   @Test
   void anUnobstructedExportTakesItsLocksAtOnce() {
     var m = Fixture.of("one").then(EXPORT).at(R0);
-    assertEquals(new Export.Discovering(R1, 1, TreeSet.of(ROOT), false), m.exportOf(A));
+    assertEquals(
+        new Export.Discovering(R1, 1, TreeSet.of(ROOT), /* remoteWaiters= */ false), m.exportOf(A));
     assertEquals(TreeSet.of(Flag.EXPORTING), m.dirfrag(A).state());
     assertEquals(1, m.lastTid());
   }

@@ -16,6 +16,7 @@ import tern.kernel.Event;
 import tern.kernel.Fixture;
 import tern.kernel.Message;
 import tern.kernel.Repair;
+import tern.kernel.SampleMessages;
 import tern.kernel.Transition;
 
 final class HandleAckAfterSplitTest {
@@ -25,7 +26,7 @@ final class HandleAckAfterSplitTest {
 
   @Test
   void handleAckAfterSplitIsDisabledWithoutRenames() {
-    var answer = new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, true);
+    var answer = SampleMessages.discoverAccepted(A);
     assertEquals(
         disabled("Tree.settings.renames"), Fixture.of("away").mail(R2, R1, answer).step(SPLIT));
   }
@@ -38,37 +39,34 @@ final class HandleAckAfterSplitTest {
   void anAckForASplitDirfragAbortsTheExporter() {
     assertEquals(
         died(Assertion.HandleExportDiscoverAckDir),
-        answered(new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, true)).step(SPLIT));
+        answered(SampleMessages.discoverAccepted(A)).step(SPLIT));
     assertEquals(
         died(Assertion.HandleExportPrepAckDir),
-        answered(new Message.MExportDirPrepAck(1, 1, 1, A, 1, true)).step(SPLIT));
+        answered(SampleMessages.prepAccepted(A)).step(SPLIT));
   }
 
   @Test
   void withIgnoreAckForMissingDirAnAckForASplitDirfragIsIgnored() {
-    var scene =
-        answered(new Message.MExportDirPrepAck(1, 1, 1, A, 1, true), Repair.IgnoreAckForMissingDir);
+    var scene = answered(SampleMessages.prepAccepted(A), Repair.IgnoreAckForMissingDir);
     assertEquals(taken(scene.at(R1)), scene.step(SPLIT));
   }
 
   @Test
   void aDirfragThatIsBeingExportedIsNotSplit() {
-    var scene =
-        answered(new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, true))
-            .then(new Event.ExportDir(R1, A, R2));
+    var scene = answered(SampleMessages.discoverAccepted(A)).then(new Event.ExportDir(R1, A, R2));
     assertEquals(disabled("MaySplit(mds[r], Head(net[p][r]).dir)"), scene.step(SPLIT));
   }
 
   @Test
   void anExporterThatOwnsTheInodeWaitsForTheImportersReplica() {
-    var answer = new Message.MExportDirPrepAck(1, 1, 1, A, 1, true);
+    var answer = SampleMessages.prepAccepted(A);
     var scene = Fixture.of("thirdRenames").mail(R1, R0, answer);
     assertEquals(NEEDS_LOCK, scene.step(new Event.HandleAckAfterSplit(R0, R1)));
   }
 
   @Test
   void anExporterThatOwnsTheInodeDoesNotWaitForARankWithoutAReplica() {
-    var declined = new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, false);
+    var declined = new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, /* success= */ false);
     var scene =
         Fixture.of("thirdRenames")
             .with(R0, m -> m.withDirfrag(ROOT, f -> f.withReplicas(f.replicas().remove(R1))))
@@ -80,7 +78,7 @@ final class HandleAckAfterSplitTest {
 
   @Test
   void anImporterThatOwnsTheInodeGrantsTheLockOnlyAfterItsAnswer() {
-    var answer = new Message.MExportDirPrepAck(1, 1, 1, A, 1, true);
+    var answer = SampleMessages.prepAccepted(A);
     var scene = Fixture.of("awayRenames").mail(R0, R1, answer);
     assertEquals(NEEDS_LOCK, scene.step(new Event.HandleAckAfterSplit(R1, R0)));
   }

@@ -26,7 +26,10 @@ final class RemoteWaiterTest {
   void aFreezingExportRecordsARemoteWaiter() {
     var scene = discovering();
     var expected =
-        scene.at(R0).withExport(A, new Export.Discovering(R1, 1, TreeSet.of(ROOT), true));
+        scene
+            .at(R0)
+            .withExport(
+                A, new Export.Discovering(R1, 1, TreeSet.of(ROOT), /* remoteWaiters= */ true));
     assertEquals(taken(expected), scene.step(WAIT));
   }
 

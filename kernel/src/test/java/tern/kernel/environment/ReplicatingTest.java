@@ -19,6 +19,7 @@ import tern.kernel.Event;
 import tern.kernel.Fixture;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
+import tern.kernel.SampleMessages;
 import tern.kernel.cluster.Budget.Kind;
 
 /// Tests how rank 1 gets replicas of `/a` and `/a/b`, which rank 0 owns, without a migration.
@@ -30,7 +31,7 @@ final class ReplicatingTest {
   @Test
   void lookUpInodeFetchesThePathButNotTheLastDirfrag() {
     var asked = LOOKING.then(new Event.LookUpInode(R1, B));
-    assertEquals(Vector.of(new Message.MDiscover(1, 1, 1, ROOT, false, B)), asked.channel(R1, R0));
+    assertEquals(Vector.of(SampleMessages.discoverOfPath(ROOT, B)), asked.channel(R1, R0));
     var done = asked.rest();
     assertEquals(TreeSet.of(ROOT, A, B), done.at(R1).inodes().keySet());
     assertEquals(TreeSet.of(ROOT, A), done.at(R1).cache().keySet());

@@ -114,7 +114,8 @@ final class TrimInodeTest {
     assertStays(m -> m.withJournal(Vector.of(new Entry.ExportGo(A, 1))));
     assertStays(m -> m.withFlushes(TreeSet.of(new Flush(A, 1))));
     var waits = TreeSet.of(new Session.Waiting(0, A, 1));
-    var session = new Session(Session.State.OPEN, 1, 0, true, Vector.empty(), 0, waits);
+    var session =
+        new Session(Session.State.OPEN, 1, 0, /* connected= */ true, Vector.empty(), 0, waits);
     var sessions = TreeMap.of(new Client("c1"), session);
     assertStays(
         m -> m.withSessionMap(new SessionMap(sessions, TreeMap.empty(), 0, TreeMap.empty())));

@@ -68,7 +68,8 @@ final class DispatchExportDirTest {
         released()
             .at(R0)
             .withContexts(Vector.empty())
-            .withExport(A, new Export.Discovering(R1, 1, TreeSet.of(ROOT), false))
+            .withExport(
+                A, new Export.Discovering(R1, 1, TreeSet.of(ROOT), /* remoteWaiters= */ false))
             .withExportQueue(ExportQueue.of(1))
             .withDirfrag(A, f -> f.addAuthPins(1).withFreeze(A, false))
             .withWaiting(

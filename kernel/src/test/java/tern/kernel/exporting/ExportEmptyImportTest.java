@@ -16,7 +16,7 @@ import tern.kernel.Event;
 import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
-import tern.kernel.Message;
+import tern.kernel.SampleMessages;
 import tern.kernel.Step;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag.Flag;
@@ -45,7 +45,7 @@ final class ExportEmptyImportTest {
     var scene = finishing(ExportEmptyImportTest::emptied);
     var last =
         scene
-            .mail(R1, R2, new Message.MExportDirFinish(1, 1, 1, A, 1, true))
+            .mail(R1, R2, SampleMessages.lastFinish(A))
             .then(new Event.HandleExportFinish(R2, R1))
             .at(R2);
     assertEquals(TreeMap.empty(), last.imports());

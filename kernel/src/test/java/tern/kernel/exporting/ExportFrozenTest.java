@@ -142,7 +142,8 @@ final class ExportFrozenTest {
   }
 
   private static Export of(Mds m, int tid) {
-    return new Export.Freezing(m.exportOf(A).peer(), tid, TreeSet.empty(), false);
+    return new Export.Freezing(
+        m.exportOf(A).peer(), tid, TreeSet.empty(), /* remoteWaiters= */ false);
   }
 
   @Test

@@ -97,7 +97,7 @@ final class ExportGoSyncedTest {
 
   @Test
   void aSyncInAnotherPhaseAbortsTheExporter() {
-    var e = new Export.Freezing(R1, 1, TreeSet.empty(), false);
+    var e = new Export.Freezing(R1, 1, TreeSet.empty(), /* remoteWaiters= */ false);
     var scene = warned("one").with(R0, m -> m.withExport(A, e));
     assertEquals(died(Assertion.ExportGoSyncedState), scene.step(SYNCED));
   }

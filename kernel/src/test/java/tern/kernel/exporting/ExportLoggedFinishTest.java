@@ -23,6 +23,7 @@ import tern.kernel.Fixture;
 import tern.kernel.Late;
 import tern.kernel.Mds;
 import tern.kernel.Message;
+import tern.kernel.SampleMessages;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 import tern.kernel.cache.DirAuth;
@@ -62,13 +63,21 @@ final class ExportLoggedFinishTest {
     var scene = logging("bystander");
     var news =
         new Message.MExportDirNotify(
-            1, 1, 1, A, 1, true, new DirAuth(R0, R1), DirAuth.sole(R1), TreeSet.empty());
+            1,
+            1,
+            1,
+            A,
+            1,
+            /* wantsAck= */ true,
+            new DirAuth(R0, R1),
+            DirAuth.sole(R1),
+            TreeSet.empty());
     assertEquals(
         taken(
             durable(scene)
                 .withExport(A, new Export.Notifying(R1, 1, TreeSet.of(ROOT), TreeSet.of(R2))),
             send(R2, news),
-            send(R1, new Message.MExportDirFinish(1, 1, 1, A, 1, false))),
+            send(R1, new Message.MExportDirFinish(1, 1, 1, A, 1, /* last= */ false))),
         scene.step(LOGGED));
   }
 
@@ -76,8 +85,7 @@ final class ExportLoggedFinishTest {
   void withoutBystandersTheExportEndsAndTheTreeBecomesAReplica() {
     var scene = logging("one");
     assertEquals(
-        taken(
-            finished(durable(scene)), send(R1, new Message.MExportDirFinish(1, 1, 1, A, 1, true))),
+        taken(finished(durable(scene)), send(R1, SampleMessages.lastFinish(A))),
         scene.step(LOGGED));
   }
 
@@ -97,9 +105,7 @@ final class ExportLoggedFinishTest {
             .withWaiting(Vector.empty())
             .withContexts(Vector.of(context))
             .withDelayedExpires(TreeMap.empty());
-    assertEquals(
-        taken(expected, send(R1, new Message.MExportDirFinish(1, 1, 1, A, 1, true))),
-        scene.step(LOGGED));
+    assertEquals(taken(expected, send(R1, SampleMessages.lastFinish(A))), scene.step(LOGGED));
   }
 
   @Test

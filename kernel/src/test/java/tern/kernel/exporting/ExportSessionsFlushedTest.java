@@ -19,8 +19,8 @@ import tern.kernel.Assertion;
 import tern.kernel.Event;
 import tern.kernel.Fixture;
 import tern.kernel.Flush;
-import tern.kernel.Message;
 import tern.kernel.Rank;
+import tern.kernel.SampleMessages;
 import tern.kernel.journal.Entry;
 
 final class ExportSessionsFlushedTest {
@@ -34,7 +34,7 @@ final class ExportSessionsFlushedTest {
 
   private static Fixture warning() {
     return prepping()
-        .mail(R1, R0, new Message.MExportDirPrepAck(1, 1, 1, A, 1, true))
+        .mail(R1, R0, SampleMessages.prepAccepted(A))
         .then(new Event.HandleExportPrepAck(R0, R1));
   }
 
@@ -91,7 +91,7 @@ final class ExportSessionsFlushedTest {
 
   @Test
   void aFlushInAnotherPhaseAbortsTheExporter() {
-    var e = new Export.Freezing(R1, 1, TreeSet.empty(), false);
+    var e = new Export.Freezing(R1, 1, TreeSet.empty(), /* remoteWaiters= */ false);
     var scene = prepping().with(R0, m -> m.withExport(A, e));
     assertEquals(died(Assertion.ExportSessionsFlushedState), scene.step(FLUSHED));
   }

@@ -20,6 +20,7 @@ import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
+import tern.kernel.SampleMessages;
 import tern.kernel.cache.Dirfrag.Flag;
 
 final class FindStaleExportFreezeTest {
@@ -32,7 +33,7 @@ final class FindStaleExportFreezeTest {
 
   private static Fixture freezing() {
     return discovering()
-        .mail(R1, R0, new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, true))
+        .mail(R1, R0, SampleMessages.discoverAccepted(A))
         .then(new Event.HandleExportDiscoverAck(R0, R1));
   }
 

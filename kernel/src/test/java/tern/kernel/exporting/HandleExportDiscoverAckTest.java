@@ -20,6 +20,7 @@ import tern.kernel.Event;
 import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.Message;
+import tern.kernel.SampleMessages;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag.Flag;
 
@@ -35,7 +36,7 @@ final class HandleExportDiscoverAckTest {
   }
 
   private static Mds freezing(Mds m) {
-    return m.withExport(A, new Export.Freezing(R1, 1, TreeSet.empty(), false))
+    return m.withExport(A, new Export.Freezing(R1, 1, TreeSet.empty(), /* remoteWaiters= */ false))
         .withDirfrag(ROOT, f -> f.addAuthPins(-1))
         .withDirfrag(A, f -> f.addAuthPins(-1));
   }
@@ -57,14 +58,16 @@ final class HandleExportDiscoverAckTest {
     var pinned =
         Fixture.of("one")
             .then(new Event.AuthPin(R0, A), new Event.ExportDir(R0, A, R1))
-            .mail(R1, R0, new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, true));
+            .mail(R1, R0, SampleMessages.discoverAccepted(A));
     assertEquals(taken(freezing(pinned.at(R0))), pinned.step(ACK));
   }
 
   @Test
   void theRemoteWaitersAreRemembered() {
     var scene = answered(1, true).then(new Event.RemoteWaiter(R0, A), ACK);
-    assertEquals(new Export.Freezing(R1, 1, TreeSet.empty(), true), scene.at(R0).exportOf(A));
+    assertEquals(
+        new Export.Freezing(R1, 1, TreeSet.empty(), /* remoteWaiters= */ true),
+        scene.at(R0).exportOf(A));
   }
 
   @Test
@@ -90,14 +93,13 @@ final class HandleExportDiscoverAckTest {
     var scene =
         Fixture.of("attempts")
             .then(new Event.ExportDir(R0, A, R1))
-            .mail(R2, R0, new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, true));
+            .mail(R2, R0, SampleMessages.discoverAccepted(A));
     assertEquals(taken(scene.at(R0)), scene.step(new Event.HandleExportDiscoverAck(R0, R2)));
   }
 
   @Test
   void anAnswerWithoutAnExportIsDropped() {
-    var scene =
-        Fixture.of("one").mail(R1, R0, new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, true));
+    var scene = Fixture.of("one").mail(R1, R0, SampleMessages.discoverAccepted(A));
     assertEquals(taken(scene.at(R0)), scene.step(ACK));
   }
 
@@ -106,7 +108,7 @@ final class HandleExportDiscoverAckTest {
     var twice =
         answered(1, true)
             .then(ACK, new Event.ExportFrozen(R0))
-            .mail(R1, R0, new Message.MExportDirDiscoverAck(1, 1, 1, A, 1, true));
+            .mail(R1, R0, SampleMessages.discoverAccepted(A));
     assertEquals(died(Assertion.HandleExportDiscoverAckState), twice.step(ACK));
   }
 

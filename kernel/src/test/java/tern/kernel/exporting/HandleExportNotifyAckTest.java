@@ -19,6 +19,7 @@ import tern.kernel.Event;
 import tern.kernel.Fixture;
 import tern.kernel.Message;
 import tern.kernel.Rank;
+import tern.kernel.SampleMessages;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.journal.Entry;
 
@@ -62,8 +63,7 @@ final class HandleExportNotifyAckTest {
     var scene = answered(in(Export.Notifying.class));
     assertEquals(
         taken(
-            ExportLoggedFinishTest.finished(scene.at(R0)),
-            send(R1, new Message.MExportDirFinish(1, 1, 1, A, 1, true))),
+            ExportLoggedFinishTest.finished(scene.at(R0)), send(R1, SampleMessages.lastFinish(A))),
         scene.step(ACK));
   }
 

@@ -49,7 +49,8 @@ final class HandleExportPrepAckTest {
     var scene = answered(prepping("bound"), true);
     var warned = new DirAuth(R0, R1);
     var notify =
-        new Message.MExportDirNotify(1, 1, 1, A, 1, true, DirAuth.sole(R0), warned, TreeSet.of(B));
+        new Message.MExportDirNotify(
+            1, 1, 1, A, 1, /* wantsAck= */ true, DirAuth.sole(R0), warned, TreeSet.of(B));
     assertEquals(
         taken(
             scene.at(R0).withExport(A, warning(TreeSet.of(R2), TreeSet.of(R2))), send(R2, notify)),
@@ -129,14 +130,17 @@ final class HandleExportPrepAckTest {
 
   @Test
   void anAnswerToAnotherAttemptIsDropped() {
-    var scene = prepping("one").mail(R1, R0, new Message.MExportDirPrepAck(0, 1, 1, A, 2, true));
+    var scene =
+        prepping("one")
+            .mail(R1, R0, new Message.MExportDirPrepAck(0, 1, 1, A, 2, /* success= */ true));
     assertEquals(taken(scene.at(R0)), scene.step(ACK));
   }
 
   @Test
   void anAnswerFromAnotherRankIsDropped() {
     var scene =
-        prepping("bystander").mail(R2, R0, new Message.MExportDirPrepAck(0, 1, 1, A, 1, true));
+        prepping("bystander")
+            .mail(R2, R0, new Message.MExportDirPrepAck(0, 1, 1, A, 1, /* success= */ true));
     assertEquals(taken(scene.at(R0)), scene.step(new Event.HandleExportPrepAck(R0, R2)));
   }
 

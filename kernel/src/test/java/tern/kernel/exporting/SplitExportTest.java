@@ -40,14 +40,15 @@ final class SplitExportTest {
     var m = split().at(R0);
     assertEquals(
         TreeMap.of(
-            B, new Export.Discovering(R1, 2, TreeSet.of(ROOT, A), false),
-            C, new Export.Discovering(R1, 3, TreeSet.of(ROOT, A), false)),
+            B, new Export.Discovering(R1, 2, TreeSet.of(ROOT, A), /* remoteWaiters= */ false),
+            C, new Export.Discovering(R1, 3, TreeSet.of(ROOT, A), /* remoteWaiters= */ false)),
         m.exports());
     assertFalse(m.dirfrag(A).state().contains(Flag.EXPORTING));
     assertEquals(2, m.dirfrag(A).authPins());
     assertEquals(2 * 1801, m.exportQueue().exporting());
     assertEquals(0, m.exportQueue().locking());
-    assertEquals(TreeMap.of(1, new ExportBase(A, R1, 2, 1, false)), m.exportQueue().splits());
+    assertEquals(
+        TreeMap.of(1, new ExportBase(A, R1, 2, 1, /* restart= */ false)), m.exportQueue().splits());
     assertEquals(TreeMap.of(B, 1, C, 1), m.exportQueue().parents());
   }
 

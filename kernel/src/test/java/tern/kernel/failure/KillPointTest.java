@@ -175,7 +175,7 @@ final class KillPointTest {
     assertEquals(
         Vector.of(
             new Entry.EImportStart(A, TreeSet.empty(), R0),
-            new Entry.EImportFinish(A, TreeSet.empty(), false)),
+            new Entry.EImportFinish(A, TreeSet.empty(), /* success= */ false)),
         reversed.next().journal());
   }
 

@@ -32,7 +32,15 @@ final class LossTest {
   private static final TreeSet<Rank> BYSTANDER = TreeSet.of(R2);
   private static final Message WARNED =
       new Message.MExportDirNotify(
-          2, 1, 1, A, 1, true, new DirAuth(R0, R1), DirAuth.sole(R0), TreeSet.empty());
+          2,
+          1,
+          1,
+          A,
+          1,
+          /* wantsAck= */ true,
+          new DirAuth(R0, R1),
+          DirAuth.sole(R0),
+          TreeSet.empty());
 
   private static Fixture start() {
     return Fixture.of("bystander").then(new Event.ExportDir(R0, A, R1));
@@ -185,7 +193,9 @@ final class LossTest {
     assertEquals(new Import.Aborting(R0, 1, TreeSet.empty(), BYSTANDER), imported(after));
     assertFalse(after.at(R1).dirfrag(A).auth());
     assertEquals(TreeMap.empty(), after.at(R1).dirfrag(A).replicas());
-    assertEquals(new Entry.EImportFinish(A, TreeSet.empty(), false), after.at(R1).journal().last());
+    assertEquals(
+        new Entry.EImportFinish(A, TreeSet.empty(), /* success= */ false),
+        after.at(R1).journal().last());
     var logged = after.then(new Event.ImportLoggedStart(R1), new Event.JournalSafe(R1));
     assertEquals(imported(after), imported(logged));
     assertFalse(logged.at(R1).durable().containsKey(A));

@@ -25,6 +25,7 @@ import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Repair;
+import tern.kernel.SampleMessages;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 import tern.kernel.cache.DirAuth;
@@ -66,7 +67,7 @@ final class HandleExportDiscoverTest {
     assertEquals(
         taken(
             asking(waiting(asked(), On.Dentry, A), R0, ROOT, false, A),
-            send(R0, new Message.MDiscover(1, 1, 1, ROOT, false, A))),
+            send(R0, SampleMessages.discoverOfPath(ROOT, A))),
         asked().step(DISCOVER));
   }
 
@@ -89,7 +90,7 @@ final class HandleExportDiscoverTest {
                 A,
                 true,
                 B),
-            send(R0, new Message.MDiscover(1, 1, 1, A, true, B))),
+            send(R0, new Message.MDiscover(1, 1, 1, A, /* wantsBaseDir= */ true, B))),
         scene.step(DISCOVER));
   }
 
@@ -133,7 +134,7 @@ final class HandleExportDiscoverTest {
     assertEquals(
         taken(
             asking(waiting(seed, On.Dentry, A), R0, ROOT, false, A),
-            send(R0, new Message.MDiscover(1, 1, 1, ROOT, false, A))),
+            send(R0, SampleMessages.discoverOfPath(ROOT, A))),
         seed.step(DISCOVER));
     var repaired =
         Fixture.of("bystander", Repair.DeclineWhileDegraded)

@@ -22,6 +22,7 @@ import tern.kernel.Fixture;
 import tern.kernel.Late;
 import tern.kernel.Mds;
 import tern.kernel.Message;
+import tern.kernel.SampleMessages;
 import tern.kernel.Step;
 import tern.kernel.cache.DirAuth;
 import tern.kernel.cache.Dirfrag.Flag;
@@ -46,7 +47,7 @@ final class HandleExportFinishTest {
         .at(R1)
         .withImports(TreeMap.empty())
         .withImporting(0)
-        .withJournal(Vector.of(new Entry.EImportFinish(A, TreeSet.of(B), true)))
+        .withJournal(Vector.of(new Entry.EImportFinish(A, TreeSet.of(B), /* success= */ true)))
         .unpin(B, Pin.STICKY)
         .withDirfrag(B, f -> f.unflag(Flag.IMPORTBOUND))
         .withDirfrag(
@@ -103,7 +104,7 @@ final class HandleExportFinishTest {
 
   @Test
   void aFinishFromAnyRankIsAccepted() {
-    var scene = acking("bound").mail(R2, R1, new Message.MExportDirFinish(1, 1, 1, A, 1, true));
+    var scene = acking("bound").mail(R2, R1, SampleMessages.lastFinish(A));
     assertEquals(taken(ended(scene)), scene.step(new Event.HandleExportFinish(R1, R2)));
   }
 
@@ -113,7 +114,15 @@ final class HandleExportFinishTest {
     var t = Conclude.importFinish(Step.begin(scene.model().rules(), scene.at(R1)), A, true, true);
     var news =
         new Message.MExportDirNotify(
-            1, 1, 1, A, 1, false, new DirAuth(R0, R1), DirAuth.sole(R1), TreeSet.of(B));
+            1,
+            1,
+            1,
+            A,
+            1,
+            /* wantsAck= */ false,
+            new DirAuth(R0, R1),
+            DirAuth.sole(R1),
+            TreeSet.of(B));
     assertEquals(Vector.of(send(R2, news)), t.effects());
     assertEquals(ended(scene), t.mds());
   }

@@ -25,6 +25,7 @@ import tern.kernel.Fixture;
 import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
+import tern.kernel.SampleMessages;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 import tern.kernel.cache.DirAuth;
@@ -91,8 +92,7 @@ final class HandleExportPrepTest {
             .withWaiting(Vector.of(new Waiter(On.Dir, TreeSet.of(B), resume)));
     assertEquals(
         taken(
-            asking(expected, R0, B, true, Dir.NONE),
-            send(R0, new Message.MDiscover(1, 1, 1, B, true, Dir.NONE))),
+            asking(expected, R0, B, true, Dir.NONE), send(R0, SampleMessages.discoverOfDirfrag(B))),
         scene.step(PREP));
   }
 

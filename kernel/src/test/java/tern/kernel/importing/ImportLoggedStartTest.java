@@ -68,7 +68,7 @@ final class ImportLoggedStartTest {
   /// Returns a scene whose journal has a reversed import, followed by a second import of the same
   /// directory.
   private static Fixture twice(Repair... repairs) {
-    var finish = new Entry.EImportFinish(A, TreeSet.empty(), false);
+    var finish = new Entry.EImportFinish(A, TreeSet.empty(), /* success= */ false);
     return logging(repairs)
         .with(R1, m -> m.withJournal(m.journal().append(finish).appendAll(m.journal())));
   }

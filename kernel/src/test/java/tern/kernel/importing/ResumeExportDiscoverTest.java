@@ -24,6 +24,7 @@ import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Repair;
+import tern.kernel.SampleMessages;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 import tern.kernel.cache.Pin;
@@ -68,7 +69,7 @@ final class ResumeExportDiscoverTest {
                 ROOT,
                 false,
                 A),
-            send(R0, new Message.MDiscover(1, 1, 1, ROOT, false, A))),
+            send(R0, SampleMessages.discoverOfPath(ROOT, A))),
         scene.step(RESUME));
   }
 

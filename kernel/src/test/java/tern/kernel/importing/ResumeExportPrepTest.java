@@ -27,6 +27,7 @@ import tern.kernel.MdsMap;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
+import tern.kernel.SampleMessages;
 import tern.kernel.Waiter;
 import tern.kernel.Waiter.On;
 import tern.kernel.cache.DirAuth;
@@ -55,7 +56,8 @@ final class ResumeExportPrepTest {
             .withDirfrag(A, f -> f.withDirAuth(new DirAuth(R0, R1)).withFreeze(A, true));
     assertEquals(DirAuth.sole(R2), expected.dirfrag(B).dirAuth());
     assertEquals(
-        taken(expected, send(R0, new Message.MExportDirPrepAck(0, 1, 1, A, 1, true))),
+        taken(
+            expected, send(R0, new Message.MExportDirPrepAck(0, 1, 1, A, 1, /* success= */ true))),
         open().step(RESUME));
   }
 
@@ -66,7 +68,7 @@ final class ResumeExportPrepTest {
     assertEquals(
         taken(
             asking(resumed(scene).withWaiting(Vector.of(again)), R0, B, true, Dir.NONE),
-            send(R0, new Message.MDiscover(1, 1, 1, B, true, Dir.NONE))),
+            send(R0, SampleMessages.discoverOfDirfrag(B))),
         scene.step(RESUME));
   }
 

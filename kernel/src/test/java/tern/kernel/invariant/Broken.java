@@ -232,7 +232,11 @@ record Broken(String invariant, String how, Model model, Cluster cluster) {
             "PinsAccountedInv",
             "an export has lost its pins",
             0,
-            m -> m.withExport(A, new Export.Freezing(rank(1), 1, TreeSet.of(Dir.ROOT), false))),
+            m ->
+                m.withExport(
+                    A,
+                    new Export.Freezing(
+                        rank(1), 1, TreeSet.of(Dir.ROOT), /* remoteWaiters= */ false))),
         broken(
             "PinsAccountedInv",
             "an export that takes its locks has no pin",

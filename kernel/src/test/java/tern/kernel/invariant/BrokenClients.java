@@ -100,7 +100,7 @@ final class BrokenClients {
   }
 
   private static TreeMap<Client, Cap> cap(int capId, int mseq, boolean importing) {
-    return TreeMap.of(C1, new Cap(capId, 1, mseq, importing));
+    return TreeMap.of(C1, new Cap(capId, /* seq= */ 1, mseq, importing));
   }
 
   private static Vector<Broken> ofTheClient() {
@@ -192,7 +192,14 @@ final class BrokenClients {
 
   private static SessionMap closing(SessionMap map) {
     var session =
-        new Session(Session.State.CLOSING, 2, 0, false, Vector.empty(), 0, TreeSet.empty());
+        new Session(
+            Session.State.CLOSING,
+            2,
+            0,
+            /* connected= */ false,
+            Vector.empty(),
+            0,
+            TreeSet.empty());
     return new SessionMap(TreeMap.of(C1, session), map.caps(), map.lastCapId(), TreeMap.empty());
   }
 

@@ -30,9 +30,11 @@ final class BrokenLeftovers {
   static Vector<Broken> all() {
     var late = new Late(rank(1), new Message.MCacheExpire(A, A, 1));
     var opening =
-        new Session(Session.State.OPENING, 1, 0, true, Vector.empty(), 0, TreeSet.empty());
+        new Session(
+            Session.State.OPENING, 1, 0, /* connected= */ true, Vector.empty(), 0, TreeSet.empty());
     var closing =
-        new Session(Session.State.CLOSING, 2, 0, true, Vector.empty(), 0, TreeSet.empty());
+        new Session(
+            Session.State.CLOSING, 2, 0, /* connected= */ true, Vector.empty(), 0, TreeSet.empty());
     var rejoin = new Rejoin(TreeSet.empty(), TreeSet.of(C1), TreeMap.empty());
     return Vector.of(
         broken(

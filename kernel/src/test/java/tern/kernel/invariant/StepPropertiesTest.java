@@ -28,7 +28,7 @@ final class StepPropertiesTest {
   private static final TreeSet<Client> C1 = TreeSet.of(new Client("c1"));
   private static final TreeSet<Client> NOBODY = TreeSet.empty();
   private static final Export.Freezing FREEZING =
-      new Export.Freezing(rank(1), 1, TreeSet.empty(), false);
+      new Export.Freezing(rank(1), 1, TreeSet.empty(), /* remoteWaiters= */ false);
   private static final Export PREPPING =
       new Export.Prepping(rank(1), 1, TreeSet.empty(), TreeSet.empty(), TreeSet.empty());
 
@@ -77,17 +77,17 @@ final class StepPropertiesTest {
 
   @Test
   void aRankLosesItsBlacklistOnlyWhenItHalts() {
-    var listed = new BlacklistView(1, false, C1, NOBODY, NOBODY);
-    assertFalse(allows(listed, new BlacklistView(1, false, NOBODY, NOBODY, NOBODY)));
-    assertTrue(allows(listed, new BlacklistView(1, true, NOBODY, NOBODY, NOBODY)));
+    var listed = new BlacklistView(1, /* halted= */ false, C1, NOBODY, NOBODY);
+    assertFalse(allows(listed, new BlacklistView(1, /* halted= */ false, NOBODY, NOBODY, NOBODY)));
+    assertTrue(allows(listed, new BlacklistView(1, /* halted= */ true, NOBODY, NOBODY, NOBODY)));
   }
 
   @Test
   void onlyTheSessionOfAStaleOrBlacklistedClientIsKilled() {
-    var open = new BlacklistView(1, false, NOBODY, NOBODY, NOBODY);
-    var killing = new BlacklistView(1, false, NOBODY, NOBODY, C1);
+    var open = new BlacklistView(1, /* halted= */ false, NOBODY, NOBODY, NOBODY);
+    var killing = new BlacklistView(1, /* halted= */ false, NOBODY, NOBODY, C1);
     assertFalse(allows(open, killing));
-    assertTrue(allows(open, new BlacklistView(1, false, C1, NOBODY, C1)));
-    assertTrue(allows(new BlacklistView(1, false, NOBODY, C1, NOBODY), killing));
+    assertTrue(allows(open, new BlacklistView(1, /* halted= */ false, C1, NOBODY, C1)));
+    assertTrue(allows(new BlacklistView(1, /* halted= */ false, NOBODY, C1, NOBODY), killing));
   }
 }

@@ -22,7 +22,27 @@ import tern.kernel.cluster.Shapes;
 /// Evaluates the properties along random walks through the state graph.
 final class WalkProperties {
   private static final Budget GENEROUS =
-      new Budget(3, 2, 1, 1, 1, 1, 2, 1, 2, 2, 1, 1, 2, 1, 1, 1, 1, 1, 1, 1, 0);
+      Budget.NONE
+          .with(Budget.Kind.EXPORTS, 3)
+          .with(Budget.Kind.PINS, 2)
+          .with(Budget.Kind.LOCKS, 1)
+          .with(Budget.Kind.WAITERS, 1)
+          .with(Budget.Kind.TRIMS, 1)
+          .with(Budget.Kind.STOPS, 1)
+          .with(Budget.Kind.DRAINS, 2)
+          .with(Budget.Kind.EPOCHS, 1)
+          .with(Budget.Kind.FAILURES, 2)
+          .with(Budget.Kind.STANDBYS, 2)
+          .with(Budget.Kind.RESTARTS, 1)
+          .with(Budget.Kind.SEGMENTS, 1)
+          .with(Budget.Kind.QUEUED, 2)
+          .with(Budget.Kind.CLEARS, 1)
+          .with(Budget.Kind.RESIZES, 1)
+          .with(Budget.Kind.EMPTIES, 1)
+          .with(Budget.Kind.ERRORS, 1)
+          .with(Budget.Kind.REQUESTS, 1)
+          .with(Budget.Kind.GONE, 1)
+          .with(Budget.Kind.RESETS, 1);
 
   @Provide
   Arbitrary<String> shapes() {

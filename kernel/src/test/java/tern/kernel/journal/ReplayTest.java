@@ -55,7 +55,7 @@ final class ReplayTest {
   @Test
   void aSuccessfulImportIsOwned() {
     var start = new Entry.EImportStart(A, TreeSet.of(C), R0);
-    var finish = new Entry.EImportFinish(A, TreeSet.of(C), true);
+    var finish = new Entry.EImportFinish(A, TreeSet.of(C), /* success= */ true);
     assertEquals(
         durable(TreeMap.of(A, Standing.OWNED, B, Standing.OWNED)),
         replay(durable(TreeMap.empty()), start, finish));
@@ -63,7 +63,7 @@ final class ReplayTest {
 
   @Test
   void aFailedImportIsRemoved() {
-    var finish = new Entry.EImportFinish(B, TreeSet.empty(), false);
+    var finish = new Entry.EImportFinish(B, TreeSet.empty(), /* success= */ false);
     assertEquals(durable(TreeMap.empty()), replay(durable(TreeMap.empty()), START, finish));
   }
 
@@ -80,7 +80,7 @@ final class ReplayTest {
 
   @Test
   void anImportThatEndsWithoutAStartIsAnError() {
-    var finish = new Entry.EImportFinish(B, TreeSet.empty(), true);
+    var finish = new Entry.EImportFinish(B, TreeSet.empty(), /* success= */ true);
     assertEquals(failed(durable(ALL), Assertion.EImportFinishReplay), replay(durable(ALL), finish));
   }
 

@@ -56,7 +56,8 @@ final class RemotePinningTest {
   }
 
   private static Message answer(TreeSet<Dir> pinned, boolean wouldblock) {
-    return new Message.MMDSExportAuthPinAck(1, 1, 1, A, 1, pinned, wouldblock, false);
+    return new Message.MMDSExportAuthPinAck(
+        1, 1, 1, A, 1, pinned, wouldblock, /* readonly= */ false);
   }
 
   @Test
@@ -101,7 +102,16 @@ final class RemotePinningTest {
         taken(
             asking().at(R0).withReadonly(true),
             send(
-                R1, new Message.MMDSExportAuthPinAck(1, 1, 1, A, 1, TreeSet.empty(), false, true))),
+                R1,
+                new Message.MMDSExportAuthPinAck(
+                    1,
+                    1,
+                    1,
+                    A,
+                    1,
+                    TreeSet.empty(),
+                    /* wouldblock= */ false,
+                    /* readonly= */ true))),
         scene.step(ASKED));
   }
 

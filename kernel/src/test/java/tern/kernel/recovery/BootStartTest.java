@@ -149,7 +149,9 @@ final class BootStartTest {
     var settled = alone(Repair.SettleAlone);
     assertEquals(TreeMap.empty(), settled.ambiguousImports());
     assertEquals(DirAuth.sole(R1), settled.dirfrag(A).dirAuth());
-    assertEquals(Vector.of(new Entry.EImportFinish(A, TreeSet.empty(), true)), settled.journal());
+    assertEquals(
+        Vector.of(new Entry.EImportFinish(A, TreeSet.empty(), /* success= */ true)),
+        settled.journal());
   }
 
   /// Returns the state of an importer that has restarted after its exporter has stopped.

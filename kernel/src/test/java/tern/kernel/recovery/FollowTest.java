@@ -269,7 +269,8 @@ final class FollowTest {
     var after = changed(spoken, map -> map.withState(R1, State.REJOIN)).then(SEE);
     assertEquals(TreeSet.of(R1), after.at(R0).recovery().rejoinSent());
     assertEquals(
-        new Message.MMDSCacheRejoin(2, 1, 1, true, TreeMap.empty()), after.channel(R0, R1).last());
+        new Message.MMDSCacheRejoin(2, 1, 1, /* strong= */ true, TreeMap.empty()),
+        after.channel(R0, R1).last());
   }
 
   @Test
@@ -325,7 +326,9 @@ final class FollowTest {
 
   @Test
   void becomingActiveWakesTheWaitingRequests() {
-    var context = new Context.RetryDiscover(R1, new Message.MDiscover(1, 1, 2, A, true, Dir.NONE));
+    var context =
+        new Context.RetryDiscover(
+            R1, new Message.MDiscover(1, 1, 2, A, /* wantsBaseDir= */ true, Dir.NONE));
     var scene =
         changed(
             Fixture.of("one")

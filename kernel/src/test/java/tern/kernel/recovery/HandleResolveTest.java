@@ -73,7 +73,8 @@ final class HandleResolveTest {
     assertEquals(new Import.Aborting(R0, 1, TreeSet.empty(), TreeSet.of(R2)), after.importOf(A));
     assertFalse(after.dirfrag(A).auth());
     assertEquals(NOTHING, after.ambiguousImports());
-    assertEquals(new Entry.EImportFinish(A, TreeSet.empty(), false), after.journal().last());
+    assertEquals(
+        new Entry.EImportFinish(A, TreeSet.empty(), /* success= */ false), after.journal().last());
   }
 
   @Test
@@ -91,7 +92,8 @@ final class HandleResolveTest {
       assertEquals(TreeMap.empty(), after.imports());
       assertEquals(DirAuth.sole(R1), after.dirfrag(A).dirAuth());
       assertEquals(NOTHING, after.ambiguousImports());
-      assertEquals(new Entry.EImportFinish(A, TreeSet.empty(), true), after.journal().last());
+      assertEquals(
+          new Entry.EImportFinish(A, TreeSet.empty(), /* success= */ true), after.journal().last());
       var news = (Message.MExportDirNotify) sent(result).head();
       assertEquals(DirAuth.sole(R1), news.newAuth());
       assertFalse(news.wantsAck());
@@ -195,7 +197,9 @@ final class HandleResolveTest {
     assertEquals(DirAuth.sole(R1), after.dirfrag(A).dirAuth());
     assertTrue(after.dirfrag(A).auth());
     assertEquals(NOTHING, after.ambiguousImports());
-    assertEquals(Vector.of(new Entry.EImportFinish(A, TreeSet.empty(), true)), after.journal());
+    assertEquals(
+        Vector.of(new Entry.EImportFinish(A, TreeSet.empty(), /* success= */ true)),
+        after.journal());
     assertEquals(
         Vector.of(
             new Effect.Ask(State.RECONNECT),
@@ -208,7 +212,9 @@ final class HandleResolveTest {
     var after = after(hears(resolving("one"), ALL, NOTHING));
     assertEquals(TreeMap.empty(), after.cache());
     assertEquals(TreeSet.of(ROOT), TreeSet.ofAll(after.inodes().keySet()));
-    assertEquals(Vector.of(new Entry.EImportFinish(A, TreeSet.empty(), false)), after.journal());
+    assertEquals(
+        Vector.of(new Entry.EImportFinish(A, TreeSet.empty(), /* success= */ false)),
+        after.journal());
   }
 
   @Test

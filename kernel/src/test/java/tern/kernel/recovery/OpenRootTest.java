@@ -44,7 +44,9 @@ final class OpenRootTest {
 
   @Test
   void aRankDiscoversTheRootWhenItBecomesActive() {
-    assertEquals(Vector.of(new Message.MDiscover(ROOT, true, Dir.NONE)), discovers(recovered()));
+    assertEquals(
+        Vector.of(new Message.MDiscover(ROOT, /* wantsBaseDir= */ true, Dir.NONE)),
+        discovers(recovered()));
     var rest = recovered().rest();
     assertEquals(Dirfrag.replica(DirAuth.sole(R0), 1), rest.at(R1).dirfrag(ROOT));
     assertEquals(TreeMap.of(R1, 1), rest.at(R0).dirfrag(ROOT).replicas());

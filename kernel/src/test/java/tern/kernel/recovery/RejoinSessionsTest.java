@@ -22,11 +22,11 @@ import tern.kernel.Mds;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Message;
 import tern.kernel.Repair;
-import tern.kernel.client.ClientState.Held;
 import tern.kernel.journal.Entry;
 import tern.kernel.session.Cap;
 import tern.kernel.session.Client;
 import tern.kernel.session.Rejoin;
+import tern.kernel.session.SampleCaps;
 
 /// Tests the sessions that rejoin opens. A client has a cap from rank 1 on a dirfrag that rank 0
 /// owns, and one or both ranks recover.
@@ -63,7 +63,7 @@ final class RejoinSessionsTest {
         both("clientGather")
             .until(R0, RejoinSessionsTest::opens)
             .then(new Event.RejoinOpenSessionsFinish(R0));
-    assertEquals(TreeMap.of(C1, new Cap(1, 1, 1, false)), caps(scene));
+    assertEquals(TreeMap.of(C1, SampleCaps.MIGRATED), caps(scene));
     assertEquals(TreeMap.empty(), scene.at(R0).sessionMap().rejoin().capImports());
     assertEquals(0, scene.at(R0).sessionMap().sessions().get(C1).get().importing());
     var ack = (Message.MMDSCacheRejoinAck) scene.channel(R0, R1).last();
@@ -73,7 +73,8 @@ final class RejoinSessionsTest {
   @Test
   void afterTheRejoinTheClientHasItsCapFromTheOwner() {
     var scene = both("clientGather").rest();
-    assertEquals(TreeMap.of(R0, new Held(1, 1, 1)), scene.at(C1).caps().get(A).get());
+    assertEquals(
+        TreeMap.of(R0, SampleCaps.atClient(SampleCaps.MIGRATED)), scene.at(C1).caps().get(A).get());
     assertEquals(TreeMap.empty(), scene.at(R1).sessionMap().capsOn(A));
   }
 
@@ -96,8 +97,9 @@ final class RejoinSessionsTest {
         Vector.of(new Entry.ERejoinSessions(NEW)),
         scene.until(R0, RejoinSessionsTest::opens).at(R0).journal());
     var rest = scene.rest();
-    assertEquals(TreeMap.of(C1, new Cap(1, 1, 1, false)), caps(rest));
-    assertEquals(TreeMap.of(R0, new Held(1, 1, 1)), rest.at(C1).caps().get(A).get());
+    assertEquals(TreeMap.of(C1, SampleCaps.MIGRATED), caps(rest));
+    assertEquals(
+        TreeMap.of(R0, SampleCaps.atClient(SampleCaps.MIGRATED)), rest.at(C1).caps().get(A).get());
   }
 
   /// Returns a scene in which rank 1 restarts while rank 0, which has opened its own client's
@@ -229,7 +231,7 @@ final class RejoinSessionsTest {
             R0);
     var weak =
         new Message.MMDSCacheRejoin(
-            0, 0, 0, false, TreeMap.of(ROOT, 0), TreeMap.of(B, TreeMap.of(C1, 1)));
+            0, 0, 0, /* strong= */ false, TreeMap.of(ROOT, 0), TreeMap.of(B, TreeMap.of(C1, 1)));
     assertEquals(
         died(Assertion.HandleCacheRejoinCaps),
         Comeback.hears(scene, new Event.HandleCacheRejoin(R0, R1), weak));

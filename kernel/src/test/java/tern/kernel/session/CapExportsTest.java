@@ -153,11 +153,11 @@ final class CapExportsTest {
   void loggedImportCapsTellsTheReplicaOfAClientThatIsNotConnected() {
     var scene = exported().then(EXPORTED, LOGGED);
     var m = scene.at(R0);
-    assertEquals(TreeMap.of(C1, new Cap(1, 1, 0, false)), m.sessionMap().capsOn(A));
+    assertEquals(TreeMap.of(C1, SampleCaps.ISSUED), m.sessionMap().capsOn(A));
     assertEquals(
         Vector.of(
             new Call.SessionOpen(),
-            new Call.CapImport(A, 1, 1, 0, new Cap.Peer(1, 1, 0, R1, 1), true)),
+            new Call.CapImport(A, 1, 1, 0, new Cap.Peer(1, 1, 0, R1, 1), /* release= */ true)),
         m.sessionMap().session(C1).outbox());
     assertEquals(0, m.sessionMap().session(C1).importing());
     assertEquals(TreeMap.empty(), m.sessionMap().importingCaps());
@@ -170,7 +170,8 @@ final class CapExportsTest {
   void loggedImportCapsTellsAConnectedClientDirectly() {
     var scene = Fixture.of("clientsGather").then(GATHER, GATHERED, EXPORTED, LOGGED);
     assertEquals(
-        Vector.of(new Call.CapImport(A, 2, 1, 0, new Cap.Peer(2, 1, 0, R1, 1), true)),
+        Vector.of(
+            new Call.CapImport(A, 2, 1, 0, new Cap.Peer(2, 1, 0, R1, 1), /* release= */ true)),
         scene.line(C2, R0).down());
     assertEquals(Vector.of(ack(1)), scene.channel(R0, R1), "of the other one");
   }
@@ -180,7 +181,7 @@ final class CapExportsTest {
     var twice =
         Fixture.of("clientGather")
             .then(GATHER, GATHER, GATHERED, GATHERED, EXPORTED, EXPORTED, LOGGED, LOGGED);
-    assertEquals(TreeMap.of(C1, new Cap(1, 2, 0, false)), twice.at(R0).sessionMap().capsOn(A));
+    assertEquals(TreeMap.of(C1, SampleCaps.SENT_TWICE), twice.at(R0).sessionMap().capsOn(A));
   }
 
   @Test

@@ -20,7 +20,6 @@ import tern.kernel.Fixture;
 import tern.kernel.Message;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
-import tern.kernel.client.ClientState;
 import tern.kernel.exporting.Export;
 import tern.kernel.importing.Import;
 import tern.kernel.journal.Entry;
@@ -33,7 +32,6 @@ final class CapsMigrationTest {
   private static final Event.AtRank ACK = new Event.HandleExportAck(R0, R1);
   private static final Event.AtRank LEFT = new Event.ExportLoggedFinish(R0);
   private static final Event.AtRank FINISH = new Event.HandleExportFinish(R1, R0);
-  private static final Cap FIRST = new Cap(1, 1, 0, false);
 
   private static Fixture sent(String shape, Repair... repairs) {
     return Fixture.of(shape, repairs)
@@ -57,7 +55,10 @@ final class CapsMigrationTest {
   void theExportCarriesTheFutureStateOfTheCap() {
     var tree = (Message.MExportDir) sent("client").channel(R0, R1).last();
     assertEquals(TreeMap.of(A, TreeMap.of(C1, new Cap.Exported(1, 1, 1, 1))), tree.caps());
-    assertEquals(TreeMap.of(C1, FIRST), cap(sent("client"), R0), "it stays as it is until the end");
+    assertEquals(
+        TreeMap.of(C1, SampleCaps.ISSUED),
+        cap(sent("client"), R0),
+        "it stays as it is until the end");
   }
 
   @Test
@@ -80,7 +81,7 @@ final class CapsMigrationTest {
   @Test
   void theImporterMakesACapAndNamesItButTellsTheClientNothing() {
     var scene = acknowledged();
-    assertEquals(TreeMap.of(C1, new Cap(1, 0, 0, true)), cap(scene, R1));
+    assertEquals(TreeMap.of(C1, SampleCaps.IMPORTING), cap(scene, R1));
     var ack = (Message.MExportDirAck) scene.channel(R1, R0).last();
     assertEquals(TreeMap.of(A, TreeMap.of(C1, new Cap.Imported(1, 1, 1, 1))), ack.imported());
     assertEquals(Vector.of(new Call.SessionOpen()), clients(scene, R1).session(C1).outbox());
@@ -88,7 +89,7 @@ final class CapsMigrationTest {
 
   @Test
   void anImportLeavesAnExistingCapUnchanged() {
-    var known = new Cap(4, 7, 2, false);
+    var known = new Cap(/* capId= */ 4, /* seq= */ 7, /* mseq= */ 2, /* importing= */ false);
     var scene =
         sent("client")
             .then(TAKE)
@@ -133,14 +134,17 @@ final class CapsMigrationTest {
             .with(
                 R0,
                 m ->
-                    m.withSessionMap(m.sessionMap().withCaps(A, TreeMap.of(C1, FIRST, C2, FIRST))));
+                    m.withSessionMap(
+                        m.sessionMap()
+                            .withCaps(
+                                A, TreeMap.of(C1, SampleCaps.ISSUED, C2, SampleCaps.ISSUED))));
     assertEquals(died(Assertion.FinishExportInodeCapsPeer), scene.step(LEFT));
   }
 
   @Test
   void theImporterTellsTheClientTheCapsOriginAndReleasesTheSession() {
     var scene = acknowledged().then(ACK, LEFT, FINISH);
-    assertEquals(TreeMap.of(C1, new Cap(1, 1, 1, false)), cap(scene, R1));
+    assertEquals(TreeMap.of(C1, SampleCaps.MIGRATED), cap(scene, R1));
     var session = clients(scene, R1).session(C1);
     assertEquals(
         Vector.of(
@@ -177,8 +181,9 @@ final class CapsMigrationTest {
   @Test
   void afterTheMigrationImporterAndClientAgreeOnTheCap() {
     var end = sent("client").rest();
-    assertEquals(TreeMap.of(C1, new Cap(1, 1, 1, false)), cap(end, R1));
-    assertEquals(TreeMap.of(A, TreeMap.of(R1, new ClientState.Held(1, 1, 1))), end.at(C1).caps());
+    assertEquals(TreeMap.of(C1, SampleCaps.MIGRATED), cap(end, R1));
+    assertEquals(
+        TreeMap.of(A, TreeMap.of(R1, SampleCaps.atClient(SampleCaps.MIGRATED))), end.at(C1).caps());
     assertEquals(TreeMap.of(A, R1), end.at(C1).authCap());
   }
 
@@ -201,7 +206,7 @@ final class CapsMigrationTest {
   void aReversedImportLeavesItsCapsPinsAndMarksBehind() {
     var end = reversed(acknowledged());
     assertEquals(TreeMap.empty(), end.at(R1).imports());
-    assertEquals(TreeMap.of(C1, new Cap(1, 0, 0, true)), cap(end, R1));
+    assertEquals(TreeMap.of(C1, SampleCaps.IMPORTING), cap(end, R1));
     assertEquals(TreeMap.of(A, 1), clients(end, R1).importingCaps());
     assertEquals(1, clients(end, R1).session(C1).importing());
     assertEquals(1, end.at(R1).importing());

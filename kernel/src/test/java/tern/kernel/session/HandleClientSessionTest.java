@@ -41,7 +41,7 @@ final class HandleClientSessionTest {
     var opening = Session.NEW.enter(State.OPENING).accepted();
     var expected =
         withSession(asked().at(R1), opening)
-            .withJournal(Vector.of(new Entry.ESession(C1, true, 1)));
+            .withJournal(Vector.of(new Entry.ESession(C1, /* open= */ true, 1)));
     assertEquals(taken(expected), asked().step(HEARD));
   }
 
@@ -69,7 +69,7 @@ final class HandleClientSessionTest {
     var scene = withSession(asked(), R1, in(State.CLOSING));
     var expected =
         withSession(scene.at(R1), in(State.CLOSING).enter(State.OPENING))
-            .withJournal(Vector.of(new Entry.ESession(C1, true, 4)));
+            .withJournal(Vector.of(new Entry.ESession(C1, /* open= */ true, 4)));
     assertEquals(taken(expected), scene.step(HEARD));
   }
 

@@ -29,7 +29,7 @@ final class KillSessionTest {
     var scene = of(in(State.STALE));
     var expected =
         withSession(scene.at(R0), in(State.STALE).enter(State.KILLING))
-            .withJournal(Vector.of(new Entry.ESession(C1, false, 4)));
+            .withJournal(Vector.of(new Entry.ESession(C1, /* open= */ false, 4)));
     assertEquals(taken(expected), scene.step(KILL));
   }
 

@@ -17,7 +17,6 @@ import tern.kernel.Fixture;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Repair;
 import tern.kernel.Step;
-import tern.kernel.client.ClientState.Held;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.journal.Entry;
 
@@ -52,7 +51,9 @@ final class ReconnectTest {
   void clientReconnectReportsTheCapsAndResetsTheirCounters() {
     var scene = waiting().then(new Event.ClientReconnect(C1, R0));
     assertEquals(Vector.of(new Call.ClientReconnect(TreeMap.of(A, 1))), scene.line(C1, R0).up());
-    assertEquals(TreeMap.of(A, TreeMap.of(R0, new Held(1, 0, 0))), scene.at(C1).caps());
+    assertEquals(
+        TreeMap.of(A, TreeMap.of(R0, SampleCaps.atClient(SampleCaps.RECONNECTED))),
+        scene.at(C1).caps());
     assertEquals(TreeMap.of(R0, 2), scene.at(C1).instances());
   }
 
@@ -71,7 +72,7 @@ final class ReconnectTest {
   void clientMessagesSentBeforeTheReconnectRequestArrivesAreLost() {
     var scene =
         waiting()
-            .tells(R1, C1, new Call.CapImport(A, 1, 1, 1, FROM_R0, true))
+            .tells(R1, C1, new Call.CapImport(A, 1, 1, 1, FROM_R0, /* release= */ true))
             .then(new Event.ClientHandleCaps(C1, R1));
     assertEquals(Vector.empty(), scene.line(C1, R0).up());
   }
@@ -90,8 +91,10 @@ final class ReconnectTest {
   @Test
   void aCapOnAnOwnedInodeKeepsItsId() {
     var scene = waiting().rest();
-    assertEquals(TreeMap.of(C1, new Cap(1, 0, 0, false)), scene.at(R0).sessionMap().capsOn(A));
-    assertEquals(TreeMap.of(A, TreeMap.of(R0, new Held(1, 0, 0))), scene.at(C1).caps());
+    assertEquals(TreeMap.of(C1, SampleCaps.RECONNECTED), scene.at(R0).sessionMap().capsOn(A));
+    assertEquals(
+        TreeMap.of(A, TreeMap.of(R0, SampleCaps.atClient(SampleCaps.RECONNECTED))),
+        scene.at(C1).caps());
     assertEquals(0, scene.at(R0).sessionMap().session(C1).pushSeq(), "no cap message");
   }
 
@@ -99,11 +102,11 @@ final class ReconnectTest {
   void reissueCapsSendsOneGrantForAReconnectedCap() {
     var scene = waiting().rest().then(REISSUE);
     assertEquals(Vector.of(new Call.CapGrant(A, 1)), scene.line(C1, R0).down());
-    assertEquals(TreeMap.of(C1, new Cap(1, 1, 0, false)), scene.at(R0).sessionMap().capsOn(A));
+    assertEquals(TreeMap.of(C1, SampleCaps.ISSUED), scene.at(R0).sessionMap().capsOn(A));
     assertEquals(1, scene.at(R0).sessionMap().session(C1).pushSeq());
     assertEquals(Fixture.disabled("dirs # {}"), scene.step(REISSUE));
     assertEquals(
-        TreeMap.of(A, TreeMap.of(R0, new Held(1, 1, 0))),
+        TreeMap.of(A, TreeMap.of(R0, SampleCaps.atClient(SampleCaps.ISSUED))),
         scene.then(new Event.ClientHandleCaps(C1, R0)).at(C1).caps());
   }
 
@@ -142,7 +145,7 @@ final class ReconnectTest {
     var step =
         RejoinedCaps.importRejoinedCaps(
             Step.begin(scene.model().rules(), scene.at(R0)), came, TreeSet.of(C1));
-    assertEquals(TreeMap.of(C1, new Cap(1, 1, 0, false)), step.mds().sessionMap().capsOn(A));
+    assertEquals(TreeMap.of(C1, SampleCaps.ISSUED), step.mds().sessionMap().capsOn(A));
   }
 
   @Test
@@ -162,7 +165,8 @@ final class ReconnectTest {
   /// Returns a scene in which rank 0 has recovered without the client's reconnect, and has opened a
   /// session for it since.
   private static Fixture late(Session.State state, int importing) {
-    var session = new Session(state, 2, importing, false, OUTBOX, 0, TreeSet.empty());
+    var session =
+        new Session(state, 2, importing, /* connected= */ false, OUTBOX, 0, TreeSet.empty());
     return waiting()
         .with(
             R0,
@@ -178,7 +182,7 @@ final class ReconnectTest {
     assertEquals(
         OUTBOX.append(new Call.SessionClose()), scene.line(C1, R0).down(), "it has connected");
     assertEquals(Session.State.KILLING, scene.at(R0).sessionMap().session(C1).state());
-    assertEquals(Vector.of(new Entry.ESession(C1, false, 3)), scene.at(R0).journal());
+    assertEquals(Vector.of(new Entry.ESession(C1, /* open= */ false, 3)), scene.at(R0).journal());
   }
 
   @Test
@@ -268,8 +272,8 @@ final class ReconnectTest {
   @Test
   void replayMarksASessionAsForcedOpenOnlyIfAnImportCreatedIt() {
     var start = new Entry.EImportStart(A, TreeSet.empty(), R0, TreeMap.of(C1, 1));
-    var opened = new Entry.ESession(C1, true, 1);
-    var closed = new Entry.ESession(C1, false, 2);
+    var opened = new Entry.ESession(C1, /* open= */ true, 1);
+    var closed = new Entry.ESession(C1, /* open= */ false, 2);
     assertEquals(TreeMap.of(C1, true), SessionMap.NONE.replay(start).durable());
     assertEquals(TreeMap.of(C1, false), SessionMap.NONE.replay(opened).replay(start).durable());
     assertEquals(TreeMap.empty(), SessionMap.NONE.replay(opened).replay(closed).durable());

@@ -24,12 +24,13 @@ final class SessionFixtures {
 
   /// Returns a connected session in the given state, with `stateSeq` 3.
   static Session in(State state) {
-    return new Session(state, 3, 0, true, Vector.empty(), 0, TreeSet.empty());
+    return new Session(state, 3, 0, /* connected= */ true, Vector.empty(), 0, TreeSet.empty());
   }
 
   /// Returns an open session without a connection, with the given messages queued.
   static Session unconnected(Call... outbox) {
-    return new Session(State.OPEN, 2, 0, false, Vector.of(outbox), 1, TreeSet.empty());
+    return new Session(
+        State.OPEN, 2, 0, /* connected= */ false, Vector.of(outbox), 1, TreeSet.empty());
   }
 
   /// Returns a session whose client has yet to acknowledge a flush.

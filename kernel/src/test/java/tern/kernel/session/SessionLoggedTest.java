@@ -62,7 +62,9 @@ final class SessionLoggedTest {
 
   @Test
   void anUnconnectedClientIsNotToldThatItsSessionHasClosed() {
-    var silent = new Session(State.CLOSING, 3, 0, false, Vector.empty(), 0, TreeSet.empty());
+    var silent =
+        new Session(
+            State.CLOSING, 3, 0, /* connected= */ false, Vector.empty(), 0, TreeSet.empty());
     var scene = logging(silent, false, 3);
     assertEquals(taken(without(scene)), scene.step(LOGGED));
   }

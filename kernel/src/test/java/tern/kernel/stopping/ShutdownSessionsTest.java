@@ -50,7 +50,7 @@ final class ShutdownSessionsTest {
   void aRankThatOwnsNothingClosesItsSessions() {
     var scene = stopping().then(CLOSE);
     assertEquals(Session.State.CLOSING, state(scene));
-    assertEquals(Vector.of(new Entry.ESession(C1, false, 2)), scene.at(R2).journal());
+    assertEquals(Vector.of(new Entry.ESession(C1, /* open= */ false, 2)), scene.at(R2).journal());
     var closed = scene.then(new Event.SessionLogged(R2));
     assertEquals(Vector.of(new Call.SessionClose()), closed.line(C1, R2).down());
     assertEquals(TreeSet.empty(), closed.at(R2).sessionMap().sessions().keySet());
