@@ -4,7 +4,6 @@ import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Function;
@@ -13,11 +12,13 @@ import tern.checker.engine.Effect;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
+import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Text;
 import tern.checker.engine.guard.Watchdog;
 import tern.checker.engine.reflect.Details;
 import tern.checker.engine.reflect.MutationFingerprint;
 import tern.harness.ActorState.Status;
+import tern.harness.HandlerContext.Outcome;
 
 /// The initial states and the moves of an [ActorSystem]. Actor `i` is node `i`, and receives from
 /// link `i`. Each [HistoryVariable] has a further node after these.
@@ -34,33 +35,51 @@ final class ActorNodes<M> {
   /// JVM shares some exceptions.
   static final ThreadLocal<@Nullable ActorEvent> THROWING = new ThreadLocal<>();
 
-  final Actors<M> actors = new Actors<>();
-  final List<Link> links;
-  private final List<Start<M>> starts;
+  /// The value of an actor's node while its `start` handler runs. No handler sees it.
+  private static final ActorState NOT_STARTED = ActorState.of("");
+
+  private final Actors<M> actors = new Actors<>();
+  private final Roster<M> roster = actors.roster();
+  private final ActorBudgets budgets = actors.budgets();
+  private final HistoryVariables histories = actors.histories();
+  private final List<Link> links;
+  private final List<InitialState<M>> starts;
 
   /// The [MutationFingerprint] of each actor's behaviour at the end of `define`.
-  private final long[] fields;
+  private final long[] fingerprints;
 
   private record Recent(ActorSystem<?> system, ActorNodes<?> nodes) {}
 
-  private record Start<M>(List<ActorState> nodes, List<Effect<Envelope<M>>> effects) {}
+  /// The states that the `start` handlers of some actors have returned, and their effects.
+  private record InitialState<M>(List<ActorState> nodes, List<Effect<Envelope<M>>> effects) {
+    InitialState<M> with(Outcome<M> nextActor) {
+      var all = new ArrayList<>(effects);
+      all.addAll(nextActor.effects());
+      return new InitialState<>(Copy.with(nodes, nextActor.next()), all);
+    }
+  }
 
   private ActorNodes(ActorSystem<M> system) {
     system.define(actors);
-    Actors.require(!actors.addresses.isEmpty(), "the system has no actors", "add one in define()");
-    Actors.require(
-        actors.network != Link.Kind.SET || budget(Actors.DUPLICATES) == Move.FREE,
+    Mistakes.require(roster.size() > 0, "the system has no actors", "add one in define()");
+    Mistakes.require(
+        !isPersistent() || !budgets.allowsAny(ActorBudgets.DUPLICATES),
         "a persistent network has a budget of duplicates",
         "remove it, as every message can arrive any number of times");
-    links = actors.addresses.stream().map(it -> Link.inbox(it.node(), actors.network)).toList();
-    fields = actors.behaviours.stream().mapToLong(MutationFingerprint::of).toArray();
-    starts = start();
-    Actors.require(
-        starts.equals(start()),
+    links = roster.addresses().stream().map(it -> Link.inbox(it.node(), actors.network())).toList();
+    fingerprints =
+        roster.addresses().stream()
+            .map(roster::behaviour)
+            .mapToLong(MutationFingerprint::of)
+            .toArray();
+    starts = runStartHandlers();
+    Mistakes.require(
+        starts.equals(runStartHandlers()),
         "an actor's start() returns a different state or message on each call",
         "use records or enums for states and messages, and keep handlers pure");
   }
 
+  /// Returns the nodes of a system. The first call for a system runs its `define`.
   @SuppressWarnings({"unchecked", "ReferenceEquality"}) // a system is built with its own messages
   static <M> ActorNodes<M> of(ActorSystem<M> system) {
     var last = recent;
@@ -76,56 +95,61 @@ final class ActorNodes<M> {
     return (ActorNodes<M>) last.nodes;
   }
 
-  /// Makes the next use of a system run its `define` again. A test may have changed a field that
-  /// the method reads since the last check.
-  static void forget(ActorSystem<?> system) {
-    synchronized (BUILT) {
-      BUILT.remove(system);
-      recent = null;
+  /// Makes the next use of a protocol run its `define` again, if it is an [ActorSystem]. A test may
+  /// have changed a field that the method reads since the last check.
+  static void forget(NodeSystem<?, ?, ?, ?> protocol) {
+    if (protocol instanceof ActorSystem<?> system) {
+      synchronized (BUILT) {
+        BUILT.remove(system);
+        recent = null;
+      }
     }
   }
 
-  List<ActorGroup<?>> groups() {
-    return List.copyOf(actors.groups.values());
+  Actors<M> actors() {
+    return actors;
+  }
+
+  List<Link> links() {
+    return links;
+  }
+
+  /// Whether a message stays in the network after its delivery.
+  private boolean isPersistent() {
+    return actors.network() == Link.Kind.SET;
   }
 
   /// Returns each combination of the outcomes of the actors' `start` handlers.
-  private List<Start<M>> start() {
-    var all = List.of(new Start<M>(List.of(), List.of()));
-    for (var actor : actors.addresses) {
+  private List<InitialState<M>> runStartHandlers() {
+    var all = List.of(new InitialState<M>(List.of(), List.of()));
+    for (var actor : roster.addresses()) {
       var outcomes =
-          new HandlerContext<>(actors, actor, ActorState.of("")).outcomes(behaviour(actor)::start);
+          HandlerContext.outcomes(actors, actor, NOT_STARTED, roster.behaviour(actor)::start);
       requireSameFields(actor);
-      Actors.require(
+      Mistakes.require(
           !outcomes.isEmpty()
               && outcomes.stream().allMatch(it -> !it.ignored() && it.cost() == Move.FREE),
           actor + " has no initial state, or spends a budget in start()",
           "return a state from start()");
-      Actors.require(
-          (long) all.size() * outcomes.size() <= HandlerContext.MOST_RUNS,
-          Text.format("the actors have over %,d initial states", HandlerContext.MOST_RUNS),
+      Mistakes.require(
+          (long) all.size() * outcomes.size() <= HandlerChoices.MAX_RUNS,
+          Text.format("the actors have over %,d initial states", HandlerChoices.MAX_RUNS),
           "make their choices in a first step");
-      all = all.stream().flatMap(it -> outcomes.stream().map(next -> with(it, next))).toList();
+      all = all.stream().flatMap(it -> outcomes.stream().map(it::with)).toList();
     }
     return all;
-  }
-
-  private static <M> Start<M> with(Start<M> start, HandlerContext.Outcome<M> outcome) {
-    var effects = new ArrayList<>(start.effects);
-    effects.addAll(outcome.effects());
-    return new Start<>(Copy.with(start.nodes, outcome.next()), effects);
   }
 
   List<List<ActorState>> starts() {
     return starts.stream().map(this::withHistories).toList();
   }
 
-  private List<ActorState> withHistories(Start<M> start) {
+  private List<ActorState> withHistories(InitialState<M> start) {
     var nodes = new ArrayList<>(start.nodes);
-    actors.histories.forEach(it -> nodes.add(ActorState.of(it.initial)));
+    histories.all().forEach(it -> nodes.add(ActorState.of(it.initial)));
     for (var effect : start.effects) {
       if (effect instanceof Effect.Tell<Envelope<M>>(int node, Object note)) {
-        var variable = actors.historyAt(node);
+        var variable = histories.atNode(node);
         var before = nodes.get(node);
         long fingerprint = MutationFingerprint.of(before);
         nodes.set(node, variable.after(before, note));
@@ -145,140 +169,160 @@ final class ActorNodes<M> {
         .toList();
   }
 
-  private Actor<Object, M> behaviour(Address actor) {
-    return actors.behaviours.get(actor.node());
-  }
-
   /// Throws if a handler has changed a field of its actor, as no state would record that change.
   private void requireSameFields(Address actor) {
-    if (MutationFingerprint.differs(fields[actor.node()], behaviour(actor))) {
+    if (MutationFingerprint.differs(fingerprints[actor.node()], roster.behaviour(actor))) {
       throw new InvalidProtocolException(
           "the actor " + actor.group() + " changes one of its fields",
           "keep that value in the actor's state, or mark a field that is only a cache as transient");
     }
   }
 
-  /// Returns the index of a budget of faults, or [Move#FREE] if it allows none.
-  private int budget(String name) {
-    return actors.budgets.getOrDefault(name, 0) > 0 ? actors.budget(name) : Move.FREE;
-  }
-
+  /// Returns the moves of a node that take no message.
   List<Move<ActorState, Envelope<M>, ActorEvent>> moves(int node, ActorState value) {
-    if (node >= actors.addresses.size() || value.status() == Status.CRASHED) {
+    if (node >= roster.size() || value.status() == Status.CRASHED) {
       return List.of();
     }
-    var self = actors.addresses.get(node);
-    var actor = behaviour(self);
-    var moves = new Moves(self, value);
+    var moves = new Moves(roster.addressOf(node), value);
     if (value.status() == Status.RESTARTING) {
-      moves.run(new ActorEvent.Restart(self), value, true, me -> actor.restart(value.state(), me));
-      return moves.all;
-    }
-    actor.steps(value.state(), moves);
-    requireSameFields(self);
-    for (var timer : value.timers().stream().sorted().toList()) {
-      var timers = Copy.without(value.timers(), timer);
-      moves.run(
-          new ActorEvent.Timeout(self, timer),
-          new ActorState(value.state(), timers, Status.UP, value.pending()),
-          true,
-          me -> {
-            Optional.ofNullable(actors.timerBudgets.get(timer)).ifPresent(me::spend);
-            return actor.timeout(value.state(), timer, me);
-          });
-    }
-    for (var crashes : actors.crashes) {
-      if (crashes.strike(self) && budget(crashes.budget()) != Move.FREE) {
-        var event = new ActorEvent.Crash(self, crashes.status() == Status.RESTARTING);
-        var down = new ActorState(value.state(), Set.of(), crashes.status(), false);
-        moves.all.add(new Move<>(event, down, List.of(), budget(crashes.budget()), false));
-      }
+      moves.addRestart();
+    } else {
+      moves.addOwnSteps();
+      value.timers().stream().sorted().forEach(moves::addTimeout);
+      budgets.crashes().forEach(moves::addCrash);
     }
     return moves.all;
   }
 
+  /// Returns the moves that deliver, lose or duplicate a message to an actor.
   List<Move<ActorState, Envelope<M>, ActorEvent>> receive(ActorState value, Envelope<M> mail) {
     var self = mail.to();
     var moves = new Moves(self, value);
-    var lose = new ActorEvent.Lose(self, mail.from(), mail.message());
-    if (value.status() != Status.UP) {
-      if (value.status() == Status.RESTARTING && actors.network != Link.Kind.SET) {
-        moves.fault(lose, new Effect.Lose<>(), Move.FREE);
+    var loss = new ActorEvent.Lose(self, mail.from(), mail.message());
+    if (value.status() == Status.UP) {
+      moves.addDelivery(mail);
+      if (budgets.allowsAny(ActorBudgets.LOSSES)) {
+        moves.addFault(loss, new Effect.Lose<>(), budgets.indexOf(ActorBudgets.LOSSES));
       }
-      return moves.all;
-    }
-    moves.run(
-        new ActorEvent.Receive(self, mail.from(), mail.message()),
-        value,
-        true,
-        me -> behaviour(self).receive(value.state(), mail.from(), mail.message(), me));
-    if (budget(Actors.LOSSES) != Move.FREE) {
-      moves.fault(lose, new Effect.Lose<>(), budget(Actors.LOSSES));
-    }
-    if (budget(Actors.DUPLICATES) != Move.FREE) {
-      var duplicate = new ActorEvent.Duplicate(self, mail.from(), mail.message());
-      moves.fault(duplicate, new Effect.Duplicate<>(), budget(Actors.DUPLICATES));
+      if (budgets.allowsAny(ActorBudgets.DUPLICATES)) {
+        moves.addFault(
+            new ActorEvent.Duplicate(self, mail.from(), mail.message()),
+            new Effect.Duplicate<>(),
+            budgets.indexOf(ActorBudgets.DUPLICATES));
+      }
+    } else if (value.status() == Status.RESTARTING && !isPersistent()) {
+      moves.addFault(loss, new Effect.Lose<>(), Move.FREE);
     }
     return moves.all;
+  }
+
+  /// The condition under which the moves of a handler are weakly fair.
+  private enum Fair {
+    NEVER,
+    UNLESS_IT_SPENDS,
+    ALWAYS;
+
+    boolean appliesTo(Outcome<?> outcome) {
+      return this == ALWAYS || (this == UNLESS_IT_SPENDS && outcome.cost() == Move.FREE);
+    }
   }
 
   /// The moves of one actor in one state.
   private final class Moves implements Actor.Steps<Object, M> {
     private final List<Move<ActorState, Envelope<M>, ActorEvent>> all = new ArrayList<>();
     private final Actor.Directory directory;
+    private final Actor<Object, M> actor;
     private final ActorState value;
 
     Moves(Address self, ActorState value) {
-      this.directory = new HandlerContext<>(actors, self, value);
+      this.directory = new ActorDirectory(roster, self);
+      this.actor = roster.behaviour(self);
       this.value = value;
     }
 
-    /// Adds a move for each distinct outcome of a handler. To ignore a step of the actor's own, or
-    /// a message that stays in the network, is no move.
-    void run(
-        ActorEvent event, ActorState before, boolean fair, Function<Actor.Context<M>, ?> handler) {
-      boolean consumes =
-          event instanceof ActorEvent.Receive
-              ? actors.network != Link.Kind.SET
-              : !(event instanceof ActorEvent.Own);
-      boolean metered =
-          event instanceof ActorEvent.Timeout it && actors.timerBudgets.containsKey(it.timer());
+    void addOwnSteps() {
+      actor.steps(value.state(), this);
+      requireSameFields(self());
+    }
+
+    @Override
+    public void add(Object label, Function<Actor.Context<M>, Object> handler) {
+      run(new ActorEvent.Own(self(), label), value, Fair.UNLESS_IT_SPENDS, handler);
+    }
+
+    @Override
+    public void addOptional(Object label, Function<Actor.Context<M>, Object> handler) {
+      run(new ActorEvent.Own(self(), label), value, Fair.NEVER, handler);
+    }
+
+    void addDelivery(Envelope<M> mail) {
+      run(
+          new ActorEvent.Receive(self(), mail.from(), mail.message()),
+          value,
+          Fair.UNLESS_IT_SPENDS,
+          me -> actor.receive(value.state(), mail.from(), mail.message(), me));
+    }
+
+    void addTimeout(String timer) {
+      var budget = budgets.ofTimer(timer);
+      var otherTimers = Copy.without(value.timers(), timer);
+      run(
+          new ActorEvent.Timeout(self(), timer),
+          new ActorState(value.state(), otherTimers, Status.UP, value.pending()),
+          budget.isPresent() ? Fair.ALWAYS : Fair.UNLESS_IT_SPENDS,
+          me -> {
+            budget.ifPresent(me::spend);
+            return actor.timeout(value.state(), timer, me);
+          });
+    }
+
+    void addCrash(ActorBudgets.Crashes crashes) {
+      if (crashes.applyTo(self()) && budgets.allowsAny(crashes.budget())) {
+        var event = new ActorEvent.Crash(self(), crashes.status() == Status.RESTARTING);
+        var down = new ActorState(value.state(), Set.of(), crashes.status(), /* pending= */ false);
+        int cost = budgets.indexOf(crashes.budget());
+        all.add(new Move<>(event, down, List.of(), cost, /* owed= */ false));
+      }
+    }
+
+    void addRestart() {
+      run(
+          new ActorEvent.Restart(self()),
+          value,
+          Fair.UNLESS_IT_SPENDS,
+          me -> actor.restart(value.state(), me));
+    }
+
+    /// Adds a fault of the network, which leaves the actor unchanged.
+    void addFault(ActorEvent event, Effect<Envelope<M>> effect, int cost) {
+      all.add(new Move<>(event, value, List.of(effect), cost, /* owed= */ false));
+    }
+
+    /// Adds a move for each distinct outcome of a handler.
+    private void run(
+        ActorEvent event, ActorState before, Fair fair, Function<Actor.Context<M>, ?> handler) {
       var moves =
           outcomes(event, before, handler).stream()
-              .filter(it -> consumes || !it.ignored())
+              .filter(it -> !it.ignored() || isMoveIfIgnored(event))
               .map(it ->
-                  new Move<>(
-                      event,
-                      it.next(),
-                      observed(event, it),
-                      it.cost(),
-                      fair && (metered || it.cost() == Move.FREE)));
+                  new Move<>(event, it.next(), effects(event, it), it.cost(), fair.appliesTo(it)));
       all.addAll(Details.distinct(moves));
       requireSameFields(self());
     }
 
-    /// Returns the effects of a step, with the notes of its message and its change of state.
-    private List<Effect<Envelope<M>>> observed(
-        ActorEvent event, HandlerContext.Outcome<M> outcome) {
-      var effects = new ArrayList<Effect<Envelope<M>>>();
-      if (event instanceof ActorEvent.Receive it && !outcome.ignored()) {
-        var mail = new Envelope<>(it.from(), self(), it.message());
-        effects.addAll(actors.observers(new HistoryVariable.Received(mail)));
-      }
-      effects.addAll(outcome.effects());
-      var after = outcome.next().state();
-      var ofChange = actors.observers(new HistoryVariable.Changed(self(), value.state(), after));
-      if (!ofChange.isEmpty() && !Details.areSame(value.state(), after)) {
-        effects.addAll(ofChange);
-      }
-      return effects;
+    /// Whether an event changes the state even if its handler ignores it, as when it uses up a
+    /// message or a timer.
+    private boolean isMoveIfIgnored(ActorEvent event) {
+      return event instanceof ActorEvent.Receive
+          ? !isPersistent()
+          : !(event instanceof ActorEvent.Own);
     }
 
-    private List<HandlerContext.Outcome<M>> outcomes(
+    private List<Outcome<M>> outcomes(
         ActorEvent event, ActorState before, Function<Actor.Context<M>, ?> handler) {
       Watchdog.in(event);
       try {
-        return new HandlerContext<>(actors, self(), before).outcomes(handler);
+        return HandlerContext.outcomes(actors, self(), before, handler);
       } catch (RuntimeException | Error e) {
         THROWING.set(event);
         throw e;
@@ -287,18 +331,22 @@ final class ActorNodes<M> {
       }
     }
 
-    void fault(ActorEvent event, Effect<Envelope<M>> effect, int cost) {
-      all.add(new Move<>(event, value, List.of(effect), cost, false));
-    }
-
-    @Override
-    public void add(Object label, Function<Actor.Context<M>, Object> handler) {
-      run(new ActorEvent.Own(self(), label), value, true, handler);
-    }
-
-    @Override
-    public void addOptional(Object label, Function<Actor.Context<M>, Object> handler) {
-      run(new ActorEvent.Own(self(), label), value, false, handler);
+    /// Returns the effects of a handler, with the notes that tell history variables of the received
+    /// message and of the change of state.
+    private List<Effect<Envelope<M>>> effects(ActorEvent event, Outcome<M> outcome) {
+      var effects = new ArrayList<Effect<Envelope<M>>>();
+      if (event instanceof ActorEvent.Receive it && !outcome.ignored()) {
+        var mail = new Envelope<>(it.from(), self(), it.message());
+        effects.addAll(histories.notifying(new HistoryVariable.Received(mail)));
+      }
+      effects.addAll(outcome.effects());
+      var after = outcome.next().state();
+      List<Effect<Envelope<M>>> ofChange =
+          histories.notifying(new HistoryVariable.Changed(self(), value.state(), after));
+      if (!ofChange.isEmpty() && !Details.areSame(value.state(), after)) {
+        effects.addAll(ofChange);
+      }
+      return effects;
     }
 
     @Override

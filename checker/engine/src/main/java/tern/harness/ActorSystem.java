@@ -40,6 +40,10 @@ public interface ActorSystem<M>
     return ActorNodes.of(this);
   }
 
+  private Actors<M> declared() {
+    return built().actors();
+  }
+
   @Override
   default List<ActorState> nodes() {
     return starts().getFirst();
@@ -57,17 +61,17 @@ public interface ActorSystem<M>
 
   @Override
   default List<Link> links() {
-    return built().links;
+    return built().links();
   }
 
   @Override
   default List<Integer> purse() {
-    return List.copyOf(built().actors.budgets.values());
+    return declared().budgets().sizes();
   }
 
   @Override
   default String budgetName(int budget) {
-    return built().actors.budgetNames().get(budget);
+    return declared().budgets().names().get(budget);
   }
 
   @Override
@@ -83,23 +87,22 @@ public interface ActorSystem<M>
 
   @Override
   default ActorState told(int node, ActorState value, Object note) {
-    if (note instanceof HandlerContext.Failure failure) {
+    if (note instanceof DeferredFailure failure) {
       throw failure.rethrow();
     }
-    return built().actors.historyAt(node).after(value, note);
+    return declared().histories().atNode(node).after(value, note);
   }
 
   @Override
   default String name(int node) {
-    var actors = built().actors;
     return isHiddenInDiagrams(node)
-        ? actors.historyAt(node).name
-        : actors.addresses.get(node).toString();
+        ? declared().histories().atNode(node).name
+        : declared().roster().addressOf(node).toString();
   }
 
   @Override
   default boolean isHiddenInDiagrams(int node) {
-    return node >= built().actors.addresses.size();
+    return node >= declared().roster().size();
   }
 
   @Override
@@ -110,31 +113,31 @@ public interface ActorSystem<M>
   @Override
   default World<M> state(
       List<ActorState> nodes, List<List<Envelope<M>>> links, List<Integer> purse) {
-    return new World<>(built().actors, nodes, links, purse);
+    return new World<>(declared(), nodes, links, purse);
   }
 
   @Override
   default List<Property<World<M>>> properties() {
-    return List.copyOf(built().actors.properties);
+    return declared().properties();
   }
 
   @Override
   default List<Fairness<?>> fairness() {
-    return built().actors.fairness();
+    return declared().fairness();
   }
 
   @Override
   default List<Predicate<World<M>>> bounds() {
-    return List.copyOf(built().actors.bounds);
+    return declared().bounds();
   }
 
   @Override
   default Object specVariables(World<M> world) {
-    return built().actors.specVariables(world);
+    return declared().specVariables(world);
   }
 
   @Override
   default Optional<Function<ActorEvent, ?>> specActions() {
-    return Optional.ofNullable(built().actors.actions);
+    return declared().specActions();
   }
 }

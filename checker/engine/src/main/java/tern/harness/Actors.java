@@ -1,11 +1,12 @@
 package tern.harness;
 
+import static tern.harness.Mistakes.require;
+
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -14,7 +15,6 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Effect;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
 import tern.checker.engine.Text;
@@ -26,97 +26,63 @@ import tern.harness.ActorState.Status;
 ///
 /// @param <M> a message
 public final class Actors<M> {
-  static final String LOSSES = "losses";
-  static final String DUPLICATES = "duplicates";
-
   private static final Pattern NAME = Pattern.compile("[A-Za-z]\\w*");
   private static final Set<String> RESERVED =
       Set.of("network", "timers", "crashed", "restarting", "spent", "history", "pending");
-  private static final int MOST_ACTORS = 1_000;
+  private static final int MAX_GROUP_SIZE = 1_000;
 
   static final Fairness<?> DEFAULT_FAIRNESS =
       Fairness.weak().each("actor, action and message", event -> event);
 
-  final Map<String, ActorGroup<?>> groups = new LinkedHashMap<>();
-  final List<Address> addresses = new ArrayList<>();
-  final Map<String, Address> names = new HashMap<>();
-  final List<Actor<Object, M>> behaviours = new ArrayList<>();
-  final Map<String, Integer> budgets = new LinkedHashMap<>();
-  final Map<String, String> timerBudgets = new HashMap<>();
-  final List<Crashes> crashes = new ArrayList<>();
-  final List<Property<World<M>>> properties = new ArrayList<>();
-  final List<Predicate<World<M>>> bounds = new ArrayList<>();
-  final List<Sequential<?, Object, Object>> models = new ArrayList<>();
-  final List<HistoryVariable<?>> histories = new ArrayList<>();
+  private final Roster<M> roster = new Roster<>();
+  private final ActorBudgets budgets = new ActorBudgets();
+  private final HistoryVariables histories = new HistoryVariables(roster);
+  private final List<Property<World<M>>> properties = new ArrayList<>();
+  private final List<Predicate<World<M>>> bounds = new ArrayList<>();
   private final List<Fairness<?>> fairness = new ArrayList<>();
-  private final Map<String, Function<World<M>, ?>> variables = new LinkedHashMap<>();
-  Link.Kind network = Link.Kind.BAG;
-  @Nullable Function<ActorEvent, ?> actions;
-
-  /// The history variable that holds the operations, if there are `models`.
-  @Nullable HistoryVariable<HistoryValue> operations;
-
-  /// A budget of crashes, which leave an actor with the given status.
-  ///
-  /// @param groups the groups whose members may crash; empty for all
-  record Crashes(String budget, Status status, List<ActorGroup<?>> groups) {
-    boolean strike(Address actor) {
-      return groups.isEmpty() || groups.stream().anyMatch(it -> it.members().contains(actor));
-    }
-  }
+  private final Map<String, Function<World<M>, ?>> specVariables = new LinkedHashMap<>();
+  private @Nullable Function<ActorEvent, ?> specActions;
+  private Link.Kind network = Link.Kind.BAG;
 
   Actors() {}
 
   /// Adds one actor, whose address has the given name.
   public <S> ActorGroup<S> add(String name, Actor<S, M> actor) {
-    return add(name, IntStream.of(0), actor, false);
+    var members = addActors(name, IntStream.of(Address.ALONE), actor);
+    return roster.addGroup(new ActorGroup<>(name, members, /* symmetric= */ false));
   }
 
   /// Adds a group of actors with the same behaviour, named `name1`, `name2` and so on.
   public <S> ActorGroup<S> add(String name, int count, Actor<S, M> actor) {
-    return add(name, indices(name, count), actor, false);
+    var members = addActors(name, indices(name, count), actor);
+    return roster.addGroup(new ActorGroup<>(name, members, /* symmetric= */ false));
   }
 
   /// Adds a group of actors that are interchangeable, for [Check#symmetry()] to exploit. Neither an
   /// actor nor a property may then depend on the order or the numbers of the members.
   public <S> ActorGroup<S> addSymmetric(String name, int count, Actor<S, M> actor) {
-    return add(name, indices(name, count), actor, true);
+    var members = addActors(name, indices(name, count), actor);
+    return roster.addGroup(new ActorGroup<>(name, members, /* symmetric= */ true));
   }
 
   private static IntStream indices(String name, int count) {
     require(
-        count >= 0 && count <= MOST_ACTORS,
+        count >= 0 && count <= MAX_GROUP_SIZE,
         "the group %s has %s actors".formatted(name, count),
-        Text.format("give it 0 to %,d", MOST_ACTORS));
+        Text.format("give it 0 to %,d", MAX_GROUP_SIZE));
     return IntStream.rangeClosed(1, count);
   }
 
-  @SuppressWarnings("unchecked") // an actor gets only the states that it has returned
-  private <S> ActorGroup<S> add(
-      String name, IntStream indices, Actor<S, M> actor, boolean symmetric) {
+  private List<Address> addActors(String name, IntStream indices, Actor<?, M> actor) {
     requireName("an actor", name);
-    require(!groups.containsKey(name), "two actors are named " + name, "rename one");
-    int first = addresses.size();
-    indices.forEach(index -> {
-      var address = new Address(name, index, addresses.size());
-      var other = names.put(address.toString(), address);
-      require(other == null, "two actors are named " + address, "rename one");
-      addresses.add(address);
-      behaviours.add((Actor<Object, M>) Objects.requireNonNull(actor, "actor"));
-    });
-    var group = new ActorGroup<S>(name, addresses.subList(first, addresses.size()), symmetric);
-    groups.put(name, group);
-    return group;
+    return roster.addActors(name, indices, actor);
   }
 
   private void requireName(String subject, String name) {
     var mistake = "%s cannot be named \"%s\"".formatted(subject, name);
     require(!RESERVED.contains(name), mistake, "Tern uses that name");
     require(NAME.matcher(name).matches(), mistake, "use a letter, then letters and digits");
-    require(
-        histories.stream().noneMatch(it -> it.name.equals(name)),
-        mistake,
-        "a history variable has that name");
+    require(!histories.hasVariable(name), mistake, "a history variable has that name");
   }
 
   /// Delivers messages in any order, each once. This is the default.
@@ -140,19 +106,20 @@ public final class Actors<M> {
 
   /// Lets the network lose up to `times` messages. The budget is named `losses`.
   public Actors<M> loses(int times) {
-    return budget(LOSSES, times);
+    return budget(ActorBudgets.LOSSES, times);
   }
 
   /// Lets the network duplicate up to `times` messages. The budget is named `duplicates`.
   public Actors<M> duplicates(int times) {
-    return budget(DUPLICATES, times);
+    return budget(ActorBudgets.DUPLICATES, times);
   }
 
   /// Lets up to `times` actors crash for good. The budget is named `crashes`.
   ///
   /// @param groups the actors that may crash; none for all
   public Actors<M> crashes(int times, ActorGroup<?>... groups) {
-    return crashes("crashes", times, Status.CRASHED, List.of(groups));
+    budgets.addCrashes("crashes", times, Status.CRASHED, List.of(groups));
+    return this;
   }
 
   /// Lets actors crash and [restart][Actor#restart], up to `times` times in all. A crash cancels
@@ -161,28 +128,21 @@ public final class Actors<M> {
   ///
   /// @param groups the actors that may crash; none for all
   public Actors<M> restarts(int times, ActorGroup<?>... groups) {
-    return crashes("restarts", times, Status.RESTARTING, List.of(groups));
-  }
-
-  private Actors<M> crashes(String kind, int times, Status status, List<ActorGroup<?>> groups) {
-    boolean further = budgets.containsKey(kind) && !groups.isEmpty();
-    var name = further ? kind + " of " + groups.getFirst().name() : kind;
-    crashes.add(new Crashes(name, status, groups));
-    return budget(name, times);
+    budgets.addCrashes("restarts", times, Status.RESTARTING, List.of(groups));
+    return this;
   }
 
   /// Lets the timers with this name expire up to `times` times in all. Unlike a step that
   /// [spends][Actor.Context#spend], such a timeout stays fair while the budget lasts. The budget is
   /// named like `retry timeouts`.
   public Actors<M> timeouts(String timer, int times) {
-    timerBudgets.put(timer, timer + " timeouts");
-    return budget(timer + " timeouts", times);
+    budgets.addTimeouts(timer, times);
+    return this;
   }
 
   /// Declares a budget that all actors share, and [spend][Actor.Context#spend] one unit at a time.
   public Actors<M> budget(String name, int times) {
-    require(times >= 0, "the budget %s is %s".formatted(name, times), "use 0 to allow nothing");
-    require(budgets.put(name, times) == null, "the budget " + name + " is declared twice", "");
+    budgets.add(name, times);
     return this;
   }
 
@@ -246,30 +206,13 @@ public final class Actors<M> {
   public <H> HistoryVariable<H> history(String name, H initial) {
     requireName("a history variable", name);
     require(
-        !groups.containsKey(name) && !names.containsKey(name),
+        roster.findGroup(name).isEmpty() && roster.findAddress(name).isEmpty(),
         "an actor and a history variable are named " + name,
         "rename one");
-    require(initial != null, "the history variable " + name + " begins as null", "");
-    return addHistory(name, initial);
-  }
-
-  private <H> HistoryVariable<H> addHistory(String name, H initial) {
-    var variable = new HistoryVariable<>(name, initial, histories.size());
-    histories.add(variable);
-    return variable;
-  }
-
-  /// Returns the effects that pass a note to each history variable that observes it.
-  List<Effect<Envelope<M>>> observers(Object note) {
-    return histories.stream()
-        .filter(it -> it.observes(note))
-        .<Effect<Envelope<M>>>map(it -> new Effect.Tell<>(addresses.size() + it.index, note))
-        .toList();
-  }
-
-  /// Returns the history variable that a node after those of the actors holds.
-  HistoryVariable<?> historyAt(int node) {
-    return histories.get(node - addresses.size());
+    if (initial == null) {
+      throw Mistakes.withoutRemedy("the history variable " + name + " begins as null");
+    }
+    return histories.add(name, initial);
   }
 
   /// Keeps the [History] of the actors' [operations][Actor.Context#invoke] in a history variable,
@@ -277,14 +220,7 @@ public final class Actors<M> {
   @SuppressWarnings("unchecked") // an operation of another type throws, which is a violation
   public Actors<M> linearizable(String name, Sequential<?, ?, ?> model) {
     var untyped = (Sequential<?, Object, Object>) model;
-    models.add(untyped);
-    if (operations == null) {
-      operations =
-          addHistory("history", HistoryValue.EMPTY)
-              .on(
-                  HistoryValue.Note.class::isInstance,
-                  (all, it) -> all.with((HistoryValue.Note) it));
-    }
+    histories.addModel(untyped);
     return always(name, world -> world.history().isLinearizable(untyped));
   }
 
@@ -311,7 +247,8 @@ public final class Actors<M> {
   /// Declares a variable of the TLA+ spec, and computes its value. If no variable is declared, the
   /// spec must have those of [World#variables].
   public Actors<M> variable(String name, Function<World<M>, ?> value) {
-    require(variables.put(name, value) == null, "two variables are named " + name, "rename one");
+    var other = specVariables.put(name, value);
+    require(other == null, "two variables are named " + name, "rename one");
     return this;
   }
 
@@ -319,46 +256,48 @@ public final class Actors<M> {
   ///
   /// @param action returns a record or an enum constant that is named after the spec's action
   public Actors<M> actions(Function<ActorEvent, ?> action) {
-    actions = action;
+    specActions = action;
     return this;
   }
 
-  Map<String, Object> specVariables(World<M> world) {
-    var values = new LinkedHashMap<String, Object>();
-    variables.forEach((name, value) -> values.put(name, value.apply(world)));
-    return variables.isEmpty() ? world.variables() : values;
+  Roster<M> roster() {
+    return roster;
+  }
+
+  ActorBudgets budgets() {
+    return budgets;
+  }
+
+  HistoryVariables histories() {
+    return histories;
+  }
+
+  Link.Kind network() {
+    return network;
+  }
+
+  List<Property<World<M>>> properties() {
+    return List.copyOf(properties);
+  }
+
+  List<Predicate<World<M>>> bounds() {
+    return List.copyOf(bounds);
   }
 
   List<Fairness<?>> fairness() {
     return fairness.isEmpty() ? List.of(DEFAULT_FAIRNESS) : List.copyOf(fairness);
   }
 
-  List<String> budgetNames() {
-    return List.copyOf(budgets.keySet());
-  }
-
-  /// Returns the index of a budget in the purse.
-  int budget(String name) {
-    int index = budgetNames().indexOf(name);
-    if (index < 0) {
-      var known = budgets.isEmpty() ? "" : "use " + String.join(", ", budgetNames()) + ", or ";
-      throw new InvalidProtocolException(
-          "no budget is named " + name, known + "declare it with budget(name, times)");
+  Map<String, Object> specVariables(World<M> world) {
+    if (specVariables.isEmpty()) {
+      return world.variables();
     }
-    return index;
+    var values = new LinkedHashMap<String, Object>();
+    specVariables.forEach((name, value) -> values.put(name, value.apply(world)));
+    return values;
   }
 
-  /// Whether an address is that of one of these actors.
-  boolean has(@Nullable Address address) {
-    return address != null
-        && address.node() >= 0
-        && address.node() < addresses.size()
-        && addresses.get(address.node()).equals(address);
-  }
-
-  static void require(boolean condition, String mistake, String remedy) {
-    if (!condition) {
-      throw new InvalidProtocolException(mistake, remedy);
-    }
+  Optional<Function<ActorEvent, ?>> specActions() {
+    return Optional.ofNullable(specActions);
   }
 }

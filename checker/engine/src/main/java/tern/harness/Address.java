@@ -8,6 +8,9 @@ package tern.harness;
 /// @param index the actor's number in its group, from 1; 0 for an actor that was added alone
 /// @param node the actor's position in the whole system, from 0
 public record Address(String group, int index, int node) implements Comparable<Address> {
+  /// The [#index] of an actor that was added alone.
+  static final int ALONE = 0;
+
   @Override
   public int compareTo(Address other) {
     return Integer.compare(node, other.node);
@@ -15,6 +18,6 @@ public record Address(String group, int index, int node) implements Comparable<A
 
   @Override
   public String toString() {
-    return index == 0 ? group : group + index;
+    return index == ALONE ? group : group + index;
   }
 }

@@ -38,12 +38,18 @@ final class AddressRenaming {
               .filter(it -> !Modifier.isStatic(it.getModifiers()))
               .anyMatch(it -> it.getGenericType().getTypeName().contains(Address.class.getName())));
 
+  // Arbitrary numbers that tell the terms of different types apart.
+  private static final int NULL = 0;
+  private static final int ENTRY = 1;
+  private static final int OPTIONAL = 2;
+  private static final int SEQUENCE = 3;
+
   private AddressRenaming() {}
 
   /// Returns the structure of a value as a term whose variables are its addresses.
   static SymmetryTerm term(@Nullable Object value) {
     return switch (value) {
-      case null -> SymmetryTerm.constant(0);
+      case null -> SymmetryTerm.constant(NULL);
       case Address address -> SymmetryTerm.variable(address.node());
       case Enum<?> constant -> SymmetryTerm.constant(constant.name().hashCode());
       case Record record ->
@@ -52,10 +58,11 @@ final class AddressRenaming {
               terms(orRefuse(record, () -> RecordType.parts(record))));
       case Map<?, ?> map -> term(map.entrySet());
       case Map.Entry<?, ?> it ->
-          SymmetryTerm.sequence(1, List.of(term(it.getKey()), term(it.getValue())));
-      case Optional<?> optional -> SymmetryTerm.sequence(2, terms(optional.stream().toList()));
+          SymmetryTerm.sequence(ENTRY, List.of(term(it.getKey()), term(it.getValue())));
+      case Optional<?> optional ->
+          SymmetryTerm.sequence(OPTIONAL, terms(optional.stream().toList()));
       case Set<?> set -> SymmetryTerm.set(terms(set));
-      case Collection<?> elements -> SymmetryTerm.sequence(3, terms(elements));
+      case Collection<?> elements -> SymmetryTerm.sequence(SEQUENCE, terms(elements));
       default -> SymmetryTerm.constant(requireNoAddress(value).hashCode());
     };
   }
@@ -85,11 +92,11 @@ final class AddressRenaming {
                   Arrays.asList(it.getKey(), it.getValue()),
                   renaming,
                   all -> Map.entry(all.get(0), all.get(1)));
-          case Collection<?> it -> renameParts(it, it, renaming, all -> like(it, all));
+          case Collection<?> it -> renameParts(it, it, renaming, all -> collectionLike(it, all));
           case Map<?, ?> map -> {
             var parts = new ArrayList<Object>(map.keySet());
             parts.addAll(map.values());
-            yield renameParts(map, parts, renaming, all -> like((Map<Object, Object>) map, all));
+            yield renameParts(map, parts, renaming, all -> mapLike((Map<Object, Object>) map, all));
           }
           default -> requireNoAddress(value);
         };
@@ -116,16 +123,15 @@ final class AddressRenaming {
     try {
       return call.get();
     } catch (IllegalStateException e) {
-      throw new InvalidProtocolException(
+      throw Mistakes.withoutRemedy(
           "symmetry reduction cannot rename the addresses in a %s: %s"
-              .formatted(record.getClass().getSimpleName(), e.getCause()),
-          "");
+              .formatted(record.getClass().getSimpleName(), e.getCause()));
     }
   }
 
   /// Returns a collection of the same kind as `model`, with other elements.
   @SuppressWarnings({"unchecked", "JdkObsolete"}) // the user has chosen the class
-  private static Collection<Object> like(Collection<?> model, List<Object> elements) {
+  private static Collection<Object> collectionLike(Collection<?> model, List<Object> elements) {
     return switch (model) {
       case SortedSet<?> it -> {
         var sorted = new TreeSet<>(((SortedSet<Object>) it).comparator());
@@ -144,7 +150,7 @@ final class AddressRenaming {
 
   /// Returns a map of the same kind as `model`. The list has its keys, and then its values.
   @SuppressWarnings({"unchecked", "rawtypes"}) // renaming keeps the keys of an EnumMap
-  private static Map<Object, Object> like(Map<Object, Object> model, List<Object> parts) {
+  private static Map<Object, Object> mapLike(Map<Object, Object> model, List<Object> parts) {
     Map<Object, Object> map =
         switch (model) {
           case SortedMap<Object, Object> it -> new TreeMap<>(it.comparator());
@@ -160,9 +166,10 @@ final class AddressRenaming {
   /// Returns a value that cannot be rebuilt, unless it is seen to hold an address.
   private static Object requireNoAddress(Object value) {
     var contents = ForeignCollections.toJdk(value);
-    if (value.equals(contents)
-        ? DECLARES_ADDRESS.get(value.getClass())
-        : term(contents).mentions() != 0) {
+    boolean isOpaque = value.equals(contents); // rather than a collection of another library
+    boolean holdsAddress =
+        isOpaque ? DECLARES_ADDRESS.get(value.getClass()) : term(contents).mentions() != 0;
+    if (holdsAddress) {
       throw cannotRename(value);
     }
     return value;

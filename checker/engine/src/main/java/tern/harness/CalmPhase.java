@@ -9,24 +9,28 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Text;
 import tern.checker.engine.guard.Watchdog;
 
 /// The settings and the scheduler of the calm phase; see [Fuzz#afterCalm]. The phase always takes
-/// the fair step that has been due for longest, so it needs no choices, and none is starved.
+/// the fair step that has been due for longest, so it needs no choices, and no step is starved.
 final class CalmPhase<S> {
+  private static final int DEFAULT_MAX_STEPS = 10_000;
+
   private List<Property<S>> goals = List.of();
-  private int steps = 10_000;
-  private Duration time = ChronoUnit.FOREVER.getDuration();
+  private int maxSteps = DEFAULT_MAX_STEPS;
+  private Duration maxTime = ChronoUnit.FOREVER.getDuration();
 
   /// The events that have occurred in any calm phase. Copies share this set.
   private Set<Seen> seen = ConcurrentHashMap.newKeySet();
 
   private enum Seen {
+    /// A calm phase has begun.
     BEGUN,
+    /// A goal was false, so that a calm phase had a recovery to check.
     FALSE_GOAL,
+    /// A calm phase has reached a limit after a wait, which is no violation.
     UNDECIDED
   }
 
@@ -35,35 +39,36 @@ final class CalmPhase<S> {
     return goals;
   }
 
-  void add(Property<S> goal) {
-    goals = Check.all(goals, List.of(goal));
+  void addGoal(Property<S> goal) {
+    goals = PropertyLists.union(goals, List.of(goal));
   }
 
-  void limit(int steps) {
+  void setMaxSteps(int steps) {
     if (steps < 1) {
       throw new IllegalArgumentException("calmSteps must be at least 1: " + steps);
     }
-    this.steps = steps;
+    maxSteps = steps;
   }
 
-  void limit(Duration time) {
+  void setMaxTime(Duration time) {
     if (!time.isPositive()) {
       throw new IllegalArgumentException("calmTime must be more than 0");
     }
-    this.time = time;
+    maxTime = time;
   }
 
+  /// Returns a copy that later changes of the settings do not affect.
   CalmPhase<S> copy() {
     var copy = new CalmPhase<S>();
     copy.goals = goals;
-    copy.steps = steps;
-    copy.time = time;
+    copy.maxSteps = maxSteps;
+    copy.maxTime = maxTime;
     copy.seen = seen;
     return copy;
   }
 
   /// Returns a warning if the phases since the last call have left a goal undecided or untested.
-  Optional<String> warning() {
+  Optional<String> takeWarning() {
     var all = Set.copyOf(seen);
     seen.clear();
     if (all.contains(Seen.UNDECIDED)) {
@@ -81,82 +86,116 @@ final class CalmPhase<S> {
   /// Runs the phase until each goal has been true, and adds the others to `violated`. It also adds
   /// each invariant that is false on the way.
   ///
-  /// @param counter runs before each step
+  /// @param beforeStep runs before each step
   void run(
       Simulator simulator,
       S state,
       List<Property<S>> invariants,
       CurrentViolations violated,
-      Runnable counter) {
+      Runnable beforeStep) {
     simulator.beginCalm();
     seen.add(Seen.BEGUN);
-    var waiting = new ArrayList<>(goals);
-    var intact = new ArrayList<>(invariants);
-    intact.removeIf(it -> it.kind() != Property.Kind.ALWAYS);
-    var start = simulator.now();
-    var recorder = simulator.recorder;
-    String end = null;
-    for (int taken = 0; end == null; taken++) {
-      for (var it : List.copyOf(intact)) {
-        if (!passes(it.name(), it.test(), state, violated)) {
-          intact.remove(it);
-          if (recorder != null) {
-            recorder.highlight("violates " + it.name());
-          }
-        }
-      }
-      waiting.removeIf(it -> isSettled(it, state, violated));
-      if (waiting.isEmpty() || Watchdog.isOverdue()) {
-        return;
-      }
-      seen.add(Seen.FALSE_GOAL);
-      var next =
-          simulator.enabled().stream()
-              .filter(it -> it.due() != null)
-              .min(Comparator.comparing(CalmPhase::due));
-      if (next.isEmpty()) {
-        end = "no fair step is enabled";
-      } else if (taken == steps || due(next.get()).minus(start).compareTo(time) > 0) {
-        end = "it has reached its limit of " + (taken == steps ? "steps" : "time");
-        if (!simulator.mustRecoverInTime()) {
-          end += ", which is no violation after a wait; see Simulator.waits";
-          waiting.clear();
-          seen.add(Seen.UNDECIDED);
-        }
-      } else {
-        counter.run();
-        Watchdog.in(null);
-        simulator.reach(due(next.get()));
-        simulator.take(next.get());
-      }
-    }
-    waiting.forEach(it -> violated.add(it.name()));
-    if (recorder != null) {
-      recorder.conclude(
-          Text.format(
-              "The calm phase ends after %,d ms of simulated time: %s.",
-              simulator.now().minus(start).toMillis(), end));
-    }
+    new Run(simulator, state, invariants, violated).takeSteps(beforeStep);
   }
 
   private static Duration due(EnabledStep step) {
     return Objects.requireNonNull(step.due());
   }
 
-  private static <S> boolean passes(
-      String name, Predicate<S> test, S state, CurrentViolations violated) {
-    int before = violated.names().size();
-    violated.test(name, test, state);
-    return violated.names().size() == before;
-  }
+  /// The calm phase of one walk.
+  private final class Run {
+    private final Simulator simulator;
+    private final S state;
+    private final CurrentViolations violated;
+    private final Duration start;
+    private final List<Property<S>> unreachedGoals = new ArrayList<>(goals);
+    private final List<Property<S>> unbrokenInvariants;
 
-  /// Whether a goal is true, or has thrown, which is a violation.
-  private static <S> boolean isSettled(Property<S> goal, S state, CurrentViolations violated) {
-    try {
-      return goal.test().test(state);
-    } catch (Throwable e) {
-      violated.add(goal.name(), e);
-      return true;
+    Run(Simulator simulator, S state, List<Property<S>> invariants, CurrentViolations violated) {
+      this.simulator = simulator;
+      this.state = state;
+      this.violated = violated;
+      this.start = simulator.time.now();
+      this.unbrokenInvariants = new ArrayList<>(invariants);
+      unbrokenInvariants.removeIf(it -> it.kind() != Property.Kind.ALWAYS);
+    }
+
+    void takeSteps(Runnable beforeStep) {
+      for (int taken = 0; ; taken++) {
+        testInvariants();
+        unreachedGoals.removeIf(this::isSettled);
+        if (unreachedGoals.isEmpty() || Watchdog.isOverdue()) {
+          return;
+        }
+        seen.add(Seen.FALSE_GOAL);
+        var next = longestDueStep();
+        if (next.isEmpty()) {
+          fail("no fair step is enabled");
+          return;
+        }
+        if (taken == maxSteps || due(next.get()).minus(start).compareTo(maxTime) > 0) {
+          endAtLimit(taken == maxSteps ? "steps" : "time");
+          return;
+        }
+        beforeStep.run();
+        Watchdog.in(null);
+        simulator.time.advanceTo(due(next.get()));
+        simulator.take(next.get());
+      }
+    }
+
+    private Optional<EnabledStep> longestDueStep() {
+      return simulator.enabled().stream()
+          .filter(it -> it.due() != null)
+          .min(Comparator.comparing(CalmPhase::due));
+    }
+
+    /// Tests the invariants, and reports each only in the first state that violates it.
+    private void testInvariants() {
+      for (var it : List.copyOf(unbrokenInvariants)) {
+        int violations = violated.names().size();
+        violated.test(it.name(), it.test(), state);
+        if (violated.names().size() != violations) {
+          unbrokenInvariants.remove(it);
+          if (simulator.recorder != null) {
+            simulator.recorder.highlight("violates " + it.name());
+          }
+        }
+      }
+    }
+
+    /// Whether a goal is true, or has thrown, which is a violation.
+    private boolean isSettled(Property<S> goal) {
+      try {
+        return goal.test().test(state);
+      } catch (Throwable e) {
+        violated.add(goal.name(), e);
+        return true;
+      }
+    }
+
+    private void endAtLimit(String limit) {
+      var reason = "it has reached its limit of " + limit;
+      if (simulator.time.mustRecoverInTime()) {
+        fail(reason);
+      } else {
+        seen.add(Seen.UNDECIDED);
+        recordEnd(reason + ", which is no violation after a wait; see Simulator.waits");
+      }
+    }
+
+    private void fail(String reason) {
+      unreachedGoals.forEach(it -> violated.add(it.name()));
+      recordEnd(reason);
+    }
+
+    private void recordEnd(String reason) {
+      if (simulator.recorder != null) {
+        simulator.recorder.conclude(
+            Text.format(
+                "The calm phase ends after %,d ms of simulated time: %s.",
+                simulator.time.now().minus(start).toMillis(), reason));
+      }
     }
   }
 }

@@ -3,8 +3,10 @@ package tern.harness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -23,6 +25,7 @@ import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.guard.Guard;
 import tern.checker.engine.guard.Watchdog;
+import tern.harness.IgnoredDeclarations.Assumption;
 
 /// Model-checks a protocol: explores every reachable state and checks safety and liveness
 /// properties.
@@ -39,37 +42,40 @@ import tern.checker.engine.guard.Watchdog;
 /// @param <S> a state
 /// @param <E> an event
 public final class Check<S, E> {
-  private final Explored<S, ?, ?, E> protocol;
+  private static final int DEFAULT_MAX_STATES = 10_000_000;
+  private static final Duration DEFAULT_MAX_TIME = Duration.ofMinutes(10);
+
+  private final Protocol<S, ?, E> protocol;
   private final List<Predicate<S>> bounds = new ArrayList<>();
   private List<Property<S>> properties = List.of();
+
+  /// The fairness that was given to [#fair], or null if the protocol's own applies.
   private @Nullable List<Fairness<?>> fairness;
+
   private boolean symmetric;
+
+  /// The function that was given to [#symmetry(UnaryOperator)], or null if the protocol's own
+  /// symmetry applies.
   private @Nullable UnaryOperator<S> representative;
+
   private int threads = Runtime.getRuntime().availableProcessors();
   private Limits limits =
-      new Limits(10_000_000, Duration.ofMinutes(10), Runtime.getRuntime().maxMemory());
+      new Limits(DEFAULT_MAX_STATES, DEFAULT_MAX_TIME, Runtime.getRuntime().maxMemory());
   private EarlyStop earlyStop = EarlyStop.NEVER;
   private Paper paper = Paper.PLAIN;
-  private Supplier<List<String>> doubts = List::of;
 
-  /// A protocol with the questions to evaluate on it. This record hides the types of nodes and
-  /// messages, so that `Check` needs no type parameters for them.
-  private record Explored<S, N, M, E>(
-      NodeSystem<S, N, M, E> system, List<Question<S, N>> questions) {
-    StateGraph<S, E> explore(Check<S, E> check, EarlyStop stop) {
-      var bounded = Guard.within(system, check.bounds);
-      new Watchdog(check.limits.time()).run(() -> PurityCheck.requireStartWithinBound(bounded));
-      return check.symmetric
-          ? check.explore(check.reduced(), List.of(), stop)
-          : check.explore(bounded, questions, stop);
-    }
+  /// The source of warnings about changes to the protocol since its trial run.
+  private Supplier<List<String>> purityWarnings = List::of;
 
-    Explored<S, N, M, E> withoutQuestions() {
-      return new Explored<>(system, List.of());
+  /// A protocol with the questions to evaluate on it. This record hides the type of nodes, so that
+  /// `Check` needs no type parameter for it.
+  private record Protocol<S, N, E>(NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions) {
+    Protocol<S, N, E> withoutQuestions() {
+      return new Protocol<>(system, List.of());
     }
   }
 
-  private Check(Explored<S, ?, ?, E> protocol) {
+  private Check(Protocol<S, ?, E> protocol) {
     this.protocol = protocol;
   }
 
@@ -96,7 +102,7 @@ public final class Check<S, E> {
   @SuppressWarnings("varargs") // the array is only read
   public static <S, N, M, E> Check<S, E> of(
       NodeSystem<S, N, M, E> protocol, List<Question<S, N>> questions, Property<S>... properties) {
-    return new Check<S, E>(new Explored<>(protocol, List.copyOf(questions)))
+    return new Check<S, E>(new Protocol<>(protocol, List.copyOf(questions)))
         .doubting(PurityCheck.require(protocol))
         .check(all(protocol, List.of(properties)));
   }
@@ -105,52 +111,23 @@ public final class Check<S, E> {
   /// about liveness, in their order.
   @Internal
   public static <S, N> List<Question<S, N>> questions(List<Property<S>> properties) {
-    return properties.stream()
-        .filter(it -> !it.kind().isLiveness())
-        .map(Check::<S, N>question)
-        .toList();
+    return PropertyLists.questions(properties);
   }
 
-  static <S, N> Question<S, N> question(Property<S> it) {
-    return switch (it.kind()) {
-      case ALWAYS -> Question.ofState(it.name(), Question.Kind.INVARIANT, it.test());
-      case EVERY_STEP ->
-          new Question<>(it.name(), Question.Kind.STEP, new Question.OfStatePair<>(it::allows));
-      case NO_DEADLOCK ->
-          new Question<>(it.name(), Question.Kind.INVARIANT, new Question.AtEnd<>(it.test()));
-      default -> Question.ofState(it.name(), Question.Kind.REACH, it.test());
-    };
-  }
-
-  @SuppressWarnings("unchecked") // a protocol declares properties of its own state type
+  /// Returns the properties that a protocol declares, followed by `others`.
+  ///
+  /// @throws InvalidProtocolException if two properties have one name
   @Internal
   public static <S> List<Property<S>> all(
       NodeSystem<S, ?, ?, ?> protocol, List<Property<S>> others) {
-    var declared =
-        protocol instanceof Promises<?> promises
-            ? ((Promises<S>) promises).properties()
-            : List.<Property<S>>of();
-    if (declared == null || declared.stream().anyMatch(Objects::isNull)) {
-      throw new InvalidProtocolException(
-          Guard.name(protocol) + " returns null from properties()", "");
-    }
-    return all(declared, others);
-  }
-
-  /// Joins two lists of properties, and requires that their names differ. A property that is in
-  /// both lists counts once.
-  static <S> List<Property<S>> all(List<Property<S>> first, List<Property<S>> more) {
-    var all =
-        Stream.concat(first.stream(), more.stream().filter(it -> !first.contains(it))).toList();
-    Guard.requireDistinct(all.stream().map(Property::name).toList());
-    return all;
+    return PropertyLists.union(PropertyLists.declaredBy(protocol), others);
   }
 
   /// Adds properties to check.
   ///
   /// @throws InvalidProtocolException if two properties have one name
   public Check<S, E> check(List<Property<S>> more) {
-    var all = all(properties, more);
+    var all = PropertyLists.union(properties, more);
     var others = protocol.questions().stream().map(Question::name);
     Guard.requireDistinct(Stream.concat(all.stream().map(Property::name), others).toList());
     properties = all;
@@ -262,8 +239,9 @@ public final class Check<S, E> {
       throw new InvalidProtocolException(
           "symmetry reduction cannot check a Question", "use a Property");
     }
-    var all = Stream.concat(Bounded.of(protocol.system()).stream(), bounds.stream()).toList();
-    return new SymmetryReduction<>(protocol.system(), representative, safety(), all);
+    var allBounds = Stream.concat(Bounded.of(protocol.system()).stream(), bounds.stream()).toList();
+    return new SymmetryReduction<>(
+        protocol.system(), representative, PropertyLists.withoutLiveness(properties), allBounds);
   }
 
   /// Sets the number of states at which the search gives up (default: ten million).
@@ -287,7 +265,7 @@ public final class Check<S, E> {
   /// Stops the search at the first violation. The other properties may then be
   /// [undecided][Result#undecided].
   public Check<S, E> untilFirst() {
-    earlyStop = new EarlyStop(earlyStop.depth(), 0);
+    earlyStop = new EarlyStop(earlyStop.depth(), /* afterViolation= */ 0);
     return this;
   }
 
@@ -322,18 +300,27 @@ public final class Check<S, E> {
   ///   property changes a state
   /// @throws tern.checker.engine.ExplorationException if [NodeSystem#state] throws
   public Result<S, E> run() {
-    return run(earlyStop);
+    return runUntil(earlyStop);
   }
 
-  private Result<S, E> run(EarlyStop stop) {
+  private Result<S, E> runUntil(EarlyStop stop) {
     var watchdog = new Watchdog(limits.time());
-    return requireEnded(evaluate(protocol.explore(this, stop), watchdog));
+    return requireEnded(buildResult(explore(protocol, stop), watchdog));
   }
 
-  private <N> StateGraph<S, E> explore(
-      NodeSystem<S, N, ?, E> system, List<Question<S, N>> more, EarlyStop stop) {
-    var all = new ArrayList<>(Check.<S, N>questions(properties));
-    all.addAll(more);
+  private <N> StateGraph<S, E> explore(Protocol<S, N, E> searched, EarlyStop stop) {
+    var bounded = Guard.within(searched.system(), bounds);
+    new Watchdog(limits.time()).run(() -> PurityCheck.requireStartWithinBound(bounded));
+    return symmetric
+        ? search(reduced(), List.of(), stop)
+        : search(bounded, searched.questions(), stop);
+  }
+
+  /// Searches a system, and evaluates the properties followed by `questions`.
+  private <N> StateGraph<S, E> search(
+      NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, EarlyStop stop) {
+    var all = new ArrayList<>(PropertyLists.<S, N>questions(properties));
+    all.addAll(questions);
     return new Explorer(threads)
         .catching()
         .stopping(stop)
@@ -347,8 +334,8 @@ public final class Check<S, E> {
   /// @throws AssertionError with a diagram of each violation, or if there is no property to check
   public Result<S, E> requireHolds() {
     int states = Math.min(earlyStop.afterViolation(), EarlyStop.SMALL_SEARCH);
-    boolean onlySafety = safety().size() == properties.size();
-    return run(new EarlyStop(earlyStop.depth(), states, onlySafety)).requireHolds();
+    boolean whenAllViolated = PropertyLists.liveness(properties).isEmpty();
+    return runUntil(new EarlyStop(earlyStop.depth(), states, whenAllViolated)).requireHolds();
   }
 
   /// Returns `result`, or throws an [UnboundedException] if its search has reached a limit without
@@ -364,71 +351,60 @@ public final class Check<S, E> {
   /// Returns a check of only the liveness properties, with the protocol's own assumptions.
   @Internal
   public Check<S, E> onlyLiveness() {
-    var wanted = properties.stream().filter(it -> it.kind().isLiveness()).toList();
-    return new Check<>(protocol.withoutQuestions()).doubting(doubts).check(wanted);
+    return new Check<>(protocol.withoutQuestions())
+        .doubting(purityWarnings)
+        .check(PropertyLists.liveness(properties));
   }
 
   /// Returns the source of warnings about changes to the protocol since this check was created.
   @Internal
   public Supplier<List<String>> doubts() {
-    return doubts;
+    return purityWarnings;
   }
 
-  /// Replaces the [#doubts], as with those of a check that was created before the search.
+  /// Replaces the source of [warnings][#doubts], for example with that of an earlier check.
   @Internal
-  public Check<S, E> doubting(Supplier<List<String>> doubts) {
-    this.doubts = doubts;
+  public Check<S, E> doubting(Supplier<List<String>> warnings) {
+    this.purityWarnings = warnings;
     return this;
   }
 
   /// Removes the liveness properties.
   @Internal
   public Check<S, E> withoutLiveness() {
-    properties = safety();
+    properties = PropertyLists.withoutLiveness(properties);
     return this;
-  }
-
-  private List<Property<S>> safety() {
-    return properties.stream().filter(it -> !it.kind().isLiveness()).toList();
   }
 
   /// Builds the result from a graph that the caller has already explored. The graph's list of
   /// questions must begin with the [#questions] of this check's properties.
   @Internal
   public Result<S, E> evaluate(StateGraph<S, E> graph) {
-    return evaluate(graph, new Watchdog(limits.time()));
+    return buildResult(graph, new Watchdog(limits.time()));
   }
 
-  /// Whether a declaration is a fairness condition or a bound, and this check was given none.
-  private boolean misses(Object declared) {
-    return declared instanceof Fairness
-        ? fairness == null
-        : declared instanceof Predicate && bounds.isEmpty();
-  }
-
-  private Result<S, E> evaluate(StateGraph<S, E> graph, Watchdog watchdog) {
+  private Result<S, E> buildResult(StateGraph<S, E> graph, Watchdog watchdog) {
     var system = protocol.system();
     var fair = new FairSteps<>(system, fairness == null ? FairSteps.declaredBy(system) : fairness);
     var builder = new ResultBuilder<>(system, symmetric ? reduction() : null, graph, paper);
-    var checked = symmetric ? safety() : properties;
-    var it = builder.result(checked, fair, watchdog);
-    var warnings = new ArrayList<>(it.warnings());
-    var omitted =
-        properties.stream().filter(p -> !checked.contains(p)).map(Property::name).toList();
-    if (!omitted.isEmpty()) {
-      warnings.add(
-          "liveness is not checked under symmetry reduction: " + String.join(", ", omitted));
+    return builder.build(
+        properties,
+        fair,
+        watchdog,
+        new ResultBuilder.OtherWarnings(
+            () -> IgnoredDeclarations.warnings(system, properties, missingAssumptions()),
+            purityWarnings));
+  }
+
+  /// Returns the kinds of assumption of which this check was given none.
+  private Set<Assumption> missingAssumptions() {
+    var missing = EnumSet.noneOf(Assumption.class);
+    if (fairness == null) {
+      missing.add(Assumption.FAIRNESS);
     }
-    warnings.addAll(Pitfalls.ofDeclarations(system, properties, this::misses));
-    graph.twinWarning(!it.fairness().isEmpty()).ifPresent(warnings::add);
-    warnings.addAll(doubts.get());
-    return new Result<>(
-        graph,
-        it.properties(),
-        it.violations(),
-        Stream.concat(it.undecided().stream(), omitted.stream()).toList(),
-        it.fairness(),
-        warnings,
-        it.symmetrySample());
+    if (bounds.isEmpty()) {
+      missing.add(Assumption.BOUND);
+    }
+    return missing;
   }
 }

@@ -21,6 +21,7 @@ import tern.checker.engine.reflect.RecordType;
 /// taken from the structure of records and collections, which is much faster than writing the text.
 final class CoverageSummary {
   private static final Pattern WORD = Pattern.compile("\\p{L}+");
+  private static final String SEPARATOR = ", ";
   private static final Set<Class<?>> NUMBERS = Set.of(int.class, long.class);
 
   /// The words that a class contributes.
@@ -28,28 +29,29 @@ final class CoverageSummary {
   /// @param names the name of a record, or the text of each constant of an enum
   /// @param parts the accessors of a record's components that may have words, or null if the class
   ///   has its own text
-  private record Form(List<Text> names, @Nullable List<Method> parts) {
-    /// Returns the form of an enum or a record class.
-    static Form of(Class<?> type) {
+  private record ClassWords(List<Words> names, @Nullable List<Method> parts) {
+    /// Returns the words of an enum or a record class.
+    static ClassWords of(Class<?> type) {
       if (type.isEnum()) {
-        var texts = Stream.of(type.getEnumConstants()).map(it -> Text.of(it.toString()));
-        return new Form(texts.toList(), null);
+        var texts = Stream.of(type.getEnumConstants()).map(it -> Words.of(it.toString()));
+        return new ClassWords(texts.toList(), null);
       }
       var record = RecordType.of(type);
       var parts = record.accessors().stream().filter(it -> !NUMBERS.contains(it.getReturnType()));
-      return new Form(
-          List.of(Text.of(type.getSimpleName())), record.hasOwnText() ? null : parts.toList());
+      return new ClassWords(
+          List.of(Words.of(type.getSimpleName())), record.hasOwnText() ? null : parts.toList());
     }
   }
 
-  private record Text(List<String> words, boolean hasHashCode) {
-    static Text of(String text) {
-      return new Text(
+  /// The words of a text, and whether the text may have a hash code, which differs between JVMs.
+  private record Words(List<String> words, boolean hasHashCode) {
+    static Words of(String text) {
+      return new Words(
           WORD.matcher(text).results().map(MatchResult::group).toList(), text.contains("@"));
     }
   }
 
-  private static final ClassValue<Form> FORMS = PerClass.of(Form::of);
+  private static final ClassValue<ClassWords> CLASS_WORDS = PerClass.of(ClassWords::of);
 
   /// The distinct words so far in sorted order, and the number of times that each has occurred.
   private String[] words = new String[16];
@@ -62,13 +64,13 @@ final class CoverageSummary {
 
   /// Returns the summary of a value, such as `[Idle, Idle, State]`.
   static String of(Object value) {
-    var words = new CoverageSummary();
-    words.collect(value);
-    if (words.hasHashCode) {
-      words = new CoverageSummary();
-      words.add(Text.of(StableText.withoutHashCodes(value)));
+    var summary = new CoverageSummary();
+    summary.collect(value);
+    if (summary.hasHashCode) {
+      summary = new CoverageSummary();
+      summary.add(Words.of(StableText.withoutHashCodes(value)));
     }
-    return words.joined();
+    return summary.joined();
   }
 
   @SuppressWarnings("EnumOrdinal") // it indexes the texts of the constants
@@ -77,11 +79,11 @@ final class CoverageSummary {
       return;
     }
     if (value instanceof Enum<?> constant) {
-      add(FORMS.get(constant.getDeclaringClass()).names.get(constant.ordinal()));
+      add(CLASS_WORDS.get(constant.getDeclaringClass()).names.get(constant.ordinal()));
     } else if (value instanceof Record record) {
-      collectRecord(record, FORMS.get(record.getClass()));
+      collectRecord(record, CLASS_WORDS.get(record.getClass()));
     } else if (value instanceof Boolean truth) {
-      add(truth.toString());
+      count(truth.toString());
     } else if (value instanceof Collection<?> elements) {
       for (var element : elements) {
         collect(element);
@@ -92,50 +94,57 @@ final class CoverageSummary {
         collect(entry.getValue());
       }
     } else {
-      add(Text.of(ValueFormat.stored(value)));
+      add(Words.of(ValueFormat.stored(value)));
     }
   }
 
-  private void collectRecord(Record record, Form form) {
-    if (form.parts == null) {
-      add(Text.of(ValueFormat.stored(record)));
+  private void collectRecord(Record record, ClassWords ofClass) {
+    if (ofClass.parts == null) {
+      add(Words.of(ValueFormat.stored(record)));
       return;
     }
-    add(form.names.getFirst());
-    for (var accessor : form.parts) {
+    add(ofClass.names.getFirst());
+    for (var accessor : ofClass.parts) {
       collect(RecordType.read(accessor, record));
     }
   }
 
-  private void add(Text text) {
+  private void add(Words text) {
     hasHashCode |= text.hasHashCode;
     for (int i = 0; i < text.words.size(); i++) {
-      add(text.words.get(i));
+      count(text.words.get(i));
     }
   }
 
-  private void add(String word) {
+  private void count(String word) {
     int at = Arrays.binarySearch(words, 0, size, word);
     if (at < 0) {
-      at = -at - 1;
-      if (size == words.length) {
-        words = Arrays.copyOf(words, 2 * size);
-        counts = Arrays.copyOf(counts, 2 * size);
-      }
-      System.arraycopy(words, at, words, at + 1, size - at);
-      System.arraycopy(counts, at, counts, at + 1, size++ - at);
-      words[at] = word;
-      counts[at] = 0;
+      at = -at - 1; // the insertion point
+      insert(at, word);
     }
     counts[at]++;
+  }
+
+  private void insert(int at, String word) {
+    if (size == words.length) {
+      words = Arrays.copyOf(words, 2 * size);
+      counts = Arrays.copyOf(counts, 2 * size);
+    }
+    System.arraycopy(words, at, words, at + 1, size - at);
+    System.arraycopy(counts, at, counts, at + 1, size - at);
+    words[at] = word;
+    counts[at] = 0;
+    size++;
   }
 
   private String joined() {
     var text = new StringBuilder(256).append('[');
     for (int i = 0; i < size; i++) {
-      text.repeat(words[i] + ", ", counts[i]);
+      text.repeat(words[i] + SEPARATOR, counts[i]);
     }
-    text.setLength(Math.max(1, text.length() - 2));
+    if (size > 0) {
+      text.setLength(text.length() - SEPARATOR.length());
+    }
     return text.append(']').toString();
   }
 }

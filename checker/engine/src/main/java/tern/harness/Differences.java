@@ -17,95 +17,100 @@ import tern.checker.engine.reflect.RecordType;
 /// Looks inside records and collections, including those of other libraries. List indices start at
 /// 1, as in TLA+.
 final class Differences {
-  private static final int LONGEST = 200;
+  private static final int MAX_LENGTH = 200;
+
+  /// The path of a whole value that has no name.
+  private static final String ROOT = "";
 
   private final List<String> lines = new ArrayList<>();
 
   private Differences() {}
 
   static List<String> between(@Nullable Object before, @Nullable Object after) {
-    return between("", before, after);
+    return ofVariable(ROOT, before, after);
   }
 
   /// Returns the differences between two values of the variable `name`.
-  static List<String> between(String name, @Nullable Object before, @Nullable Object after) {
+  static List<String> ofVariable(String name, @Nullable Object before, @Nullable Object after) {
     var differences = new Differences();
-    differences.add(name, before, after);
+    differences.compare(name, before, after);
     return differences.lines;
   }
 
-  private void add(String path, @Nullable Object before, @Nullable Object after) {
+  private void compare(String path, @Nullable Object before, @Nullable Object after) {
     if (Objects.equals(before, after)) {
       return;
     }
     var from = ForeignCollections.toJdk(before);
     var to = ForeignCollections.toJdk(after);
     if (Objects.equals(from, to)) { // such as two trees with the same elements
-      change(path, String.valueOf(before), String.valueOf(after));
+      addChange(path, String.valueOf(before), String.valueOf(after));
     } else {
-      addParts(path, from, to);
+      compareParts(path, from, to);
     }
   }
 
-  private void addParts(String path, @Nullable Object before, @Nullable Object after) {
+  private void compareParts(String path, @Nullable Object before, @Nullable Object after) {
     if (before instanceof ForeignCollections.Single from
         && after instanceof ForeignCollections.Single to) {
-      add(path, from.value(), to.value());
+      compare(path, from.value(), to.value());
     } else if (before instanceof ActorState from && after instanceof ActorState to) {
-      add(path, from.state(), to.state());
-      add("", "timer set: ", to.timers(), from.timers());
-      add("", "timer cleared: ", from.timers(), to.timers());
+      compare(path, from.state(), to.state());
+      addMissing(ROOT, "timer set: ", to.timers(), from.timers());
+      addMissing(ROOT, "timer cleared: ", from.timers(), to.timers());
     } else if (before instanceof SelfDescribing from && after instanceof SelfDescribing to) {
       lines.addAll(from.changesTo(to));
     } else if (before instanceof Address) {
-      change(path, ValueFormat.labelled(before), ValueFormat.labelled(after));
+      addChange(path, ValueFormat.labelled(before), ValueFormat.labelled(after));
     } else if (before instanceof Record from
         && after instanceof Record to
         && from.getClass() == to.getClass()) {
       var next = RecordType.components(to);
-      RecordType.components(from).forEach((name, it) -> add(under(path, name), it, next.get(name)));
+      RecordType.components(from)
+          .forEach((name, it) -> compare(under(path, name), it, next.get(name)));
     } else if (before instanceof Map<?, ?> from && after instanceof Map<?, ?> to) {
-      var keys = new LinkedHashSet<Object>(from.keySet());
-      keys.addAll(to.keySet());
-      keys.stream()
-          .sorted(Comparator.comparing(ValueFormat::labelled))
-          .forEach(
-              key -> add(path + "[" + ValueFormat.labelled(key) + "]", from.get(key), to.get(key)));
+      compareMaps(path, from, to);
     } else if (before instanceof List<?> from
         && after instanceof List<?> to
         && from.size() == to.size()) {
       for (int i = 0; i < from.size(); i++) {
-        add(path + "[" + (i + 1) + "]", from.get(i), to.get(i));
+        compare(path + "[" + (i + 1) + "]", from.get(i), to.get(i));
       }
     } else if (before instanceof Set<?> from && after instanceof Set<?> to) {
-      add(path, " gains ", to, from);
-      add(path, " loses ", from, to);
+      addMissing(path, " gains ", to, from);
+      addMissing(path, " loses ", from, to);
     } else {
-      change(path, ValueFormat.labelled(before), ValueFormat.labelled(after));
+      addChange(path, ValueFormat.labelled(before), ValueFormat.labelled(after));
     }
   }
 
-  private void change(String path, String before, String after) {
-    lines.add((path.isEmpty() ? "" : path + ": ") + brief(before) + " → " + brief(after));
+  private void compareMaps(String path, Map<?, ?> before, Map<?, ?> after) {
+    var keys = new LinkedHashSet<Object>(before.keySet());
+    keys.addAll(after.keySet());
+    for (var key : keys.stream().sorted(Comparator.comparing(ValueFormat::labelled)).toList()) {
+      compare(path + "[" + ValueFormat.labelled(key) + "]", before.get(key), after.get(key));
+    }
   }
 
-  private void add(String path, String how, Set<?> some, Set<?> others) {
-    var rest = new LinkedHashSet<Object>(some);
-    rest.removeAll(others);
-    if (!rest.isEmpty()) {
-      lines.add(
-          brief(
-              path
-                  + how
-                  + rest.stream().map(ValueFormat::labelled).sorted().collect(joining(", "))));
+  private void addChange(String path, String before, String after) {
+    lines.add((path.equals(ROOT) ? "" : path + ": ") + brief(before) + " → " + brief(after));
+  }
+
+  /// Adds a line with the elements of `some` that `others` lacks, if there are any.
+  private void addMissing(String path, String verb, Set<?> some, Set<?> others) {
+    var missing = new LinkedHashSet<Object>(some);
+    missing.removeAll(others);
+    if (!missing.isEmpty()) {
+      var elements = missing.stream().map(ValueFormat::labelled).sorted().collect(joining(", "));
+      lines.add(brief(path + verb + elements));
     }
   }
 
   private static String under(String path, String name) {
-    return path.isEmpty() ? name : path + "." + name;
+    return path.equals(ROOT) ? name : path + "." + name;
   }
 
   private static String brief(String text) {
-    return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "...";
+    return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "...";
   }
 }

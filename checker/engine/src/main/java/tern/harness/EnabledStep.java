@@ -3,23 +3,59 @@ package tern.harness;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Subject.Choice.Kind;
+import tern.harness.Simulator.Budget;
 
 /// A step that a [Simulator] can take in its current state.
 ///
 /// @param from the sender of the message that the step concerns, or null
 /// @param label the kind of that message, or the name of the timer or event; may be empty
-/// @param twins the number of earlier messages of the same kind in the same channel
+/// @param earlier the number of earlier messages of the same kind in the same channel
+/// @param budget the budget of which the step uses one unit, or null if it is free
 /// @param due the time at which the calm phase takes the step, or null if it never does
 record EnabledStep(
     SimulatedStep event,
     SimulatedNode node,
     @Nullable SimulatedNode from,
     String label,
-    int twins,
-    Simulator.@Nullable Budget budget,
+    int earlier,
+    @Nullable Budget budget,
     Kind kind,
     @Nullable Duration due,
     Runnable effect) {
+  private static final String NO_LABEL = "";
+
+  /// Returns the arrival of a message.
+  static EnabledStep delivery(Packet<?> it, int earlier, Runnable effect) {
+    var event = new SimulatedStep.Deliver(it.from().name(), it.to().name(), it.message());
+    return new EnabledStep(
+        event, it.to(), it.from(), it.kind(), earlier, null, Kind.PLAIN, it.due(), effect);
+  }
+
+  /// Returns a fault that strikes a message.
+  static EnabledStep networkFault(
+      Fault fault, Packet<?> it, int earlier, Budget budget, Runnable effect) {
+    var event =
+        new SimulatedStep.NetworkFault(fault, it.from().name(), it.to().name(), it.message());
+    var label = fault == Fault.RESET ? NO_LABEL : it.kind();
+    return new EnabledStep(
+        event, it.to(), it.from(), label, earlier, budget, Kind.FAULT, null, effect);
+  }
+
+  static EnabledStep timeout(SimulatedNode node, String timer, Duration due, Runnable effect) {
+    var event = new SimulatedStep.Timeout(node.name(), timer);
+    return new EnabledStep(event, node, null, timer, 0, null, Kind.TIMER, due, effect);
+  }
+
+  static EnabledStep crash(SimulatedNode node, Budget budget, Runnable effect) {
+    var event = new SimulatedStep.Crash(node.name());
+    return new EnabledStep(event, node, null, NO_LABEL, 0, budget, Kind.FAULT, null, effect);
+  }
+
+  /// Returns the restart of a node, which the calm phase takes before any other step.
+  static EnabledStep restart(SimulatedNode node, Runnable effect) {
+    var event = new SimulatedStep.Restart(node.name());
+    return new EnabledStep(event, node, null, NO_LABEL, 0, null, Kind.TIMER, Duration.ZERO, effect);
+  }
 
   /// Returns the first word of the step's name, or an empty string for a user's step.
   String verb() {
@@ -35,15 +71,16 @@ record EnabledStep(
 
   /// Returns the step's kind, without its nodes and parameters.
   String action() {
-    return event instanceof SimulatedStep.Local it
-        ? ValueFormat.ofAction(it.event() instanceof Record ? it.event() : label)
-        : kind == Kind.FAULT ? verb() : verb() + " " + label;
+    if (event instanceof SimulatedStep.Local it) {
+      return ValueFormat.ofAction(it.event() instanceof Record ? it.event() : label);
+    }
+    return kind == Kind.FAULT ? verb() : verb() + " " + label;
   }
 
-  /// Returns the step's name. Corpora and calls of [Fuzz#replay] store it, so its format must never
-  /// change.
+  /// Returns the step's name, such as `Deliver(a, b, Ping) #2`. Corpora and calls of [Fuzz#replay]
+  /// store it, so its format must never change.
   String name() {
-    if (verb().isEmpty()) {
+    if (event instanceof SimulatedStep.Local) {
       return label + " at " + node;
     }
     return "%s(%s%s%s)%s"
@@ -52,6 +89,6 @@ record EnabledStep(
             from == null ? "" : from + ", ",
             node,
             label.isEmpty() ? "" : ", " + label,
-            twins == 0 ? "" : " #" + (twins + 1));
+            earlier == 0 ? "" : " #" + (earlier + 1));
   }
 }

@@ -12,7 +12,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
@@ -60,16 +59,15 @@ final class FairSteps<E> implements LivenessProblem.Conditions<E> {
     List<Fairness<?>> declared =
         protocol instanceof Assumes<?> it ? it.fairness() : List.of(Fairness.byDefault());
     if (declared == null || declared.stream().anyMatch(Objects::isNull)) {
-      throw new InvalidProtocolException(
-          Guard.name(protocol) + " returns null from fairness()", "");
+      throw Mistakes.withoutRemedy(Guard.name(protocol) + " returns null from fairness()");
     }
     return declared;
   }
 
   @Override
-  public List<Condition> of(E event, int node, boolean owed, Supplier<?> state) {
+  public List<Condition> of(E event, int node, boolean weaklyFair, Supplier<?> state) {
     Object own = event instanceof Unreliable.OfProtocol<?> wrapped ? wrapped.event() : event;
-    var step = new Fairness.Labelled(own, system.action(event), node, owed, state);
+    var step = new Fairness.ObservedStep(own, system.action(event), node, weaklyFair, state);
     actions.add(step.action());
     var conditions = new ArrayList<Condition>();
     for (var fairness : declared) {
@@ -81,10 +79,9 @@ final class FairSteps<E> implements LivenessProblem.Conditions<E> {
           unmatched.remove(fairness);
         }
       } catch (RuntimeException | AssertionError e) {
-        throw new InvalidProtocolException(
+        throw Mistakes.withoutRemedy(
             "the %s throws for the event %s: %s"
-                .formatted(fairness, ValueFormat.text(own), Thrown.ofProtocol(e).description()),
-            "");
+                .formatted(fairness, ValueFormat.text(own), Thrown.ofProtocol(e).description()));
       }
     }
     Watchdog.at(null);
@@ -104,39 +101,45 @@ final class FairSteps<E> implements LivenessProblem.Conditions<E> {
   /// even if it is weakly fair. Faults are never suggested.
   <S> Optional<String> unfairStep(
       String property, Predicate<S> goal, Lasso<S, E> lasso, StateGraph<S, E> graph) {
-    var repeated = lasso.cycle().stream().map(Step::event).toList();
+    var cycle = lasso.cycle().stream().map(Step::event).toList();
     var unfair = new ArrayList<E>();
     var reaching = new ArrayList<E>();
     var cursor = graph.cursor();
     int state = graph.endOf(lasso.stem());
-    for (int i = 0; i < Math.max(1, repeated.size()) && reaching.isEmpty(); i++) {
+    int statesToVisit = Math.max(1, cycle.size()); // without a cycle, only the last state
+    for (int i = 0; i < statesToVisit && reaching.isEmpty(); i++) {
       int from = state;
       cursor.go(from);
-      cursor.forEachStep((id, owed, next) -> {
+      cursor.forEachStep((id, weaklyFair, next) -> {
         var event = cursor.event(id);
-        if (next == from || repeated.contains(event) || Pitfalls.isFault(event)) {
+        if (next == from || cycle.contains(event) || Pitfalls.isFault(event)) {
           return;
         }
         if (goal.test(graph.state(next))) {
           reaching.add(event);
-        } else if (of(event, cursor.node(), owed, cursor::state).stream()
+        } else if (of(event, cursor.node(), weaklyFair, cursor::state).stream()
             .noneMatch(Condition::enables)) {
           unfair.add(event);
         }
       });
-      state = repeated.isEmpty() ? from : graph.after(from, lasso.cycle().get(i));
+      state = cycle.isEmpty() ? from : graph.after(from, lasso.cycle().get(i));
     }
     return Stream.concat(reaching.stream(), unfair.stream())
         .findFirst()
-        .map(it ->
-            "in the counterexample to %s, \"%s\" is enabled but not %s; if it must happen, declare Fairness.%s(\"%s\").each()%s"
-                .formatted(
-                    property,
-                    ValueFormat.text(it),
-                    repeated.isEmpty() ? "fair" : "strongly fair",
-                    repeated.isEmpty() ? "weak" : "strong",
-                    system.action(it),
-                    declared.equals(List.of(byDefault)) ? " and Fairness.byDefault()" : ""));
+        .map(event -> suggestion(property, event, lasso));
+  }
+
+  /// Suggests the fairness that excludes a counterexample: weak if it ends, strong if it loops.
+  private String suggestion(String property, E event, Lasso<?, E> lasso) {
+    boolean ends = lasso.cycle().isEmpty();
+    return "in the counterexample to %s, \"%s\" is enabled but not %s; if it must happen, declare Fairness.%s(\"%s\").each()%s"
+        .formatted(
+            property,
+            ValueFormat.text(event),
+            ends ? "fair" : "strongly fair",
+            ends ? "weak" : "strong",
+            system.action(event),
+            declared.equals(List.of(byDefault)) ? " and Fairness.byDefault()" : "");
   }
 
   /// Returns the whole assumption in words.

@@ -34,30 +34,35 @@ public final class Fairness<T> {
   }
 
   /// A step as a declaration sees it.
-  record Labelled(Object event, String action, int node, boolean owed, Supplier<?> state) {}
+  ///
+  /// @param weaklyFair whether the protocol marks the step's move as fair, rather than optional
+  /// @param state returns the state from which the step is taken
+  record ObservedStep(
+      Object event, String action, int node, boolean weaklyFair, Supplier<?> state) {}
 
   /// A way to split the chosen steps into conditions.
-  private record Split(String name, Function<Labelled, ?> key) {}
+  private record Split(String name, Function<ObservedStep, ?> key) {}
 
-  private static final Fairness<Object> NONE = chosen(Strength.NONE, "", step -> false);
+  private static final Fairness<Object> NONE = choosing(Strength.NONE, "", step -> false);
   private static final Fairness<Object> DEFAULT =
       new Fairness<>(
-          Strength.DEFAULT, "", step -> true, List.of(new Split("action", Labelled::action)));
+          Strength.DEFAULT, "", step -> true, List.of(new Split("action", ObservedStep::action)));
 
   private final Strength strength;
   private final String subject;
-  private final Predicate<Labelled> chosen;
+  private final Predicate<ObservedStep> chosen;
   private final List<Split> splits;
 
   private Fairness(
-      Strength strength, String subject, Predicate<Labelled> chosen, List<Split> splits) {
+      Strength strength, String subject, Predicate<ObservedStep> chosen, List<Split> splits) {
     this.strength = strength;
     this.subject = Objects.requireNonNull(subject, "name");
     this.chosen = chosen;
     this.splits = splits;
   }
 
-  private static <T> Fairness<T> chosen(Strength strength, String name, Predicate<Labelled> test) {
+  private static <T> Fairness<T> choosing(
+      Strength strength, String name, Predicate<ObservedStep> test) {
     return new Fairness<>(strength, name, test, List.of());
   }
 
@@ -67,30 +72,31 @@ public final class Fairness<T> {
   }
 
   /// Returns the assumption that applies if none is declared: weak fairness of each action as a
-  /// whole, and none for moves that are not [owed][tern.checker.engine.Move#owed]. In an
-  /// [ActorSystem], it stands for the [default of actors][Actors#fair].
+  /// whole, and none for optional moves, which are those that are not
+  /// [owed][tern.checker.engine.Move#owed]. In an [ActorSystem], it stands for the [default of
+  /// actors][Actors#fair].
   public static Fairness<Object> byDefault() {
     return DEFAULT;
   }
 
-  /// Returns weak fairness of all steps of a [StateMachine], or of all owed moves of nodes.
+  /// Returns weak fairness of all steps of a [StateMachine], or of all non-optional moves of nodes.
   public static Fairness<Object> weak() {
-    return chosen(Strength.WEAK, "non-optional steps", Labelled::owed);
+    return choosing(Strength.WEAK, "non-optional steps", ObservedStep::weaklyFair);
   }
 
   /// Returns weak fairness of the steps whose events are instances of `type`.
   public static <T> Fairness<T> weak(Class<T> type) {
-    return chosen(Strength.WEAK, type.getSimpleName(), step -> type.isInstance(step.event));
+    return choosing(Strength.WEAK, type.getSimpleName(), step -> type.isInstance(step.event));
   }
 
   /// Returns weak fairness of the steps of the [action][StateMachine#action] with this name.
   public static Fairness<Object> weak(String action) {
-    return chosen(Strength.WEAK, action, step -> step.action.equals(action));
+    return choosing(Strength.WEAK, action, step -> step.action.equals(action));
   }
 
   /// Returns weak fairness of the steps whose event is this constant.
   public static <T extends Enum<T>> Fairness<T> weak(T event) {
-    return chosen(Strength.WEAK, event.toString(), step -> step.event.equals(event));
+    return choosing(Strength.WEAK, event.toString(), step -> step.event.equals(event));
   }
 
   /// Returns weak fairness of the steps whose events satisfy `test`, which must accept every event
@@ -98,7 +104,7 @@ public final class Fairness<T> {
   ///
   /// @param name the name of these steps in reports
   public static <T> Fairness<T> weak(String name, Predicate<T> test) {
-    return chosen(
+    return choosing(
         Strength.WEAK,
         name,
         step -> !(step.event instanceof Unreliable.OfNetwork) && test.test(event(step)));
@@ -153,14 +159,14 @@ public final class Fairness<T> {
                 name, state -> test.test(state, Fairness.<T>event(step)), (S) step.state.get()));
   }
 
-  private Fairness<T> narrowed(String name, Predicate<Labelled> test) {
+  private Fairness<T> narrowed(String name, Predicate<ObservedStep> test) {
     requireChosen();
     return new Fairness<>(strength, name, chosen.and(test), splits);
   }
 
   /// Makes a separate condition of each event: each action with each value of its parameters.
   public Fairness<T> each() {
-    return split("event", Labelled::event);
+    return split("event", ObservedStep::event);
   }
 
   /// Makes a separate condition of the events that have equal keys.
@@ -177,15 +183,15 @@ public final class Fairness<T> {
 
   /// Makes a separate condition of the steps of each node, or of each actor.
   public Fairness<T> eachNode() {
-    return split("node", Labelled::node);
+    return split("node", ObservedStep::node);
   }
 
   /// Makes a separate condition of the steps of each action.
   public Fairness<T> eachAction() {
-    return split("action", Labelled::action);
+    return split("action", ObservedStep::action);
   }
 
-  private Fairness<T> split(String name, Function<Labelled, ?> key) {
+  private Fairness<T> split(String name, Function<ObservedStep, ?> key) {
     requireChosen();
     var more = Stream.concat(splits.stream(), Stream.of(new Split(name, key))).toList();
     return new Fairness<>(strength, subject, chosen, more);
@@ -199,18 +205,18 @@ public final class Fairness<T> {
   }
 
   @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the step has been chosen
-  private static <T> T event(Labelled step) {
+  private static <T> T event(ObservedStep step) {
     return (T) step.event;
   }
 
   /// Returns the condition that a step belongs to, or null if the step is not chosen.
-  @Nullable Condition condition(Labelled step) {
+  @Nullable Condition condition(ObservedStep step) {
     if (!chosen.test(step)) {
       return null;
     }
     var key = List.of(this, splits.stream().map(it -> it.key.apply(step)).toList());
-    return new Condition(
-        key, strength == Strength.STRONG, strength != Strength.DEFAULT || step.owed);
+    boolean enables = strength != Strength.DEFAULT || step.weaklyFair;
+    return new Condition(key, strength == Strength.STRONG, enables);
   }
 
   /// Returns the assumption in words, such as `strong fairness of Grant for each client`.

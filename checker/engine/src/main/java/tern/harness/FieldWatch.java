@@ -13,13 +13,12 @@ import tern.checker.engine.reflect.MutationFingerprint;
 final class FieldWatch {
   private final List<Watched> watched = new ArrayList<>();
 
-  private record Watched(String name, Object owner, long before) {}
+  private record Watched(String name, Object owner, long fingerprint) {}
 
   FieldWatch(NodeSystem<?, ?, ?, ?> protocol) {
     if (protocol instanceof ActorSystem<?> system) {
-      var actors = ActorNodes.of(system).actors;
-      actors.addresses.forEach(
-          it -> add("the actor " + it.group(), actors.behaviours.get(it.node())));
+      var roster = ActorNodes.of(system).actors().roster();
+      roster.addresses().forEach(it -> add("the actor " + it.group(), roster.behaviour(it)));
     }
     if (!(protocol instanceof Trusted)) {
       add(Guard.name(protocol), protocol);
@@ -33,7 +32,7 @@ final class FieldWatch {
   /// Returns a warning about the first change since this watch was created, if there is any.
   Stream<String> warnings() {
     return watched.stream()
-        .filter(it -> MutationFingerprint.ofCode(it.owner) != it.before)
+        .filter(it -> MutationFingerprint.ofCode(it.owner) != it.fingerprint)
         .limit(1)
         .map(it ->
             it.name

@@ -7,12 +7,8 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -20,21 +16,15 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Bounded;
 import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Strategy;
 import tern.checker.engine.Subject;
-import tern.checker.engine.Text;
 import tern.checker.engine.fuzz.Campaign;
 import tern.checker.engine.fuzz.CampaignSettings;
-import tern.checker.engine.fuzz.Causes;
 import tern.checker.engine.fuzz.CorpusDirectory;
-import tern.checker.engine.fuzz.Shrinker;
-import tern.checker.engine.fuzz.Triage;
-import tern.checker.engine.guard.HangException;
 import tern.checker.engine.guard.Watchdog;
 import tern.harness.Property.Kind;
 
@@ -49,14 +39,10 @@ import tern.harness.Property.Kind;
 /// @param <S> a state
 /// @param <E> an event
 public final class Fuzz<S, E> {
-  private static final long EVENTS = 100_000;
+  private static final long DEFAULT_EVENTS = 100_000;
 
-  /// A factory that takes a list of invariants and all properties, and returns a replayer that
-  /// checks the invariants on the protocol.
-  private final BiFunction<List<Property<S>>, List<Property<S>>, Replayer<S, E>> protocol;
-
+  private final SystemUnderTest<S, E> system;
   private List<Property<S>> properties;
-  private @Nullable CalmPhase<S> calm;
   private @Nullable Duration time;
   private @Nullable Long events;
   private @Nullable Path corpus;
@@ -65,19 +51,10 @@ public final class Fuzz<S, E> {
   private int steps = CampaignSettings.STEPS;
   private Strategy strategy = Strategy.GUIDED;
   private boolean untilFirst;
-  private @Nullable NodeSystem<S, ?, ?, E> system;
-
-  /// Whether the protocol records a history, and no walk has completed an operation yet.
-  private volatile boolean lacksResults;
-
-  private Supplier<List<String>> doubts = List::of;
-  private Supplier<Optional<String>> threadWarning = Optional::empty;
   private LongConsumer progress = unused -> {};
 
-  private Fuzz(
-      BiFunction<List<Property<S>>, List<Property<S>>, Replayer<S, E>> protocol,
-      List<Property<S>> properties) {
-    this.protocol = protocol;
+  private Fuzz(SystemUnderTest<S, E> system, List<Property<S>> properties) {
+    this.system = system;
     this.properties = properties;
   }
 
@@ -87,43 +64,23 @@ public final class Fuzz<S, E> {
   /// @throws IllegalArgumentException if the protocol has no initial state, or if a short trial run
   ///   shows that it is not pure or compares its values by identity
   public static <S, N, M, E> Fuzz<S, E> of(NodeSystem<S, N, M, E> protocol) {
-    var doubts = PurityCheck.require(protocol);
-    var fuzz =
-        new Fuzz<S, E>(
-            (invariants, all) -> Replayer.of(protocol, invariants, all),
-            Check.all(protocol, List.of()));
-    fuzz.doubts = doubts;
-    fuzz.system = protocol;
-    fuzz.lacksResults = Pitfalls.recordsHistory(protocol);
-    return fuzz;
+    return new Fuzz<>(new SystemUnderTest.OfProtocol<>(protocol), Check.all(protocol, List.of()));
   }
 
   /// Creates a fuzzer for a mutable system whose states cannot be copied. `start` must return a
   /// fresh instance in the initial state on each call.
   public static <S extends Simulation> Fuzz<S, String> of(Supplier<S> start) {
-    var doubts = new SimulationDoubts();
-    var fuzz =
-        new Fuzz<S, String>((invariants, all) -> Replayer.of(start, invariants, doubts), List.of());
-    fuzz.doubts = doubts::takeWarnings;
-    return fuzz;
+    return new Fuzz<>(
+        new SystemUnderTest.OfSimulation<>(start, new SimulationWarnings()), List.of());
   }
 
   /// Creates a fuzzer for real code that runs in a [Simulator]. For each walk, `start` adds the
   /// nodes to a new simulator, and returns the object on which properties are tested. If that is
   /// [AutoCloseable], it is closed when its walk ends.
   public static <S> Fuzz<S, SimulatedStep> simulate(Function<Simulator, S> start) {
-    var calm = new CalmPhase<S>();
-    var doubts = new SimulationDoubts();
-    BiFunction<List<Property<S>>, List<Property<S>>, Replayer<S, SimulatedStep>> replayers =
-        (invariants, all) -> {
-          var subject = new SimulatorSubject<>(start, invariants, calm.copy(), doubts);
-          return new Replayer<>(subject, subject::run);
-        };
-    var fuzz = new Fuzz<>(replayers, List.of());
-    fuzz.calm = calm;
-    fuzz.doubts = doubts::takeWarnings;
-    fuzz.threadWarning = doubts::threadWarning;
-    return fuzz;
+    return new Fuzz<>(
+        new SystemUnderTest.OfSimulator<>(start, new CalmPhase<>(), new SimulationWarnings()),
+        List.of());
   }
 
   /// Adds an [invariant][Property#always].
@@ -147,28 +104,38 @@ public final class Fuzz<S, E> {
   ///
   /// @throws IllegalStateException if this fuzzer was not created by [#simulate]
   public Fuzz<S, E> afterCalm(String name, Predicate<S> test) {
-    calm().add(new Property<>(name, Kind.INEVITABLY, test));
-    return check(List.of());
+    calm().addGoal(new Property<>(name, Kind.INEVITABLY, test));
+    requireDistinctFromGoals(properties);
+    return this;
   }
 
   /// Sets the maximum number of steps of the [calm phase][#afterCalm] (default: 10,000).
   public Fuzz<S, E> calmSteps(int steps) {
-    calm().limit(steps);
+    calm().setMaxSteps(steps);
     return this;
   }
 
   /// Sets the maximum simulated time of the [calm phase][#afterCalm] (default: none).
   public Fuzz<S, E> calmTime(Duration time) {
-    calm().limit(time);
+    calm().setMaxTime(time);
     return this;
   }
 
   private CalmPhase<S> calm() {
-    if (calm == null) {
-      throw new IllegalStateException(
-          "only Fuzz.simulate has a calm phase; use Check for the liveness of a protocol");
-    }
-    return calm;
+    return system
+        .calmPhase()
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "only Fuzz.simulate has a calm phase; use Check for the liveness of a protocol"));
+  }
+
+  /// Returns the properties of the calm phase.
+  private List<Property<S>> calmGoals() {
+    return system.calmPhase().map(CalmPhase::goals).orElse(List.of());
+  }
+
+  private void requireDistinctFromGoals(List<Property<S>> others) {
+    var unused = PropertyLists.union(others, calmGoals());
   }
 
   /// Adds properties to check.
@@ -182,8 +149,8 @@ public final class Fuzz<S, E> {
   ///
   /// @throws IllegalArgumentException if two properties have the same name
   public Fuzz<S, E> check(List<Property<S>> more) {
-    var all = Check.all(properties, more);
-    var unused = Check.all(all, calm == null ? List.of() : calm.goals()); // tests the names
+    var all = PropertyLists.union(properties, more);
+    requireDistinctFromGoals(all);
     properties = all;
     return this;
   }
@@ -256,95 +223,52 @@ public final class Fuzz<S, E> {
   /// @throws RuntimeException if nothing was found, and a call of the protocol or of a property
   ///   loops or blocks beyond the time limit
   public FuzzResult<S, E> run() {
-    var plan =
-        new CampaignSettings(
-            seed,
-            Objects.requireNonNullElse(events, time == null ? EVENTS : Long.MAX_VALUE),
-            Objects.requireNonNullElse(time, Limits.NONE.time()),
-            threads,
-            steps,
-            strategy);
+    var plan = campaignSettings();
     var subject = new Watchdog(plan.time()).call(this::subject);
+    var campaign = new Campaign(subject, plan, corpus == null ? null : new CorpusDirectory(corpus));
     var unreached = new ArrayList<>(ofKind(Kind.SOMETIMES).map(Property::name).toList());
-    var directory = corpus == null ? null : new CorpusDirectory(corpus);
-    var campaign = new Campaign(subject, plan, directory);
-    var triage = new Triage(subject, Causes.NONE, Shrinker.STATES);
-    BooleanSupplier done = () -> untilFirst && !triage.found().isEmpty();
-    var notes = new ArrayList<String>();
-    var violations = new TreeMap<String, Schedule<S, E>>();
-    var why = "No memory was left to replay these steps.";
-    try {
-      campaign.run(hits -> {
-        for (var hit : hits) {
-          if (!reachesGoal(hit.name(), unreached) && !done.getAsBoolean()) {
-            var found = campaign.examine(hit, triage);
-            if (found.isPresent() && !campaign.isBroken()) {
-              violations.put(
-                  found.get().name(),
-                  campaign.watch(() -> replayer().confirm(found.get().schedule(), List.of(hit))));
-            }
-          }
-        }
-        progress.accept(campaign.events());
-        return done.getAsBoolean();
-      });
-      campaign
-          .watch(() -> replayer().difference(campaign.longest()))
-          .ifPresent(it -> notes.add(FuzzResult.WARNING + it));
-    } catch (OutOfMemoryError e) {
-      if (triage.found().isEmpty()) {
-        e.addSuppressed(
-            new Error(Text.format("after %,d events, random seed %d", campaign.events(), seed)));
-        throw e;
-      }
-      notes.add("The run ended early: " + e);
-    } catch (HangException e) {
-      if (triage.found().isEmpty()) {
-        throw e;
-      }
-      notes.add(FuzzResult.WARNING + e.getMessage() + ".");
-      why = "These steps were not replayed, as a call of the protocol has not returned.";
-    }
-    notes.addAll(0, campaign.notes());
-    if (system != null && !Bounded.of(system).isEmpty()) {
+    var settings =
+        new FuzzSearch.Settings<S, E>(
+            seed, this::plainReplayer, name -> reachesGoal(name, unreached), untilFirst, progress);
+    var found = FuzzSearch.run(subject, campaign, settings);
+    var notes = new ArrayList<>(found.notes());
+    if (system.isBounded()) {
       notes.add("Walks end at the protocol's bound: no state beyond it was searched.");
     }
-    if (triage.found().isEmpty()) {
-      warnings(campaign).forEach(it -> notes.add(FuzzResult.WARNING + it + "."));
+    if (found.violations().isEmpty()) {
+      warnings(campaign).forEach(it -> notes.add(Warnings.line(it)));
     }
-    for (var found : triage.found()) {
-      violations.putIfAbsent(
-          found.name(), Replayer.asSeen(found.schedule(), List.of(found.hit()), why));
-    }
+    var unchecked = PropertyLists.names(PropertyLists.liveness(properties));
     return new FuzzResult<>(
+        seed, campaign.events(), found.violations(), unreached, unchecked, notes);
+  }
+
+  private CampaignSettings campaignSettings() {
+    return new CampaignSettings(
         seed,
-        campaign.events(),
-        violations,
-        unreached,
-        properties.stream().filter(it -> it.kind().isLiveness()).map(Property::name).toList(),
-        notes);
+        Objects.requireNonNullElse(events, time == null ? DEFAULT_EVENTS : Long.MAX_VALUE),
+        Objects.requireNonNullElse(time, Limits.NONE.time()),
+        threads,
+        steps,
+        strategy);
   }
 
   /// Returns a sentence for each reason to doubt a campaign that has found nothing.
   @Internal
   public List<String> warnings(Campaign campaign) {
-    var warnings = new ArrayList<>(doubts.get());
+    var warnings = new ArrayList<>(system.warnings());
     warnings.addAll(declarationWarnings());
-    if (lacksResults && !campaign.isRemote()) {
+    if (system.lacksResults() && !campaign.isRemote()) {
       warnings.add(History.NO_RESULT);
     }
-    Optional.ofNullable(calm).flatMap(CalmPhase::warning).ifPresent(warnings::add);
+    system.calmPhase().flatMap(CalmPhase::takeWarning).ifPresent(warnings::add);
     campaign.warning().ifPresent(warnings::add);
     return warnings;
   }
 
   private List<String> declarationWarnings() {
-    var warnings = new ArrayList<String>();
-    if (system != null) {
-      warnings.addAll(Pitfalls.ofDeclarations(system, properties, it -> false));
-    }
-    if (properties.stream().allMatch(it -> it.kind().isLiveness())
-        && (calm == null || calm.goals().isEmpty())) {
+    var warnings = new ArrayList<>(system.declarationWarnings(properties));
+    if (PropertyLists.withoutLiveness(properties).isEmpty() && calmGoals().isEmpty()) {
       warnings.add("the fuzzer has no property to check, so it finds only exceptions and failures");
     }
     return warnings;
@@ -390,13 +314,13 @@ public final class Fuzz<S, E> {
   ///
   /// @throws IllegalArgumentException if a step is not enabled
   public Schedule<S, E> replay(List<String> steps) {
-    return replayer().check(steps);
+    return plainReplayer().replayToFirstViolation(steps);
   }
 
   /// Like [#replay(List)], but reports only the violations of the last state.
   @Internal
   public Schedule<S, E> follow(List<String> steps) {
-    return replayer().replay(steps);
+    return plainReplayer().replay(steps);
   }
 
   /// Returns a sampler that generates random schedules of the protocol one at a time, and checks
@@ -412,13 +336,13 @@ public final class Fuzz<S, E> {
               return true;
             });
     return new Sampler<>(
-        noting, declarationWarnings(), threadWarning, () -> warningsOfWalks(reached));
+        noting, declarationWarnings(), system::threadWarning, () -> warningsOfWalks(reached));
   }
 
   /// Returns the warnings that hold only after all of a sampler's walks.
   private List<String> warningsOfWalks(Set<Predicate<S>> reachedGoals) {
-    var warnings = new ArrayList<>(doubts.get());
-    if (lacksResults) {
+    var warnings = new ArrayList<>(system.warnings());
+    if (system.lacksResults()) {
       warnings.add(History.NO_RESULT);
     }
     ofKind(Kind.SOMETIMES)
@@ -427,8 +351,9 @@ public final class Fuzz<S, E> {
     return warnings;
   }
 
-  private Replayer<S, E> replayer() {
-    return replayer(goal -> goal.or(unused -> true)); // a goal is violated only if it throws
+  /// Returns a replayer for which a `sometimes` property is violated only if it throws.
+  private Replayer<S, E> plainReplayer() {
+    return replayer(goal -> goal.or(unused -> true));
   }
 
   /// Returns a replayer that checks the invariants, deadlock and steps, and for each `sometimes`
@@ -439,17 +364,6 @@ public final class Fuzz<S, E> {
             .map(
                 it -> Property.always(it.name() + CurrentViolations.GOAL, ofGoal.apply(it.test())));
     var safety = Stream.of(Kind.ALWAYS, Kind.NO_DEADLOCK, Kind.EVERY_STEP).flatMap(this::ofKind);
-    var all = new ArrayList<>(Stream.concat(safety, goals).toList());
-    if (lacksResults) {
-      all.add(Property.always("the search for a completed operation", this::noteResults));
-    }
-    return protocol.apply(all, properties);
-  }
-
-  private boolean noteResults(S state) {
-    if (lacksResults && !((World<?>) state).lacksResults()) {
-      lacksResults = false;
-    }
-    return true;
+    return system.replayer(Stream.concat(safety, goals).toList(), properties);
   }
 }

@@ -23,7 +23,6 @@ public record FuzzResult<S, E>(
     List<String> unreached,
     List<String> unchecked,
     List<String> notes) {
-  static final String WARNING = "Warning: ";
 
   public FuzzResult {
     violations = Collections.unmodifiableSortedMap(new TreeMap<>(violations));
@@ -50,8 +49,8 @@ public record FuzzResult<S, E>(
   /// Returns a sentence for each reason why the run may have been unable to find a violation.
   public List<String> warnings() {
     return notes.stream()
-        .filter(it -> it.startsWith(WARNING))
-        .map(it -> it.substring(WARNING.length(), it.length() - (it.endsWith(".") ? 1 : 0)))
+        .filter(it -> it.startsWith(Warnings.PREFIX))
+        .map(Warnings::inLine)
         .toList();
   }
 
@@ -64,24 +63,26 @@ public record FuzzResult<S, E>(
       var commands = violations.values().stream().map(Schedule::save).collect(Collectors.joining());
       throw new AssertionError(("\n" + this + "\n" + commands).stripTrailing());
     }
-    warnings().forEach(it -> System.err.println(WARNING + Plain.of(it) + "."));
+    warnings().forEach(Warnings::print);
     if (!unreached.isEmpty()) {
-      System.err.println(
-          WARNING + "no walk reached " + Plain.of(String.join(", ", unreached)) + ".");
+      Warnings.print("no walk reached " + String.join(", ", unreached));
     }
     return this;
   }
 
   @Override
   public String toString() {
-    return violations.values().stream().map(it -> it + "\n").collect(Collectors.joining())
-        + notes.stream().map(it -> Plain.of(it) + "\n").collect(Collectors.joining())
-        + Text.format(
-            "%,d events, random seed %d: %s",
-            events, seed, holds() ? "nothing found" : violations.size() + " violated")
-        + (unreached.isEmpty() ? "" : "; not reached: " + Plain.of(String.join(", ", unreached)))
-        + (unchecked.isEmpty()
-            ? ""
-            : "; liveness is not checked: " + Plain.of(String.join(", ", unchecked)));
+    var text = new StringBuilder();
+    violations.values().forEach(it -> text.append(it).append('\n'));
+    notes.forEach(it -> text.append(Plain.of(it)).append('\n'));
+    var verdict = holds() ? "nothing found" : violations.size() + " violated";
+    text.append(Text.format("%,d events, random seed %d: %s", events, seed, verdict));
+    if (!unreached.isEmpty()) {
+      text.append("; not reached: ").append(Plain.of(String.join(", ", unreached)));
+    }
+    if (!unchecked.isEmpty()) {
+      text.append("; liveness is not checked: ").append(Plain.of(String.join(", ", unchecked)));
+    }
+    return text.toString();
   }
 }

@@ -24,17 +24,18 @@ import tern.checker.engine.store.PagedArray;
 /// From each call, the test applies the generators of the symmetry until no new call arises, and so
 /// covers every renaming. Thread-safe.
 final class HandlerSymmetry<M> {
-  /// The most calls and outcomes that the test of one call may compute.
-  private static final int MOST_FOR_PROOF = 2_000;
+  /// The maximum number of calls and outcomes that the test of one call may compute.
+  private static final int MAX_WORK_FOR_PROOF = 2_000;
 
-  /// The corresponding limit once a test has reached the first, so that no proof is possible.
-  private static final int MOST_FOR_SAMPLE = 50;
+  /// The lower maximum that applies once a test was cut short, so that no proof is possible.
+  private static final int MAX_WORK_FOR_SAMPLE = 50;
 
   private final ActorSystem<M> system;
   private final Actors<M> actors;
   private final List<Generator> generators;
 
-  /// The arguments of calls. Twins are kept apart, as a handler may depend on a set's order.
+  /// The arguments of calls. Values that are equal but distinguishable are kept apart, as a handler
+  /// may depend on a set's order.
   private final Interner<Object> values = Interner.ofStates().withTwins("a value", null);
 
   private final Set<Call> tested = ConcurrentHashMap.newKeySet();
@@ -52,6 +53,7 @@ final class HandlerSymmetry<M> {
   /// A move without its event, whose label need not be symmetric.
   ///
   /// @param effects the effects, in groups within which their order matters
+  /// @param notes the notes to history variables, in order
   private record Outcome(
       Object next, int cost, Map<Object, List<Object>> effects, List<Object> notes) {
     Outcome withoutOrder() {
@@ -61,7 +63,7 @@ final class HandlerSymmetry<M> {
 
   HandlerSymmetry(ActorSystem<M> system, List<UnaryOperator<Address>> generators) {
     this.system = system;
-    this.actors = ActorNodes.of(system).actors;
+    this.actors = ActorNodes.of(system).actors();
     this.generators = generators.stream().map(it -> new Generator(it, new PagedArray<>())).toList();
   }
 
@@ -69,20 +71,23 @@ final class HandlerSymmetry<M> {
     return !cutShort && !reordered;
   }
 
+  /// Throws unless a call and its renamings have corresponding results.
+  ///
+  /// @param input the message or the note, or null for the node's own moves
   void test(int node, Object value, @Nullable Object input) {
-    if (input instanceof HandlerContext.Failure) {
+    if (input instanceof DeferredFailure) {
       return;
     }
     var first = new Call(node, values.number(value), values.number(Optional.ofNullable(input)));
     var results = new HashMap<Call, Set<Outcome>>();
     var waiting = new ArrayDeque<>(tested.contains(first) ? List.of() : List.of(first));
     var done = new ArrayList<Call>();
-    int left = cutShort ? MOST_FOR_SAMPLE : MOST_FOR_PROOF;
+    int left = cutShort ? MAX_WORK_FOR_SAMPLE : MAX_WORK_FOR_PROOF;
     while (!waiting.isEmpty() && left > 0) {
       var call = waiting.remove();
       var own = results.computeIfAbsent(call, this::outcomes);
       for (var generator : generators) {
-        var other = rename(call, generator);
+        var other = renameCall(call, generator);
         if (!results.containsKey(other)) {
           waiting.add(other);
         }
@@ -98,13 +103,20 @@ final class HandlerSymmetry<M> {
     tested.addAll(done);
   }
 
-  private Call rename(Call call, Generator by) {
-    boolean isActor = call.node < actors.addresses.size();
-    int node = isActor ? by.renaming.apply(actors.addresses.get(call.node)).node() : call.node;
-    return new Call(node, rename(call.value, by), rename(call.input, by));
+  private Call renameCall(Call call, Generator by) {
+    int node =
+        isActor(call.node)
+            ? by.renaming.apply(actors.roster().addressOf(call.node)).node()
+            : call.node;
+    return new Call(node, renameValue(call.value, by), renameValue(call.input, by));
   }
 
-  private int rename(int id, Generator by) {
+  /// Whether a node is that of an actor, rather than of a history variable.
+  private boolean isActor(int node) {
+    return node < actors.roster().size();
+  }
+
+  private int renameValue(int id, Generator by) {
     return by.ids.get(
         id, () -> values.number(AddressRenaming.rename(values.value(id), by.renaming)));
   }
@@ -115,7 +127,7 @@ final class HandlerSymmetry<M> {
     }
     reordered = true;
     if (!withoutOrder(expected).equals(withoutOrder(actual))) {
-      throw SymmetryReduction.broken(system, "their steps differ", text(call), text(other));
+      throw SymmetryReduction.brokenSymmetry(system, "their steps differ", text(call), text(other));
     }
   }
 
@@ -123,17 +135,10 @@ final class HandlerSymmetry<M> {
     return outcomes.stream().map(Outcome::withoutOrder).collect(toUnmodifiableSet());
   }
 
-  @SuppressWarnings("unchecked") // an actor's input is a message
   private Set<Outcome> outcomes(Call call) {
     var value = (ActorState) values.value(call.value);
     var input = ((Optional<?>) values.value(call.input)).orElse(null);
-    var result =
-        CurrentViolations.outcome(() ->
-            input == null
-                ? system.moves(call.node, value)
-                : call.node < actors.addresses.size()
-                    ? system.receive(call.node, value, (Envelope<M>) input, 1)
-                    : system.told(call.node, value, input));
+    var result = CurrentViolations.outcome(() -> callSystem(call.node, value, input));
     if (!(result instanceof List<?> moves)) {
       return Set.of(new Outcome(result, Move.FREE, Map.of(), List.of()));
     }
@@ -142,17 +147,30 @@ final class HandlerSymmetry<M> {
     return outcomes;
   }
 
+  /// Returns the moves of an actor, or the next value of a history variable.
+  @SuppressWarnings("unchecked") // an actor's input is a message
+  private Object callSystem(int node, ActorState value, @Nullable Object input) {
+    if (input == null) {
+      return system.moves(node, value);
+    }
+    return isActor(node)
+        ? system.receive(node, value, (Envelope<M>) input, /* place= */ 1)
+        : system.told(node, value, input);
+  }
+
   private Outcome outcome(Move<?, ?, ?> move) {
     var outcome = new Outcome(move.next(), move.cost(), new HashMap<>(), new ArrayList<>());
     for (var effect : move.effects()) {
       Object content =
           switch (effect) {
             case Effect.Send<?> it -> it.message();
-            case Effect.Tell<?>(int node, HandlerContext.Failure it) -> it.thrown().getClass();
+            case Effect.Tell<?>(int node, DeferredFailure it) -> it.thrown().getClass();
             default -> effect;
           };
       var group =
-          content instanceof Envelope<?> it && actors.network == Link.Kind.FIFO ? it.to() : content;
+          content instanceof Envelope<?> it && actors.network() == Link.Kind.FIFO
+              ? it.to()
+              : content;
       outcome.effects.computeIfAbsent(group, unused -> new ArrayList<>()).add(content);
       if (content instanceof Effect.Tell) {
         outcome.notes.add(content);

@@ -19,6 +19,9 @@ public record Happening(
     List<String> sent,
     Fate fate) {
 
+  /// The value of [Received#sentIn] for a message that is part of the initial state.
+  static final int AT_START = 0;
+
   /// The outcome for a message that a step takes from its channel.
   public enum Fate {
     DELIVERED,

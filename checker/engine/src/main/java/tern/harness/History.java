@@ -1,23 +1,18 @@
 package tern.harness;
 
-import static java.util.stream.Collectors.joining;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Text;
 import tern.checker.engine.guard.HangException;
 import tern.checker.engine.guard.Watchdog;
 import tern.checker.engine.reflect.MutationFingerprint;
+import tern.harness.HistoryResult.Verdict;
 
 /// A record of the operations that clients invoke on a concurrent object, and of their results, in
 /// real-time order. Thread-safe.
@@ -37,9 +32,10 @@ import tern.checker.engine.reflect.MutationFingerprint;
 /// @param <O> an operation with its arguments
 /// @param <R> the result of an operation
 public final class History<O, R extends @Nullable Object> {
-  /// The number of operations that a failure shows before the one that it ends with.
-  private static final int SHOWN = 15;
+  /// The time of completion of an operation that has not completed.
+  static final int NEVER = Integer.MAX_VALUE;
 
+  /// The warning about a history that cannot fail its check.
   static final String NO_RESULT =
       "no operation completes, so the history is linearizable for any model";
 
@@ -59,10 +55,12 @@ public final class History<O, R extends @Nullable Object> {
   private int time;
   private boolean hasResult;
 
-  /// The model of the last check, or null if an operation has ended since.
-  private @Nullable Sequential<?, O, R> checked;
+  /// The last search, or null if an operation has ended since.
+  private @Nullable Search<O, R> lastSearch;
 
-  private Optional<Linearizer.Failure<O, R>> failure = Optional.empty();
+  /// A search for a linearization, with its failure if it has found none.
+  private record Search<O, R extends @Nullable Object>(
+      Sequential<?, O, R> model, Optional<Linearizer.Failure<O, R>> failure) {}
 
   /// One operation of a history. Times count the invocations and completions before them.
   ///
@@ -72,7 +70,7 @@ public final class History<O, R extends @Nullable Object> {
       Object client, O operation, int invoked, int completed, @Nullable R result) {
     /// Whether the operation has a result.
     public boolean isComplete() {
-      return completed != Integer.MAX_VALUE;
+      return completed != NEVER;
     }
   }
 
@@ -89,7 +87,7 @@ public final class History<O, R extends @Nullable Object> {
           "%s invokes %s while its last operation is pending: complete or abandon that first"
               .formatted(ValueFormat.text(client), ValueFormat.text(operation)));
     }
-    calls.add(new Call<>(client, operation, time++, Integer.MAX_VALUE, null));
+    calls.add(new Call<>(client, operation, time++, NEVER, null));
     recorded.add(new Recorded(operation, MutationFingerprint.of(operation)));
   }
 
@@ -119,7 +117,7 @@ public final class History<O, R extends @Nullable Object> {
     var call = calls.get(index);
     calls.set(index, new Call<>(client, call.operation(), call.invoked(), time++, result));
     recorded.add(new Recorded(result, MutationFingerprint.of(result)));
-    checked = null;
+    lastSearch = null;
     return call.invoked();
   }
 
@@ -131,7 +129,11 @@ public final class History<O, R extends @Nullable Object> {
 
   /// Returns the operations in the order of their invocations, without those that have failed.
   public synchronized List<Call<O, R>> calls() {
-    return calls.stream().filter(it -> !failed.get(it.invoked())).toList();
+    return calls.stream().filter(it -> !hasFailed(it)).toList();
+  }
+
+  private boolean hasFailed(Call<O, R> call) {
+    return failed.get(call.invoked());
   }
 
   /// Whether this history is linearizable. The time taken is linear in the length of the history,
@@ -159,9 +161,12 @@ public final class History<O, R extends @Nullable Object> {
         };
     var copy = calls();
     try {
-      remember(model, new Watchdog(limit).call(() -> Linearizer.check(copy, model, requireTime)));
+      var failure = new Watchdog(limit).call(() -> Linearizer.check(copy, model, requireTime));
+      requireUnchangedValues();
+      lastSearch = new Search<>(model, failure);
     } catch (OutOfTime | HangException e) {
-      return new HistoryResult(false, false, warnings(), "Undecided: " + e.getMessage() + ".\n");
+      return new HistoryResult(
+          Verdict.UNDECIDED, warnings(), "Undecided: " + e.getMessage() + ".\n");
     }
     return result(model);
   }
@@ -175,13 +180,13 @@ public final class History<O, R extends @Nullable Object> {
   }
 
   private synchronized HistoryResult result(Sequential<?, O, R> model) {
-    boolean holds = isLinearizable(model);
-    var text = holds ? "The history is linearizable.\n" : describe(model);
-    return new HistoryResult(holds, true, warnings(), text);
+    return isLinearizable(model)
+        ? new HistoryResult(Verdict.LINEARIZABLE, warnings(), "The history is linearizable.\n")
+        : new HistoryResult(Verdict.NOT_LINEARIZABLE, warnings(), describe(model));
   }
 
   private synchronized List<String> warnings() {
-    return hasResult || SimulationDoubts.isSimulating() ? List.of() : List.of(NO_RESULT);
+    return hasResult || SimulationWarnings.isSimulating() ? List.of() : List.of(NO_RESULT);
   }
 
   /// Checks that this history is linearizable. Intended for tests. Prints a warning on standard
@@ -193,15 +198,17 @@ public final class History<O, R extends @Nullable Object> {
   }
 
   private synchronized Optional<Linearizer.Failure<O, R>> failure(Sequential<?, O, R> model) {
-    SimulationDoubts.noteHistory(hasResult);
-    if (!model.equals(checked)) {
-      remember(model, Linearizer.check(calls(), model, () -> {}));
+    SimulationWarnings.noteHistory(hasResult);
+    if (lastSearch == null || !model.equals(lastSearch.model())) {
+      var failure = Linearizer.check(calls(), model, () -> {});
+      requireUnchangedValues();
+      lastSearch = new Search<>(model, failure);
     }
-    return failure;
+    return lastSearch.failure();
   }
 
-  /// Stores the outcome of a search, unless that has read other values than were recorded.
-  private void remember(Sequential<?, O, R> model, Optional<Linearizer.Failure<O, R>> found) {
+  /// Throws if a search may have read other operations or results than were recorded.
+  private void requireUnchangedValues() {
     for (var it : recorded) {
       if (MutationFingerprint.differs(it.fingerprint, it.value)) {
         throw new InvalidProtocolException(
@@ -210,88 +217,24 @@ public final class History<O, R extends @Nullable Object> {
             "record a copy, or mark a field that the model ignores as transient");
       }
     }
-    failure = found;
-    checked = model;
   }
 
   /// Draws the operations on a time line. If the history is not linearizable, the drawing has only
   /// one [key][Sequential#key], and ends with its first result that no order of operations
   /// explains.
   public synchronized String describe(Sequential<?, O, R> model) {
-    var found = failure(model);
-    if (found.isEmpty()) {
-      return this + HistoryResult.lines(warnings());
-    }
-    var wrong = found.get().call();
-    var key = model.key(wrong.operation());
-    var ofKey =
-        calls.stream().filter(it -> Objects.equals(key, model.key(it.operation()))).toList();
-    int index = ofKey.indexOf(wrong);
-    var shown =
-        IntStream.range(0, ofKey.size())
-            .filter(i -> ofKey.get(i).invoked() < wrong.completed())
-            .filter(i -> i >= index - SHOWN || ofKey.get(i).completed() > wrong.invoked())
-            .filter(i -> i <= index + SHOWN)
-            .mapToObj(ofKey::get)
-            .toList();
-    int omitted = calls.size() - shown.size();
-    var allowed = found.get().results();
-    boolean alike =
-        allowed.stream().map(ValueFormat::text).anyMatch(ValueFormat.text(wrong.result())::equals);
-    Function<@Nullable Object, String> text =
-        it ->
-            ValueFormat.text(it)
-                + (alike && it != null ? " (" + it.getClass().getTypeName() + ")" : "");
-    var results = allowed.stream().map(text).distinct().sorted().collect(joining(" or "));
-    return "The history is not linearizable%s:\n"
-            .formatted(omitted == 0 ? "" : Text.format(" (%,d operations are not shown)", omitted))
-        + draw(shown, wrong.completed())
-        + Plain.of(
-            "%s of %s returns %s, but the results before it allow only %s."
-                .formatted(
-                    ValueFormat.text(wrong.operation()),
-                    ValueFormat.text(wrong.client()),
-                    text.apply(wrong.result()),
-                    results))
-        + (alike ? " Results that print alike differ by equals().\n" : "\n");
+    return failure(model)
+        .map(it -> diagram().drawFailure(it, model))
+        .orElseGet(() -> this + Warnings.lines(warnings()));
   }
 
   /// Draws the operations on a time line, one in each row.
   @Override
   public synchronized String toString() {
-    return draw(calls, -1);
+    return diagram().drawAll();
   }
 
-  /// Draws operations, and marks the one that completes at the time `marked`. A run of invocations
-  /// shares a column, as does a run of completions.
-  private String draw(List<Call<O, R>> shown, int marked) {
-    var invocations = new HashMap<Integer, Boolean>();
-    shown.forEach(it -> invocations.putAll(Map.of(it.invoked(), true, it.completed(), false)));
-    var columns = new HashMap<Integer, Integer>();
-    int width = 0;
-    for (int at : invocations.keySet().stream().sorted().toList()) {
-      boolean turns = Objects.equals(invocations.get(at), width % 4 == 2);
-      width += turns || at == Integer.MAX_VALUE ? 2 : 0;
-      columns.put(at, width);
-    }
-    int margin = shown.stream().mapToInt(it -> client(it).length()).max().orElse(0) + 2;
-    var text = new StringBuilder();
-    for (var call : shown) {
-      int from = columns.getOrDefault(call.invoked(), 0);
-      int to = columns.getOrDefault(call.completed(), 0);
-      var end =
-          failed.get(call.invoked()) ? " fails" : " returns " + ValueFormat.text(call.result());
-      var result = call.isComplete() ? end : " is pending";
-      text.append("  " + client(call) + " ".repeat(margin - client(call).length() + from))
-          .append("├" + "─".repeat(to - from - 1) + (call.isComplete() ? "┤" : "─"))
-          .append(
-              " ".repeat(width - to + 2) + Plain.of(ValueFormat.text(call.operation()) + result))
-          .append(call.completed() == marked ? "  ✗\n" : "\n");
-    }
-    return text.toString();
-  }
-
-  private static String client(Call<?, ?> call) {
-    return Plain.of(ValueFormat.text(call.client()));
+  private HistoryDiagram<O, R> diagram() {
+    return new HistoryDiagram<>(calls, this::hasFailed);
   }
 }

@@ -4,26 +4,30 @@ import java.util.List;
 
 /// The result of [History#check]: linearizable, not linearizable, or undecided.
 public final class HistoryResult {
-  private final boolean holds;
-  private final boolean decided;
+  private final Verdict verdict;
   private final List<String> warnings;
   private final String text;
 
-  HistoryResult(boolean holds, boolean decided, List<String> warnings, String text) {
-    this.holds = holds;
-    this.decided = decided;
+  enum Verdict {
+    LINEARIZABLE,
+    NOT_LINEARIZABLE,
+    UNDECIDED
+  }
+
+  HistoryResult(Verdict verdict, List<String> warnings, String text) {
+    this.verdict = verdict;
     this.warnings = warnings;
     this.text = text;
   }
 
   /// Whether the history is known to be linearizable.
   public boolean holds() {
-    return holds;
+    return verdict == Verdict.LINEARIZABLE;
   }
 
   /// Whether the search has ended within its time limit.
   public boolean isDecided() {
-    return decided;
+    return verdict != Verdict.UNDECIDED;
   }
 
   /// Returns a sentence for each reason why the check could not have failed.
@@ -35,20 +39,16 @@ public final class HistoryResult {
   ///
   /// @throws AssertionError if the history is not linearizable, or the result is undecided
   public HistoryResult requireHolds() {
-    if (!holds) {
+    if (!holds()) {
       throw new AssertionError("\n" + this);
     }
-    System.err.print(lines(warnings));
+    System.err.print(Warnings.lines(warnings));
     return this;
-  }
-
-  static String lines(List<String> warnings) {
-    return String.join("", warnings.stream().map(it -> "Warning: " + it + ".\n").toList());
   }
 
   /// Returns the verdict and any warnings, with a drawing if the history is not linearizable.
   @Override
   public String toString() {
-    return text + lines(warnings);
+    return text + Warnings.lines(warnings);
   }
 }

@@ -14,7 +14,15 @@ public record HistoryValue(List<Round> rounds) {
   static final HistoryValue EMPTY = new HistoryValue(List.of());
 
   /// One round. An actor has several invocations in it only if it has abandoned all but the last.
-  public record Round(Map<Address, List<Object>> invoked, Map<Address, Object> completed) {}
+  public record Round(Map<Address, List<Object>> invoked, Map<Address, Object> completed) {
+    private Round with(Entry entry) {
+      if (!entry.invokes) {
+        return new Round(invoked, Copy.with(completed, entry.actor, entry.value));
+      }
+      var operations = Copy.with(invoked.getOrDefault(entry.actor, List.of()), entry.value);
+      return new Round(Copy.with(invoked, entry.actor, operations), completed);
+    }
+  }
 
   /// A note from an actor to the node that holds the history.
   sealed interface Note {}
@@ -28,7 +36,17 @@ public record HistoryValue(List<Round> rounds) {
   }
 
   /// An invocation or a completion.
+  ///
+  /// @param value the operation that is invoked, or the result with which it completes
   record Entry(Address actor, boolean invokes, Object value) implements Note {
+    static Entry invocation(Address actor, Object operation) {
+      return new Entry(actor, /* invokes= */ true, operation);
+    }
+
+    static Entry completion(Address actor, Object result) {
+      return new Entry(actor, /* invokes= */ false, result);
+    }
+
     @Override
     public String toString() {
       return (invokes ? "invokes " : "completes its operation with ") + ValueFormat.text(value);
@@ -55,31 +73,25 @@ public record HistoryValue(List<Round> rounds) {
   }
 
   private HistoryValue add(Entry entry) {
-    boolean opens = rounds.isEmpty() || (entry.invokes && !rounds.getLast().completed.isEmpty());
-    var earlier = opens ? rounds : rounds.subList(0, rounds.size() - 1);
-    var invoked = opens ? Map.<Address, List<Object>>of() : rounds.getLast().invoked;
-    var completed = opens ? Map.<Address, Object>of() : rounds.getLast().completed;
-    if (entry.invokes) {
-      var operations = Copy.with(invoked.getOrDefault(entry.actor, List.of()), entry.value);
-      invoked = Copy.with(invoked, entry.actor, operations);
-    } else {
-      completed = Copy.with(completed, entry.actor, entry.value);
+    if (rounds.isEmpty() || (entry.invokes && !rounds.getLast().completed.isEmpty())) {
+      return new HistoryValue(Copy.with(rounds, new Round(Map.of(), Map.of()).with(entry)));
     }
-    return new HistoryValue(Copy.with(earlier, new Round(invoked, completed)));
+    var earlier = rounds.subList(0, rounds.size() - 1);
+    return new HistoryValue(Copy.with(earlier, rounds.getLast().with(entry)));
   }
 
   private List<Entry> entries() {
     var entries = new ArrayList<Entry>();
     for (var round : rounds) {
       new TreeMap<>(round.invoked)
-          .forEach((actor, all) -> all.forEach(it -> entries.add(new Entry(actor, true, it))));
+          .forEach((actor, all) -> all.forEach(it -> entries.add(Entry.invocation(actor, it))));
       new TreeMap<>(round.completed)
-          .forEach((actor, it) -> entries.add(new Entry(actor, false, it)));
+          .forEach((actor, it) -> entries.add(Entry.completion(actor, it)));
     }
     return entries;
   }
 
-  History<Object, Object> history() {
+  History<Object, Object> toHistory() {
     var history = new History<Object, Object>();
     for (var it : entries()) {
       if (it.invokes) {

@@ -108,8 +108,12 @@ public final class HistoryVariable<H> {
   ActorState after(ActorState node, Object note) {
     var value = (H) node.state();
     for (var rule : rules) {
-      value = rule.selects.test(note) ? rule.update.apply(value, note) : value;
-      Actors.require(value != null, "the history variable " + name + " becomes null", "");
+      if (rule.selects.test(note)) {
+        value = rule.update.apply(value, note);
+      }
+      if (value == null) {
+        throw Mistakes.withoutRemedy("the history variable " + name + " becomes null");
+      }
     }
     return ActorState.of(value);
   }

@@ -35,10 +35,10 @@ import tern.harness.Sequential.Next;
 /// Operations are identified by their index. A set of them is the bits of a `BigInteger`.
 final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object> {
   /// The number of positions that the search of one key visits before the next key has its turn.
-  private static final int TURN = 64;
+  private static final int VISITS_PER_TURN = 64;
 
   /// The number of the model's answers that are asked for again, as a test of its purity.
-  private static final int REPEATED = 100;
+  private static final int MAX_REPEATED_ANSWERS = 100;
 
   private final List<Call<O, R>> calls;
   private final Sequential<S, O, R> model;
@@ -61,14 +61,17 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
   private final Map<Object, List<Attempt<S>>> seen = new HashMap<>();
   private final ArrayDeque<Attempt<S>> stack = new ArrayDeque<>();
 
-  /// Whether to keep [twins][Details] apart. A linearization that is found without this is valid,
-  /// so only a search that has merged twins and failed is repeated with it.
+  /// Whether to keep states apart that are equal but [distinguishable][Details]. A linearization
+  /// that is found without this is valid, so only a search that has merged such states and failed
+  /// is repeated with it.
   private boolean exact;
 
-  private boolean mergedTwins;
+  private boolean hasMergedDistinguishable;
 
-  /// The most completions that have been explained, and the results that the next one can have.
+  /// The greatest number of completions that have been explained.
   private int furthest;
+
+  /// The results that the first unexplained completion can have.
 
   private final Set<@Nullable Object> results = new HashSet<>();
 
@@ -86,7 +89,7 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
   /// @param early the operations that have taken effect, and complete later
   private record Position<S extends @Nullable Object>(int passed, BigInteger early, S state) {}
 
-  /// A position, with the choices that the way to it has left.
+  /// A position, with the choices that are still open after the steps that led to it.
   ///
   /// @param used the incomplete operations that have taken effect
   /// @param optional the operations that complete later, and could have taken effect already
@@ -112,6 +115,12 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
             .sorted(Comparator.comparingInt(it -> calls.get(it).completed()))
             .toList();
     this.bits = new int[calls.size()];
+    assignBits();
+    begin();
+  }
+
+  /// Fills [#bits] and [#open], by passing the invocations and completions in real-time order.
+  private void assignBits() {
     IntStream.range(0, incomplete.size()).forEach(it -> bits[incomplete.get(it)] = it);
     var running = new ArrayList<Integer>();
     var taken = new BitSet();
@@ -128,7 +137,6 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
       taken.clear(bits[call]);
       open.add(running.stream().mapToInt(it -> it).toArray());
     }
-    begin();
   }
 
   /// Searches for a linearization of `calls`, which are in the order of their invocations. The keys
@@ -185,7 +193,7 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
     if (MutationFingerprint.differs(before, state)) {
       throw impure("changes its state in place", call, "return a changed copy");
     }
-    if (answers.size() < REPEATED && isResultOf(call, next)) {
+    if (answers.size() < MAX_REPEATED_ANSWERS && isResultOf(call, next)) {
       answers.add(new Answer<>(state, call));
     }
     return next;
@@ -212,7 +220,7 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
 
   /// Continues the search for a while, and returns whether it has more to do.
   private boolean takeTurn() {
-    for (int visits = 0; visits < TURN && !stack.isEmpty(); visits++) {
+    for (int visits = 0; visits < VISITS_PER_TURN && !stack.isEmpty(); visits++) {
       var attempt = stack.pop();
       if (attempt.at.passed > furthest) {
         furthest = attempt.at.passed;
@@ -223,45 +231,66 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
       }
       visit(attempt.at, attempt.used, attempt.optional);
     }
-    if (stack.isEmpty() && mergedTwins && !exact) {
+    if (stack.isEmpty() && hasMergedDistinguishable && !exact) {
       exact = true;
       begin();
     }
     return !stack.isEmpty();
   }
 
-  /// Schedules the positions that follow one, the most promising last.
-  private void visit(Position<S> at, BigInteger used, BigInteger optionalBefore) {
+  /// Schedules the positions that follow one, the most promising last. The operation that completes
+  /// next is *due*.
+  private void visit(Position<S> at, BigInteger used, BigInteger optional) {
     int due = completions.get(at.passed);
     if (at.early.testBit(bits[due])) {
-      var early = at.early.clearBit(bits[due]);
-      push(new Position<>(at.passed + 1, early, at.state), used, optionalBefore);
+      push(new Position<>(at.passed + 1, at.early.clearBit(bits[due]), at.state), used, optional);
       return;
     }
-    var optional = optionalBefore;
+    var concurrent = tryOpen(at);
+    var from = new Attempt<>(at, used, optional.or(concurrent.withoutChange()));
+    tryIncompleteBefore(due, from);
+    for (var change : concurrent.changes().entrySet()) {
+      int bit = change.getKey();
+      var to = new Position<>(at.passed, at.early.setBit(bit), change.getValue());
+      push(to, used, from.optional.clearBit(bit));
+    }
+    passCompletion(due, from);
+  }
+
+  /// The open operations that would give their recorded results if they took effect now.
+  ///
+  /// @param withoutChange those that leave the state as it is
+  /// @param changes the next state after each of the others, by its bit
+  private record Candidates<S extends @Nullable Object>(
+      BigInteger withoutChange, Map<Integer, S> changes) {}
+
+  /// Applies each operation that is in progress at a position, and has yet to take effect.
+  private Candidates<S> tryOpen(Position<S> at) {
+    var withoutChange = ZERO;
     var changes = new LinkedHashMap<Integer, S>();
     for (int call : open.get(at.passed)) {
       if (!at.early.testBit(bits[call])) {
         var next = apply(at.state, call);
         if (isResultOf(call, next) && isSame(at.state, next.state())) {
-          optional = optional.setBit(bits[call]);
+          withoutChange = withoutChange.setBit(bits[call]);
         } else if (isResultOf(call, next)) {
           changes.put(bits[call], next.state());
         }
       }
     }
-    tryIncompleteBefore(due, new Attempt<>(at, used, optional));
-    for (var it : changes.entrySet()) {
-      var early = at.early.setBit(it.getKey());
-      push(new Position<>(at.passed, early, it.getValue()), used, optional.clearBit(it.getKey()));
-    }
-    var others = optional.clearBit(bits[due]);
-    if (optional.testBit(bits[due])) {
-      push(new Position<>(at.passed + 1, at.early, at.state), used, others);
+    return new Candidates<>(withoutChange, changes);
+  }
+
+  /// Schedules the positions after `due`, which takes effect now, or has done so without a change.
+  private void passCompletion(int due, Attempt<S> from) {
+    var at = from.at;
+    var others = from.optional.clearBit(bits[due]);
+    if (from.optional.testBit(bits[due])) {
+      push(new Position<>(at.passed + 1, at.early, at.state), from.used, others);
     }
     var next = apply(at.state, due);
     if (isResultOf(due, next)) {
-      push(new Position<>(at.passed + 1, at.early, next.state()), used, others);
+      push(new Position<>(at.passed + 1, at.early, next.state()), from.used, others);
     } else if (at.passed == furthest) {
       results.add(next.result());
     }
@@ -295,7 +324,7 @@ final class Linearizer<S extends @Nullable Object, O, R extends @Nullable Object
     var earlier = seen.computeIfAbsent(exact ? Details.key(at) : at, key -> new ArrayList<>(1));
     for (var it : earlier) {
       if (it.hasEveryChoiceOf(attempt)) {
-        mergedTwins = mergedTwins || !isSame(at.state, it.at.state);
+        hasMergedDistinguishable = hasMergedDistinguishable || !isSame(at.state, it.at.state);
         return;
       }
     }

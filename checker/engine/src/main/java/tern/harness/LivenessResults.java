@@ -32,20 +32,23 @@ import tern.harness.Property.Kind;
 final class LivenessResults<S, E> {
   private final FairSteps<E> fair;
   private final StateGraph<S, E> graph;
-  private final List<Property<S>> wanted;
+  private final List<Property<S>> properties;
   private final Set<Property<S>> throwing = new LinkedHashSet<>();
   private final List<String> warnings = new ArrayList<>();
-  private List<TerminationResult<S, E>> ends = List.of();
+  private List<TerminationResult<S, E>> results = List.of();
   private @Nullable RuntimeException interruption;
 
-  /// Checks those of `properties` that are about liveness.
+  /// Checks those of `all` that are about liveness.
   LivenessResults(
-      List<Property<S>> properties, FairSteps<E> fair, StateGraph<S, E> graph, Watchdog watchdog) {
+      List<Property<S>> all, FairSteps<E> fair, StateGraph<S, E> graph, Watchdog watchdog) {
     this.fair = fair;
     this.graph = graph;
-    this.wanted = properties.stream().filter(it -> it.kind().isLiveness()).toList();
+    this.properties = PropertyLists.liveness(all);
+    if (properties.isEmpty() || !graph.complete()) {
+      return;
+    }
     try {
-      ends = wanted.isEmpty() || !graph.complete() ? ends : watchdog.call(this::check);
+      results = watchdog.call(this::check);
     } catch (HangException | UnboundedException e) {
       interruption = e;
     }
@@ -53,47 +56,58 @@ final class LivenessResults<S, E> {
 
   private List<TerminationResult<S, E>> check() {
     Watchdog.at(null);
-    var results = search(wanted);
+    var found = search(properties);
     warnings.addAll(fair.warnings());
-    var passed = new ArrayList<Property<S>>();
-    for (int i = 0; i < wanted.size(); i++) {
-      var it = wanted.get(i);
-      var lasso = results.get(i).lasso();
+    var passedWithinBound = new ArrayList<Property<S>>();
+    for (int i = 0; i < properties.size(); i++) {
+      var it = properties.get(i);
+      var lasso = found.get(i).lasso();
       if (lasso.isPresent()) {
         fair.unfairStep(it.name(), goal(it), lasso.get(), graph).ifPresent(warnings::add);
       } else if (it.kind() == Kind.LEADS_TO && isNeverTrue(premise(it)) && !throwing.contains(it)) {
         warnings.add("the premise of " + it.name() + " is true in none of the states found");
       } else if (graph.outside() > 0 && !throwing.contains(it)) {
-        passed.add(new Property<>(it.name(), it.kind(), state -> false, it.premise()));
+        passedWithinBound.add(it);
       }
     }
-    // A property that still holds with an impossible goal has no behaviour to judge.
-    for (var it : passed.isEmpty() ? List.<TerminationResult<S, E>>of() : search(passed)) {
+    if (!passedWithinBound.isEmpty()) {
+      warnOfVacuous(passedWithinBound);
+    }
+    return found;
+  }
+
+  /// Warns of each property that still holds with an impossible goal, and so applies to no
+  /// behaviour.
+  private void warnOfVacuous(List<Property<S>> passed) {
+    var impossible =
+        passed.stream()
+            .map(it -> new Property<S>(it.name(), it.kind(), state -> false, it.premise()))
+            .toList();
+    for (var it : search(impossible)) {
       if (it.answer() == LivenessAnswer.HOLDS) {
         warnings.add(
             it.property()
                 + " cannot fail: every fair behaviour that it applies to leaves the bound");
       }
     }
-    return results;
   }
 
   private List<TerminationResult<S, E>> search(List<Property<S>> properties) {
     var names = properties.stream().map(Property::name).toList();
-    var lasting = new HashSet<String>();
+    var mustLast = new HashSet<String>();
     var responses = new ArrayList<Response<S>>();
     for (var it : properties) {
       if (it.kind() == Kind.EVENTUALLY_ALWAYS) {
-        lasting.add(it.name());
+        mustLast.add(it.name());
       } else if (it.kind() != Kind.EVENTUALLY) {
         responses.add(
-            new Response<>(task(it), premise(it), it.kind() == Kind.INEVITABLY, goal(it)));
+            new Response<>(obligation(it), premise(it), it.kind() == Kind.INEVITABLY, goal(it)));
       }
     }
-    var demands =
+    var problem =
         new LivenessProblem<S, E>(
-            names, state -> tasks(properties, state), responses, lasting, fair);
-    return Liveness.check(graph, demands, visited -> !Watchdog.isOverdue())
+            names, state -> obligations(properties, state), responses, mustLast, fair);
+    return Liveness.check(graph, problem, visited -> !Watchdog.isOverdue())
         .orElseThrow(UnboundedException::new)
         .ends();
   }
@@ -102,30 +116,31 @@ final class LivenessResults<S, E> {
     return IntStream.range(0, graph.size()).mapToObj(graph::state).noneMatch(test);
   }
 
-  private static Obligation task(Property<?> property) {
+  private static Obligation obligation(Property<?> property) {
     return new Obligation(property.name(), property.name());
   }
 
-  private List<Obligation> tasks(List<Property<S>> properties, S state) {
-    var tasks = new ArrayList<Obligation>();
+  /// Returns an obligation for each property whose goal is false in a state.
+  private List<Obligation> obligations(List<Property<S>> properties, S state) {
+    var obligations = new ArrayList<Obligation>();
     for (var property : properties) {
       if (!goal(property).test(state)) {
-        tasks.add(task(property));
+        obligations.add(obligation(property));
       }
     }
-    return tasks;
+    return obligations;
   }
 
   private Predicate<S> premise(Property<S> property) {
-    return state -> test(property, property.premise(), state, false);
+    return state -> test(property, property.premise(), state, /* ifThrown= */ false);
   }
 
   private Predicate<S> goal(Property<S> property) {
-    return state -> test(property, property.test(), state, true);
+    return state -> test(property, property.test(), state, /* ifThrown= */ true);
   }
 
-  /// Evaluates a part of a property. If that throws, records the property and returns `otherwise`.
-  private boolean test(Property<S> property, Predicate<S> part, S state, boolean otherwise) {
+  /// Evaluates a part of a property. If that throws, records the property and returns `ifThrown`.
+  private boolean test(Property<S> property, Predicate<S> part, S state, boolean ifThrown) {
     if (Watchdog.isOverdue()) {
       throw new UnboundedException();
     }
@@ -135,7 +150,7 @@ final class LivenessResults<S, E> {
     } catch (Throwable e) {
       CurrentViolations.requireViolation(e);
       throwing.add(property);
-      return otherwise;
+      return ifThrown;
     } finally {
       Watchdog.at(null);
     }
@@ -151,9 +166,9 @@ final class LivenessResults<S, E> {
     return Optional.ofNullable(interruption);
   }
 
-  /// Returns the fairness that was assumed, or an empty string if nothing was checked.
-  String fairness() {
-    return ends.isEmpty() ? "" : fair.toString();
+  /// Returns the fairness that was assumed, in words, if any property was checked.
+  Optional<String> fairness() {
+    return results.isEmpty() ? Optional.empty() : Optional.of(fair.toString());
   }
 
   /// Returns a sentence for each declaration, premise or property that has had no effect, and for
@@ -164,11 +179,11 @@ final class LivenessResults<S, E> {
 
   /// Whether a property is false in a state with a fatal failure, where every behaviour ends.
   boolean isFalseAtFailure(String property) {
-    return ends.stream().anyMatch(it -> it.property().equals(property) && it.failed() > 0);
+    return results.stream().anyMatch(it -> it.property().equals(property) && it.failed() > 0);
   }
 
   Optional<Lasso<S, E>> lasso(String property) {
-    return ends.stream()
+    return results.stream()
         .filter(it -> it.property().equals(property))
         .flatMap(it -> it.lasso().stream())
         .findFirst();
@@ -176,7 +191,7 @@ final class LivenessResults<S, E> {
 
   /// Returns, for each property that has thrown, its exception in the nearest state.
   List<Caught> caught() {
-    return wanted.stream().filter(throwing::contains).map(this::nearest).toList();
+    return properties.stream().filter(throwing::contains).map(this::nearest).toList();
   }
 
   private Caught nearest(Property<S> property) {

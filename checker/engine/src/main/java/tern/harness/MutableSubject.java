@@ -12,8 +12,11 @@ import tern.harness.Property.Kind;
 /// A [Subject] whose states cannot be copied, so that each walk has an instance of its own. It has
 /// no steps until it is reset.
 abstract class MutableSubject<S> implements Subject {
+  /// The property name under which an exception of the system itself is reported.
+  private static final String NO_PROPERTY = "";
+
   final List<Property<S>> invariants;
-  final SimulationDoubts doubts;
+  final SimulationWarnings warnings;
   final CurrentViolations violated = new CurrentViolations();
 
   /// The instance of the current walk, or null if the walk has ended or could not begin.
@@ -23,9 +26,9 @@ abstract class MutableSubject<S> implements Subject {
   private long outline;
   private boolean failed;
 
-  MutableSubject(List<Property<S>> invariants, SimulationDoubts doubts) {
+  MutableSubject(List<Property<S>> invariants, SimulationWarnings warnings) {
     this.invariants = invariants;
-    this.doubts = doubts;
+    this.warnings = warnings;
     for (var it : invariants) {
       if (it.kind() == Kind.EVERY_STEP) {
         throw new InvalidProtocolException(
@@ -36,7 +39,7 @@ abstract class MutableSubject<S> implements Subject {
   }
 
   /// Returns the enabled steps of an instance.
-  abstract List<Choice> list(S current);
+  abstract List<Choice> listSteps(S current);
 
   /// Returns the [#outline] of an instance.
   abstract long summarise(S current);
@@ -58,14 +61,14 @@ abstract class MutableSubject<S> implements Subject {
     violated.clear();
     failed = false;
     try {
-      doubts.during(change);
-      enabled = isOver() ? List.of() : list(instance());
+      warnings.during(change);
+      enabled = isOver() ? List.of() : listSteps(instance());
       if (enabled.isEmpty() && !isOver()) {
         test(Kind.NO_DEADLOCK);
       }
       outline = summarise(instance());
     } catch (Throwable e) {
-      violated.add("", e);
+      violated.add(NO_PROPERTY, e);
       failed = true;
       enabled = List.of();
       outline = 0;
@@ -111,12 +114,12 @@ abstract class MutableSubject<S> implements Subject {
       violated.add(CLOSE, e);
     }
     if (last != null) {
-      closed();
+      afterClose();
     }
   }
 
   /// Runs after a walk's instance has been closed.
-  void closed() {}
+  void afterClose() {}
 
   @Override
   public final int steps() {

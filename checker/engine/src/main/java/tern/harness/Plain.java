@@ -11,7 +11,7 @@ public final class Plain {
   private static final int ZERO_WIDTH_JOINER = 0x200D;
 
   /// The number of characters that a Java string literal is sure to hold.
-  private static final int LITERAL = 20_000;
+  private static final int MAX_LITERAL = 20_000;
 
   private Plain() {}
 
@@ -22,16 +22,16 @@ public final class Plain {
 
   /// Returns `text` with each invisible character escaped, apart from the characters in `except`.
   public static String of(String text, String except) {
-    if (text.codePoints().allMatch(Plain::isSeen)) {
+    if (text.codePoints().allMatch(Plain::isVisible)) {
       return text;
     }
     var plain = new StringBuilder();
     text.codePoints()
         .forEach(character -> {
-          if (isSeen(character) || except.indexOf(character) >= 0) {
+          if (isVisible(character) || except.indexOf(character) >= 0) {
             plain.appendCodePoint(character);
           } else {
-            plain.append(code(character));
+            plain.append(unicodeEscape(character));
           }
         });
     return plain.toString();
@@ -39,10 +39,10 @@ public final class Plain {
 
   /// Returns a Java expression for `text`, in visible characters.
   public static String literal(String text) {
-    if (text.length() > LITERAL) {
-      return literal(text.substring(0, LITERAL))
+    if (text.length() > MAX_LITERAL) {
+      return literal(text.substring(0, MAX_LITERAL))
           + ".concat("
-          + literal(text.substring(LITERAL))
+          + literal(text.substring(MAX_LITERAL))
           + ")";
     }
     return quoted(text);
@@ -61,11 +61,13 @@ public final class Plain {
       case '\n' -> "\\n"; // the compiler would read a Unicode escape as the end of the line
       case '\r' -> "\\r";
       default ->
-          isSeen(codePoint) ? text : text.chars().mapToObj("\\u%04x"::formatted).collect(joining());
+          isVisible(codePoint)
+              ? text
+              : text.chars().mapToObj("\\u%04x"::formatted).collect(joining());
     };
   }
 
-  private static boolean isSeen(int character) {
+  private static boolean isVisible(int character) {
     if (character == ZERO_WIDTH_JOINER) {
       return true; // many emoji contain it
     }
@@ -80,7 +82,7 @@ public final class Plain {
     };
   }
 
-  private static String code(int character) {
+  private static String unicodeEscape(int character) {
     return (Character.isBmpCodePoint(character) ? "\\u%04x" : "\\U%08x").formatted(character);
   }
 }

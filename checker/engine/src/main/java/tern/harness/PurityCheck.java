@@ -22,7 +22,7 @@ import tern.checker.engine.guard.Watchdog;
 /// compared by identity, and methods that return different results for the same arguments.
 final class PurityCheck {
   /// The length of the trial run. Impurity nearly always shows in the first step.
-  private static final int STEPS = 20;
+  private static final int TRIAL_STEPS = 20;
 
   /// The protocols whose trial run was abandoned, and so is not repeated.
   private static final Set<Object> HANGING =
@@ -35,39 +35,35 @@ final class PurityCheck {
     if (!Guard.runsUserCode(protocol)) {
       return List::of;
     }
-    var own = renew(protocol);
-    var doubts = new AtomicReference<Supplier<List<String>>>(List::of);
+    var unwrapped = Unreliable.unwrapped(protocol);
+    ActorNodes.forget(unwrapped);
+    if (HANGING.contains(protocol)) {
+      return List::of;
+    }
+    var warnings = new AtomicReference<Supplier<List<String>>>(List::of);
     Runnable trial =
         () -> {
-          var watch = new FieldWatch(own);
-          tryOut(protocol);
-          var start = unusedStart(own).toList();
-          doubts.set(() -> Stream.concat(watch.warnings(), start.stream()).toList());
+          var watch = new FieldWatch(unwrapped);
+          runTrial(protocol);
+          var ofStart = warnOfUnusedStart(unwrapped).toList();
+          warnings.set(() -> Stream.concat(watch.warnings(), ofStart.stream()).toList());
         };
     // The search meets a call that hangs again, and has a time limit with which to judge it.
-    if (!HANGING.contains(protocol) && !Watchdog.attempt(trial)) {
+    if (!Watchdog.attempt(trial)) {
       HANGING.add(protocol);
     }
-    return doubts.get();
+    return warnings.get();
   }
 
-  private static <S, N, M, E> void tryOut(NodeSystem<S, N, M, E> protocol) {
+  private static <S, N, M, E> void runTrial(NodeSystem<S, N, M, E> protocol) {
     var guarded = Guard.of(protocol);
-    require(
+    requireEqual(
         protocol, "different initial states", Channels.starts(guarded), Channels.starts(guarded));
-    Walk.all(guarded).forEach(walk -> require(protocol, walk));
+    Walk.all(guarded).forEach(walk -> requireRepeatableSteps(protocol, walk));
     requireStartWithinBound(guarded);
   }
 
-  /// Returns the protocol inside any [Unreliable], and makes an actor system define itself again.
-  static NodeSystem<?, ?, ?, ?> renew(NodeSystem<?, ?, ?, ?> protocol) {
-    if (protocol instanceof ActorSystem<?> actors) {
-      ActorNodes.forget(actors);
-    }
-    return protocol instanceof Unreliable<?, ?, ?, ?> it ? renew(it.wrapped()) : protocol;
-  }
-
-  private static Stream<String> unusedStart(NodeSystem<?, ?, ?, ?> protocol) {
+  private static Stream<String> warnOfUnusedStart(NodeSystem<?, ?, ?, ?> protocol) {
     try {
       if (protocol instanceof StateMachine<?, ?> it && !it.initialStates().contains(it.initial())) {
         return Stream.of("initial() is ignored, because its state is not among initialStates()");
@@ -93,11 +89,12 @@ final class PurityCheck {
         "a bound must be true in the states to explore");
   }
 
-  private static <S, N, M, E> void require(NodeSystem<S, N, M, E> protocol, Walk<S, N, M, E> walk) {
+  private static <S, N, M, E> void requireRepeatableSteps(
+      NodeSystem<S, N, M, E> protocol, Walk<S, N, M, E> walk) {
     var place = "from the initial state";
-    for (int i = 0; i < STEPS; i++) {
+    for (int i = 0; i < TRIAL_STEPS; i++) {
       var steps = steps(walk);
-      require(protocol, "different steps " + place, steps, steps(walk));
+      requireEqual(protocol, "different steps " + place, steps, steps(walk));
       if (steps.isEmpty()) {
         return;
       }
@@ -118,12 +115,15 @@ final class PurityCheck {
     }
   }
 
-  private static void require(NodeSystem<?, ?, ?, ?> protocol, String what, Object a, Object b) {
-    if (!a.equals(b) || a.hashCode() != b.hashCode()) {
-      throw new InvalidProtocolException(
+  /// Throws unless two calls of the protocol have had equal results.
+  ///
+  /// @param difference the results in words, in case they differ
+  private static void requireEqual(
+      NodeSystem<?, ?, ?, ?> protocol, String difference, Object first, Object second) {
+    if (!first.equals(second) || first.hashCode() != second.hashCode()) {
+      throw Mistakes.withoutRemedy(
           "%s returns %s on each call: use records or enums for states, messages and events, and keep its methods pure, without random numbers, clocks or static fields"
-              .formatted(Guard.name(protocol), what),
-          "");
+              .formatted(Guard.name(protocol), difference));
     }
   }
 }

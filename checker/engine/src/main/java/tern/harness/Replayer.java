@@ -2,12 +2,9 @@ package tern.harness;
 
 import static java.util.stream.Collectors.joining;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Channels;
@@ -59,32 +56,26 @@ final class Replayer<S, E> {
     this.runner = runner;
   }
 
-  static <S extends Simulation> Replayer<S, String> of(
-      Supplier<S> start, List<Property<S>> invariants, SimulationDoubts doubts) {
-    var simulated = new SimulationSubject<>(start, invariants, doubts);
-    return new Replayer<>(simulated, simulated::run);
-  }
-
   /// Returns a replayer that checks `invariants`, and saves traces with the truth of `shown`.
-  static <S, N, M, E> Replayer<S, E> of(
+  static <S, N, M, E> Replayer<S, E> ofProtocol(
       NodeSystem<S, N, M, E> system, List<Property<S>> invariants, List<Property<S>> shown) {
-    var questions = invariants.stream().map(Check::<S, N>question).toList();
+    var questions = PropertyLists.<S, N>questions(invariants);
     var texts = new StableText<>(system);
     if (StateMachines.applyTo(system, questions)
         && questions.stream().allMatch(Question::isOfStates)) {
       var walker = MachineWalker.of(system, questions, StableText.outline(), texts);
-      return of(system, shown, walker, walker::path);
+      return ofWalker(system, shown, walker, walker::path);
     }
     var walker = Walker.sorting(system, questions, StableText.outline(), texts);
-    return of(system, shown, walker, walker::path);
+    return ofWalker(system, shown, walker, walker::path);
   }
 
-  private static <S, E> Replayer<S, E> of(
+  private static <S, E> Replayer<S, E> ofWalker(
       NodeSystem<S, ?, ?, E> system,
       List<Property<S>> shown,
       Subject walker,
       Function<List<String>, Path<S, E>> pathOf) {
-    int choices = Channels.starts(system).size() > 1 ? 1 : 0;
+    int startChoices = Channels.starts(system).size() > 1 ? 1 : 0; // a first step chooses the start
     return new Replayer<>(
         walker,
         steps -> {
@@ -93,7 +84,7 @@ final class Replayer<S, E> {
               Stream.concat(Stream.of(path.initial()), path.steps().stream().map(Step::next));
           var violated = String.join("\n", walker.violated());
           return new Run<>(
-              Math.max(0, steps.size() - choices),
+              Math.max(0, steps.size() - startChoices),
               path.steps().stream().map(Step::event).toList(),
               states.toList(),
               () ->
@@ -105,7 +96,7 @@ final class Replayer<S, E> {
   }
 
   /// Like [#replay], but if the last state has no violation, reports those of the first that has.
-  Schedule<S, E> check(List<String> steps) {
+  Schedule<S, E> replayToFirstViolation(List<String> steps) {
     var whole = replay(steps);
     if (!whole.holds() || steps.isEmpty()) {
       return whole;
@@ -125,10 +116,11 @@ final class Replayer<S, E> {
   ///
   /// @throws IllegalArgumentException if a step is not enabled
   Schedule<S, E> replay(List<String> steps) {
-    return replay(steps, List.of());
+    return replaySeen(steps, List.of());
   }
 
-  private Schedule<S, E> replay(List<String> steps, List<RawViolation> seen) {
+  /// Like [#replay], for steps that have been seen to end in the given violations.
+  private Schedule<S, E> replaySeen(List<String> steps, List<RawViolation> seen) {
     Run<S, E> run;
     try {
       run = runner.apply(steps);
@@ -141,14 +133,14 @@ final class Replayer<S, E> {
       if (e != null) {
         // Compiled code may throw without message and stack trace, which the first exception had.
         var first = seen.stream().filter(it -> it.name().equals(name)).map(RawViolation::exception);
-        lines.append(line(e.getStackTrace().length > 0 ? e : first.findFirst().orElse(e)));
+        lines.append(exceptionLine(e.getStackTrace().length > 0 ? e : first.findFirst().orElse(e)));
       }
     }
     return new Schedule<>(steps, run, subject.violated(), lines.toString());
   }
 
   /// Formats an exception with the stack frames that it comes from. Empty for null.
-  private static String line(@Nullable Throwable e) {
+  private static String exceptionLine(@Nullable Throwable e) {
     if (e == null) {
       return "";
     }
@@ -160,14 +152,11 @@ final class Replayer<S, E> {
   /// do not confirm that, the schedule has the violations as they were seen, and says so.
   Schedule<S, E> confirm(List<String> steps, List<RawViolation> seen) {
     var names = seen.stream().map(RawViolation::name).toList();
-    boolean repeats = true;
-    for (int i = 0; i < (seen.isEmpty() ? 0 : REPEATS) && repeats && !Watchdog.isOverdue(); i++) {
-      repeats = takes(steps) && subject.violated().containsAll(names);
-    }
+    boolean repeats = seen.isEmpty() || recursEachTime(steps, names);
     Watchdog.at(null); // the last replay reports no progress
     try {
       if (repeats) {
-        var schedule = replay(steps, seen);
+        var schedule = replaySeen(steps, seen);
         if (schedule.violations.containsAll(names)) {
           return schedule;
         }
@@ -176,8 +165,18 @@ final class Replayer<S, E> {
       CurrentViolations.requireViolation(e); // otherwise a step was not enabled this time
     }
     var verb = seen.isEmpty() ? "apply" : "fail";
-    return asSeen(
-        steps, seen, "The same steps did not %s again: %s".formatted(verb, notDeterministic()));
+    var diagnosis = DeterminismCheck.diagnosis(subject);
+    return asSeen(steps, seen, "The same steps did not %s again: %s.".formatted(verb, diagnosis));
+  }
+
+  /// Whether repeated walks all end in the named violations, as far as time allows.
+  private boolean recursEachTime(List<String> steps, List<String> names) {
+    for (int i = 0; i < REPEATS && !Watchdog.isOverdue(); i++) {
+      if (!takesAll(steps) || !subject.violated().containsAll(names)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /// Returns a schedule with the violations that were seen, without running the protocol.
@@ -188,48 +187,14 @@ final class Replayer<S, E> {
         steps,
         new Run<>(steps.size(), List.of(), List.of(), () -> Schedule.numbered(steps), unused -> ""),
         seen.stream().map(RawViolation::name).toList(),
-        seen.stream().map(it -> line(it.exception())).collect(joining()) + why + "\n");
+        seen.stream().map(it -> exceptionLine(it.exception())).collect(joining()) + why + "\n");
   }
 
   /// Takes steps as one whole walk, and returns whether all were enabled.
-  private boolean takes(List<String> steps) {
+  private boolean takesAll(List<String> steps) {
     var taken = Shrinker.follow(subject, steps, () -> false);
     subject.end();
     return taken.size() == steps.size();
-  }
-
-  /// Replays steps twice, and returns a note if the replays differ in what the fuzzer can observe.
-  Optional<String> difference(List<String> steps) {
-    var one = observations(steps);
-    var other = observations(steps);
-    return IntStream.range(0, Math.min(one.size(), other.size()))
-        .filter(i -> !one.get(i).equals(other.get(i)))
-        .mapToObj(i ->
-            "two replays of the same steps differed %s: %s"
-                .formatted(i == 0 ? "at the start" : "after step " + i, notDeterministic()))
-        .findFirst();
-  }
-
-  private List<Object> observations(List<String> steps) {
-    var seen = new ArrayList<Object>();
-    Watchdog.at(List.of());
-    subject.reset();
-    for (int i = 0; i <= steps.size() && !Watchdog.isOverdue(); i++) {
-      Watchdog.at(steps.subList(0, Math.min(i + 1, steps.size())));
-      var enabled = IntStream.range(0, subject.steps()).mapToObj(it -> subject.choice(it).name());
-      seen.add(List.of(enabled.toList(), subject.outline(), subject.violated()));
-      int step = i < steps.size() ? subject.find(steps.get(i)) : -1;
-      if (step >= 0) {
-        subject.take(step);
-      }
-    }
-    subject.end();
-    return seen;
-  }
-
-  private String notDeterministic() {
-    return "the %s is not deterministic."
-        .formatted(subject.save() == null ? "simulation" : "protocol");
   }
 
   /// Runs a walk that returns its steps, ends it, and returns its schedule.
@@ -239,7 +204,7 @@ final class Replayer<S, E> {
       subject.end();
       var seen =
           subject.violated().stream()
-              .map(it -> new RawViolation(it, steps, 0, subject.exception(it)));
+              .map(it -> new RawViolation(it, steps, /* events= */ 0, subject.exception(it)));
       return confirm(steps, seen.toList());
     } finally {
       subject.end();

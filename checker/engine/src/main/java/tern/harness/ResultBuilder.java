@@ -26,7 +26,7 @@ import tern.harness.page.PageTrace;
 /// violated or undecided, and draws the counterexamples.
 final class ResultBuilder<S, E> {
   private final NodeSystem<S, ?, ?, E> system;
-  private final @Nullable SymmetryReduction<S, E> reduced;
+  private final @Nullable SymmetryReduction<S, E> reduction;
   private final StateGraph<S, E> graph;
   private final Paper paper;
   private final List<Violation<S, E>> violations = new ArrayList<>();
@@ -39,74 +39,106 @@ final class ResultBuilder<S, E> {
   private final List<Thrown> exceptions = new ArrayList<>();
 
   /// The error for a call that has not returned during the test of the symmetry.
-  private @Nullable HangException hang;
+  private @Nullable HangException symmetryHang;
+
+  /// The sources of the warnings that the graph does not give.
+  ///
+  /// @param ofDeclarations the warnings about the protocol's declarations
+  /// @param ofPurity the warnings about changes to the protocol's fields
+  record OtherWarnings(Supplier<List<String>> ofDeclarations, Supplier<List<String>> ofPurity) {}
 
   /// Creates a builder for the result of the search that found `graph`.
   ///
-  /// @param reduced the reduction of `system` whose graph this is, or null if it is that of
+  /// @param reduction the reduction of `system` whose graph this is, or null if it is that of
   ///   `system`
   ResultBuilder(
       NodeSystem<S, ?, ?, E> system,
-      @Nullable SymmetryReduction<S, E> reduced,
+      @Nullable SymmetryReduction<S, E> reduction,
       StateGraph<S, E> graph,
       Paper paper) {
-    this.reduced = reduced;
+    this.reduction = reduction;
     this.system = system;
     this.graph = graph;
     this.paper = paper;
   }
 
-  /// Returns the result for `properties`, and for the further questions of `graph`.
-  Result<S, E> result(List<Property<S>> properties, FairSteps<E> fair, Watchdog watchdog) {
-    int symmetrySample = reduced == null ? 0 : testSymmetry(reduced, watchdog);
-    var eventually = new LivenessResults<>(properties, fair, graph, watchdog);
-    warnings.addAll(eventually.warnings());
-    graph.failures().forEach((name, state) -> violated(name, name, graph.path(state)));
-    graph.caught().forEach(this::addException);
-    eventually.caught().forEach(this::addException);
-    int question = 0;
-    for (var property : properties) {
-      if (property.kind().isLiveness()) {
-        addLiveness(property, eventually);
-      } else {
-        addQuestion(question++);
-      }
-    }
-    int checked = properties.size() + graph.questions().size() - question;
-    while (question < graph.questions().size()) {
-      addQuestion(question++);
-    }
-    if (symmetrySample > 0
-        && graph.complete()
-        && violations.size() < checked
-        && !graph.provesSymmetry()) {
+  /// Returns the result for `properties`, and for the further questions of the graph. Call this
+  /// once.
+  Result<S, E> build(
+      List<Property<S>> properties, FairSteps<E> fair, Watchdog watchdog, OtherWarnings others) {
+    var checked = reduction == null ? properties : PropertyLists.withoutLiveness(properties);
+    int symmetrySample = reduction == null ? 0 : testSymmetry(reduction, watchdog);
+    var liveness = new LivenessResults<>(checked, fair, graph, watchdog);
+    warnings.addAll(liveness.warnings());
+    addVerdicts(checked, liveness);
+    int verdicts = PropertyLists.liveness(checked).size() + graph.questions().size();
+    boolean reliesOnSample = symmetrySample > 0 && graph.complete() && violations.size() < verdicts;
+    if (reliesOnSample && !graph.provesSymmetry()) {
       warnings.add(
           "the symmetry was tested on a sample, not proved; also check a small instance without it");
     }
-    var stop = eventually.interruption().or(graph::hang).or(() -> Optional.ofNullable(hang));
-    if (stop.isPresent() && violations.isEmpty()) {
-      throw stop.get();
-    }
-    stop.map(Throwable::getMessage).ifPresent(warnings::add);
+    reportInterruption(liveness);
     warnings.addAll(Pitfalls.ofHistory(system, graph));
-    warnings.addAll(Pitfalls.hiddenDeadlock(system, properties, graph));
-    Supplier<String> save =
-        () -> traces.stream().map(it -> it.apply(properties)).collect(joining());
+    warnings.addAll(Pitfalls.ofHiddenDeadlock(system, checked, graph));
+    if (reduction != null) {
+      addOmitted(PropertyLists.names(PropertyLists.liveness(properties)));
+    }
+    warnings.addAll(others.ofDeclarations().get());
+    graph.twinWarning(liveness.fairness().isPresent()).ifPresent(warnings::add);
+    warnings.addAll(others.ofPurity().get());
+    Supplier<String> save = () -> traces.stream().map(it -> it.apply(checked)).collect(joining());
     return new Result<>(
         graph,
-        checked,
+        verdicts,
         new Traced<>(violations, save),
         undecided,
-        eventually.fairness(),
+        liveness.fairness().orElse(""),
         warnings,
         symmetrySample);
   }
 
+  /// Adds the fatal failures, the exceptions, and then the verdict of each property and question.
+  private void addVerdicts(List<Property<S>> properties, LivenessResults<S, E> liveness) {
+    graph.failures().forEach((name, state) -> addFinite(name, name, real(graph.path(state))));
+    graph.caught().forEach(this::addException);
+    liveness.caught().forEach(this::addException);
+    // The graph's questions begin with those of the properties that are not about liveness.
+    int question = 0;
+    for (var property : properties) {
+      if (property.kind().isLiveness()) {
+        addLiveness(property, liveness);
+      } else {
+        addQuestion(question++);
+      }
+    }
+    while (question < graph.questions().size()) {
+      addQuestion(question++);
+    }
+  }
+
+  /// Reports a hang or a time limit: as a warning if there is a violation, or else by throwing.
+  private void reportInterruption(LivenessResults<S, E> liveness) {
+    var stop = liveness.interruption().or(graph::hang).or(() -> Optional.ofNullable(symmetryHang));
+    if (stop.isPresent() && violations.isEmpty()) {
+      throw stop.get();
+    }
+    stop.map(Throwable::getMessage).ifPresent(warnings::add);
+  }
+
+  /// Lists the liveness properties that symmetry reduction leaves out as undecided.
+  private void addOmitted(List<String> names) {
+    undecided.addAll(names);
+    if (!names.isEmpty()) {
+      warnings.add("liveness is not checked under symmetry reduction: " + String.join(", ", names));
+    }
+  }
+
+  /// Returns the number of states on which the symmetry was tested, which is 0 after a hang.
   private int testSymmetry(SymmetryReduction<S, E> reduction, Watchdog watchdog) {
     try {
-      return watchdog.call(() -> reduction.test(graph));
+      return watchdog.call(() -> reduction.testSymmetry(graph));
     } catch (HangException e) {
-      hang = e;
+      symmetryHang = e;
       return 0;
     }
   }
@@ -141,11 +173,11 @@ final class ResultBuilder<S, E> {
     var who = thrown.isOfProtocol() ? "the protocol" : thrown.property();
     boolean taken = violations.stream().anyMatch(it -> it.property().equals(thrown.name()));
     exceptions.add(thrown);
-    violated(
+    addFinite(
         taken ? thrown.key() : thrown.name(),
         "%s throws after %s: %s"
             .formatted(who, Text.count(path.length(), "step"), thrown.description()),
-        path);
+        real(path));
   }
 
   private void addQuestion(int question) {
@@ -155,32 +187,41 @@ final class ResultBuilder<S, E> {
     if (verdict.witness().isEmpty() && !isExhaustive(name)) {
       undecided.add(name);
     } else if (!verdict.holds() && verdict.kind() == Question.Kind.REACH) {
-      var scope = graph.outside() == 0 ? "complete" : "within the bound";
-      long states = graph.extent().size() - graph.extent().outside();
-      var what = line(Text.format("%s is not reachable: %,d states, %s", name, states, scope));
-      var nowhere = real(new Path<>(graph.state(StateGraph.INITIAL), List.of()));
-      violations.add(new Violation<>(name, what, nowhere, List.of(), what + "\n"));
+      addUnreachable(name);
     } else if (!verdict.holds()) {
-      var path = graph.witness(question).orElseThrow();
-      var what = name + " does not hold after " + Text.count(path.length(), "step");
-      var scope = graph.questions().get(question).scope();
-      if (reduced != null && scope instanceof Question.OfStatePair<S, ?>(var allows)) {
-        violated(name, what, reduced.real(path, allows), List.of(), new TraceEnd.Finite());
-      } else {
-        violated(
-            name, what + (scope instanceof Question.AtEnd ? ": no step is enabled" : ""), path);
-      }
+      addCounterexample(name, question);
     }
   }
 
-  private void addLiveness(Property<S> property, LivenessResults<S, E> eventually) {
+  private void addUnreachable(String name) {
+    var scope = graph.outside() == 0 ? "complete" : "within the bound";
+    long states = graph.extent().size() - graph.extent().outside();
+    var line = line(Text.format("%s is not reachable: %,d states, %s", name, states, scope));
+    var emptyPath = real(new Path<>(graph.state(StateGraph.INITIAL), List.of()));
+    violations.add(new Violation<>(name, line, emptyPath, List.of(), line + "\n"));
+  }
+
+  private void addCounterexample(String name, int question) {
+    var path = graph.witness(question).orElseThrow();
+    var description = name + " does not hold after " + Text.count(path.length(), "step");
+    var scope = graph.questions().get(question).scope();
+    if (reduction != null && scope instanceof Question.OfStatePair<S, ?>(var allows)) {
+      addFinite(name, description, reduction.realPathToForbiddenStep(path, allows));
+    } else if (scope instanceof Question.AtEnd) {
+      addFinite(name, description + ": no step is enabled", real(path));
+    } else {
+      addFinite(name, description, real(path));
+    }
+  }
+
+  private void addLiveness(Property<S> property, LivenessResults<S, E> liveness) {
     var name = property.name();
-    var lasso = eventually.lasso(name);
+    var lasso = liveness.lasso(name);
     if (lasso.isPresent()) {
-      violated(property, lasso.get());
+      addLasso(property, lasso.get());
     } else if (!isExhaustive(name)
-        || eventually.isFalseAtFailure(name)
-        || eventually.interruption().isPresent()) {
+        || liveness.isFalseAtFailure(name)
+        || liveness.interruption().isPresent()) {
       undecided.add(name);
     }
   }
@@ -192,7 +233,7 @@ final class ResultBuilder<S, E> {
         && exceptions.stream().noneMatch(it -> it.isOfProtocol() || it.property().equals(property));
   }
 
-  private void violated(Property<S> property, Lasso<S, E> lasso) {
+  private void addLasso(Property<S> property, Lasso<S, E> lasso) {
     var cycle = lasso.cycle();
     var where = cycle.isEmpty() ? "at the end" : "in a loop of " + Text.count(cycle.size(), "step");
     var when = lasso.since() == 0 ? "in the initial state" : "after step " + lasso.since();
@@ -208,27 +249,29 @@ final class ResultBuilder<S, E> {
           default -> where + " it stays false forever";
         };
     var name = property.name();
-    violated(
+    addViolation(
         name, name + " does not hold: " + why, lasso.stem(), cycle, TraceEnd.forever(cycle.size()));
   }
 
-  private void violated(String name, String what, Path<S, E> path) {
-    violated(name, what, real(path), List.of(), new TraceEnd.Finite());
+  private void addFinite(String name, String description, Path<S, E> path) {
+    addViolation(name, description, path, List.of(), new TraceEnd.Finite());
   }
 
-  private void violated(
-      String name, String what, Path<S, E> path, List<Step<S, E>> cycle, TraceEnd end) {
+  private void addViolation(
+      String name, String description, Path<S, E> path, List<Step<S, E>> cycle, TraceEnd end) {
     var whole = path.then(cycle);
-    var diagram = Walk.along(system, whole).upToException(what).diagram(end, paper);
-    traces.add(shown -> PageTrace.save(system, shown, whole, end, List.of(line(what))));
-    violations.add(new Violation<>(name, line(what), path, cycle, diagram + line(what) + "\n"));
+    var diagram = Walk.along(system, whole).upToException(description).diagram(end, paper);
+    traces.add(shown -> PageTrace.save(system, shown, whole, end, List.of(line(description))));
+    violations.add(
+        new Violation<>(name, line(description), path, cycle, diagram + line(description) + "\n"));
   }
 
+  /// Returns a path of the graph as a path of the protocol's real steps.
   private Path<S, E> real(Path<S, E> path) {
-    return reduced == null ? path : reduced.real(path);
+    return reduction == null ? path : reduction.realPath(path);
   }
 
-  private static String line(String what) {
-    return "✗ " + Plain.of(what);
+  private static String line(String description) {
+    return "✗ " + Plain.of(description);
   }
 }

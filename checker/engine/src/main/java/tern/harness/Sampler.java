@@ -30,13 +30,13 @@ public final class Sampler<S, E> {
   /// The warnings that no schedule has printed yet.
   private final Queue<String> warnings;
 
-  /// The source of a warning that only the walks can give rise to.
-  private final Supplier<Optional<String>> laterWarning;
+  /// The source of the warning that another thread has called the simulator during a walk.
+  private final Supplier<Optional<String>> threadWarning;
 
-  /// The source of the warnings that a further walk might have dispelled.
+  /// The source of the warnings that hold only once no further walk follows.
   private final Supplier<List<String>> finalWarnings;
 
-  /// The warnings from these two sources so far.
+  /// The warnings that `threadWarning` and `finalWarnings` have given so far.
   private final Set<String> issued = new HashSet<>();
 
   private boolean hasDrawnViolation;
@@ -44,9 +44,9 @@ public final class Sampler<S, E> {
   Sampler(
       Replayer<S, E> replayer,
       List<String> warnings,
-      Supplier<Optional<String>> laterWarning,
+      Supplier<Optional<String>> threadWarning,
       Supplier<List<String>> finalWarnings) {
-    this.laterWarning = laterWarning;
+    this.threadWarning = threadWarning;
     this.finalWarnings = finalWarnings;
     this.warnings = new ConcurrentLinkedQueue<>(warnings);
     this.replayer = replayer;
@@ -57,8 +57,8 @@ public final class Sampler<S, E> {
   public Schedule<S, E> draw(long seed, int steps) {
     var schedule = replayer.observe(() -> walk(seed, steps));
     hasDrawnViolation |= !schedule.holds();
-    laterWarning.get().filter(issued::add).ifPresent(warnings::add);
-    return schedule.warning(warnings);
+    threadWarning.get().filter(issued::add).ifPresent(warnings::add);
+    return schedule.sharingWarnings(warnings);
   }
 
   /// Prints the reasons to doubt the schedules so far, such as a goal that none has reached. Prints
@@ -66,12 +66,11 @@ public final class Sampler<S, E> {
   @Internal
   public void printWarnings() {
     if (!hasDrawnViolation) {
-      finalWarnings.get().stream()
-          .filter(issued::add)
-          .forEach(it -> System.err.println(FuzzResult.WARNING + Plain.of(it) + "."));
+      finalWarnings.get().stream().filter(issued::add).forEach(Warnings::print);
     }
   }
 
+  /// Takes random steps from the start, and returns the names of those that changed the state.
   private List<String> walk(long seed, int steps) {
     var random = new SplittableRandom(seed);
     var scheduler = new Scheduler(random, subject, Strategy.GUIDED, steps);
@@ -79,34 +78,45 @@ public final class Sampler<S, E> {
     subject.tidy();
     subject.reset();
     var taken = new ArrayList<String>();
-    takeUnlisted(subject.seeding(random), taken);
-    int limit = subject.calm() < 0 ? steps : scheduler.calmAfter(taken.size(), steps);
-    var idle = new BitSet();
+    takeUnlisted(subject.seeding(random)).ifPresent(taken::add);
+    boolean endsCalm = isStep(subject.calm());
+    int limit = endsCalm ? scheduler.calmAfter(taken.size(), steps) : steps;
+    var stuttering = new BitSet(); // the steps that are known to leave the current state unchanged
     while (taken.size() < limit && !isViolated()) {
-      int step = subject.waiting(random);
-      if (step < 0 && idle.cardinality() >= subject.steps()) {
+      int wait = subject.waiting(random);
+      if (!isStep(wait) && stuttering.cardinality() >= subject.steps()) {
         break;
       }
-      step = step < 0 ? scheduler.pick(subject, idle) : step;
+      int step = isStep(wait) ? wait : scheduler.pick(subject, stuttering);
       var name = subject.choice(step).name();
       var before = subject.save();
       subject.take(step);
       if (before != null && before.equals(subject.save())) {
-        idle.set(step);
+        stuttering.set(step);
       } else {
-        idle.clear();
+        stuttering.clear();
         taken.add(name);
       }
     }
-    takeUnlisted(isViolated() ? -1 : subject.calm(), taken);
+    if (!isViolated()) {
+      takeUnlisted(subject.calm()).ifPresent(taken::add);
+    }
     return taken;
   }
 
-  private void takeUnlisted(int step, List<String> taken) {
-    if (step >= 0) {
-      taken.add(subject.choice(step).name());
-      subject.take(step);
+  /// Takes the step that chooses a seed or runs the calm phase, if any, and returns its name.
+  private Optional<String> takeUnlisted(int step) {
+    if (!isStep(step)) {
+      return Optional.empty();
     }
+    var name = subject.choice(step).name();
+    subject.take(step);
+    return Optional.of(name);
+  }
+
+  /// Whether an index from the subject stands for a step, rather than for none.
+  private static boolean isStep(int index) {
+    return index >= 0;
   }
 
   private boolean isViolated() {
@@ -120,7 +130,7 @@ public final class Sampler<S, E> {
   public Stream<Schedule<S, E>> shorter(Schedule<S, E> schedule) {
     var steps = subject.replay(schedule.steps());
     subject.end();
-    var reduced =
+    var shortest =
         schedule.violations.stream()
             .limit(1)
             .map(name -> {
@@ -130,9 +140,9 @@ public final class Sampler<S, E> {
             });
     var cuts = new ArrayList<Cut>();
     Cut.offer(steps.size(), steps::size, cuts::add);
-    var dropped =
+    var withoutSome =
         cuts.stream().map(cut -> Shrinker.follow(subject, cut.apply(steps), this::isViolated));
-    return Stream.concat(reduced, dropped)
+    return Stream.concat(shortest, withoutSome)
         .peek(unused -> subject.end())
         .filter(it -> it.size() < steps.size())
         .distinct()

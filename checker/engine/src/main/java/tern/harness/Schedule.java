@@ -20,6 +20,8 @@ public final class Schedule<S, E> {
   private final List<String> steps;
   private final Replayer.Run<S, E> run;
   private final String remarks;
+
+  /// The warnings that [#requireHolds] prints and removes. Other schedules may share the queue.
   private Queue<String> warnings = new ArrayDeque<>(0);
 
   /// The violations under the fuzzer's own names, in which each exception has its [ThrowSite].
@@ -37,13 +39,13 @@ public final class Schedule<S, E> {
 
   /// Returns these steps with the violations of a schedule that they begin with.
   Schedule<S, E> withViolationsOf(Schedule<S, E> prefix) {
-    var until =
+    var shortened =
         new Replayer.Run<>(prefix.run.length(), events(), states(), run.diagram(), run.save());
-    return new Schedule<>(steps, until, prefix.violations, prefix.remarks);
+    return new Schedule<>(steps, shortened, prefix.violations, prefix.remarks);
   }
 
   /// Makes [#requireHolds] print and remove warnings, which other schedules may share.
-  Schedule<S, E> warning(Queue<String> warnings) {
+  Schedule<S, E> sharingWarnings(Queue<String> warnings) {
     this.warnings = warnings;
     return this;
   }
@@ -85,7 +87,7 @@ public final class Schedule<S, E> {
       throw new AssertionError("\n" + this + save());
     }
     for (var it = warnings.poll(); it != null; it = warnings.poll()) {
-      System.err.println(FuzzResult.WARNING + Plain.of(it) + ".");
+      Warnings.print(it);
     }
   }
 

@@ -1,17 +1,16 @@
 package tern.harness;
 
-import java.time.Duration;
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Subject.Choice.Kind;
 import tern.harness.Happening.Fate;
 import tern.harness.Simulator.Budget;
 
@@ -22,24 +21,15 @@ import tern.harness.Simulator.Budget;
 public final class SimulatedNetwork<M> {
   private final Simulator simulator;
   private final boolean ordered;
+
+  /// The messages in flight, by the [key][#channelKey] of their channel.
   private final Map<Long, List<Packet<M>>> channels = new TreeMap<>();
+
   private final Map<SimulatedNode, BiConsumer<SimulatedNode, ? super M>> listeners =
       new HashMap<>();
   private final Map<Fault, Budget> faults = new EnumMap<>(Fault.class);
   private Function<? super M, String> kinds = SimulatedNetwork::kindOf;
   private Function<? super M, String> texts = StableText::labelled;
-
-  /// A message in flight.
-  ///
-  /// @param due the time at which it arrives in the calm phase
-  /// @param shown its description for the diagram; empty while the fuzzer searches
-  private record Packet<M>(
-      SimulatedNode from,
-      SimulatedNode to,
-      M message,
-      String kind,
-      Duration due,
-      List<Happening.Received> shown) {}
 
   SimulatedNetwork(Simulator simulator, boolean ordered) {
     this.simulator = simulator;
@@ -49,44 +39,42 @@ public final class SimulatedNetwork<M> {
   /// Allows a fault for as long as a budget lasts. [Fault#REORDER] moves the first message of a
   /// channel behind the others, and adds nothing to an unordered network.
   public SimulatedNetwork<M> allow(Fault fault, Budget budget) {
-    simulator.noteReplaced(faults.put(fault, Objects.requireNonNull(budget, "budget")), "allow()");
+    simulator.noteReplaced(faults.put(fault, requireNonNull(budget, "budget")), "allow()");
     return this;
   }
 
   /// Sets the function that gives a message's kind, for the names of steps and for coverage
   /// (default: the name of its class or enum constant, or the first word of a string).
   public SimulatedNetwork<M> kinds(Function<? super M, String> kinds) {
-    this.kinds = Objects.requireNonNull(kinds, "kinds");
+    this.kinds = requireNonNull(kinds, "kinds");
     return this;
   }
 
   /// Sets the function that gives a message's text in diagrams (default: a record's components, or
   /// else `toString`).
   public SimulatedNetwork<M> texts(Function<? super M, String> texts) {
-    this.texts = Objects.requireNonNull(texts, "texts");
+    this.texts = requireNonNull(texts, "texts");
     return this;
   }
 
   /// Sets or replaces the handler that receives a node's messages, each with its sender.
   public void listen(SimulatedNode node, BiConsumer<SimulatedNode, ? super M> handler) {
-    var former = listeners.put(own(node), Objects.requireNonNull(handler, "handler"));
+    var former = listeners.put(requireOwn(node), requireNonNull(handler, "handler"));
     simulator.noteReplaced(former, "listen()");
   }
 
   /// Sends a message. A node may send to itself. A node that is down sends nothing.
   public void send(SimulatedNode from, SimulatedNode to, M message) {
-    Objects.requireNonNull(message, "message");
+    requireNonNull(message, "message");
     simulator.checkThread();
-    var channel = channel(own(from), own(to));
+    var channel = channel(requireOwn(from), requireOwn(to));
     if (from.isUp()) {
       var recorder = simulator.recorder;
       var kind = kinds.apply(message);
-      var due = simulator.now().plus(Simulator.LATENCY);
-      List<Happening.Received> shown =
-          recorder == null
-              ? List.of()
-              : List.of(recorder.sent(from, to, () -> texts.apply(message)));
-      channel.add(new Packet<>(from, to, message, kind, due, shown));
+      var due = simulator.time.now().plus(SimulatedTime.LATENCY);
+      var description =
+          recorder == null ? null : recorder.sent(from, to, () -> texts.apply(message));
+      channel.add(new Packet<>(from, to, message, kind, due, description));
       simulator.timelines.sent(kind);
     }
   }
@@ -96,7 +84,7 @@ public final class SimulatedNetwork<M> {
     return channels.values().stream().flatMap(List::stream).map(Packet::message).toList();
   }
 
-  private SimulatedNode own(SimulatedNode node) {
+  private SimulatedNode requireOwn(SimulatedNode node) {
     if (!node.belongsTo(simulator)) {
       throw new InvalidProtocolException(
           "the node " + OneLine.name(node.name()) + " belongs to another walk",
@@ -106,38 +94,44 @@ public final class SimulatedNetwork<M> {
   }
 
   private List<Packet<M>> channel(SimulatedNode from, SimulatedNode to) {
-    return channels.computeIfAbsent(
-        (long) from.index << Integer.SIZE | to.index, unused -> new ArrayList<>());
+    return channels.computeIfAbsent(channelKey(from, to), unused -> new ArrayList<>());
+  }
+
+  /// Returns a number that sorts channels by sender, and then by receiver.
+  private static long channelKey(SimulatedNode from, SimulatedNode to) {
+    return (long) from.index << Integer.SIZE | to.index;
   }
 
   private static String kindOf(Object message) {
     return switch (message) {
       case Enum<?> constant -> constant.name();
-      case String text -> text.split("\\P{L}", 2)[0];
+      case String text -> text.split("\\P{L}", 2)[0]; // the leading letters
       default -> message.getClass().isHidden() ? "" : message.getClass().getSimpleName();
     };
   }
 
+  /// Adds the deliveries and faults that are enabled to `steps`.
   void addSteps(List<EnabledStep> steps) {
     for (var channel : channels.values()) {
       if (ordered && !channel.isEmpty()) {
-        addSteps(steps, channel, 0, 0);
+        addStepsOfMessage(steps, channel, /* at= */ 0, /* earlier= */ 0);
       } else if (!channel.isEmpty()) {
-        var seen = new HashMap<String, Integer>();
+        var countsByKind = new HashMap<String, Integer>();
         for (int at = 0; at < channel.size(); at++) {
-          addSteps(steps, channel, at, seen.merge(channel.get(at).kind, 1, Integer::sum) - 1);
+          int earlier = countsByKind.merge(channel.get(at).kind(), 1, Integer::sum) - 1;
+          addStepsOfMessage(steps, channel, at, earlier);
         }
       }
     }
   }
 
-  private void addSteps(List<EnabledStep> steps, List<Packet<M>> channel, int at, int twins) {
-    var it = channel.get(at);
-    var arrival = new SimulatedStep.Deliver(it.from.name(), it.to.name(), it.message);
-    Runnable deliver = () -> deliver(channel.remove(at));
-    steps.add(
-        new EnabledStep(
-            arrival, it.to, it.from, it.kind, twins, null, Kind.PLAIN, it.due, deliver));
+  /// Adds the delivery of the message at an index of a channel, and the faults that can strike it.
+  ///
+  /// @param earlier the number of messages of the same kind before that message
+  private void addStepsOfMessage(
+      List<EnabledStep> steps, List<Packet<M>> channel, int at, int earlier) {
+    var packet = channel.get(at);
+    steps.add(EnabledStep.delivery(packet, earlier, () -> deliver(channel.remove(at))));
     faults.forEach((fault, budget) -> {
       boolean applies =
           switch (fault) {
@@ -146,65 +140,66 @@ public final class SimulatedNetwork<M> {
             case LOSS, DUPLICATION -> true;
           };
       if (applies && budget.left() > 0 && !simulator.isCalm()) {
-        var event = new SimulatedStep.NetworkFault(fault, it.from.name(), it.to.name(), it.message);
-        var label = fault == Fault.RESET ? "" : it.kind;
         Runnable strike = () -> strike(fault, channel, at);
-        steps.add(
-            new EnabledStep(event, it.to, it.from, label, twins, budget, Kind.FAULT, null, strike));
+        steps.add(EnabledStep.networkFault(fault, packet, earlier, budget, strike));
       }
     });
   }
 
   private void deliver(Packet<M> packet) {
-    if (!packet.to.isUp()) {
-      show(packet, Fate.LOST);
+    if (!packet.to().isUp()) {
+      recordFate(packet, Fate.LOST);
       return;
     }
-    var listener = listeners.get(packet.to);
+    var listener = listeners.get(packet.to());
     if (listener == null) {
       throw new InvalidProtocolException(
-          "a message arrives at " + OneLine.name(packet.to.name()) + ", which has no handler",
+          "a message arrives at " + OneLine.name(packet.to().name()) + ", which has no handler",
           "set one with listen()");
     }
-    show(packet, Fate.DELIVERED);
-    listener.accept(packet.from, packet.message);
+    recordFate(packet, Fate.DELIVERED);
+    listener.accept(packet.from(), packet.message());
   }
 
   private void strike(Fault fault, List<Packet<M>> channel, int at) {
     var packet = channel.get(at);
     switch (fault) {
-      case LOSS -> show(channel.remove(at), Fate.LOST);
+      case LOSS -> recordFate(channel.remove(at), Fate.LOST);
       case DUPLICATION -> {
-        show(packet, Fate.DUPLICATED);
+        recordFate(packet, Fate.DUPLICATED);
         channel.add(at, packet);
       }
       case REORDER -> {
-        note(packet, false);
+        recordDelay(packet);
         channel.add(channel.remove(at));
       }
       case RESET -> {
-        for (var broken : List.of(channel, channel(packet.to, packet.from))) {
-          broken.forEach(it -> note(it, true));
+        for (var broken : List.of(channel, channel(packet.to(), packet.from()))) {
+          broken.forEach(this::recordLossByReset);
           broken.clear();
         }
       }
     }
   }
 
-  private void show(Packet<M> packet, Fate fate) {
+  private void recordFate(Packet<M> packet, Fate fate) {
     if (simulator.recorder != null) {
-      simulator.recorder.received(packet.shown.getFirst(), fate);
+      simulator.recorder.received(requireNonNull(packet.description()), fate);
     }
   }
 
-  private void note(Packet<M> packet, boolean lost) {
+  private void recordDelay(Packet<M> packet) {
     if (simulator.recorder != null) {
-      var shown = packet.shown.getFirst();
-      simulator.recorder.note(
-          "%s %s from %s".formatted(lost ? "loses" : "delays", shown.message(), packet.from));
-      if (lost) {
-        simulator.recorder.lost(shown, packet.to);
-      }
+      var text = requireNonNull(packet.description()).message();
+      simulator.recorder.note("delays %s from %s".formatted(text, packet.from()));
+    }
+  }
+
+  private void recordLossByReset(Packet<M> packet) {
+    if (simulator.recorder != null) {
+      var description = requireNonNull(packet.description());
+      simulator.recorder.note("loses %s from %s".formatted(description.message(), packet.from()));
+      simulator.recorder.lost(description, packet.to());
     }
   }
 }

@@ -21,22 +21,28 @@ public final class SimulatedNode implements Executor {
   private static final Comparator<Alarm> ORDER =
       Comparator.<Alarm, Duration>comparing(it -> it.due).thenComparingLong(it -> it.number);
 
+  /// The view of a node that has not called [#show].
+  static final Object NO_VIEW = "";
+
   final int index;
-  Supplier<?> view = () -> "";
+  Supplier<?> view = () -> NO_VIEW;
   private final Simulator simulator;
   private final String name;
   private final NavigableSet<Alarm> timers = new TreeSet<>(ORDER);
   private final List<Action> actions = new ArrayList<>();
   private @Nullable Crashes crashes;
   private boolean up = true;
-  private long scheduled;
+  private long alarmsSet;
 
   private record Crashes(Budget budget, Runnable crash, Runnable restart) {}
 
   /// A timer that has been set.
   public final class Alarm {
-    private final long number = scheduled++;
-    private final Duration earliest = simulator.now().plus(Simulator.LATENCY);
+    private final long number = alarmsSet++;
+
+    /// The time before which the calm phase does not fire the timer, however short its delay.
+    private final Duration earliest = simulator.time.now().plus(SimulatedTime.LATENCY);
+
     private final String label;
     private final Duration due;
     private final Runnable task;
@@ -55,12 +61,12 @@ public final class SimulatedNode implements Executor {
 
     @Override
     public int hashCode() {
-      return Long.hashCode(number); // as for a node
+      return Long.hashCode(number); // gives a hash table the same order in every walk
     }
 
     private void fire() {
       cancel();
-      simulator.reach(due);
+      simulator.time.advanceTo(due);
       task.run();
     }
   }
@@ -75,8 +81,8 @@ public final class SimulatedNode implements Executor {
     private @Nullable Budget budget;
     private Kind kind = Kind.PLAIN;
     private boolean fair;
-    private boolean isNoted;
-    private Duration taken = simulator.now();
+    private boolean wasOffered;
+    private Duration lastTaken = simulator.time.now();
 
     private Action(Object event, Runnable effect) {
       this.event = event;
@@ -98,22 +104,31 @@ public final class SimulatedNode implements Executor {
 
     /// Makes the step fair: the calm phase takes it when it is enabled.
     public Action fair() {
-      return as(Kind.PLAIN, true);
+      kind = Kind.PLAIN;
+      fair = true;
+      return this;
     }
 
     /// Makes the step a fault, which the scheduler takes rarely and the calm phase never.
     public Action fault() {
-      return as(Kind.FAULT, false);
-    }
-
-    private Action as(Kind kind, boolean fair) {
-      this.kind = kind;
-      this.fair = fair;
+      kind = Kind.FAULT;
+      fair = false;
       return this;
     }
 
+    private boolean isWithinBudget() {
+      return budget == null || budget.left() > 0;
+    }
+
+    private EnabledStep asStep() {
+      var step = new SimulatedStep.Local(name, event);
+      var due = fair ? lastTaken.plus(SimulatedTime.LATENCY) : null;
+      return new EnabledStep(
+          step, SimulatedNode.this, null, label, 0, budget, kind, due, this::take);
+    }
+
     private void take() {
-      taken = simulator.now();
+      lastTaken = simulator.time.now();
       effect.run();
     }
   }
@@ -151,10 +166,11 @@ public final class SimulatedNode implements Executor {
   public Alarm schedule(String timer, Duration delay, Runnable task) {
     simulator.checkThread();
     var alarm =
-        new Alarm(timer, simulator.now().plus(delay.isNegative() ? Duration.ZERO : delay), task);
+        new Alarm(
+            timer, simulator.time.now().plus(delay.isNegative() ? Duration.ZERO : delay), task);
     if (up) {
       timers.add(alarm);
-      simulator.doubts.noteOffered(timer);
+      simulator.warnings.noteOffered(timer);
     }
     return alarm;
   }
@@ -193,49 +209,40 @@ public final class SimulatedNode implements Executor {
     return simulator.equals(other);
   }
 
+  /// Adds the enabled steps of this node that take no message to `steps`.
   void addSteps(List<EnabledStep> steps) {
     if (!timers.isEmpty()) {
       var next = timers.first();
       var due = next.due.compareTo(next.earliest) > 0 ? next.due : next.earliest;
-      var event = new SimulatedStep.Timeout(name, next.label);
-      steps.add(local(event, next.label, null, Kind.TIMER, due, next::fire));
+      steps.add(EnabledStep.timeout(this, next.label, due, next::fire));
     }
-    for (var it : actions) {
-      if (!it.isNoted && (it.budget == null || it.budget.left() > 0)) {
-        it.isNoted = true; // a budget of zero switches a step off on purpose
-        simulator.doubts.noteOffered(it.label);
+    for (var action : actions) {
+      // A budget of zero switches a step off on purpose, so no warning may name that step.
+      if (!action.wasOffered && action.isWithinBudget()) {
+        action.wasOffered = true;
+        simulator.warnings.noteOffered(action.label);
       }
-      if (up && (it.budget == null || it.budget.left() > 0) && it.guard.getAsBoolean()) {
-        var due = it.fair ? it.taken.plus(Simulator.LATENCY) : null;
-        var event = new SimulatedStep.Local(name, it.event);
-        steps.add(local(event, it.label, it.budget, it.kind, due, it::take));
+      if (up && action.isWithinBudget() && action.guard.getAsBoolean()) {
+        steps.add(action.asStep());
       }
     }
     var handlers = crashes;
     if (handlers != null && !up) {
-      var event = new SimulatedStep.Restart(name);
-      steps.add(local(event, "", null, Kind.TIMER, Duration.ZERO, () -> turn(handlers.restart)));
+      steps.add(EnabledStep.restart(this, () -> restart(handlers)));
     } else if (handlers != null && handlers.budget.left() > 0) {
-      var event = new SimulatedStep.Crash(name);
-      steps.add(local(event, "", handlers.budget, Kind.FAULT, null, () -> turn(handlers.crash)));
+      steps.add(EnabledStep.crash(this, handlers.budget, () -> crash(handlers)));
     }
   }
 
-  private EnabledStep local(
-      SimulatedStep event,
-      String label,
-      @Nullable Budget budget,
-      Kind kind,
-      @Nullable Duration due,
-      Runnable effect) {
-    return new EnabledStep(event, this, null, label, 0, budget, kind, due, effect);
+  private void crash(Crashes handlers) {
+    up = false;
+    timers.clear();
+    handlers.crash.run();
   }
 
-  /// Crashes the node if it is up, and otherwise restarts it.
-  private void turn(Runnable handler) {
-    up = !up;
-    timers.clear();
-    handler.run();
+  private void restart(Crashes handlers) {
+    up = true;
+    handlers.restart.run();
   }
 
   /// Returns the same number in every walk, so that a hash table of nodes keeps its order.

@@ -16,19 +16,25 @@ import tern.harness.page.PageTrace;
 
 /// Adapts a [Simulation] to the fuzzer's [Subject] interface.
 final class SimulationSubject<S extends Simulation> extends MutableSubject<S> {
+  /// The node to which every step belongs, as a simulation declares no nodes.
+  private static final int ONLY_NODE = 0;
+
   private final Supplier<S> start;
   private final Map<String, Choice> choices = new HashMap<>();
 
-  /// The last outline of the simulation.
-  private String shown = "";
+  /// The [outline][Simulation#outline] of the current state.
+  private String lastOutline = "";
 
-  /// The instance of the last walk, with its enabled steps and its outline at the start.
-  private @Nullable S last;
+  /// The instance of the last walk, and the way in which that walk began.
+  private @Nullable S lastInstance;
 
-  private List<Object> beginning = List.of();
+  private @Nullable Beginning lastBeginning;
 
-  SimulationSubject(Supplier<S> start, List<Property<S>> invariants, SimulationDoubts doubts) {
-    super(invariants, doubts);
+  /// The enabled steps and the outline at the start of a walk.
+  private record Beginning(List<Choice> enabled, String outline) {}
+
+  SimulationSubject(Supplier<S> start, List<Property<S>> invariants, SimulationWarnings warnings) {
+    super(invariants, warnings);
     this.start = start;
   }
 
@@ -41,14 +47,15 @@ final class SimulationSubject<S extends Simulation> extends MutableSubject<S> {
   /// Refuses an instance that goes on from its last walk. A factory may reset and return it.
   @SuppressWarnings("ReferenceEquality") // an equal instance is a new one
   private void requireFresh(S instance) {
-    var seen = List.<Object>of(IntStream.range(0, steps()).mapToObj(this::choice).toList(), shown);
-    if (instance == last && !seen.equals(beginning)) {
+    var enabled = IntStream.range(0, steps()).mapToObj(this::choice).toList();
+    var beginning = new Beginning(enabled, lastOutline);
+    if (instance == lastInstance && !beginning.equals(lastBeginning)) {
       throw new InvalidProtocolException(
           "the factory returns the simulation of the last walk again",
           "create a new one each time");
     }
-    last = instance;
-    beginning = seen;
+    lastInstance = instance;
+    lastBeginning = beginning;
   }
 
   @Override
@@ -61,7 +68,7 @@ final class SimulationSubject<S extends Simulation> extends MutableSubject<S> {
   }
 
   @Override
-  List<Choice> list(S current) {
+  List<Choice> listSteps(S current) {
     // The simulation's own order may come from a hash table.
     var names = current.enabled().stream().sorted().toList();
     for (int i = 1; i < names.size(); i++) {
@@ -71,33 +78,42 @@ final class SimulationSubject<S extends Simulation> extends MutableSubject<S> {
             "give each a name of its own");
       }
     }
-    return names.stream().map(this::named).toList();
+    return names.stream().map(this::choiceOf).toList();
   }
 
-  private Choice named(String step) {
+  private Choice choiceOf(String step) {
     int key = choices.size();
     return choices.computeIfAbsent(
-        step, name -> new Choice(name, ValueFormat.ofAction(name), key, key, 0, Move.FREE, true));
+        step,
+        name ->
+            new Choice(
+                name,
+                ValueFormat.ofAction(name),
+                key,
+                key,
+                ONLY_NODE,
+                Move.FREE,
+                /* owed= */ true));
   }
 
   @Override
   long summarise(S current) {
-    shown = current.outline();
-    return shown.hashCode();
+    lastOutline = current.outline();
+    return lastOutline.hashCode();
   }
 
   @Override
   public Subject fork() {
-    return new SimulationSubject<>(start, invariants, doubts);
+    return new SimulationSubject<>(start, invariants, warnings);
   }
 
   /// Replays the named steps on a fresh simulation.
   Replayer.Run<S, String> run(List<String> steps) {
     reset();
-    var outlines = new ArrayList<>(List.of(shown));
+    var outlines = new ArrayList<>(List.of(lastOutline));
     for (int i = 0; i < steps.size(); i++) {
       take(require(steps, i));
-      outlines.add(shown);
+      outlines.add(lastOutline);
     }
     return new Replayer.Run<>(
         steps.size(),
@@ -114,14 +130,10 @@ final class SimulationSubject<S extends Simulation> extends MutableSubject<S> {
             .toList();
     var actions = new ArrayList<PageState.Action>();
     for (int i = 0; i < steps.size(); i++) {
-      actions.add(
-          scenes
-              .get(i)
-              .to(
-                  scenes.get(i + 1),
-                  PageState.Caption.of(
-                      steps.get(i), 0, PageState.Kind.PROTOCOL, null, Fate.DELIVERED),
-                  false));
+      var caption =
+          PageState.Caption.of(
+              steps.get(i), ONLY_NODE, PageState.Kind.PROTOCOL, null, Fate.DELIVERED);
+      actions.add(scenes.get(i).to(scenes.get(i + 1), caption, /* consumes= */ false));
     }
     return PageTrace.json(List.of("Simulation"), scenes.getFirst(), actions, conclusion);
   }

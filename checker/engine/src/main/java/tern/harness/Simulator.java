@@ -2,7 +2,6 @@ package tern.harness;
 
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.ArrayDeque;
@@ -36,13 +35,10 @@ import tern.checker.engine.Text;
 ///
 /// The code must run on the calling thread, and take time and randomness only from the simulator.
 public final class Simulator {
-  /// The least time that passes in the calm phase between the cause of a step and the step.
-  static final Duration LATENCY = Duration.ofMillis(1);
+  /// The maximum number of [tasks][SimulatedNode#execute] in one step.
+  private static final int MAX_TASKS = 1_000_000;
 
-  private static final int MOST_TASKS = 1_000_000;
-  private static final int MOST_DAYS = 10_000;
-  private static final Instant START = Instant.parse("2000-01-01T00:00:00Z");
-
+  final SimulatedTime time = new SimulatedTime();
   final List<SimulatedNode> nodes = new ArrayList<>();
   final Queue<Runnable> tasks = new ArrayDeque<>();
   final Timelines timelines = new Timelines();
@@ -50,20 +46,16 @@ public final class Simulator {
   /// The record from which a diagram is drawn, or null while the fuzzer searches.
   final @Nullable SimulatorRecorder recorder;
 
-  final SimulationDoubts doubts;
+  final SimulationWarnings warnings;
   private volatile Thread thread = Thread.currentThread();
   private final SplittableRandom seeds;
   private final Set<String> budgets = new HashSet<>();
   private @Nullable SimulatedNetwork<?> network;
   private @Nullable Supplier<String> outline;
-  private Duration now = Duration.ZERO;
-  private boolean begun;
-  private boolean ended;
+  private boolean hasTakenStep;
   private boolean calm;
-  private boolean random;
-  private boolean readsClock;
-  private boolean waited;
-  private @Nullable Duration longestWait;
+  private boolean isEnded;
+  private boolean usesRandom;
 
   /// A named limit on the number of times that some steps, such as faults, occur in one walk.
   /// Several kinds of step may share a budget.
@@ -94,8 +86,8 @@ public final class Simulator {
     }
   }
 
-  Simulator(int seed, @Nullable SimulatorRecorder recorder, SimulationDoubts doubts) {
-    this.doubts = doubts;
+  Simulator(int seed, @Nullable SimulatorRecorder recorder, SimulationWarnings warnings) {
+    this.warnings = warnings;
     this.seeds = new SplittableRandom(seed);
     this.recorder = recorder;
   }
@@ -114,15 +106,15 @@ public final class Simulator {
   /// Creates the network, which delivers the messages from one node to another in the order in
   /// which they were sent.
   public <M> SimulatedNetwork<M> orderedNetwork() {
-    return network(true);
+    return createNetwork(/* ordered= */ true);
   }
 
   /// Creates the network, which delivers messages in any order.
   public <M> SimulatedNetwork<M> unorderedNetwork() {
-    return network(false);
+    return createNetwork(/* ordered= */ false);
   }
 
-  private <M> SimulatedNetwork<M> network(boolean ordered) {
+  private <M> SimulatedNetwork<M> createNetwork(boolean ordered) {
     if (network != null) {
       throw new InvalidProtocolException(
           "the simulation creates a second network", "create one, and share it among the nodes");
@@ -135,8 +127,7 @@ public final class Simulator {
   /// Creates a budget that allows `size` steps in each walk.
   public Budget budget(String name, int size) {
     if (size < 0) {
-      throw new InvalidProtocolException(
-          "the budget " + OneLine.name(name) + " is negative: " + size, "");
+      throw Mistakes.withoutRemedy("the budget " + OneLine.name(name) + " is negative: " + size);
     }
     if (!budgets.add(name)) {
       throw new InvalidProtocolException(
@@ -149,11 +140,11 @@ public final class Simulator {
   /// forward when a timer fires that is not yet due. In some walks the fuzzer also moves it between
   /// two steps, by a step such as `Wait(300 ms)`; see [#waits].
   public Clock clock() {
-    readsClock = true;
+    time.noteObserved();
     InstantSource source =
         () -> {
-          checkWalk();
-          return START.plus(now);
+          warnIfStale();
+          return time.instant();
         };
     return source.withZone(ZoneOffset.UTC);
   }
@@ -165,32 +156,13 @@ public final class Simulator {
   /// after a wait, the limits of the [calm phase][Fuzz#afterCalm] end it without a violation,
   /// unless this method has been called.
   public void waits(Duration longest) {
-    if (longest.isNegative() || longest.toDays() > MOST_DAYS) {
-      throw new InvalidProtocolException(
-          "the longest wait is " + longest, Text.format("use 0 to %,d days", MOST_DAYS));
-    }
-    longestWait = longest;
-  }
-
-  /// Returns the longest time that the next step may let pass, in milliseconds.
-  long longestWait() {
-    return readsClock ? Objects.requireNonNullElse(longestWait, Duration.ofDays(1)).toMillis() : 0;
-  }
-
-  void pass(Duration time) {
-    now = now.plus(time);
-    waited = true;
-  }
-
-  /// Whether a calm phase that reaches one of its limits has failed; see [#waits].
-  boolean mustRecoverInTime() {
-    return !waited || longestWait != null;
+    time.limitWaits(longest);
   }
 
   /// Returns a new, independent source of random numbers. The fuzzer varies the numbers between
   /// walks, and a replay repeats them.
   public Random random() {
-    random = true;
+    usesRandom = true;
     return new Random(seeds.nextLong());
   }
 
@@ -213,18 +185,18 @@ public final class Simulator {
     }
   }
 
-  /// Notes a call from any other thread. An exception would be swallowed by a thread pool.
+  /// Adds a warning if another thread makes this call. A thread pool would swallow an exception.
   void checkThread() {
-    if (!checkWalk() && !thread.equals(Thread.currentThread())) {
-      doubts.noteForeignCall();
+    if (!warnIfStale() && !thread.equals(Thread.currentThread())) {
+      warnings.noteForeignCall();
     }
   }
 
-  /// Notes that a later walk uses this simulator, and returns whether one does.
-  private boolean checkWalk() {
-    boolean isStale = ended && SimulationDoubts.isSimulating();
+  /// Adds a warning if a later walk uses this simulator, and returns whether one does.
+  private boolean warnIfStale() {
+    boolean isStale = isEnded && SimulationWarnings.isSimulating();
     if (isStale) {
-      doubts.noteMistake(
+      warnings.noteMistake(
           "a walk has used a clock or a node of an earlier walk, where time stands still; keep nothing of a simulation in a static field");
     }
     return isStale;
@@ -232,14 +204,14 @@ public final class Simulator {
 
   /// Notes that the setup has replaced one of its own declarations, which therefore never runs.
   void noteReplaced(@Nullable Object former, String call) {
-    if (former != null && !begun) {
-      doubts.noteMistake("a second call of " + call + " has replaced the first, which never ran");
+    if (former != null && !hasTakenStep) {
+      warnings.noteMistake("a second call of " + call + " has replaced the first, which never ran");
     }
   }
 
   /// Marks the walk as over, once its instance has been closed.
   void end() {
-    ended = true;
+    isEnded = true;
   }
 
   void beginCalm() {
@@ -247,20 +219,11 @@ public final class Simulator {
   }
 
   boolean usesRandom() {
-    return random;
+    return usesRandom;
   }
 
-  /// Returns the time since the start.
-  Duration now() {
-    return now;
-  }
-
-  /// Moves the clock forward to `time`, unless it is past that already.
-  void reach(Duration time) {
-    now = time.compareTo(now) > 0 ? time : now;
-  }
-
-  long outline() {
+  /// Returns a hash of the current state's summary, for coverage.
+  long outlineHash() {
     return outline == null ? timelines.outline() : outline.get().hashCode();
   }
 
@@ -274,8 +237,8 @@ public final class Simulator {
   }
 
   void take(EnabledStep step) {
-    begun = true;
-    doubts.noteTaken(step);
+    hasTakenStep = true;
+    warnings.noteTaken(step);
     if (step.budget() != null) {
       step.budget().left--;
     }
@@ -290,9 +253,10 @@ public final class Simulator {
     }
   }
 
+  /// Runs the tasks that were given to the nodes as executors, and those that these tasks add.
   void runTasks() {
     for (int run = 0; !tasks.isEmpty(); run++) {
-      if (run == MOST_TASKS) {
+      if (run == MAX_TASKS) {
         throw new InvalidProtocolException(
             Text.format("execute() has run %,d tasks in one step", run),
             "give a task that repeats itself to schedule()");

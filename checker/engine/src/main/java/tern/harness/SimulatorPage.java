@@ -18,16 +18,21 @@ import tern.harness.page.PageTrace;
 
 /// Turns the steps of a [SimulatorRecorder] into a trace for the browser page.
 final class SimulatorPage {
-  private final List<Map<String, String>> cards = new ArrayList<>();
-  private final List<InFlightMessage> letters = new ArrayList<>();
+  /// The fields that the page shows for a node that is down. Its only field has no name.
+  private static final Map<String, String> CRASHED = Map.of("", "crashed");
+
+  /// The texts of each node's fields, by their names.
+  private final List<Map<String, String>> fields = new ArrayList<>();
+
+  private final List<InFlightMessage> inFlight = new ArrayList<>();
 
   private SimulatorPage() {}
 
   /// Returns all steps as JSON.
   static String json(SimulatorRecorder recorder, List<SimulatedNode> nodes, List<String> ending) {
     var page = new SimulatorPage();
-    nodes.forEach(node -> page.cards.add(card(recorder.initialViews.get(node.index))));
-    page.letters.addAll(recorder.start.adds);
+    nodes.forEach(node -> page.fields.add(fieldsOf(recorder.initialViews.get(node.index))));
+    page.inFlight.addAll(recorder.start.sentMessages);
     var first = page.state();
     var actions = new ArrayList<PageState.Action>();
     recorder.entries.forEach(step -> actions.add(page.take(step)));
@@ -36,31 +41,33 @@ final class SimulatorPage {
     return PageTrace.json(nodes.stream().map(SimulatedNode::name).toList(), first, actions, lines);
   }
 
+  /// Applies a step to the fields and the messages in flight, and returns its changes.
   private PageState.Action take(Entry step) {
     var before = state();
-    var letter = step.received == null ? null : SimulatorRecorder.letter(step.received, step.node);
-    if (letter != null && step.fate == Fate.DUPLICATED) {
-      letters.add(letter);
+    var message =
+        step.received == null ? null : SimulatorRecorder.inFlight(step.received, step.node);
+    if (message != null && step.fate == Fate.DUPLICATED) {
+      inFlight.add(message);
     } else {
-      letters.remove(letter);
+      inFlight.remove(message);
     }
-    step.losses.forEach(letters::remove);
-    letters.addAll(step.adds);
-    step.down.forEach(node -> cards.set(node, Map.of("", "crashed")));
-    step.views.forEach((node, view) -> cards.set(node, card(view)));
+    step.lostMessages.forEach(inFlight::remove);
+    inFlight.addAll(step.sentMessages);
+    step.down.forEach(node -> fields.set(node, CRASHED));
+    step.views.forEach((node, view) -> fields.set(node, fieldsOf(view)));
     int at = step.kind == null ? Caption.NO_NODE : step.node;
     var caption =
-        Caption.of(step.name, at, requireNonNullElse(step.kind, Kind.WORLD), letter, step.fate);
+        Caption.of(step.name, at, requireNonNullElse(step.kind, Kind.WORLD), message, step.fate);
     return before.to(state(), caption, step.fate != Fate.DUPLICATED);
   }
 
   private PageState state() {
-    return new PageState(List.copyOf(cards), List.copyOf(letters));
+    return new PageState(List.copyOf(fields), List.copyOf(inFlight));
   }
 
-  private static Map<String, String> card(@Nullable Object view) {
-    return view == null || view.equals("")
+  private static Map<String, String> fieldsOf(@Nullable Object view) {
+    return view == null || view.equals(SimulatedNode.NO_VIEW)
         ? Map.of()
-        : NodeFields.of(view, false, Optional.empty());
+        : NodeFields.of(view, /* alone= */ false, Optional.empty());
   }
 }

@@ -19,13 +19,16 @@ import tern.harness.page.PageState.Kind;
 /// Records the steps of a [Simulator] during a replay, for a [SequenceDiagram] and for a
 /// [SimulatorPage].
 final class SimulatorRecorder {
-  /// The number of steps of the calm phase that are drawn after the last one that matters.
-  private static final int CALM_STEPS = 20;
+  /// The number of steps of the calm phase that are drawn after the last [#highlight].
+  private static final int STEPS_AFTER_HIGHLIGHT = 20;
+
+  /// The node on whose lifeline a diagram shows a step that belongs to no node.
+  private static final int FIRST_NODE = 0;
 
   final List<Entry> entries = new ArrayList<>();
 
   /// The creation of the nodes, which may send messages.
-  final Entry start = new Entry("Start", 0);
+  final Entry start = new Entry("Start", FIRST_NODE);
 
   /// The view of each node before the first step, by the node's index.
   final Map<Integer, @Nullable Object> initialViews = new HashMap<>();
@@ -38,7 +41,7 @@ final class SimulatorRecorder {
   private Entry current = start;
 
   /// The number of steps to draw, if there are as many.
-  private int drawn = Integer.MAX_VALUE;
+  private int maxDrawn = Integer.MAX_VALUE;
 
   /// A step, which is filled in while it runs.
   static final class Entry {
@@ -52,8 +55,8 @@ final class SimulatorRecorder {
     /// The kind of the step on the page; null unless a node takes the step.
     @Nullable Kind kind;
 
-    final List<InFlightMessage> adds = new ArrayList<>();
-    final List<InFlightMessage> losses = new ArrayList<>();
+    final List<InFlightMessage> sentMessages = new ArrayList<>();
+    final List<InFlightMessage> lostMessages = new ArrayList<>();
 
     /// The views that the step has changed, and those of restarted nodes, by the node's index.
     final Map<Integer, @Nullable Object> views = new HashMap<>();
@@ -68,13 +71,14 @@ final class SimulatorRecorder {
   }
 
   /// Records the initial views of the nodes.
-  void start(List<SimulatedNode> nodes) {
+  void recordInitialViews(List<SimulatedNode> nodes) {
     nodes.forEach(node -> views.put(node, safely(node.view)));
     nodes.forEach(node -> initialViews.put(node.index, views.get(node)));
   }
 
+  /// Begins a step of one node.
   void begin(EnabledStep step) {
-    begin(step.name(), step.node().index);
+    addEntry(step.name(), step.node().index);
     current.kind =
         switch (step.kind()) {
           case PLAIN -> Kind.PROTOCOL;
@@ -87,8 +91,12 @@ final class SimulatorRecorder {
     }
   }
 
-  /// Begins the next step of the diagram.
-  void begin(String name, int node) {
+  /// Begins a step that concerns all nodes, such as a wait.
+  void beginAtAllNodes(String name) {
+    addEntry(name, FIRST_NODE);
+  }
+
+  private void addEntry(String name, int node) {
     current = new Entry(name, node);
     entries.add(current);
   }
@@ -101,7 +109,7 @@ final class SimulatorRecorder {
   Happening.Received sent(SimulatedNode from, SimulatedNode to, Supplier<String> message) {
     var text = String.valueOf(safely(message));
     current.sent.add("sends " + text + " to " + to);
-    current.adds.add(new InFlightMessage(from.index, to.index, PageState.brief(text)));
+    current.sentMessages.add(new InFlightMessage(from.index, to.index, PageState.brief(text)));
     return new Happening.Received(from.index, text, entries.size());
   }
 
@@ -112,10 +120,10 @@ final class SimulatorRecorder {
 
   /// Records that the current step discards a message in flight.
   void lost(Happening.Received message, SimulatedNode to) {
-    current.losses.add(letter(message, to.index));
+    current.lostMessages.add(inFlight(message, to.index));
   }
 
-  static InFlightMessage letter(Happening.Received message, int to) {
+  static InFlightMessage inFlight(Happening.Received message, int to) {
     return new InFlightMessage(message.from(), to, PageState.brief(message.message()));
   }
 
@@ -154,7 +162,7 @@ final class SimulatorRecorder {
   /// Notes something about a step of the calm phase, and makes sure that the step is drawn.
   void highlight(String remark) {
     note(remark);
-    drawn = entries.size() + CALM_STEPS;
+    maxDrawn = entries.size() + STEPS_AFTER_HIGHLIGHT;
   }
 
   /// Sets a sentence that follows the diagram.
@@ -166,19 +174,24 @@ final class SimulatorRecorder {
   String diagram(List<SimulatedNode> nodes) {
     var happenings =
         entries.stream()
-            .limit(drawn)
+            .limit(maxDrawn)
             .map(it -> new Happening(it.name, it.node, it.received, it.changes, it.sent, it.fate))
             .toList();
     var names = nodes.stream().map(SimulatedNode::name).toList();
     int more = entries.size() - happenings.size();
     var diagram = SequenceDiagram.of(names, node -> false, happenings, new TraceEnd.Finite());
     List<String> ending = more == 0 ? finalState(nodes) : List.of();
-    return (names.isEmpty() ? "" : new TraceText(diagram, Paper.PLAIN).write(List.of(), ending))
-        + (more == 0
-            ? ""
-            : "... %s not shown, ending with %s\n"
-                .formatted(Text.count(more, "step"), Plain.of(current.name)))
-        + conclusion.map(it -> it + "\n").orElse("");
+    var text = new StringBuilder();
+    if (!names.isEmpty()) {
+      text.append(new TraceText(diagram, Paper.PLAIN).write(List.of(), ending));
+    }
+    if (more > 0) {
+      text.append(
+          "... %s not shown, ending with %s\n"
+              .formatted(Text.count(more, "step"), Plain.of(current.name)));
+    }
+    conclusion.ifPresent(it -> text.append(it).append('\n'));
+    return text.toString();
   }
 
   /// Describes the nodes that have a view, as their last steps have left them.
@@ -186,7 +199,7 @@ final class SimulatorRecorder {
     var lines = new ArrayList<String>();
     for (var node : nodes) {
       var view = views.get(node);
-      if (view != null && !view.equals("")) {
+      if (view != null && !view.equals(SimulatedNode.NO_VIEW)) {
         lines.add(node.name() + ": " + (down.contains(node) ? "down" : ValueFormat.labelled(view)));
       }
     }

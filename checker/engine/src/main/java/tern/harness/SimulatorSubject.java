@@ -13,60 +13,91 @@ import tern.checker.engine.Move;
 import tern.checker.engine.Subject;
 
 /// Adapts code that runs in a [Simulator] to the fuzzer's [Subject] interface. Three steps are not
-/// listed: the choice of a seed, a wait, and the calm phase. The one that was last asked for has
-/// the index after the listed steps.
+/// listed: the choice of a seed, a wait, and the calm phase. Each is offered on request, and the
+/// last one offered has the index after the listed steps.
 final class SimulatorSubject<S> extends MutableSubject<S> {
   private static final String CALM = "Calm";
   private static final Pattern SEED = Pattern.compile("Seed\\((0|[1-9]\\d{0,8})\\)");
   private static final Pattern WAIT = Pattern.compile("Wait\\(([1-9]\\d{0,11}) ms\\)");
   private static final int SEEDS = 1_000_000_000;
 
+  /// The seed of a walk that does not begin with a `Seed` step.
+  private static final int FIRST_SEED = 0;
+
+  /// The index with which a [Subject] says that it has no such step.
+  private static final int NO_STEP = -1;
+
+  private static final int NEVER = 0;
+  private static final int NOT_DRAWN = -1;
+
   /// The values of `stepsPerWait`, of which each walk draws one. Most walks never wait, because a
   /// wait makes every timeout expire, and so hides other bugs.
-  private static final int[] STEPS_PER_WAIT = {0, 0, 0, 0, 0, 0, 0, 0, 0, 4, 16, 64};
+  private static final int[] STEPS_PER_WAIT = {
+    NEVER, NEVER, NEVER, NEVER, NEVER, NEVER, NEVER, NEVER, NEVER, 4, 16, 64
+  };
 
   private final Function<Simulator, S> start;
   private final CalmPhase<S> calm;
   private final Map<Identity, Choice> choices = new HashMap<>();
-  private final Map<List<Integer>, Integer> channels = new HashMap<>();
-  private Simulator simulator = new Simulator(0, null, doubts);
+
+  /// The [strand][Choice#strand] that the deliveries of each channel share.
+  private final Map<Channel, Integer> strands = new HashMap<>();
+
+  private Simulator simulator = new Simulator(FIRST_SEED, null, warnings);
   private List<EnabledStep> enabled = List.of();
+
+  /// The recorder of the current walk, or null unless it is a [replay][#run].
   private @Nullable SimulatorRecorder recorder;
-  private boolean begun;
-  private boolean usesRandom;
+
+  private boolean hasTakenStep;
+
+  /// Whether the code has asked for random numbers in any earlier walk.
+  private boolean usedRandom;
+
+  /// The number of events that the last step has executed.
   private int work;
 
-  /// The mean number of steps between two waits in this walk: 0 for none, negative until drawn.
+  /// The mean number of steps between two waits in this walk, or [#NEVER], or [#NOT_DRAWN].
   private int stepsPerWait;
 
-  private SimulatedStep unlisted = new SimulatedStep.Calm();
-  private String unlistedName = CALM;
+  private Unlisted offered = new Unlisted(CALM, new SimulatedStep.Calm());
+
+  /// A step that is not listed, with its name.
+  private record Unlisted(String name, SimulatedStep event) {}
+
+  private record Channel(int from, int to) {}
 
   /// The parts of a step that determine its [Choice].
   private record Identity(
-      String verb, String from, String node, String label, int twins, Choice.Kind kind) {}
+      String verb, String from, String node, String label, int earlier, Choice.Kind kind) {
+    static Identity of(EnabledStep step) {
+      var from = step.from() == null ? "" : step.from().name();
+      return new Identity(
+          step.verb(), from, step.node().name(), step.label(), step.earlier(), step.kind());
+    }
+  }
 
   SimulatorSubject(
       Function<Simulator, S> start,
       List<Property<S>> invariants,
       CalmPhase<S> calm,
-      SimulationDoubts doubts) {
-    super(invariants, doubts);
+      SimulationWarnings warnings) {
+    super(invariants, warnings);
     this.start = start;
     this.calm = calm;
   }
 
   @Override
   public void reset() {
-    create(0);
-    begun = false;
-    stepsPerWait = -1;
+    beginWithSeed(FIRST_SEED);
+    hasTakenStep = false;
+    stepsPerWait = NOT_DRAWN;
   }
 
-  private void create(int seed) {
-    usesRandom |= simulator.usesRandom();
+  private void beginWithSeed(int seed) {
+    usedRandom |= simulator.usesRandom();
     end();
-    var fresh = new Simulator(seed, recorder, doubts);
+    var fresh = new Simulator(seed, recorder, warnings);
     simulator = fresh;
     begin(
         () -> start.apply(fresh),
@@ -74,56 +105,63 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
           fresh.runTasks();
           fresh.timelines.clear();
           if (recorder != null) {
-            recorder.start(fresh.nodes);
+            recorder.recordInitialViews(fresh.nodes);
           }
         });
   }
 
   @Override
   public void take(int step) {
-    begun = true;
+    hasTakenStep = true;
     work = 1;
     simulator.adoptThread();
-    if (step >= steps()) {
-      doubts.noteIdleStep();
-    }
     if (step < steps()) {
       var it = enabled.get(step);
       advance(() -> {
         simulator.take(it);
         testInvariants();
       });
-    } else if (unlisted instanceof SimulatedStep.Seed(int seed)) {
-      if (recorder != null) {
-        recorder = new SimulatorRecorder();
-        recorder.begin(unlistedName, 0);
-      }
-      create(seed);
-    } else if (unlisted instanceof SimulatedStep.Wait(Duration time)) {
-      advance(() -> {
-        if (recorder != null) {
-          recorder.begin(unlistedName, 0);
-          recorder.note("the time passes at all nodes");
-        }
-        simulator.pass(time);
-        if (recorder != null) {
-          recorder.end(simulator.nodes);
-        }
-        testInvariants();
-      });
-    } else {
-      advance(() -> {
-        if (recorder != null) {
-          recorder.begin(CALM, 0);
-          recorder.highlight("faults end at all nodes, and fair steps follow in the order of time");
-        }
-        calm.run(simulator, instance(), invariants, violated, () -> work++);
-      });
+      return;
+    }
+    warnings.noteUnlistedStep();
+    switch (offered.event()) {
+      case SimulatedStep.Seed(int seed) -> takeSeed(seed);
+      case SimulatedStep.Wait(Duration time) -> advance(() -> takeWait(time));
+      default -> advance(this::takeCalm);
     }
   }
 
+  /// Starts the walk again with another seed, and discards the record of the first start.
+  private void takeSeed(int seed) {
+    if (recorder != null) {
+      recorder = new SimulatorRecorder();
+      recorder.beginAtAllNodes(offered.name());
+    }
+    beginWithSeed(seed);
+  }
+
+  private void takeWait(Duration time) {
+    if (recorder != null) {
+      recorder.beginAtAllNodes(offered.name());
+      recorder.note("the time passes at all nodes");
+    }
+    simulator.time.waitFor(time);
+    if (recorder != null) {
+      recorder.end(simulator.nodes);
+    }
+    testInvariants();
+  }
+
+  private void takeCalm() {
+    if (recorder != null) {
+      recorder.beginAtAllNodes(CALM);
+      recorder.highlight("faults end at all nodes, and fair steps follow in the order of time");
+    }
+    calm.run(simulator, instance(), invariants, violated, () -> work++);
+  }
+
   @Override
-  void closed() {
+  void afterClose() {
     simulator.end();
   }
 
@@ -133,104 +171,109 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
   }
 
   @Override
-  List<Choice> list(S current) {
+  List<Choice> listSteps(S current) {
     enabled = simulator.enabled();
     var listed = new ArrayList<Choice>(enabled.size());
-    enabled.forEach(step -> listed.add(describe(step)));
+    enabled.forEach(step -> listed.add(choiceOf(step)));
     return listed;
   }
 
-  private Choice describe(EnabledStep step) {
-    var sender = step.from();
-    var identity =
-        new Identity(
-            step.verb(),
-            sender == null ? "" : sender.name(),
-            step.node().name(),
-            step.label(),
-            step.twins(),
-            step.kind());
+  private Choice choiceOf(EnabledStep step) {
+    var identity = Identity.of(step);
     var known = choices.get(identity);
     if (known == null) {
-      int key = choices.size();
-      int node = step.node().index;
-      int from = sender == null ? Choice.NO_SENDER : sender.index;
-      boolean isDelivery = step.event() instanceof SimulatedStep.Deliver;
-      known =
-          new Choice(
-              Subject.written(step.name()),
-              step.action(),
-              key,
-              isDelivery ? channels.computeIfAbsent(List.of(from, node), unused -> key) : key,
-              node,
-              step.budget() == null ? Move.FREE : step.budget().index,
-              step.due() != null,
-              from,
-              step.kind());
+      known = newChoice(step, choices.size());
       choices.put(identity, known);
     }
     return known;
   }
 
+  private Choice newChoice(EnabledStep step, int key) {
+    int node = step.node().index;
+    int from = step.from() == null ? Choice.NO_SENDER : step.from().index;
+    int strand =
+        step.event() instanceof SimulatedStep.Deliver
+            ? strands.computeIfAbsent(new Channel(from, node), unused -> key)
+            : key;
+    int cost = step.budget() == null ? Move.FREE : step.budget().index;
+    boolean isFair = step.due() != null;
+    var name = Subject.written(step.name());
+    return new Choice(name, step.action(), key, strand, node, cost, isFair, from, step.kind());
+  }
+
   @Override
   public Choice choice(int step) {
-    return step < steps()
-        ? super.choice(step)
-        : new Choice(unlistedName, ValueFormat.ofAction(unlisted), 0, 0, 0, Move.FREE, false);
+    if (step < steps()) {
+      return super.choice(step);
+    }
+    // No scheduler picks an unlisted step, so only its name and its action matter.
+    var action = ValueFormat.ofAction(offered.event());
+    return new Choice(offered.name(), action, 0, 0, 0, Move.FREE, /* owed= */ false);
   }
 
   @Override
   public int find(String name) {
     if (name.equals(CALM)) {
-      return goesOn() ? offer(name, new SimulatedStep.Calm()) : -1;
+      return mayContinue() ? offer(name, new SimulatedStep.Calm()) : NO_STEP;
     }
-    var seeding = begun ? null : SEED.matcher(name);
-    if (seeding != null && seeding.matches()) {
-      return offer(name, new SimulatedStep.Seed(Integer.parseInt(seeding.group(1))));
+    if (!hasTakenStep) {
+      var seed = SEED.matcher(name);
+      if (seed.matches()) {
+        return offer(name, new SimulatedStep.Seed(Integer.parseInt(seed.group(1))));
+      }
     }
     var wait = WAIT.matcher(name);
-    if (wait.matches() && goesOn() && Long.parseLong(wait.group(1)) <= simulator.longestWait()) {
-      return offer(name, new SimulatedStep.Wait(Duration.ofMillis(Long.parseLong(wait.group(1)))));
+    if (wait.matches() && mayContinue()) {
+      long millis = Long.parseLong(wait.group(1));
+      if (millis <= simulator.time.longestWaitMillis()) {
+        return offer(name, new SimulatedStep.Wait(Duration.ofMillis(millis)));
+      }
     }
     return super.find(name);
   }
 
+  /// Offers an unlisted step, and returns its index.
   private int offer(String name, SimulatedStep step) {
-    unlistedName = name;
-    unlisted = step;
+    offered = new Unlisted(name, step);
     return steps();
   }
 
   @Override
   public boolean canWait() {
-    return simulator.longestWait() > 0 && goesOn();
+    return simulator.time.longestWaitMillis() > 0 && mayContinue();
   }
 
-  /// Draws a digit times a power of ten, in milliseconds, so that every scale of time is as likely.
   @Override
   public int waiting(RandomGenerator random) {
-    if (stepsPerWait < 0 && canWait()) {
+    if (stepsPerWait == NOT_DRAWN && canWait()) {
       stepsPerWait = STEPS_PER_WAIT[random.nextInt(STEPS_PER_WAIT.length)];
     }
-    if (stepsPerWait <= 0 || random.nextInt(steps() == 0 ? 2 : stepsPerWait) > 0) {
-      return -1;
+    if (stepsPerWait == NOT_DRAWN || stepsPerWait == NEVER) {
+      return NO_STEP;
     }
-    long longest = simulator.longestWait();
+    int oneIn = steps() == 0 ? 2 : stepsPerWait; // without a listed step, a wait is likelier
+    return random.nextInt(oneIn) == 0 ? find("Wait(" + drawMillis(random) + " ms)") : NO_STEP;
+  }
+
+  /// Draws a digit times a power of ten, so that every scale of time is as likely.
+  private long drawMillis(RandomGenerator random) {
+    long longest = simulator.time.longestWaitMillis();
     long unit = (long) Math.pow(10, random.nextInt(Long.toString(longest).length()));
-    return find("Wait(" + Math.min(longest, random.nextInt(1, 10) * unit) + " ms)");
+    return Math.min(longest, random.nextInt(1, 10) * unit);
   }
 
   @Override
   public int seeding(RandomGenerator random) {
-    return usesRandom || simulator.usesRandom() ? find("Seed(" + random.nextInt(SEEDS) + ")") : -1;
+    boolean seedMatters = usedRandom || simulator.usesRandom();
+    return seedMatters ? find("Seed(" + random.nextInt(SEEDS) + ")") : NO_STEP;
   }
 
   @Override
   public int calm() {
-    return calm.goals().isEmpty() ? -1 : find(CALM);
+    return calm.goals().isEmpty() ? NO_STEP : find(CALM);
   }
 
-  private boolean goesOn() {
+  private boolean mayContinue() {
     return !simulator.isCalm() && !hasFailed() && !states().isEmpty();
   }
 
@@ -246,7 +289,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
 
   @Override
   long summarise(S current) {
-    return simulator.outline();
+    return simulator.outlineHash();
   }
 
   @Override
@@ -256,7 +299,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
 
   @Override
   public Subject fork() {
-    return new SimulatorSubject<>(start, invariants, calm, doubts);
+    return new SimulatorSubject<>(start, invariants, calm, warnings);
   }
 
   /// Replays the named steps on a fresh simulation, and records them for a diagram.
@@ -267,7 +310,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> {
       reset();
       for (int i = 0; i < steps.size(); i++) {
         int step = require(steps, i);
-        events.add(step < steps() ? enabled.get(step).event() : unlisted);
+        events.add(step < steps() ? enabled.get(step).event() : offered.event());
         take(step);
       }
       var recorded = recorder;

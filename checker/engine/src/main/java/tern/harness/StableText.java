@@ -28,7 +28,7 @@ public final class StableText<E> implements StepTexts<E> {
   private static final Pattern LINE_BREAK = Pattern.compile("\\R");
 
   /// The limit on nested objects whose fields are read. Unlike records, they may form a cycle.
-  private static final int DEPTH = 4;
+  private static final int MAX_DEPTH = 4;
 
   private static final ClassValue<List<Field>> FIELDS = PerClass.of(InstanceFields::printed);
 
@@ -47,6 +47,7 @@ public final class StableText<E> implements StepTexts<E> {
     this.system = system;
   }
 
+  /// Returns the summaries by which the fuzzer measures its coverage of a protocol.
   static <N, M, E> Outline<N, M, E> outline() {
     return new Outline<>(
         CoverageSummary::of, unused -> "", CoverageSummary::of, event -> oneLine(name(event)));
@@ -55,8 +56,9 @@ public final class StableText<E> implements StepTexts<E> {
   /// Returns an event's name. It equals [ValueFormat#stored] wherever that cannot depend on the
   /// JVM.
   public static String name(Object event) {
-    var text = format(event, Style.NAME, DEPTH);
-    return text.contains("{") || text.contains("[") ? text : withoutHashCodes(event);
+    var text = format(event, Style.NAME, MAX_DEPTH);
+    boolean mayHaveSetOrMap = text.contains("{") || text.contains("[");
+    return mayHaveSetOrMap ? text : withoutHashCodes(event);
   }
 
   /// Returns an event or a message as a diagram shows it, with the names of a record's components.
@@ -64,18 +66,20 @@ public final class StableText<E> implements StepTexts<E> {
     return switch (value) {
       case Unreliable.OfProtocol<?> step -> labelled(step.event());
       case ActorEvent event -> ActorEventText.of(event, StableText::labelled);
-      default -> format(value, Style.LABELLED, DEPTH);
+      default -> format(value, Style.LABELLED, MAX_DEPTH);
     };
   }
 
+  /// Returns a value's [stored][ValueFormat#stored] text, unless that may have a hash code, as in
+  /// `Server@1b6d3586`. Then it returns a text with the fields of such objects.
   static String withoutHashCodes(Object value) {
     var stored = ValueFormat.stored(value);
-    return stored.contains("@") ? format(value, Style.NAME, DEPTH) : stored;
+    return stored.contains("@") ? format(value, Style.NAME, MAX_DEPTH) : stored;
   }
 
   @Override
   public String contents(Object value) {
-    return format(value, Style.CONTENTS, DEPTH);
+    return format(value, Style.CONTENTS, MAX_DEPTH);
   }
 
   /// Returns the system's name for the action, unless that is a part of the event's `toString`
@@ -102,29 +106,30 @@ public final class StableText<E> implements StepTexts<E> {
     if (given instanceof String || given instanceof Integer || given instanceof Boolean) {
       return given.toString();
     }
-    boolean own = style != Style.CONTENTS;
+    boolean usesToString = style != Style.CONTENTS;
     if (given instanceof Enum<?> constant) {
-      return own ? constant.toString() : constant.name();
+      return usesToString ? constant.toString() : constant.name();
     }
     Function<@Nullable Object, String> part = it -> format(it, style, depth);
     var value = ForeignCollections.toJdk(given);
     return switch (value) {
-      case Unreliable.OfProtocol<?> step when own -> part.apply(step.event());
+      case Unreliable.OfProtocol<?> step when usesToString -> part.apply(step.event());
       case Optional<?> optional -> optional.map(part).toString();
-      case Record record when !own ->
+      case Record record when !usesToString ->
           ComparedFields.isHandWritten(record.getClass())
-              ? object(record, style, depth)
+              ? formatObject(record, style, depth)
               : ValueFormat.call(record, RecordType.parts(record).stream().map(part));
       case Record unused when style == Style.LABELLED -> ValueFormat.formatLabelled(value, part);
       case Record unused -> ValueFormat.format(value, part);
       case Collection<?> unused -> ValueFormat.format(value, part);
       case Map<?, ?> unused -> ValueFormat.format(value, part);
       case null -> ValueFormat.format(null, part);
-      default -> object(value, style, depth);
+      default -> formatObject(value, style, depth);
     };
   }
 
-  private static String object(Object value, Style style, int depth) {
+  /// Formats an object by its own `toString` if the style allows that, or else by its fields.
+  private static String formatObject(Object value, Style style, int depth) {
     var type = value.getClass();
     if (type.isArray()) {
       return format(ValueType.elements(value), style, depth - 1);

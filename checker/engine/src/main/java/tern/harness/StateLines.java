@@ -21,7 +21,7 @@ final class StateLines {
   ///
   /// @param shown the nodes that have a lifeline
   static <N, M> List<String> of(
-      String title, NodeSystem<?, N, M, ?> system, Walk.Parts<N, M> state, List<Integer> shown) {
+      String title, NodeSystem<?, N, M, ?> system, Snapshot<N, M> state, List<Integer> shown) {
     var first = state.nodes().getFirst();
     if (first instanceof SelfDescribing it) {
       var lines = new ArrayList<>(List.of(title + ":"));
@@ -45,7 +45,10 @@ final class StateLines {
             .boxed()
             .flatMap(link ->
                 state.links().get(link).stream()
-                    .map(it -> message(it) + " to " + system.name(system.links().get(link).to())))
+                    .map(it ->
+                        message(it.message())
+                            + " to "
+                            + system.name(system.links().get(link).to())))
             .collect(joining(", "));
     if (!inFlight.isEmpty()) {
       lines.add("in flight: " + inFlight);
@@ -68,13 +71,19 @@ final class StateLines {
   private static String node(Object value) {
     return switch (value) {
       case Unreliable.Host<?, ?> host when host.held().isEmpty() -> node(host.node());
-      case ActorState it ->
-          node(it.state())
-              + (it.timers().isEmpty() ? "" : ", timers " + ValueFormat.text(it.timers()))
-              + (it.status() == Status.UP
-                  ? ""
-                  : ", " + it.status().name().toLowerCase(Locale.ROOT));
+      case ActorState it -> actor(it);
       default -> ValueFormat.labelled(value);
     };
+  }
+
+  private static String actor(ActorState actor) {
+    var text = new StringBuilder(node(actor.state()));
+    if (!actor.timers().isEmpty()) {
+      text.append(", timers ").append(ValueFormat.text(actor.timers()));
+    }
+    if (actor.status() != Status.UP) {
+      text.append(", ").append(actor.status().name().toLowerCase(Locale.ROOT));
+    }
+    return text.toString();
   }
 }

@@ -28,7 +28,7 @@ public interface StateMachine<S, E> extends NodeSystem<S, S, Void, E>, Promises<
 
   /// Returns all initial states. Override this if there are several; [#initial] must be the first.
   default List<S> initialStates() {
-    return List.of(present(initial(), "initial()"));
+    return List.of(requireResult(initial(), "initial()"));
   }
 
   /// Returns all steps that are enabled in a state. Their order may differ between JVMs, but not
@@ -49,8 +49,8 @@ public interface StateMachine<S, E> extends NodeSystem<S, S, Void, E>, Promises<
 
   @Override
   default List<List<S>> starts() {
-    return present(initialStates(), "initialStates()").stream()
-        .map(state -> List.of(present(state, "initialStates()")))
+    return requireResult(initialStates(), "initialStates()").stream()
+        .map(state -> List.of(requireResult(state, "initialStates()")))
         .toList();
   }
 
@@ -66,10 +66,10 @@ public interface StateMachine<S, E> extends NodeSystem<S, S, Void, E>, Promises<
 
   @Override
   default List<Move<S, Void, E>> moves(int node, S state) {
-    var steps = present(steps(state), "steps()");
+    var steps = requireResult(steps(state), "steps()");
     var moves = new ArrayList<Move<S, Void, E>>(steps.size());
     for (var step : steps) {
-      moves.add(Move.owed(present(step, "steps()").event(), step.next(), List.of()));
+      moves.add(Move.owed(requireResult(step, "steps()").event(), step.next(), List.of()));
     }
     return moves;
   }
@@ -84,9 +84,9 @@ public interface StateMachine<S, E> extends NodeSystem<S, S, Void, E>, Promises<
     return nodes.getFirst();
   }
 
-  private <T> T present(@Nullable T result, String method) {
+  private <T> T requireResult(@Nullable T result, String method) {
     if (result == null) {
-      throw new InvalidProtocolException(Guard.name(this) + " returns null from " + method, "");
+      throw Mistakes.withoutRemedy(Guard.name(this) + " returns null from " + method);
     }
     return result;
   }

@@ -4,14 +4,9 @@ import static tern.checker.engine.CurrentViolations.outcome;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -26,27 +21,26 @@ import tern.checker.engine.StateGraph;
 import tern.checker.engine.Step;
 import tern.checker.engine.Thrown;
 import tern.checker.engine.guard.Guard;
-import tern.checker.engine.guard.Watchdog;
 import tern.checker.engine.reflect.Details;
 
 /// A protocol under symmetry reduction: each state is replaced by its representative.
 ///
 /// The verdicts carry over if every state has the same property values as its representative, and
 /// steps to the same representatives. The first condition is tested for every state that the search
-/// meets, and the second on a sample. Actors are not searched through this class, but reduced and
-/// tested within the engine by an [ActorSymmetry]; this class then only restores their real paths.
+/// meets, and the second on a [SymmetrySample]. Actors are not searched through this class, but
+/// reduced and tested within the engine by an [ActorSymmetry]; this class then only restores their
+/// real paths.
 final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
-  /// The size of each of the two samples: from random walks, and from the search.
-  private static final int SAMPLE = 1_000;
-
-  private static final int WALK = 50;
-
   private final NodeSystem<S, ?, ?, E> system;
   private final UnaryOperator<S> representative;
   private final Function<S, List<Step<S, E>>> realSteps;
   private final List<S> realStarts;
   private final List<Predicate<S>> bounds;
+
+  /// The properties and the bounds, none of which may tell a state from its representative.
   private final List<Property<S>> tests;
+
+  /// The symmetry of the groups of actors, or null if a function chooses the representatives.
   private final @Nullable ActorSymmetry<?> ofActors;
 
   /// Creates the reduction of a [StateMachine] or an [ActorSystem].
@@ -85,15 +79,13 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
       return state -> machine.steps(state);
     }
     if (system instanceof ActorSystem actors) {
-      var walk = new Walk<>(actors);
-      var known = new ConcurrentHashMap<>();
+      var interpreter = Interpreter.caching(Guard.of(actors), new ConcurrentHashMap<>());
       return state -> {
         var world = (World) state;
-        return walk.stepsFrom(world.nodes, world.links, world.purse, known);
+        return interpreter.steps(Snapshot.of(world.nodes, world.links, world.unspent));
       };
     }
-    throw new InvalidProtocolException(
-        "symmetry reduction needs a StateMachine or an ActorSystem", "");
+    throw Mistakes.withoutRemedy("symmetry reduction needs a StateMachine or an ActorSystem");
   }
 
   @SuppressWarnings({"unchecked", "rawtypes"}) // a protocol is symmetric in its own state type
@@ -152,8 +144,8 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
   }
 
   /// Returns a state's representative, and requires that no property tells the two apart.
-  private S reduce(S state) {
-    S chosen = choose(state);
+  S reduce(S state) {
+    S chosen = representativeOf(state);
     if (!Details.areSame(chosen, state)) {
       for (var it : tests) {
         if (!outcome(() -> it.test().test(state)).equals(outcome(() -> it.test().test(chosen)))) {
@@ -167,23 +159,22 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
     return chosen;
   }
 
-  private S choose(S state) {
+  private S representativeOf(S state) {
     try {
       return Objects.requireNonNull(representative.apply(state), "it returned null");
     } catch (RuntimeException | AssertionError e) {
       if (e instanceof InvalidProtocolException) {
         throw e;
       }
-      throw new InvalidProtocolException(
+      throw Mistakes.withoutRemedy(
           "the symmetry's function fails for %s: %s"
-              .formatted(text(state), Thrown.ofProtocol(e).description()),
-          "");
+              .formatted(text(state), Thrown.ofProtocol(e).description()));
     }
   }
 
   /// Returns the steps that the unreduced search takes from a state; none if the protocol throws.
   @SuppressWarnings("unchecked") // the list is the result of realSteps
-  private List<Step<S, E>> possibleSteps(S state) {
+  List<Step<S, E>> possibleRealSteps(S state) {
     var steps =
         outcome(() ->
             Bounded.excludes(bounds, state) || failure(state).isPresent()
@@ -192,109 +183,65 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
     return steps instanceof List<?> list ? (List<Step<S, E>>) list : List.of();
   }
 
-  /// Tests the symmetry on states of random walks through the unreduced protocol, and on successors
-  /// of states from all depths of `graph`, until time is up. Returns the number of distinct states
-  /// tested.
-  int test(StateGraph<S, E> graph) {
+  /// Returns the initial states of the unreduced protocol.
+  List<S> realStarts() {
+    return realStarts;
+  }
+
+  /// Tests the symmetry after a search, and returns the number of distinct states tested.
+  int testSymmetry(StateGraph<S, E> graph) {
     if (ofActors != null) { // the search has tested every state
       return Math.max(1, graph.expanded());
     }
-    var random = new SplittableRandom(0);
-    var tested = new HashSet<S>();
-    for (int taken = 0; taken < SAMPLE; ) {
-      S state = realStarts.get(random.nextInt(realStarts.size()));
-      for (int i = 0; i < WALK && state != null; i++, taken++) {
-        requireSameSuccessors(state, tested);
-        if (Watchdog.isOverdue()) {
-          return tested.size();
-        }
-        state = anySuccessor(state, random);
-      }
-    }
-    for (long i = 0; i < SAMPLE && !Watchdog.isOverdue(); i++) {
-      S state = anySuccessor(graph.state((int) (i * graph.size() / SAMPLE)), random);
-      if (state != null) {
-        requireSameSuccessors(state, tested);
-      }
-    }
-    return tested.size();
-  }
-
-  private @Nullable S anySuccessor(S state, SplittableRandom random) {
-    var steps = possibleSteps(state);
-    return steps.isEmpty() ? null : steps.get(random.nextInt(steps.size())).next();
-  }
-
-  private void requireSameSuccessors(S state, Set<S> tested) {
-    Watchdog.at("a random walk that tests the symmetry");
-    if (tested.add(state)) {
-      S chosen = reduce(state);
-      if (!Details.areSame(chosen, state)) {
-        var own = successors(state);
-        var others = successors(chosen);
-        requireMatched(own, state, others, chosen);
-        requireMatched(others, chosen, own, state);
-      }
-    }
-  }
-
-  /// Returns the representatives of a state's successors, each with the first step to it.
-  private Map<S, Step<S, E>> successors(S state) {
-    var successors = new LinkedHashMap<S, Step<S, E>>();
-    possibleSteps(state).forEach(step -> successors.putIfAbsent(reduce(step.next()), step));
-    return successors;
-  }
-
-  private void requireMatched(Map<S, Step<S, E>> own, S state, Map<S, ?> others, S other) {
-    own.forEach((next, step) -> {
-      if (!others.containsKey(next)) {
-        throw unmatched(step, state, other);
-      }
-    });
+    return SymmetrySample.test(this, graph);
   }
 
   /// Returns the path of the unreduced protocol whose states have the representatives in `path`.
-  Path<S, E> real(Path<S, E> path) {
+  Path<S, E> realPath(Path<S, E> path) {
     S start =
         realStarts.stream()
-            .filter(it -> choose(it).equals(chosen(path.initial())))
+            .filter(it -> representativeOf(it).equals(representativeOfStored(path.initial())))
             .findFirst()
             .orElseThrow();
     var steps = new ArrayList<Step<S, E>>();
     S real = start;
-    S chosen = path.initial();
+    S stored = path.initial();
     for (var step : path.steps()) {
-      var action = action(step.event());
-      var next = chosen(step.next());
-      var match =
-          possibleSteps(real).stream()
-              .filter(it -> reduce(it.next()).equals(next))
-              .min(
-                  Comparator.<Step<S, E>, Boolean>comparing(
-                          it -> !Details.areSame(reduce(it.next()), next))
-                      .thenComparing(it -> !action(it.event()).equals(action)))
-              .orElse(null);
-      if (match == null) {
-        throw unmatched(step, chosen, real);
+      var match = matchingStep(real, step);
+      if (match.isEmpty()) {
+        throw unmatched(step, stored, real);
       }
-      steps.add(match);
-      real = match.next();
-      chosen = step.next();
+      steps.add(match.get());
+      real = match.get().next();
+      stored = step.next();
     }
     return new Path<>(start, steps);
   }
 
-  /// Returns the representative of a state of the graph, which a collision of hashes may change.
-  private S chosen(S stored) {
-    return ofActors == null ? stored : choose(stored);
+  /// Returns a real step from a state that leads to the same representative as a step of the graph.
+  /// It prefers a representative that is not only equal but the same, and then the same action.
+  private Optional<Step<S, E>> matchingStep(S from, Step<S, E> stored) {
+    var action = action(stored.event());
+    var next = representativeOfStored(stored.next());
+    return possibleRealSteps(from).stream()
+        .filter(it -> reduce(it.next()).equals(next))
+        .min(
+            Comparator.<Step<S, E>, Boolean>comparing(
+                    it -> !Details.areSame(reduce(it.next()), next))
+                .thenComparing(it -> !action(it.event()).equals(action)));
   }
 
-  /// Like [#real(Path)], for a path whose last step a property of steps forbids.
-  Path<S, E> real(Path<S, E> path, BiPredicate<S, S> allows) {
-    var stem = real(new Path<>(path.initial(), path.steps().subList(0, path.length() - 1)));
+  /// Returns the representative of a state of the graph, which a collision of hashes may change.
+  private S representativeOfStored(S stored) {
+    return ofActors == null ? stored : representativeOf(stored);
+  }
+
+  /// Like [#realPath], for a path whose last step a property of steps forbids.
+  Path<S, E> realPathToForbiddenStep(Path<S, E> path, BiPredicate<S, S> allows) {
+    var stem = realPath(new Path<>(path.initial(), path.steps().subList(0, path.length() - 1)));
     S last = stem.last();
     var forbidden =
-        possibleSteps(last).stream()
+        possibleRealSteps(last).stream()
             .filter(it -> !last.equals(it.next()))
             .filter(it -> outcome(() -> allows.test(last, it.next())).equals(false))
             .findFirst()
@@ -302,20 +249,20 @@ final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounded<S> {
     return stem.then(List.of(forbidden));
   }
 
-  private InvalidProtocolException unmatched(Step<S, E> step, S state, S other) {
-    var what = "only the first has a step like %s".formatted(StableText.name(step.event()));
-    return broken(what, state, other);
+  InvalidProtocolException unmatched(Step<S, E> step, S state, S other) {
+    var difference = "only the first has a step like %s".formatted(StableText.name(step.event()));
+    return broken(difference, state, other);
   }
 
-  private InvalidProtocolException broken(String what, S first, S second) {
-    return broken(system, what, text(first), text(second));
+  private InvalidProtocolException broken(String difference, S first, S second) {
+    return brokenSymmetry(system, difference, text(first), text(second));
   }
 
-  static InvalidProtocolException broken(
-      NodeSystem<?, ?, ?, ?> system, String what, String first, String second) {
+  static InvalidProtocolException brokenSymmetry(
+      NodeSystem<?, ?, ?, ?> system, String difference, String first, String second) {
     return new InvalidProtocolException(
         "the symmetry of %s does not hold: %s and %s count as equivalent, but %s"
-            .formatted(Guard.name(system), first, second, what),
+            .formatted(Guard.name(system), first, second, difference),
         system instanceof ActorSystem
             ? "treat the members of a symmetric group alike, and refer to them only by address"
             : "treat equivalent states alike, and give all of them the same representative");

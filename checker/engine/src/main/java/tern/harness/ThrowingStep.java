@@ -1,46 +1,100 @@
 package tern.harness;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.CurrentViolations;
 import tern.checker.engine.Thrown;
 import tern.checker.engine.guard.ThrowSite;
+import tern.harness.Interpreter.Delivery;
 
 /// Finds the step that throws the exception with which a trace ends. A trace keeps only the text of
-/// its conclusion, so the steps are tried again, and what they throw is matched with that text.
-final class ThrowingStep {
+/// its conclusion, so the steps are tried again, and their exceptions are matched with that text.
+final class ThrowingStep<N, M, E> {
+  private final Interpreter<?, N, M, E> interpreter;
+  private final Snapshot<N, M> at;
   private final String conclusion;
-  private @Nullable Happening found;
 
-  /// Prepares to find the exception whose class, and if possible whose line, `conclusion` names.
-  ThrowingStep(String conclusion) {
+  /// A call of the protocol, with the parts of its description.
+  ///
+  /// @param event the step's name, unless an actor's handler throws, whose step has its own name
+  private record Candidate<M>(
+      String event, int node, @Nullable Delivery<M> delivery, Runnable call) {}
+
+  private ThrowingStep(Interpreter<?, N, M, E> interpreter, Snapshot<N, M> at, String conclusion) {
+    this.interpreter = interpreter;
+    this.at = at;
     this.conclusion = conclusion;
   }
 
-  /// Makes a call of the protocol, and keeps its step if it throws that exception.
-  ///
-  /// @param event the step's name, unless an actor's handler throws, whose step has its own. That
-  ///   step is read from [ActorNodes#THROWING], since the call returns nothing.
-  void attempt(String event, int node, Happening.@Nullable Received received, Runnable call) {
-    ActorNodes.THROWING.remove(); // it may hold the step of an earlier exception
-    try {
-      call.run();
-    } catch (Throwable e) {
-      CurrentViolations.requireViolation(e);
-      var thrown = Thrown.ofProtocol(e);
-      boolean sameLine =
-          ThrowSite.frames(e).stream()
-              .anyMatch(it -> conclusion.contains(it.getFileName() + ":" + it.getLineNumber()));
-      if (conclusion.contains(e.getClass().getSimpleName()) && (found == null || sameLine)) {
-        var handler = ActorNodes.THROWING.get();
-        var name = handler == null ? event : StableText.labelled(handler);
-        found = new Happening(name, node, received, List.of(thrown.name()), List.of());
-      }
+  /// Describes the step from the state `at` whose exception `conclusion` names by its class, and if
+  /// possible by its line. A [StateMachine] has no such step, as it throws before it names a step.
+  static <N, M, E> Optional<Happening> find(
+      Interpreter<?, N, M, E> interpreter, Snapshot<N, M> at, String conclusion) {
+    boolean isStateMachine = at.nodes().size() == 1 && at.links().isEmpty();
+    if (!conclusion.contains("throws")
+        || isStateMachine
+        || !interpreter.mayContinue(at, OnThrow.OMIT)) {
+      return Optional.empty();
     }
+    return new ThrowingStep<>(interpreter, at, conclusion).bestMatch();
   }
 
-  Optional<Happening> found() {
-    return Optional.ofNullable(found);
+  private Optional<Happening> bestMatch() {
+    Optional<Happening> best = Optional.empty();
+    for (var candidate : candidates()) {
+      ActorNodes.THROWING.remove(); // it may hold the step of an earlier exception
+      try {
+        candidate.call().run();
+      } catch (Throwable e) {
+        CurrentViolations.requireViolation(e);
+        if (namesClassOf(e) && (best.isEmpty() || namesLineOf(e))) {
+          best = Optional.of(describe(candidate, e));
+        }
+      }
+    }
+    return best;
+  }
+
+  /// Returns the calls that list moves, followed by those that apply the moves' effects.
+  private List<Candidate<M>> candidates() {
+    var system = interpreter.system();
+    var candidates = new ArrayList<Candidate<M>>();
+    for (int node = 0; node < at.nodes().size(); node++) {
+      int mover = node;
+      var event = system.name(node) + " lists its steps";
+      candidates.add(new Candidate<>(event, node, null, () -> interpreter.ownMoves(at, mover)));
+    }
+    for (var it : interpreter.deliveries(at)) {
+      int node = interpreter.receiver(it);
+      var event = system.name(node) + " receives " + StateLines.message(it.sent().message());
+      candidates.add(new Candidate<>(event, node, it, () -> interpreter.receivingMoves(at, it)));
+    }
+    for (var it : interpreter.enabled(at, OnThrow.OMIT)) {
+      var event = StableText.labelled(it.move().event());
+      candidates.add(
+          new Candidate<>(event, it.node(), it.delivery(), () -> interpreter.next(at, it)));
+    }
+    return candidates;
+  }
+
+  private boolean namesClassOf(Throwable e) {
+    return conclusion.contains(e.getClass().getSimpleName());
+  }
+
+  private boolean namesLineOf(Throwable e) {
+    return ThrowSite.frames(e).stream()
+        .anyMatch(it -> conclusion.contains(it.getFileName() + ":" + it.getLineNumber()));
+  }
+
+  private Happening describe(Candidate<M> candidate, Throwable e) {
+    var handlerStep = ActorNodes.THROWING.get();
+    return new Happening(
+        handlerStep == null ? candidate.event() : StableText.labelled(handlerStep),
+        candidate.node(),
+        new TransitionDescriber<>(interpreter.system()).received(candidate.delivery()),
+        List.of(Thrown.ofProtocol(e).name()),
+        List.of());
   }
 }

@@ -10,15 +10,22 @@ import tern.checker.engine.Subject;
 final class Timelines {
   /// For each node, the kinds of message that it sent in its last step that sent any; 0 after a
   /// crash.
-  private long[] said = new long[0];
+  private long[] lastSent = new long[0];
 
   /// The kinds of message that the current step has sent, as a Bloom filter.
   private long sent;
 
+  /// A hash of the last reaction, and of the kinds of message that its node sent before.
   private long reaction;
 
+  /// Returns the bit of a Bloom filter that the lowest six bits of a hash select.
+  private static long bit(long hash) {
+    return 1L << hash;
+  }
+
+  /// Records that the current step sends a message of this kind.
   void sent(String kind) {
-    sent |= 1L << Subject.mix(0, kind.hashCode()) | 1L << Subject.mix(1, kind.hashCode());
+    sent |= bit(Subject.mix(0, kind.hashCode())) | bit(Subject.mix(1, kind.hashCode()));
   }
 
   /// Forgets the messages that were sent before the first step.
@@ -29,13 +36,15 @@ final class Timelines {
   /// Records a step that has just been taken.
   void add(EnabledStep step) {
     int node = step.node().index;
-    if (node >= said.length) {
-      said = Arrays.copyOf(said, node + 1);
+    if (node >= lastSent.length) {
+      lastSent = Arrays.copyOf(lastSent, node + 1);
     }
     if (!(step.event() instanceof SimulatedStep.NetworkFault)) {
       long cause = Subject.mix(step.verb().hashCode(), step.label().hashCode());
-      reaction = Subject.mix(Subject.mix(said[node], cause), sent);
-      said[node] = sent != 0 || !step.node().isUp() ? sent : said[node];
+      reaction = Subject.mix(Subject.mix(lastSent[node], cause), sent);
+      if (sent != 0 || !step.node().isUp()) {
+        lastSent[node] = sent;
+      }
     }
     sent = 0;
   }
@@ -43,7 +52,7 @@ final class Timelines {
   /// Returns a hash of the kinds of message that the nodes have last sent.
   long outline() {
     long hash = 0;
-    for (long kinds : said) {
+    for (long kinds : lastSent) {
       hash += kinds == 0 ? 0 : Subject.mix(kinds, 0);
     }
     return hash;

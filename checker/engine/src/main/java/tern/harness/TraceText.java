@@ -13,15 +13,20 @@ import tern.harness.SequenceDiagram.Step;
 @Internal
 public final class TraceText {
   /// The left margin when there is only one node, and hence no lifelines.
-  private static final String ALONE = " ".repeat(5);
+  private static final String LIST_MARGIN = " ".repeat(5);
 
   /// The least width of the text in a compact diagram, even if that makes the diagram too wide.
-  private static final int LEAST_TEXT = 30;
+  private static final int MIN_TEXT_WIDTH = 30;
+
+  /// The indentation of the continuation of a wrapped line.
+  private static final int HANG = 2;
 
   private final SequenceDiagram diagram;
   private final Paper paper;
   private final boolean compact;
-  private final boolean alone;
+
+  /// Whether the diagram is a plain list of steps, without lifelines.
+  private final boolean isList;
 
   /// The nodes that have a lifeline, from left to right.
   private final List<Integer> shown;
@@ -39,14 +44,14 @@ public final class TraceText {
     this.diagram = diagram;
     this.paper = paper;
     this.compact = diagram.isCompact();
-    this.alone = compact && diagram.names().size() == 1;
-    boolean crowded = compact && !Lanes.fit(diagram.shown().size(), paper.width() - LEAST_TEXT);
+    this.isList = compact && diagram.names().size() == 1;
+    boolean crowded = compact && !Lanes.fit(diagram.shown().size(), paper.width() - MIN_TEXT_WIDTH);
     this.shown = crowded ? diagram.activeOr(node -> false) : diagram.shown();
     var names = shown.stream().map(diagram.names()::get).map(Plain::of).toList();
     int label = diagram.steps().stream().mapToInt(it -> it.label().length()).max().orElse(0);
     this.lanes = new Lanes(names, label, paper.width());
     int rest = paper.width() - idle().length();
-    this.width = compact ? Math.max(LEAST_TEXT, rest) : rest;
+    this.width = compact ? Math.max(MIN_TEXT_WIDTH, rest) : rest;
   }
 
   /// Draws the steps of a diagram, with no text around them.
@@ -64,61 +69,63 @@ public final class TraceText {
   /// @param beginning the lines above the steps
   /// @param ending the lines below the steps
   String write(List<String> beginning, List<String> ending) {
-    begin(beginning);
+    printHeader(beginning);
     for (int number = 1; number <= diagram.steps().size(); number++) {
       if (diagram.beginsCycle(number)) {
-        forever((compact ? "" : "from here on, ") + "these steps repeat forever:");
+        printForever((compact ? "" : "from here on, ") + "these steps repeat forever:");
       }
-      step(number, diagram.steps().get(number - 1));
+      printStep(number, diagram.steps().get(number - 1));
     }
     if (diagram.end() instanceof TraceEnd.Stays) {
-      forever(
+      printForever(
           compact
               ? "no fair step is enabled, so the trace can end here."
               : "from here on, nothing more happens.");
     }
-    ending.forEach(this::remark);
+    ending.forEach(this::printRemark);
     return out.toString();
   }
 
   /// Announces all messages to the lanes, and prints the rows above the first step.
-  private void begin(List<String> beginning) {
+  private void printHeader(List<String> beginning) {
     boolean sentBefore = false;
     for (var step : diagram.steps()) {
       var it = step.happening();
       var received = it.received();
       if (received != null) {
         lanes.sent(received.sentIn(), lane(received.from()), lane(it.node()));
-        sentBefore |= received.sentIn() == 0 && received.from() != it.node();
+        sentBefore |= received.sentIn() == Happening.AT_START && received.from() != it.node();
       }
     }
     diagram.inFlight().forEach(it -> lanes.sent(it.sentIn(), lane(it.from()), lane(it.to())));
-    if (!alone) {
+    if (!isList) {
       out.append(lanes.names()).append('\n');
     }
-    beginning.forEach(this::remark);
+    beginning.forEach(this::printRemark);
     if (compact && sentBefore) {
-      print(lanes.departures(0), new Line("▶ in flight at the start", Ink.MESSAGE));
+      print(
+          lanes.departures(Happening.AT_START), new Line("▶ in flight at the start", Ink.MESSAGE));
     }
-    space();
+    printSpace();
   }
 
-  private void remark(String text) {
-    wrap(text, Ink.NORMAL, 2).forEach(line -> print(idle(), line));
+  private void printRemark(String text) {
+    wrap(text, Ink.NORMAL, HANG).forEach(line -> print(idle(), line));
   }
 
-  private void forever(String sentence) {
+  private void printForever(String sentence) {
     print(idle(), new Line("∞ " + sentence, Ink.BOLD));
-    space();
+    printSpace();
   }
 
-  private void step(int number, Step step) {
+  private void printStep(int number, Step step) {
     var lines = lines(step);
-    print(alone ? "%3s  ".formatted(number) : row(number, step), lines.getFirst());
+    print(isList ? "%3s  ".formatted(number) : row(number, step), lines.getFirst());
     for (int i = 1; i < lines.size(); i++) {
-      print(alone || i < lines.size() - 1 ? idle() : lanes.departures(number), lines.get(i));
+      boolean showsDepartures = !isList && i == lines.size() - 1;
+      print(showsDepartures ? lanes.departures(number) : idle(), lines.get(i));
     }
-    space();
+    printSpace();
   }
 
   private String row(int number, Step step) {
@@ -127,7 +134,7 @@ public final class TraceText {
     int lane = lane(it.node());
     int from = received == null ? lane : lane(received.from());
     if (received != null && it.fate() != Fate.DELIVERED) {
-      return lanes.row(number, lane, from, step.label(), it.fate());
+      return lanes.faultRow(number, lane, from, step.label(), it.fate());
     }
     var lifeline =
         switch (step.status()) {
@@ -140,16 +147,17 @@ public final class TraceText {
 
   private List<Line> lines(Step step) {
     var it = step.happening();
-    var lines = new ArrayList<>(wrap(it.event(), Ink.BOLD, 2));
-    step.remarks().forEach(remark -> lines.addAll(wrap(remark.text(), remark.ink(), 0)));
+    var lines = new ArrayList<>(wrap(it.event(), Ink.BOLD, HANG));
+    step.remarks()
+        .forEach(remark -> lines.addAll(wrap(remark.text(), remark.ink(), /* hang= */ 0)));
     if (it.received() != null) {
-      lines.addAll(wrap(receipt(it, it.received()), Ink.MESSAGE, 2));
+      lines.addAll(wrap(receipt(it, it.received()), Ink.MESSAGE, HANG));
     }
     for (var change : it.changes()) {
       boolean bad = !compact && change.startsWith("✗");
-      lines.addAll(bad ? wrap(change, Ink.BAD, 2) : wrap("• " + change, Ink.NORMAL, 2));
+      lines.addAll(bad ? wrap(change, Ink.BAD, HANG) : wrap("• " + change, Ink.NORMAL, HANG));
     }
-    it.sent().forEach(sent -> lines.addAll(wrap("▶ " + sent, Ink.MESSAGE, 2)));
+    it.sent().forEach(sent -> lines.addAll(wrap("▶ " + sent, Ink.MESSAGE, HANG)));
     return lines;
   }
 
@@ -160,8 +168,10 @@ public final class TraceText {
     if (!happening.event().endsWith(" " + message)) {
       parts.add(message);
     }
-    if (received.sentIn() > 0 || compact) {
-      parts.add(received.sentIn() > 0 ? "sent in step " + received.sentIn() : "sent at the start");
+    if (received.sentIn() > Happening.AT_START) {
+      parts.add("sent in step " + received.sentIn());
+    } else if (compact) {
+      parts.add("sent at the start");
     }
     var text = String.join(", ", parts);
     return switch (happening.fate()) {
@@ -180,11 +190,11 @@ public final class TraceText {
   }
 
   private String idle() {
-    return alone ? ALONE : lanes.idle();
+    return isList ? LIST_MARGIN : lanes.idle();
   }
 
   /// Prints a row without text, if the diagram's steps are set apart.
-  private void space() {
+  private void printSpace() {
     if (diagram.style() == SequenceDiagram.Style.NARRATED) {
       print(idle(), new Line("", Ink.NORMAL));
     }

@@ -39,8 +39,8 @@ public final class Unreliable<S, N, M, E>
   private final int times;
   private final Predicate<Link> affected;
 
-  /// Whether a message has reached an inbox while that of another sender was delayed.
-  private volatile boolean wasOccupied;
+  /// Whether a message could not be delayed, because its inbox held that of another sender.
+  private volatile boolean hasOmittedDelay;
 
   /// The local state of one node: its state in the wrapped protocol, and the delayed or duplicated
   /// messages that it has yet to receive.
@@ -49,6 +49,8 @@ public final class Unreliable<S, N, M, E>
       return held.stream().filter(it -> it.link == link).findFirst();
     }
 
+    /// Returns this host with `next` as the held message of its channel, or with none if it has no
+    /// copies.
     private Host<N, M> with(Held<M> next) {
       var all = Stream.concat(without(next.link).held.stream(), Stream.of(next));
       return new Host<>(
@@ -110,12 +112,13 @@ public final class Unreliable<S, N, M, E>
   /// @throws IllegalArgumentException if `times` is negative or the protocol has no channels
   public static <S, N, M, E> Unreliable<S, N, M, E> of(
       NodeSystem<S, N, M, E> protocol, int times, Fault... faults) {
-    if (times < 0 || PurityCheck.renew(protocol).links().isEmpty()) {
+    if (times < 0) {
+      throw new IllegalArgumentException("times must be at least 0: " + times);
+    }
+    ActorNodes.forget(unwrapped(protocol));
+    if (unwrapped(protocol).links().isEmpty()) {
       throw new IllegalArgumentException(
-          times < 0
-              ? "times must be at least 0: " + times
-              : protocol.getClass().getSimpleName()
-                  + " has no channels, so network faults cannot apply");
+          protocol.getClass().getSimpleName() + " has no channels, so network faults cannot apply");
     }
     return new Unreliable<>(
         protocol, times, Stream.of(faults).distinct().sorted().toList(), link -> !link.skips());
@@ -132,15 +135,21 @@ public final class Unreliable<S, N, M, E>
     if (times > 0 && faults.isEmpty()) {
       return Optional.of("Unreliable was given no Fault, so its network is reliable");
     }
-    return wasOccupied && times > 1 && faults.contains(Fault.REORDER)
+    return hasOmittedDelay && times > 1 && faults.contains(Fault.REORDER)
         ? Optional.of(
             "Unreliable delays one message to an inbox at a time, even if it has several senders; an unordered network covers every order")
         : Optional.empty();
   }
 
+  /// Returns the protocol that was given to [#of].
   @Internal
   public NodeSystem<S, N, M, E> wrapped() {
     return unguarded;
+  }
+
+  /// Returns the protocol inside any number of faulty networks.
+  static NodeSystem<?, ?, ?, ?> unwrapped(NodeSystem<?, ?, ?, ?> system) {
+    return system instanceof Unreliable<?, ?, ?, ?> it ? unwrapped(it.wrapped()) : system;
   }
 
   @Override
@@ -185,21 +194,28 @@ public final class Unreliable<S, N, M, E>
     return links;
   }
 
+  /// Returns the protocol's budgets, followed by the budget of faults.
   @Override
   public List<Integer> purse() {
     return Stream.concat(protocol.purse().stream(), Stream.of(times)).toList();
   }
 
+  /// Returns the index of the budget of faults.
+  private int faultBudget() {
+    return protocol.purse().size();
+  }
+
+  /// Returns the node's own moves, followed by the deliveries of its held messages.
   @Override
   public List<Move<Host<N, M>, M, Act<E>>> moves(int node, Host<N, M> host) {
-    var moves = lifted(protocol.moves(node, host.node), host, false);
+    var moves = lifted(protocol.moves(node, host.node), host, /* overtakes= */ false);
     for (var held : host.held) {
       var rest = host.with(new Held<>(held.link, held.message, held.copies - 1, held.fault));
       var deliveries =
-          protocol.receive(held.link, host.node, held.message, 1).stream()
+          protocol.receive(held.link, host.node, held.message, /* place= */ 1).stream()
               .filter(it -> !it.effects().contains(new Effect.Lose<M>()))
               .filter(it -> !it.effects().contains(new Effect.Duplicate<M>()));
-      moves.addAll(lifted(deliveries.toList(), rest, false));
+      moves.addAll(lifted(deliveries.toList(), rest, /* overtakes= */ false));
     }
     return moves;
   }
@@ -209,7 +225,7 @@ public final class Unreliable<S, N, M, E>
       int link, Host<N, M> host, M message, int place) {
     var held = host.heldOn(link);
     if (held.isPresent() && held.get().fault != Fault.REORDER) {
-      return List.of();
+      return List.of(); // the copies of a duplicated message arrive first
     }
     var inbox = links.get(link);
     var channel = new Link(inbox.sender(message), inbox.to(), inbox.skips(), inbox.kind());
@@ -217,15 +233,18 @@ public final class Unreliable<S, N, M, E>
     var moves = lifted(protocol.receive(link, host.node, message, place), host, overtakes);
     if (!overtakes && affected.test(channel)) {
       if (held.isPresent()) {
-        wasOccupied = true;
+        hasOmittedDelay = true;
       }
       faults.stream()
           .filter(fault -> applies(fault, channel.kind(), held.isPresent()))
-          .forEach(fault -> moves.add(fault(fault, link, channel, host, message)));
+          .forEach(fault -> moves.add(faultMove(fault, link, channel, host, message)));
     }
     return moves;
   }
 
+  /// Whether a fault can occur on a channel, and adds a behaviour that the channel lacks.
+  ///
+  /// @param holding whether the receiver already holds a message of the channel
   private static boolean applies(Fault fault, Link.Kind kind, boolean holding) {
     return switch (fault) {
       case LOSS, RESET -> true;
@@ -234,35 +253,58 @@ public final class Unreliable<S, N, M, E>
     };
   }
 
-  private Move<Host<N, M>, M, Act<E>> fault(
+  /// Returns the move in which a fault strikes a message.
+  ///
+  /// @param link the index of the message's channel or inbox
+  /// @param channel that link, with the message's own sender
+  private Move<Host<N, M>, M, Act<E>> faultMove(
       Fault fault, int link, Link channel, Host<N, M> host, M message) {
     var next = host;
     var effects = new ArrayList<Effect<M>>();
-    if (fault == Fault.LOSS || fault == Fault.RESET) {
-      effects.add(new Effect.Lose<>());
-    } else if (fault == Fault.DUPLICATION && !links.get(link).isQueue()) {
-      effects.add(new Effect.Duplicate<>());
-    } else {
-      next = host.with(new Held<>(link, message, fault == Fault.REORDER ? 1 : 2, fault));
-    }
-    for (int other = 0; other < links.size() && fault == Fault.RESET; other++) {
-      var it = links.get(other);
-      int sender = other == link ? channel.from() : channel.to();
-      boolean ends = other == link || (it.to() == channel.from() && !it.skips());
-      if (ends && it.isInbox()) {
-        effects.add(new Effect.Disconnect<>(other, sender));
-      } else if (ends && it.from() == sender) {
-        effects.add(new Effect.Empty<>(other));
+    switch (fault) {
+      case LOSS -> effects.add(new Effect.Lose<>());
+      case RESET -> {
+        effects.add(new Effect.Lose<>());
+        effects.addAll(resetEffects(link, channel));
+      }
+      case REORDER -> next = host.with(new Held<>(link, message, /* copies= */ 1, fault));
+      case DUPLICATION -> {
+        if (links.get(link).isQueue()) {
+          next = host.with(new Held<>(link, message, /* copies= */ 2, fault));
+        } else {
+          effects.add(new Effect.Duplicate<>());
+        }
       }
     }
-    return new Move<>(
-        new OfNetwork<>(fault, channel.from(), channel.to()),
-        next,
-        reachingHeld(effects),
-        protocol.purse().size(),
-        false);
+    var event = new OfNetwork<E>(fault, channel.from(), channel.to());
+    return new Move<>(event, next, withEmptiedNotes(effects), faultBudget(), /* owed= */ false);
   }
 
+  /// Returns the effects that discard the messages between the two nodes of a channel, in both
+  /// directions.
+  private List<Effect<M>> resetEffects(int link, Link channel) {
+    var effects = new ArrayList<Effect<M>>();
+    for (int other = 0; other < links.size(); other++) {
+      if (other == link) {
+        discarding(other, channel.from()).ifPresent(effects::add);
+      } else if (links.get(other).to() == channel.from() && !links.get(other).skips()) {
+        discarding(other, channel.to()).ifPresent(effects::add);
+      }
+    }
+    return effects;
+  }
+
+  /// Returns the effect that discards a sender's messages from a link, if it can have any.
+  private Optional<Effect<M>> discarding(int link, int sender) {
+    if (links.get(link).isInbox()) {
+      return Optional.of(new Effect.Disconnect<>(link, sender));
+    }
+    return links.get(link).from() == sender
+        ? Optional.of(new Effect.Empty<>(link))
+        : Optional.empty();
+  }
+
+  /// Turns moves of the protocol into moves of a host that keeps its held messages.
   private List<Move<Host<N, M>, M, Act<E>>> lifted(
       List<Move<N, M, E>> moves, Host<N, M> host, boolean overtakes) {
     var lifted = new ArrayList<Move<Host<N, M>, M, Act<E>>>();
@@ -271,7 +313,7 @@ public final class Unreliable<S, N, M, E>
           new Move<>(
               new OfProtocol<>(move.event(), overtakes),
               new Host<>(move.next(), host.held),
-              reachingHeld(move.effects()),
+              withEmptiedNotes(move.effects()),
               move.cost(),
               move.owed()));
     }
@@ -281,7 +323,7 @@ public final class Unreliable<S, N, M, E>
   /// Returns the effects of a step, with an `Emptied` notification added for each effect that
   /// empties a channel. The notification makes the channel's receiver drop any delayed or
   /// duplicated message from that channel.
-  private List<Effect<M>> reachingHeld(List<Effect<M>> effects) {
+  private List<Effect<M>> withEmptiedNotes(List<Effect<M>> effects) {
     var all = new ArrayList<>(effects);
     for (var effect : effects) {
       if (effect instanceof Effect.Empty<M>(int link)) {
@@ -345,7 +387,7 @@ public final class Unreliable<S, N, M, E>
 
   @Override
   public String budgetName(int budget) {
-    return budget < protocol.purse().size() ? protocol.budgetName(budget) : "";
+    return budget < faultBudget() ? protocol.budgetName(budget) : "";
   }
 
   @Override
@@ -357,7 +399,7 @@ public final class Unreliable<S, N, M, E>
   }
 
   @Override
-  public S state(List<Host<N, M>> hosts, List<List<M>> contents, List<Integer> purse) {
+  public S state(List<Host<N, M>> hosts, List<List<M>> contents, List<Integer> budgets) {
     var inFlight = new ArrayList<>(contents);
     var channels = new Channels<M>(message -> message);
     for (var host : hosts) {
@@ -368,7 +410,7 @@ public final class Unreliable<S, N, M, E>
         }
       }
     }
-    return protocol.state(
-        hosts.stream().map(Host::node).toList(), inFlight, purse.subList(0, purse.size() - 1));
+    var withoutFaultBudget = budgets.subList(0, budgets.size() - 1);
+    return protocol.state(hosts.stream().map(Host::node).toList(), inFlight, withoutFaultBudget);
   }
 }

@@ -13,13 +13,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.reflect.PerClass;
 import tern.harness.ActorState.Status;
 
 /// A state of an [ActorSystem]: the state of each actor, the messages in flight, the budgets and
@@ -28,30 +26,27 @@ import tern.harness.ActorState.Status;
 ///
 /// @param <M> a message
 public final class World<M> {
-  /// Whether a class of actors overrides [Actor#timeout], and so may have timers.
-  private static final ClassValue<Boolean> HANDLES_TIMERS =
-      PerClass.of(type ->
-          Stream.of(type.getMethods())
-              .anyMatch(it ->
-                  it.getName().equals("timeout")
-                      && it.getParameterCount() == 3
-                      && it.getDeclaringClass() != Actor.class));
-
   private final transient Actors<M> actors;
+
+  /// The value of each actor, followed by that of each history variable.
   final List<ActorState> nodes;
+
+  /// The inbox of each actor.
   final List<List<Envelope<M>>> links;
-  final List<Integer> purse;
+
+  /// The units that are left of each budget.
+  final List<Integer> unspent;
 
   /// Creates a world without reading the lists, as the engine records which elements are read.
   World(
       Actors<M> actors,
       List<ActorState> nodes,
       List<List<Envelope<M>>> links,
-      List<Integer> purse) {
+      List<Integer> unspent) {
     this.actors = actors;
     this.nodes = nodes;
     this.links = links;
-    this.purse = purse;
+    this.unspent = unspent;
   }
 
   /// Returns the state of an actor that was added alone. A crashed actor keeps its last state.
@@ -64,7 +59,7 @@ public final class World<M> {
   public <S> S state(ActorGroup<S> group, Address member) {
     var state = node(member).state();
     if (!member.group().equals(group.name())) {
-      throw new InvalidProtocolException(member + " is not in the group " + group.name(), "");
+      throw Mistakes.withoutRemedy(member + " is not in the group " + group.name());
     }
     return (S) state;
   }
@@ -84,7 +79,7 @@ public final class World<M> {
   /// Returns the states of all actors whose state is of the given type, in order. This serves a
   /// property that is written outside [ActorSystem#define], and so has no [ActorGroup].
   public <S> List<S> states(Class<S> type) {
-    var states = actors.addresses.stream().map(it -> node(it).state());
+    var states = actors.roster().addresses().stream().map(it -> node(it).state());
     return states.filter(type::isInstance).map(type::cast).toList();
   }
 
@@ -112,9 +107,9 @@ public final class World<M> {
     return node(actor).timers();
   }
 
-  private ActorState node(Address actor) {
-    if (!actors.has(actor)) {
-      throw new InvalidProtocolException("no actor has the address " + actor, "");
+  ActorState node(Address actor) {
+    if (!actors.roster().contains(actor)) {
+      throw Mistakes.withoutRemedy("no actor has the address " + actor);
     }
     return nodes.get(actor.node());
   }
@@ -146,7 +141,7 @@ public final class World<M> {
   /// each pair `<<from, to>>` that has messages to the sequence of these messages.
   public Object network() {
     var all = messages().stream();
-    return switch (actors.network) {
+    return switch (actors.network()) {
       case SET -> all.collect(toSet());
       case BAG -> all.collect(toMap(it -> it, it -> 1, Integer::sum));
       case FIFO ->
@@ -159,38 +154,41 @@ public final class World<M> {
 
   /// Returns the units that are left of a budget.
   public int left(String budget) {
-    return purse.get(actors.budget(budget));
+    return unspent.get(actors.budgets().indexOf(budget));
   }
 
   /// Returns a copy of the history, which is empty without [Actors#linearizable].
   public History<Object, Object> history() {
-    return rounds().history();
+    return operations().toHistory();
   }
 
   /// Returns the value of a history variable.
   @SuppressWarnings("unchecked") // the node holds only values of this variable
   public <H> H history(HistoryVariable<H> variable) {
-    return (H) nodes.get(actors.addresses.size() + variable.index).state();
+    return (H) nodes.get(actors.histories().nodeOf(variable)).state();
   }
 
   /// Whether the system records a history, and no operation in it has completed.
   boolean lacksResults() {
-    return !actors.models.isEmpty()
+    return actors.histories().recordsOperations()
         && history().calls().stream().noneMatch(History.Call::isComplete);
   }
 
-  private HistoryValue rounds() {
-    return actors.operations == null ? HistoryValue.EMPTY : history(actors.operations);
+  /// Returns the operations that the actors have invoked, and their results.
+  HistoryValue operations() {
+    return actors.histories().operations().map(this::history).orElse(HistoryValue.EMPTY);
   }
 
-  /// Returns the history as a drawing if it is not linearizable, or else an empty string.
-  String historyFailure() {
+  /// Returns a drawing of the history if it is not linearizable.
+  Optional<String> historyFailure() {
     var history = history();
     try {
-      var failed = actors.models.stream().filter(it -> !history.isLinearizable(it));
-      return failed.findFirst().map(history::describe).orElse("");
+      return actors.histories().models().stream()
+          .filter(model -> !history.isLinearizable(model))
+          .findFirst()
+          .map(history::describe);
     } catch (RuntimeException | AssertionError ignored) {
-      return history.toString(); // the property that throws is reported as a violation
+      return Optional.of(history.toString()); // the property that throws is reported as a violation
     }
   }
 
@@ -199,36 +197,7 @@ public final class World<M> {
   /// `timers`, `crashed`, `restarting`, `spent`, `history` and `pending` exist if the system
   /// declares such a thing.
   public Map<String, Object> variables() {
-    var variables = new LinkedHashMap<String, Object>();
-    for (var group : actors.groups.values()) {
-      boolean alone = group.members().size() == 1 && group.address().index() == 0;
-      variables.put(group.name(), alone ? state(group) : states(group));
-    }
-    variables.put("network", network());
-    if (actors.behaviours.stream().anyMatch(it -> HANDLES_TIMERS.get(it.getClass()))) {
-      variables.put("timers", actors.addresses.stream().collect(toMap(it -> it, this::timers)));
-    }
-    for (var crashes : actors.crashes) {
-      var name = crashes.status() == Status.CRASHED ? "crashed" : "restarting";
-      variables.put(name, actorsThat(it -> it.status() == crashes.status()));
-    }
-    if (!purse.isEmpty()) {
-      // Unlike the units left, the units spent compare between systems with different budgets.
-      var budgets = actors.budgets.entrySet().stream();
-      variables.put(
-          "spent",
-          budgets.collect(toMap(Map.Entry::getKey, it -> it.getValue() - left(it.getKey()))));
-    }
-    actors.histories.forEach(it -> variables.put(it.name, history(it)));
-    if (!actors.models.isEmpty()) {
-      variables.put("history", rounds().rounds());
-      variables.put("pending", actorsThat(ActorState::pending));
-    }
-    return variables;
-  }
-
-  private Set<Address> actorsThat(Predicate<ActorState> test) {
-    return actors.addresses.stream().filter(it -> test.test(node(it))).collect(toSet());
+    return WorldVariables.of(this, actors);
   }
 
   @Override
@@ -236,12 +205,12 @@ public final class World<M> {
     return other instanceof World<?> world
         && nodes.equals(world.nodes)
         && links.equals(world.links)
-        && purse.equals(world.purse);
+        && unspent.equals(world.unspent);
   }
 
   @Override
   public int hashCode() {
-    return Objects.hash(nodes, links, purse);
+    return Objects.hash(nodes, links, unspent);
   }
 
   @Override

@@ -140,7 +140,7 @@ class InvalidProtocolTest {
 
   @Test
   @SuppressWarnings("NullAway") // that is the mistake
-  void nullIsRefused() {
+  void aNullFromTheProtocolIsRefused() {
     assertRefused("Machine returns null from steps()", new Machine<>(0, unused -> null));
     assertRefused("Machine returns null from initial()", new Machine<>(null, unused -> List.of()));
     assertRefused(
@@ -167,6 +167,6 @@ class InvalidProtocolTest {
   @Test
   void aDeclaredPropertyMayAlsoBePassed() {
     Property<Integer> small = always("Small", n -> n < 9);
-    assertEquals(List.of(small), Check.all(List.of(small), List.of(small)));
+    assertEquals(List.of(small), PropertyLists.union(List.of(small), List.of(small)));
   }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /// Tests what a simulation that passes prints.
 @Isolated // reads standard error
-final class SimulationDoubtsTest {
+final class SimulationWarningsTest {
   static final class State {
     final History<Register.Operation<Integer>, Integer> history = new History<>();
     int count;

@@ -9,14 +9,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.Nullable;
 
-/// Collects the reasons to doubt the walks of mutable code. All walks of one [Fuzz] share an
+/// Collects the warnings about the walks of mutable code. All walks of one [Fuzz] share an
 /// instance. This class is thread-safe.
-final class SimulationDoubts {
+final class SimulationWarnings {
   /// The instance for which the current thread takes a step, if any.
-  private static final ThreadLocal<@Nullable SimulationDoubts> CURRENT = new ThreadLocal<>();
+  private static final ThreadLocal<@Nullable SimulationWarnings> CURRENT = new ThreadLocal<>();
 
+  /// The name of a thread that has called the simulator although it does not run the walk.
   private volatile @Nullable String foreignThread;
+
+  /// Whether a walk has checked a [History].
   private volatile boolean hasHistory;
+
+  /// Whether an operation has completed in such a history.
   private volatile boolean hasResult;
 
   /// Whether a walk has taken each timer and each step that the code has offered, by its first
@@ -24,9 +29,10 @@ final class SimulationDoubts {
   private final Map<String, Boolean> taken = new ConcurrentHashMap<>();
 
   /// Whether a walk has had a seed, a wait or a calm phase, which need not run any of the code.
-  private volatile boolean hasIdled;
+  private volatile boolean hasUnlistedStep;
 
-  private volatile boolean hasStep;
+  /// Whether a walk has taken any other step.
+  private volatile boolean hasListedStep;
 
   /// The mistakes in setting up a simulation, each as a warning.
   private final Set<String> mistakes = new ConcurrentSkipListSet<>();
@@ -43,11 +49,11 @@ final class SimulationDoubts {
 
   /// Notes the check of a history, if it is a part of a simulation's step.
   static void noteHistory(boolean hasResult) {
-    var doubts = CURRENT.get();
-    if (doubts != null && !doubts.hasResult) {
-      doubts.hasHistory = true;
+    var warnings = CURRENT.get();
+    if (warnings != null && !warnings.hasResult) {
+      warnings.hasHistory = true;
       if (hasResult) {
-        doubts.hasResult = true;
+        warnings.hasResult = true;
       }
     }
   }
@@ -72,16 +78,16 @@ final class SimulationDoubts {
   }
 
   void noteTaken(EnabledStep step) {
-    if (!hasStep) {
-      hasStep = true;
+    if (!hasListedStep) { // spares the threads a shared write in each step
+      hasListedStep = true;
     }
     if (step.from() == null && !step.label().isEmpty()) {
-      taken.replace(firstWord(step.label()), false, true);
+      taken.replace(firstWord(step.label()), /* oldValue= */ false, /* newValue= */ true);
     }
   }
 
-  void noteIdleStep() {
-    hasIdled = true;
+  void noteUnlistedStep() {
+    hasUnlistedStep = true;
   }
 
   /// Returns a label without any number or parameter, of which there may be many.
@@ -113,18 +119,22 @@ final class SimulationDoubts {
             .map(Map.Entry::getKey)
             .sorted()
             .toList();
-    if (hasIdled && !hasStep) {
+    if (hasUnlistedStep && !hasListedStep) {
       warnings.add("no walk took a step of the code, so only the start was checked");
-    } else if (hasStep && !missed.isEmpty()) {
+    } else if (hasListedStep && !missed.isEmpty()) {
       warnings.add("these timers and steps never ran: " + String.join(", ", missed));
     }
+    clear();
+    return warnings;
+  }
+
+  private void clear() {
     mistakes.clear();
     taken.clear();
-    hasIdled = false;
-    hasStep = false;
+    hasUnlistedStep = false;
+    hasListedStep = false;
     foreignThread = null;
     hasHistory = false;
     hasResult = false;
-    return warnings;
   }
 }

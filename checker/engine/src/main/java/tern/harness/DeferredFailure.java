@@ -1,0 +1,30 @@
+package tern.harness;
+
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Internal;
+
+/// An exception that a handler has thrown after [spending][Actor.Context#spend] from a budget. It
+/// counts only in a state in which the budget is not empty, and a handler does not see budgets. So
+/// the exception becomes a note to the actor itself, which fails the step if that is taken.
+///
+/// Two failures are equal if their descriptions are.
+@Internal
+public record DeferredFailure(String description, Throwable thrown) {
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof DeferredFailure it && description.equals(it.description);
+  }
+
+  @Override
+  public int hashCode() {
+    return description.hashCode();
+  }
+
+  /// Throws the exception. The result type lets a caller write `throw failure.rethrow()`.
+  RuntimeException rethrow() {
+    if (thrown instanceof Error error) {
+      throw error;
+    }
+    throw (RuntimeException) thrown;
+  }
+}

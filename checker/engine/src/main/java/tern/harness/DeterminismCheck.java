@@ -1,0 +1,65 @@
+package tern.harness;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import tern.checker.engine.Subject;
+import tern.checker.engine.guard.Watchdog;
+
+/// Tests whether two replays of the same steps look the same to the fuzzer.
+final class DeterminismCheck {
+  private DeterminismCheck() {}
+
+  /// The parts of a state that the fuzzer can observe.
+  ///
+  /// @param enabled the names of the enabled steps
+  private record Observation(List<String> enabled, long outline, List<String> violated) {
+    static Observation of(Subject subject) {
+      var enabled = IntStream.range(0, subject.steps()).mapToObj(it -> subject.choice(it).name());
+      return new Observation(enabled.toList(), subject.outline(), subject.violated());
+    }
+  }
+
+  /// Replays steps twice, and returns a warning if the replays differ.
+  static Optional<String> warning(Subject subject, List<String> steps) {
+    var first = observe(subject, steps);
+    var second = observe(subject, steps);
+    return IntStream.range(0, Math.min(first.size(), second.size()))
+        .filter(i -> !first.get(i).equals(second.get(i)))
+        .mapToObj(i ->
+            "two replays of the same steps differed %s: %s"
+                .formatted(i == 0 ? "at the start" : "after step " + i, diagnosis(subject)))
+        .findFirst();
+  }
+
+  /// Returns the clause that says that a subject is not deterministic.
+  static String diagnosis(Subject subject) {
+    boolean isMutable = subject.save() == null;
+    return "the %s is not deterministic".formatted(isMutable ? "simulation" : "protocol");
+  }
+
+  /// Observes the initial state and the state after each step, until time is up. A step that is not
+  /// enabled is skipped.
+  private static List<Observation> observe(Subject subject, List<String> steps) {
+    var observations = new ArrayList<Observation>();
+    Watchdog.at(List.of());
+    subject.reset();
+    for (int i = 0; i <= steps.size() && !Watchdog.isOverdue(); i++) {
+      Watchdog.at(steps.subList(0, Math.min(i + 1, steps.size())));
+      observations.add(Observation.of(subject));
+      if (i < steps.size()) {
+        takeIfEnabled(subject, steps.get(i));
+      }
+    }
+    subject.end();
+    return observations;
+  }
+
+  private static void takeIfEnabled(Subject subject, String name) {
+    int step = subject.find(name);
+    if (step >= 0) {
+      subject.take(step);
+    }
+  }
+}

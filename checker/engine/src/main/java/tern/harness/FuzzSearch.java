@@ -1,0 +1,118 @@
+package tern.harness;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import tern.checker.engine.Subject;
+import tern.checker.engine.Text;
+import tern.checker.engine.fuzz.Campaign;
+import tern.checker.engine.fuzz.Causes;
+import tern.checker.engine.fuzz.RawViolation;
+import tern.checker.engine.fuzz.Shrinker;
+import tern.checker.engine.fuzz.Triage;
+import tern.checker.engine.guard.HangException;
+
+/// The search of one [Fuzz#run]: it runs a campaign, and shrinks and confirms each violation that
+/// the campaign finds.
+final class FuzzSearch<S, E> {
+  private final Campaign campaign;
+  private final Triage triage;
+  private final Settings<S, E> settings;
+  private final SortedMap<String, Schedule<S, E>> confirmed = new TreeMap<>();
+  private final List<String> notes = new ArrayList<>();
+
+  /// The settings of a search, apart from those of its campaign.
+  ///
+  /// @param seed the campaign's random seed, for an error message
+  /// @param replayers creates a replayer that reports no `sometimes` property
+  /// @param isGoal tells whether a violation's name only shows that a `sometimes` property is true
+  /// @param untilFirst whether the search stops at the first violation
+  /// @param progress receives the number of steps taken so far
+  record Settings<S, E>(
+      long seed,
+      Supplier<Replayer<S, E>> replayers,
+      Predicate<String> isGoal,
+      boolean untilFirst,
+      LongConsumer progress) {}
+
+  /// The result of a search.
+  ///
+  /// @param notes a sentence for each event that has limited the search
+  record Findings<S, E>(SortedMap<String, Schedule<S, E>> violations, List<String> notes) {}
+
+  private FuzzSearch(Subject subject, Campaign campaign, Settings<S, E> settings) {
+    this.campaign = campaign;
+    this.triage = new Triage(subject, Causes.NONE, Shrinker.STATES);
+    this.settings = settings;
+  }
+
+  /// Runs a campaign on `subject`. If memory runs out or a call hangs, the search throws, unless it
+  /// has found a violation.
+  static <S, E> Findings<S, E> run(Subject subject, Campaign campaign, Settings<S, E> settings) {
+    return new FuzzSearch<>(subject, campaign, settings).search();
+  }
+
+  private Findings<S, E> search() {
+    var whyNotReplayed = "No memory was left to replay these steps.";
+    try {
+      campaign.run(hits -> {
+        hits.forEach(this::examine);
+        settings.progress().accept(campaign.events());
+        return isDone();
+      });
+      campaign
+          .watch(() ->
+              DeterminismCheck.warning(settings.replayers().get().subject, campaign.longest()))
+          .ifPresent(it -> notes.add(Warnings.line(it)));
+    } catch (OutOfMemoryError e) {
+      if (triage.found().isEmpty()) {
+        var when =
+            Text.format("after %,d events, random seed %d", campaign.events(), settings.seed());
+        e.addSuppressed(new Error(when));
+        throw e;
+      }
+      notes.add("The run ended early: " + e);
+    } catch (HangException e) {
+      if (triage.found().isEmpty()) {
+        throw e;
+      }
+      notes.add(Warnings.line(String.valueOf(e.getMessage())));
+      whyNotReplayed = "These steps were not replayed, as a call of the protocol has not returned.";
+    }
+    return findings(whyNotReplayed);
+  }
+
+  private boolean isDone() {
+    return settings.untilFirst() && !triage.found().isEmpty();
+  }
+
+  /// Shrinks and confirms a violation, unless it is known or only a reached goal.
+  private void examine(RawViolation hit) {
+    if (settings.isGoal().test(hit.name()) || isDone()) {
+      return;
+    }
+    var found = campaign.examine(hit, triage);
+    if (found.isPresent() && !campaign.isBroken()) {
+      var steps = found.get().schedule();
+      confirmed.put(
+          found.get().name(),
+          campaign.watch(() -> settings.replayers().get().confirm(steps, List.of(hit))));
+    }
+  }
+
+  /// Returns the confirmed violations, and the others as they were seen.
+  private Findings<S, E> findings(String whyNotReplayed) {
+    var violations = new TreeMap<>(confirmed);
+    for (var found : triage.found()) {
+      violations.putIfAbsent(
+          found.name(), Replayer.asSeen(found.schedule(), List.of(found.hit()), whyNotReplayed));
+    }
+    return new Findings<>(
+        violations, Stream.concat(campaign.notes().stream(), notes.stream()).toList());
+  }
+}

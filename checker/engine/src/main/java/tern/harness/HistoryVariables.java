@@ -1,0 +1,77 @@
+package tern.harness;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Effect;
+
+/// The [HistoryVariable]s of an [ActorSystem]. Each has a node, after those of the actors. One of
+/// them may hold the actors' operations, whose linearizability is checked.
+final class HistoryVariables {
+  private final Roster<?> roster;
+  private final List<HistoryVariable<?>> variables = new ArrayList<>();
+  private final List<Sequential<?, Object, Object>> models = new ArrayList<>();
+
+  /// The variable that holds the operations, or null if there are no `models`.
+  private @Nullable HistoryVariable<HistoryValue> operations;
+
+  HistoryVariables(Roster<?> roster) {
+    this.roster = roster;
+  }
+
+  <H> HistoryVariable<H> add(String name, H initial) {
+    var variable = new HistoryVariable<>(name, initial, variables.size());
+    variables.add(variable);
+    return variable;
+  }
+
+  /// Adds a model against which the operations are checked. The first also adds their variable.
+  void addModel(Sequential<?, Object, Object> model) {
+    models.add(model);
+    if (operations == null) {
+      operations =
+          add("history", HistoryValue.EMPTY)
+              .on(
+                  HistoryValue.Note.class::isInstance,
+                  (history, note) -> history.with((HistoryValue.Note) note));
+    }
+  }
+
+  List<HistoryVariable<?>> all() {
+    return variables;
+  }
+
+  List<Sequential<?, Object, Object>> models() {
+    return models;
+  }
+
+  boolean recordsOperations() {
+    return operations != null;
+  }
+
+  /// Returns the variable that holds the operations, if they are recorded.
+  Optional<HistoryVariable<HistoryValue>> operations() {
+    return Optional.ofNullable(operations);
+  }
+
+  boolean hasVariable(String name) {
+    return variables.stream().anyMatch(it -> it.name.equals(name));
+  }
+
+  int nodeOf(HistoryVariable<?> variable) {
+    return roster.size() + variable.index;
+  }
+
+  HistoryVariable<?> atNode(int node) {
+    return variables.get(node - roster.size());
+  }
+
+  /// Returns the effects that pass a note to each variable that observes it.
+  <M> List<Effect<M>> notifying(Object note) {
+    return variables.stream()
+        .filter(it -> it.observes(note))
+        .<Effect<M>>map(it -> new Effect.Tell<>(nodeOf(it), note))
+        .toList();
+  }
+}

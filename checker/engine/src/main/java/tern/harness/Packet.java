@@ -1,0 +1,17 @@
+package tern.harness;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/// A message in flight in a [SimulatedNetwork].
+///
+/// @param kind the message's [kind][SimulatedNetwork#kinds]
+/// @param due the time at which the message arrives in the calm phase
+/// @param description the message as a diagram shows it, or null while the fuzzer searches
+record Packet<M>(
+    SimulatedNode from,
+    SimulatedNode to,
+    M message,
+    String kind,
+    Duration due,
+    Happening.@Nullable Received description) {}

@@ -1,0 +1,64 @@
+package tern.harness;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Question;
+import tern.checker.engine.guard.Guard;
+
+/// Joins lists of properties, and turns properties into the questions that a search evaluates.
+final class PropertyLists {
+  private PropertyLists() {}
+
+  /// Returns the properties that a protocol declares through [Promises], if it does.
+  @SuppressWarnings("unchecked") // a protocol declares properties of its own state type
+  static <S> List<Property<S>> declaredBy(NodeSystem<S, ?, ?, ?> protocol) {
+    if (!(protocol instanceof Promises<?> promises)) {
+      return List.of();
+    }
+    var declared = ((Promises<S>) promises).properties();
+    if (declared == null || declared.stream().anyMatch(Objects::isNull)) {
+      throw Mistakes.withoutRemedy(Guard.name(protocol) + " returns null from properties()");
+    }
+    return declared;
+  }
+
+  /// Joins two lists of properties. A property that is in both lists counts once.
+  ///
+  /// @throws InvalidProtocolException if two other properties have one name
+  static <S> List<Property<S>> union(List<Property<S>> first, List<Property<S>> more) {
+    var all =
+        Stream.concat(first.stream(), more.stream().filter(it -> !first.contains(it))).toList();
+    Guard.requireDistinct(names(all));
+    return all;
+  }
+
+  static <S> List<String> names(List<Property<S>> properties) {
+    return properties.stream().map(Property::name).toList();
+  }
+
+  static <S> List<Property<S>> liveness(List<Property<S>> properties) {
+    return properties.stream().filter(it -> it.kind().isLiveness()).toList();
+  }
+
+  static <S> List<Property<S>> withoutLiveness(List<Property<S>> properties) {
+    return properties.stream().filter(it -> !it.kind().isLiveness()).toList();
+  }
+
+  /// Returns the question of each property that is not about liveness, in order.
+  static <S, N> List<Question<S, N>> questions(List<Property<S>> properties) {
+    return withoutLiveness(properties).stream().map(PropertyLists::<S, N>question).toList();
+  }
+
+  private static <S, N> Question<S, N> question(Property<S> it) {
+    return switch (it.kind()) {
+      case ALWAYS -> Question.ofState(it.name(), Question.Kind.INVARIANT, it.test());
+      case EVERY_STEP ->
+          new Question<>(it.name(), Question.Kind.STEP, new Question.OfStatePair<>(it::allows));
+      case NO_DEADLOCK ->
+          new Question<>(it.name(), Question.Kind.INVARIANT, new Question.AtEnd<>(it.test()));
+      default -> Question.ofState(it.name(), Question.Kind.REACH, it.test());
+    };
+  }
+}

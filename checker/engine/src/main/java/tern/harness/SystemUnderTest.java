@@ -1,0 +1,138 @@
+package tern.harness;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import tern.checker.engine.Bounded;
+import tern.checker.engine.NodeSystem;
+
+/// The system that a [Fuzz] runs: a protocol, a [Simulation], or code in a [Simulator].
+sealed interface SystemUnderTest<S, E> {
+  /// Returns a replayer that checks the properties `checked`.
+  ///
+  /// @param shown the properties whose truth a saved trace shows
+  Replayer<S, E> replayer(List<Property<S>> checked, List<Property<S>> shown);
+
+  /// Returns the warnings that the walks so far have given rise to.
+  List<String> warnings();
+
+  /// Returns the warnings about declarations that have no effect.
+  default List<String> declarationWarnings(List<Property<S>> checked) {
+    return List.of();
+  }
+
+  /// Returns a warning if another thread has called the simulator.
+  default Optional<String> threadWarning() {
+    return Optional.empty();
+  }
+
+  /// Returns the phase with which walks end, if the system has one.
+  default Optional<CalmPhase<S>> calmPhase() {
+    return Optional.empty();
+  }
+
+  /// Whether walks end at a bound that the system declares.
+  default boolean isBounded() {
+    return false;
+  }
+
+  /// Whether the system has actors that record a history, and no walk has completed an operation.
+  default boolean lacksResults() {
+    return false;
+  }
+
+  /// A [NodeSystem], whose states are immutable.
+  final class OfProtocol<S, E> implements SystemUnderTest<S, E> {
+    private final NodeSystem<S, ?, ?, E> protocol;
+    private final Supplier<List<String>> purityWarnings;
+    private volatile boolean lacksResults;
+
+    /// Gives the protocol its [trial run][PurityCheck].
+    OfProtocol(NodeSystem<S, ?, ?, E> protocol) {
+      this.protocol = protocol;
+      this.purityWarnings = PurityCheck.require(protocol);
+      this.lacksResults = Pitfalls.recordsHistory(protocol);
+    }
+
+    @Override
+    public Replayer<S, E> replayer(List<Property<S>> checked, List<Property<S>> shown) {
+      var all = new ArrayList<>(checked);
+      if (lacksResults) {
+        all.add(Property.always("the search for a completed operation", this::noteResults));
+      }
+      return Replayer.ofProtocol(protocol, all, shown);
+    }
+
+    /// Notes whether a state has a completed operation. As an invariant, this always holds.
+    private boolean noteResults(S state) {
+      if (lacksResults && !((World<?>) state).lacksResults()) {
+        lacksResults = false;
+      }
+      return true;
+    }
+
+    @Override
+    public List<String> warnings() {
+      return purityWarnings.get();
+    }
+
+    @Override
+    public List<String> declarationWarnings(List<Property<S>> checked) {
+      return IgnoredDeclarations.warnings(protocol, checked, Set.of());
+    }
+
+    @Override
+    public boolean isBounded() {
+      return !Bounded.of(protocol).isEmpty();
+    }
+
+    @Override
+    public boolean lacksResults() {
+      return lacksResults;
+    }
+  }
+
+  /// A mutable [Simulation], of which `start` creates an instance for each walk.
+  record OfSimulation<S extends Simulation>(Supplier<S> start, SimulationWarnings collected)
+      implements SystemUnderTest<S, String> {
+    @Override
+    public Replayer<S, String> replayer(List<Property<S>> checked, List<Property<S>> shown) {
+      var subject = new SimulationSubject<>(start, checked, collected);
+      return new Replayer<>(subject, subject::run);
+    }
+
+    @Override
+    public List<String> warnings() {
+      return collected.takeWarnings();
+    }
+  }
+
+  /// Code that `start` adds to a new [Simulator] for each walk.
+  record OfSimulator<S>(
+      Function<Simulator, S> start, CalmPhase<S> calm, SimulationWarnings collected)
+      implements SystemUnderTest<S, SimulatedStep> {
+    @Override
+    public Replayer<S, SimulatedStep> replayer(List<Property<S>> checked, List<Property<S>> shown) {
+      var subject = new SimulatorSubject<>(start, checked, calm.copy(), collected);
+      return new Replayer<>(subject, subject::run);
+    }
+
+    @Override
+    public List<String> warnings() {
+      return collected.takeWarnings();
+    }
+
+    @Override
+    public Optional<String> threadWarning() {
+      return collected.threadWarning();
+    }
+
+    @Override
+    public Optional<CalmPhase<S>> calmPhase() {
+      return Optional.of(calm);
+    }
+  }
+}
