@@ -79,10 +79,8 @@ public final class CounterServer implements Storage {
   }
 
   private static Answer run(String[] args) {
-    if (!Vector.of(args)
-        .drop(1)
-        .mkString(" ")
-        .matches("monitor|rank [01]|add \\S+|export \\S+ [01] [01]")) {
+    var command = Vector.of(args).drop(1).mkString(" ");
+    if (!command.matches("monitor|rank [01]|add \\S+|export \\S+ [01] [01]")) {
       throw new StopException(
           "expected DIRECTORY (monitor | rank N | add PATH | export PATH FROM TO)");
     }
@@ -95,7 +93,8 @@ public final class CounterServer implements Storage {
       }
       case "rank" -> {
         try (var seat = site.rank(rank(args[2]))) {
-          new Server(MODEL, rank(args[2]), seat.host(new CounterServer()), CounterServer::tell)
+          new Server(
+                  MODEL, rank(args[2]), seat.host(new CounterServer()), CounterServer::printChanges)
               .run();
         }
       }
@@ -118,7 +117,7 @@ public final class CounterServer implements Storage {
     return new Rank(Integer.parseInt(number));
   }
 
-  private static void tell(Ready ready) {
+  private static void printChanges(Ready ready) {
     ready
         .changes()
         .forEach((dir, change) ->

@@ -4,14 +4,12 @@ import static java.util.stream.Collectors.toMap;
 import static tern.harness.Property.always;
 
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import tern.checker.engine.Step;
+import tern.harness.Copy;
 import tern.harness.Property;
 import tern.harness.StateMachine;
 
@@ -40,13 +38,11 @@ public record LeaseLock(int clients, int lease)
   public record State(Map<Integer, Client> client, int owner, int left, Set<Integer> granted) {
 
     State with(int number, Client changed) {
-      var clients = new HashMap<>(client);
-      clients.put(number, changed);
-      return new State(Map.copyOf(clients), owner, left, granted);
+      return new State(Copy.with(client, number, changed), owner, left, granted);
     }
 
-    State granting(UnaryOperator<Set<Integer>> change) {
-      return new State(client, owner, left, Set.copyOf(change.apply(new HashSet<>(granted))));
+    State withGranted(Set<Integer> changed) {
+      return new State(client, owner, left, changed);
     }
   }
 
@@ -94,11 +90,12 @@ public record LeaseLock(int clients, int lease)
       }
       if (client.asking() && now.owner() == 0 && !now.granted().contains(c)) {
         var lent = new State(now.client(), c, lease, now.granted());
-        steps.add(new Step<>(new Event.Grant(c), lent.granting(all -> with(all, c))));
+        steps.add(new Step<>(new Event.Grant(c), lent.withGranted(Copy.with(now.granted(), c))));
       }
       if (now.granted().contains(c)) {
         var holding = now.with(c, new Client(false, 0, held(client)));
-        steps.add(new Step<>(new Event.Receive(c), holding.granting(all -> without(all, c))));
+        steps.add(
+            new Step<>(new Event.Receive(c), holding.withGranted(Copy.without(now.granted(), c))));
       }
     }
     steps.add(new Step<>(new Event.Tick(), tick(now)));
@@ -116,15 +113,5 @@ public record LeaseLock(int clients, int lease)
   private Client tick(Client client) {
     int waited = client.asking() ? Math.min(lease, client.waited() + 1) : 0;
     return new Client(client.asking(), waited, Math.max(0, client.left() - 1));
-  }
-
-  private static Set<Integer> with(Set<Integer> set, int element) {
-    set.add(element);
-    return set;
-  }
-
-  private static Set<Integer> without(Set<Integer> set, int element) {
-    set.remove(element);
-    return set;
   }
 }

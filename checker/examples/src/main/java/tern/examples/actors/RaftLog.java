@@ -21,6 +21,9 @@ import tern.harness.Copy;
 public record RaftLog(int elections, int entries, int sends, boolean commitsOldTerms)
     implements ActorSystem<RaftLog.Message> {
 
+  private static final int SERVERS = 3;
+  private static final int MAJORITY = 2;
+
   public RaftLog() {
     this(2, 2, 2, false);
   }
@@ -135,13 +138,15 @@ public record RaftLog(int elections, int entries, int sends, boolean commitsOldT
 
   @Override
   public void define(Actors<Message> system) {
-    var all = system.add("s", 3, new Server(commitsOldTerms));
+    var all = system.add("s", SERVERS, new Server(commitsOldTerms));
     system.ordered().budget("elections", elections).budget("entries", entries);
     system.budget("sends", sends);
 
     system.always(
         "CommitsSurvive",
-        w -> w.countIf(all, it -> w.countIf(all, other -> other.has(it.committed())) < 2) == 0);
+        w ->
+            w.countIf(all, it -> w.countIf(all, other -> other.has(it.committed())) < MAJORITY)
+                == 0);
     system.sometimes("Committed", w -> w.countIf(all, it -> !it.committed().isEmpty()) > 0);
   }
 }
