@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static tern.harness.Property.noDeadlock;
+import static tern.harness.Transcripts.assertTranscript;
 
 import java.time.Duration;
 import java.util.List;
@@ -46,15 +47,9 @@ class BoundAndDeadlockTest {
   }
 
   @Test
-  void aCutIsNoDeadlockAndNoLivenessViolation() {
-    assertEquals(
-        """
-        Warning: Nine cannot fail: every fair behaviour that it applies to leaves the bound.
-        Liveness assumes weak fairness of each action as a whole, not of each of its parameter values.
-        The bound cut the search at 1 further state, checked but not explored.
-        4 states, 4 steps, depth 5: all 2 properties hold within the bound\
-        """,
-        Check.of(CUT).noDeadlock().inevitably("Nine", n -> n == 9).run().toString());
+  void aStateOutsideTheBoundIsNoDeadlockAndNoLivenessViolation() {
+    assertTranscript(
+        "within-bound", Check.of(CUT).noDeadlock().inevitably("Nine", n -> n == 9).run());
   }
 
   @Test

@@ -132,7 +132,7 @@ class ChangedInPlaceTest {
   }
 
   @Test
-  void theFuzzerAndRandomSchedulesRefuseALateChange() {
+  void theFuzzerAndRandomSchedulesRefuseAChangeInPlaceLateInAWalk() {
     var expected = "Machine changes the state that it is given" + AFTER;
     var fuzz = Fuzz.of(sharing(new HashSet<Integer>(), set -> set.add(0))).seed(1).events(1_000);
     assertEquals(expected, mistake(fuzz::run));
@@ -319,7 +319,7 @@ class ChangedInPlaceTest {
   }
 
   @Test
-  void aNewArrayIsRefusedInWhicheverStep() {
+  void aStateWithANewArrayIsRefusedInEveryStep() {
     var machine =
         new Machine<State<Object>>(
             new State<>(0, ""),

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static tern.harness.Property.always;
 import static tern.harness.Property.eventually;
 import static tern.harness.Property.sometimes;
+import static tern.harness.Transcripts.assertTranscript;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,23 +96,8 @@ class CheckTest {
 
   @Test
   void aCounterexampleIsADiagramOfNodesAndMessages() {
-    assertEquals(
-        """
-              switch  lamp
-          1   ●       │   Press
-              │       │   • false → true
-              ├─╮     │   ▶ sends on to lamp
-          2   │ ╰on──▶●   Light
-              │       │   ◀ on from switch, sent in step 1
-              │       │   • false → true
-              │       │   Final state:
-              │       │   • switch: true
-              │       │   • lamp: true
-        ✗ Dark does not hold after 2 steps
-
-        3 states, 2 steps, depth 3: 1 violated\
-        """,
-        Check.of(new Lamp(), always("Dark", nodes -> !nodes.get(1))).run().toString());
+    assertTranscript(
+        "counterexample", Check.of(new Lamp(), always("Dark", nodes -> !nodes.get(1))).run());
   }
 
   @Test
@@ -152,35 +138,9 @@ class CheckTest {
   void aLivenessViolationIsALoopOrATerminalState() {
     var clock = new Steps<>(0, n -> List.of((n + 1) % 3));
     assertTrue(Check.of(clock, eventually("Two", n -> n == 2)).run().holds());
-    assertEquals(
-        """
-             ∞ these steps repeat forever:
-          1  Go(1)
-             • 0 → 1
-          2  Go(2)
-             • 1 → 2
-          3  Go(0)
-             • 2 → 0
-             Final state: 0
-        ✗ Three does not hold: in a loop of 3 steps it stays false forever
-
-        Liveness assumes weak fairness of each action as a whole, not of each of its parameter values.
-        3 states, 3 steps, depth 3: 1 violated\
-        """,
-        text(clock, eventually("Three", n -> n == 3)));
+    assertTranscript("liveness-loop", text(clock, eventually("Three", n -> n == 3)));
     var fork = new Steps<>(0, n -> n == 0 ? List.of(1, 2) : List.of());
-    assertEquals(
-        """
-          1  Go(1)
-             • 0 → 1
-             ∞ no fair step is enabled, so the trace can end here.
-             Final state: 1
-        ✗ Two does not hold: at the end it stays false forever
-
-        Liveness assumes weak fairness of each action as a whole, not of each of its parameter values.
-        3 states, 2 steps, depth 2: 1 violated\
-        """,
-        text(fork, eventually("Two", n -> n == 2)));
+    assertTranscript("liveness-end", text(fork, eventually("Two", n -> n == 2)));
   }
 
   @Test
@@ -229,12 +189,8 @@ class CheckTest {
 
   @Test
   void aLivenessPropertyThatHoldsNamesItsFairness() {
-    assertEquals(
-        """
-        Liveness assumes weak fairness of each action as a whole, and none for moves that are not owed.
-        3 states, 2 steps, depth 3: the property holds\
-        """,
-        Check.of(new Lamp(), eventually("Lit", nodes -> nodes.get(1))).run().toString());
+    assertTranscript(
+        "liveness-holds", Check.of(new Lamp(), eventually("Lit", nodes -> nodes.get(1))).run());
   }
 
   @Test

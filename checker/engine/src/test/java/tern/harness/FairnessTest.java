@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static tern.harness.Fairness.strong;
 import static tern.harness.Fairness.weak;
+import static tern.harness.Transcripts.assertTranscript;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -79,23 +80,11 @@ class FairnessTest {
   void aStepThatIsNotDeclaredFairNeedNotHappen() {
     assertTrue(Check.of(new Fuse(List.of(Fairness.byDefault()))).run().holds());
     assertTrue(Check.of(new Fuse(List.of(weak(Power.Reset)))).run().holds());
-    assertEquals(
-        """
-          1  Trip
-             • true → false
-             ∞ no fair step is enabled, so the trace can end here.
-             Final state: false
-        ✗ Lit does not hold: at the end it stays false forever
-
-        Warning: in the counterexample to Lit, "Reset" is enabled but not fair; if it must happen, declare Fairness.weak("Reset").each().
-        Liveness assumes weak fairness of Trip as a whole, and no other fairness.
-        2 states, 2 steps, depth 2: 1 violated\
-        """,
-        Check.of(new Fuse(List.of(weak(Power.Trip)))).run().toString());
+    assertTranscript("unfair-step", Check.of(new Fuse(List.of(weak(Power.Trip)))).run());
   }
 
   @Test
-  void noDeclarationInTheListMeansNoFairness() {
+  void anEmptyListOfDeclarationsMeansNoFairness() {
     var result = Check.of(new Fuse(List.of())).run();
     assertFalse(result.holds());
     assertEquals("no fairness", result.fairness());
@@ -167,7 +156,7 @@ class FairnessTest {
   }
 
   @Test
-  void aMoveThatIsNotOwedIsFairOnlyIfItIsChosen() {
+  void anOptionalMoveIsFairOnlyIfADeclarationChoosesIt() {
     assertFalse(secondFlips(false, weak().eachNode()));
     assertTrue(secondFlips(false, weak("Flip").eachNode()));
   }
@@ -264,7 +253,7 @@ class FairnessTest {
   }
 
   @Test
-  void aKeyThatThrowsIsAMistakeAndNoVerdict() {
+  void aFairnessKeyThatThrowsIsRefusedAndIsNoViolation() {
     var check = wheels().fair(weak(Spin.class).each(it -> 1 / (it.wheel() - 2)));
     var message =
         String.valueOf(assertThrows(InvalidProtocolException.class, check::run).getMessage());

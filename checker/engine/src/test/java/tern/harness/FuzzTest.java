@@ -30,7 +30,7 @@ class FuzzTest {
 
   @Test
   @Tag("exhaustive")
-  void aSystemTooWideForTheExplorerGivesAReducedScheduleThatReplays() {
+  void aSystemTooLargeForTheExplorerGivesAShrunkScheduleThatReplays() {
     var result = pipe(40).run();
     var found = result.violations().firstEntry().getValue();
     assertEquals(6, found.steps().size());
@@ -74,7 +74,7 @@ class FuzzTest {
   }
 
   @Test
-  void anExceptionIsAViolationFromWhicheverInitialState() {
+  void anExceptionIsAViolationFromAnyInitialState() {
     var found = Fuzz.of(new Divider()).seed(1).events(100).run().violations().firstEntry();
     assertEquals("throws ArithmeticException", found.getKey());
     assertEquals(List.of(1, 0), found.getValue().states());
@@ -116,7 +116,7 @@ class FuzzTest {
   }
 
   @Test
-  void runsThatAreTooShortAloneGoOnFromTheCorpus() {
+  void shortRunsContinueFromTheCorpusOfEarlierRuns() {
     assertTrue(
         LongStream.range(0, 200).allMatch(seed -> safe().seed(seed).events(200).run().holds()));
     assertFalse(

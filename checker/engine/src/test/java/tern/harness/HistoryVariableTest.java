@@ -180,7 +180,7 @@ class HistoryVariableTest {
   }
 
   @Test
-  void mistakesAreRefused() {
+  void mistakesInDeclaringOrUpdatingAHistoryVariableAreRefused() {
     assertRefused("which no history variable observes", system -> system.history("seen", Set.of()));
     assertRefused(
         "sent is changed in place",

@@ -35,7 +35,7 @@ class InboxTest {
   }
 
   @Test
-  void eachKindAllowsItsOwnOrders() {
+  void eachKindOfInboxAllowsItsOwnOrdersOfDelivery() {
     assertEquals(words("bax bxa xba"), ends(Mailboxes.of(FIFO, 9)));
     assertEquals(words("abx axb bax bxa xab xba"), ends(Mailboxes.of(BAG, 9)));
     assertEquals(words("aa ab ax ba bb bx xa xb xx"), ends(Mailboxes.of(SET, 2)));

@@ -152,7 +152,7 @@ class InsertionOrderTest {
   }
 
   @Test
-  void anOrderCountsAtAnyDepth() {
+  void anInsertionOrderIsPartOfTheStateAtAnyDepth() {
     assertFound(it -> Optional.of(linked(it)), Optional::orElseThrow);
     assertFound(it -> List.of(new State<>(linked(it), 0)), it -> it.getFirst().waiting);
     assertFound(it -> Set.of(linked(it)), it -> it.iterator().next());
@@ -162,7 +162,7 @@ class InsertionOrderTest {
   }
 
   @Test
-  void aComparatorCountsBeforeItHasSortedAnything() {
+  void aComparatorIsPartOfTheStateBeforeItHasSortedAnything() {
     var machine =
         new StateMachine<SortedSet<Integer>, String>() {
           @Override
@@ -342,7 +342,7 @@ class InsertionOrderTest {
   }
 
   @Test
-  void anOrderCountsInTheStatesAndMessagesOfActors() {
+  void anInsertionOrderIsPartOfTheStatesAndMessagesOfActors() {
     Object rising = linked(List.of(1, 2));
     Object falling = linked(List.of(2, 1));
     List<List<List<Object>>> cases =
@@ -367,7 +367,7 @@ class InsertionOrderTest {
   }
 
   @Test
-  void renamingKeepsAnOrderAndAddsNone() {
+  void renamingAddressesKeepsAnInsertionOrderAndAddsNone() {
     var a = new Address("client", 1, 0);
     var b = new Address("client", 2, 1);
     var swapped =

@@ -126,7 +126,7 @@ class MachineWalkerTest {
   }
 
   @Test
-  void aSeedGivesTheSameWalksAndViolations() {
+  void aSeedGivesTheSameWalksAndViolationsAsInTheGeneralWalker() {
     for (var strategy : List.of(Strategy.GUIDED, Strategy.REPLAY, Strategy.UNIFORM)) {
       assertEquals(campaign(general(), strategy), campaign(direct(), strategy));
     }
@@ -138,7 +138,7 @@ class MachineWalkerTest {
   }
 
   @Test
-  void theCoverageThatCorporaStoreIsTheSame() {
+  void theStoredCoverageEqualsThatOfTheGeneralWalker() {
     var stored = List.of("Init #2", "Paint(0) #2", "Paint(1) [outcome 1]", "Paint(1)");
     for (int length = 1; length <= stored.size(); length++) {
       var steps = stored.subList(0, length);

@@ -13,7 +13,7 @@ final class OneLineTest {
   }
 
   @Test
-  void aTerminalActsOnNothing() {
+  void controlCharactersOfATerminalAreEscaped() {
     assertEquals("no model \\u001b[31mred\\u0007", OneLine.of("no model \u001B[31mred\u0007"));
     assertEquals("\\u009b2J \\u202efdp", OneLine.of("\u009B2J \u202Efdp"));
     assertEquals(

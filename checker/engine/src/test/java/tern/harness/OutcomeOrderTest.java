@@ -70,7 +70,7 @@ class OutcomeOrderTest {
   }
 
   @Test
-  void aFilledCacheDoesNotChangeWhichOutcomeIsMeant() {
+  void aFilledCacheDoesNotChangeTheOutcomeThatAStepNameSelects() {
     var one = new Count(1);
     var two = new Count(2);
     two.cachedText = "a text that sorts first";

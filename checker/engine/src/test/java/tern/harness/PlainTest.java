@@ -30,7 +30,7 @@ final class PlainTest {
   }
 
   @Test
-  void plainTextIsPlain() {
+  void escapingASecondTimeChangesNothing() {
     var once = Plain.of("a\033b");
     assertSame(once, Plain.of(once));
   }

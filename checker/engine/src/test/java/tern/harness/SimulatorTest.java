@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static tern.harness.Transcripts.assertTranscript;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -273,27 +274,7 @@ class SimulatorTest {
                 })
             .afterCalm("Arrives", it -> it.log.contains(1));
     assertEquals(List.of("Lose(a, b, Note)", "Calm"), steps(fuzz, "Arrives"));
-    assertEquals(
-        """
-              a                  b
-              ├─╮                │   ▶ in flight at the start
-          1   ● ╎                │   Send at a
-              ├─┤                │   ▶ sends Note(number=2) to b
-          2   │ ├Note(number=1)─×│   Lose(a, b, Note)
-              │ ╎                │   × Note(number=1) from a, sent at the start, is lost
-              │ ╎                │   • uses one of the faults (0 left)
-          3   ● ╎                │   Calm
-              │ ╎                │   • faults end at all nodes, and fair steps follow in the order of time
-          4   │ ╰Note(number=2)─▶●   Deliver(a, b, Note)
-              │                  │   ◀ Note(number=2) from a, sent in step 1
-              │                  │   • <<>> → <<2>>
-              │                  │   Final state:
-              │                  │   • b: <<2>>
-        The calm phase ends after 1 ms of simulated time: no fair step is enabled.
-        ✗ Arrives, after 3 steps
-        Again: .replay("Send at a", "Lose(a, b, Note)", "Calm").requireHolds()
-        """,
-        fuzz.replay("Send at a", "Lose(a, b, Note)", "Calm").toString());
+    assertTranscript("calm-phase", fuzz.replay("Send at a", "Lose(a, b, Note)", "Calm"));
   }
 
   @Test
@@ -444,7 +425,7 @@ class SimulatorTest {
   }
 
   @Test
-  void mistakesAreRefused() {
+  void mistakesInSettingUpASimulatorAreRefused() {
     refused("two nodes are called a", it -> it.sim.node("a"));
     refused("a second network", it -> it.sim.orderedNetwork());
     refused("the budget faults is negative", it -> it.allow(Fault.LOSS, -1));

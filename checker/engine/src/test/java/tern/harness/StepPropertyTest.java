@@ -86,7 +86,7 @@ class StepPropertyTest {
 
   /// The search skips the successors of steps that commute, unless a property reads them.
   @Test
-  void thePropertySeesEveryTransitionWithItsMessages() {
+  void aPropertyOfStepsSeesEveryTransitionWithItsMessages() {
     Set<List<String>> seen = new HashSet<>();
     var check = Check.of(new Terms(true)).threads(1);
     var result =
@@ -115,7 +115,7 @@ class StepPropertyTest {
   }
 
   @Test
-  void aValueThatRecursNeedNotLast() {
+  void aPredicateThatIsTrueOnlyOnAndOffViolatesEventuallyAlways() {
     var result =
         Check.of(new Clock())
             .eventually("Recurs", hour -> hour < 2)

@@ -153,13 +153,13 @@ class SymmetryTest {
   }
 
   @Test
-  void aFunctionThatMergesDifferentStatesIsRefused() {
+  void aRepresentativeFunctionThatMergesDifferentStatesIsRefused() {
     var check = Check.of(new Counters(3)).symmetry(it -> List.of(Math.min(it.getFirst(), 2)));
     assertTrue(refusal(check).contains("does not hold"));
   }
 
   @Test
-  void aFunctionThatThrowsIsNoViolation() {
+  void aRepresentativeFunctionThatThrowsIsRefusedAndIsNoViolation() {
     var check = Check.of(new Counters(1)).symmetry(it -> List.of(1 / (1 - it.getFirst())));
     assertTrue(refusal(check).startsWith("the symmetry's function fails"));
   }
@@ -177,7 +177,7 @@ class SymmetryTest {
   /// The expected counts are those of partial functions on unlabelled points (OEIS A126285).
   @ParameterizedTest
   @CsvSource({"1, 2", "2, 6", "3, 16", "4, 45"})
-  void actorsHaveOneStateForEachShape(int actors, int shapes) {
+  void actorsHaveOneStateForEachClassOfEquivalentStates(int actors, int shapes) {
     ActorSystem<String> system = it -> it.addSymmetric("p", actors, new Pointer(false));
     assertEquals(shapes, Check.of(system).symmetry().run().states());
   }

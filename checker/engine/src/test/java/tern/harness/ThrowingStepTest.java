@@ -65,7 +65,7 @@ class ThrowingStepTest {
   }
 
   @Test
-  void anotherViolationOfTheSameStateHasNoSuchStep() {
+  void theDiagramOfAnotherViolationOfTheSameStateOmitsTheThrowingStep() {
     var result = Check.of(system(new Divider(0, me -> 0))).always("Never", world -> false).run();
     assertFalse(result.violations().getLast().text().contains("throws"));
   }

@@ -50,7 +50,7 @@ class ThrowingTest {
   }
 
   @Test
-  void anExceptionOrErrorInAStepIsAViolationBesideTheOthers() {
+  void anExceptionOrErrorInAStepIsReportedBesideViolatedProperties() {
     Property<Integer> small = always("Small", n -> n < 3);
     assertEquals(
         List.of("throws NumberFormatException: Down", "Small: Go, Go, Go"),
@@ -64,7 +64,7 @@ class ThrowingTest {
   }
 
   @Test
-  void theReportHasTheStepsTheMessageAndThePlace() {
+  void theReportOfAnExceptionHasItsStepsMessageAndPlace() {
     var result =
         Check.of(
                 forking(ThrowingTest::fail),
@@ -82,7 +82,7 @@ class ThrowingTest {
   }
 
   @Test
-  void aLivenessViolationElsewhereIsStillFound() {
+  void aStepThatThrowsDoesNotHideALivenessViolation() {
     assertEquals(
         List.of("throws AssertionError: Down", "Zero: Go, Go, Go"),
         found(Check.of(forking(ThrowingTest::fail), eventually("Zero", n -> n == 0))));
@@ -140,7 +140,7 @@ class ThrowingTest {
   }
 
   @Test
-  void theOtherStepsOfAStateGoOn() {
+  void aStepThatThrowsDoesNotHideTheOtherStepsOfItsState() {
     var system =
         new TwoNodes(
             TwoNodes.BOTH_WAYS,

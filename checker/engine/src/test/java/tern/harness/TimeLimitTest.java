@@ -91,7 +91,7 @@ class TimeLimitTest {
   }
 
   @Test
-  void theFuzzerNamesTheWayToAStepThatBlocks() {
+  void theFuzzerNamesThePathToAStepThatBlocks() {
     within(limit -> {
       assertHangs("steps so far: To1, To2", Fuzz.of(blockingAt(2)).threads(2).time(limit)::run);
     });
@@ -106,7 +106,7 @@ class TimeLimitTest {
   }
 
   @Test
-  void theFuzzerGivesUpOnSimulatedCode() {
+  void theFuzzerGivesUpOnSimulatedCodeThatHangs() {
     within(limit -> {
       var fuzz = Fuzz.simulate(sim -> sim.node("a").step("Block", () -> blocksIf(true)));
       assertHangs("steps so far: Block at a", fuzz.time(limit)::run);
@@ -123,7 +123,7 @@ class TimeLimitTest {
   }
 
   @Test
-  void aCheckNamesTheWayToAStepThatBlocks() {
+  void aCheckNamesThePathToAStepThatBlocks() {
     within(limit -> {
       assertHangs("steps so far: To1, To2", Check.of(blockingAt(2)).maxTime(limit)::run);
     });

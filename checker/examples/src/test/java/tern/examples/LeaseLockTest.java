@@ -32,7 +32,7 @@ class LeaseLockTest {
 
   @Test
   @Tag("exhaustive")
-  void randomWalksFindItAmongManyClients() {
+  void randomWalksFindTwoHoldersAmongManyClients() {
     var result = Fuzz.of(new LeaseLock(8, 2)).seed(1).untilFirst().run();
     assertEquals(8, result.violations().firstEntry().getValue().steps().size());
   }

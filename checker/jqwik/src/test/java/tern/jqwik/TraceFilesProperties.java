@@ -58,13 +58,15 @@ class TraceFilesProperties {
 
   @Property(seed = "1")
   @PerProperty(ExpectedFailure.class)
-  void oneTest(@ForAll("schedules") Schedule<Integer, String> schedule) {
+  void aFailingPropertyLeavesItsShrunkTrace(
+      @ForAll("schedules") Schedule<Integer, String> schedule) {
     schedule.requireHolds();
   }
 
   @Property(seed = "1")
   @PerProperty(ExpectedFailure.class)
-  void anotherTest(@ForAll("schedules") Schedule<Integer, String> schedule) {
+  void aPropertyThatFailsLikeAnotherLeavesItsOwnTrace(
+      @ForAll("schedules") Schedule<Integer, String> schedule) {
     schedule.requireHolds();
   }
 
