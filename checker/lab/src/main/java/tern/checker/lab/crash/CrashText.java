@@ -2,30 +2,23 @@ package tern.checker.lab.crash;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /// Finds the crashes in the text of one process. Ceph prints each crash several times: as an
 /// assertion or exception, as a signal, and in its dump of recent events. Only the first full copy
 /// is kept.
 final class CrashText {
   private static final String ABORTED = "Caught signal (Aborted)";
+
+  /// The number of latest crashes that a new one is compared with.
   private static final int REMEMBERED = 16;
 
-  /// The escapes of JSON, syslog and HTML that a pasted crash may contain.
-  private static final Map<String, String> ESCAPES =
-      Map.of(
-          "\\n", " ", "#012", " ", "\\\"", "\"", "\\u003e", ">", "&gt;", ">", "&lt;", "<", "&amp;",
-          "&", "&quot;", "\"", "&#39;", "'", "\u00a0", " ");
-
-  private static final Pattern ESCAPE =
-      Pattern.compile(
-          ESCAPES.keySet().stream().map(Pattern::quote).collect(Collectors.joining("|")));
+  private static final int MAX_CONDITION_LENGTH = 1000;
 
   /// The parts of a crash. They may have any prefix, and a paste may join them on one line, or wrap
   /// them at any space.
@@ -49,10 +42,13 @@ final class CrashText {
           Pattern.COMMENTS);
 
   /// A line that is longer than this has not been wrapped.
-  private static final int UNWRAPPED = 132;
+  private static final int MAX_WRAPPED_LENGTH = 132;
 
   /// The number of short lines after which the next one with a blank margin begins a new paragraph.
-  private static final int PARAGRAPH = 200;
+  private static final int PARAGRAPH_LINES = 200;
+
+  /// The number of short lines after which any line begins a new paragraph.
+  private static final int MAX_PARAGRAPH_LINES = 10 * PARAGRAPH_LINES;
 
   /// Text without any of these has no part of a crash. They are much faster to find than [#PART].
   private static final List<String> HINTS =
@@ -70,7 +66,8 @@ final class CrashText {
           "backtrace");
 
   private final List<CrashReport> reports = new ArrayList<>();
-  private final List<String> frames = new ArrayList<>();
+
+  /// The lines that are searched together, because a part may be wrapped across them.
   private final Paste paragraph = new Paste();
 
   /// The place of each line of the paragraph, by the line's index in it.
@@ -79,11 +76,10 @@ final class CrashText {
   /// The program that the text has last named, such as `ceph-osd`; empty if it is not Ceph's.
   private String program = "";
 
-  private String process = "";
-  private String place = "";
-  private String function = "";
-  private String line = "";
+  /// The version of Ceph that the text has last named.
   private String version = "";
+
+  private CrashParts current = new CrashParts();
 
   /// Returns the different crashes in a text.
   static List<CrashReport> all(String text, String where) {
@@ -98,11 +94,12 @@ final class CrashText {
 
   /// Reads the next line, which is at the place `where`.
   void read(String raw, String where) {
-    if (places.size() > PARAGRAPH * (raw.isEmpty() || raw.startsWith(" ") ? 1 : 10)) {
+    boolean hasBlankMargin = raw.isEmpty() || raw.startsWith(" ");
+    if (places.size() > (hasBlankMargin ? PARAGRAPH_LINES : MAX_PARAGRAPH_LINES)) {
       readParagraph();
     }
     places.put(paragraph.add(raw), where);
-    if (raw.length() > UNWRAPPED) {
+    if (raw.length() > MAX_WRAPPED_LENGTH) {
       readParagraph();
     }
   }
@@ -110,7 +107,7 @@ final class CrashText {
   /// Returns all crashes, after the last line.
   List<CrashReport> finish() {
     readParagraph();
-    end();
+    endCrash();
     return reports;
   }
 
@@ -123,51 +120,64 @@ final class CrashText {
   }
 
   private void readParts(String escaped) {
-    // Maps an index in the plain text to its distance from the index in the escaped text.
-    var shifts = new TreeMap<Integer, Integer>(Map.of(0, 0));
-    var text =
-        ESCAPE
-            .matcher(escaped)
-            .replaceAll(it -> {
-              var plain = ESCAPES.getOrDefault(it.group(), "");
-              int saved = shifts.lastEntry().getValue() + it.group().length() - plain.length();
-              shifts.put(it.end() - saved, saved);
-              return Matcher.quoteReplacement(plain);
-            });
-    for (var part = PART.matcher(text); part.find(); ) {
+    var plain = new UnescapedText(escaped);
+    for (var part = PART.matcher(plain.text); part.find(); ) {
       int start = part.start();
-      if (part.group("function") != null) {
-        end();
-        function = part.group("function");
-      } else if (part.group("assertion") != null) {
-        endIf(!line.isEmpty() || !frames.isEmpty());
-        int end = endOfCondition(text, part.end());
-        line = end < 0 ? "" : spaced(text.substring(start, end));
-        part.region(Math.max(end, part.end()), text.length());
-      } else if (part.group("death") != null) {
-        end();
-        line = spaced(part.group());
-      } else if (part.group("what") != null && line.endsWith("'")) {
-        line += " " + spaced(part.group());
-      } else if (part.group("signal") != null) {
-        var signal = spaced(part.group());
-        endIf(!frames.isEmpty() || !signal.equals(ABORTED) || line.startsWith("Caught"));
-        line = line.isEmpty() && function.isEmpty() ? signal : line;
-      } else if (part.group("start") != null) {
-        endIf(!frames.isEmpty());
-      } else if (part.group("version") != null) {
-        version = part.group();
-      } else if (part.group("program") != null) {
-        program = part.group().matches("ceph-.*|radosgw") ? part.group() : "";
-      } else if (part.group("frame") != null) {
-        frames.add(part.group("frame").replace("(", ""));
-      } else if (part.group("gdb") != null) {
-        frames.add(part.group("gdb"));
+      if (part.group("assertion") != null) {
+        int end = readAssertion(plain.text, start, part.end());
+        part.region(end, plain.text.length());
+      } else {
+        readPart(part);
       }
-      if (place.isEmpty() && !(frames.isEmpty() && (function + line).isEmpty())) {
-        place = places.floorEntry(start + shifts.floorEntry(start).getValue()).getValue();
-        process = program;
+      if (current.place.isEmpty() && !current.isEmpty()) {
+        current.place = places.floorEntry(plain.originalIndex(start)).getValue();
+        current.process = program;
       }
+    }
+  }
+
+  /// Reads an assertion with its condition, and returns the index at which the search goes on.
+  private int readAssertion(String text, int start, int conditionStart) {
+    if (!current.line.isEmpty() || current.hasFrames()) {
+      endCrash();
+    }
+    var end = endOfCondition(text, conditionStart);
+    end.ifPresent(index -> current.line = spaced(text.substring(start, index)));
+    return end.orElse(conditionStart);
+  }
+
+  /// Reads any other part. One that cannot continue the current crash begins the next.
+  private void readPart(Matcher part) {
+    if (part.group("function") != null) {
+      endCrash();
+      current.function = part.group("function");
+    } else if (part.group("death") != null) {
+      endCrash();
+      current.line = spaced(part.group());
+    } else if (part.group("what") != null && current.line.endsWith("'")) {
+      current.line += " " + spaced(part.group());
+    } else if (part.group("signal") != null) {
+      readSignal(spaced(part.group()));
+    } else if (part.group("start") != null && current.hasFrames()) {
+      endCrash();
+    } else if (part.group("version") != null) {
+      version = part.group();
+    } else if (part.group("program") != null) {
+      program = part.group().matches("ceph-.*|radosgw") ? part.group() : "";
+    } else if (part.group("frame") != null) {
+      current.frames.add(part.group("frame").replace("(", ""));
+    } else if (part.group("gdb") != null) {
+      current.frames.add(part.group("gdb"));
+    }
+  }
+
+  /// Reads a signal. An abort that directly follows an assertion or an exception belongs to it.
+  private void readSignal(String signal) {
+    if (current.hasFrames() || !signal.equals(ABORTED) || current.line.startsWith("Caught")) {
+      endCrash();
+    }
+    if (!current.hasFailure()) {
+      current.line = signal;
     }
   }
 
@@ -175,58 +185,38 @@ final class CrashText {
     return text.strip().replaceAll("\\s+", " ");
   }
 
-  /// Returns the index after the parenthesis that closes a condition, or -1 if it is cut off.
-  private static int endOfCondition(String text, int start) {
-    for (int i = start, depth = 1; i < Math.min(text.length(), start + 1000); i++) {
-      depth += text.charAt(i) == '(' ? 1 : text.charAt(i) == ')' ? -1 : 0;
-      if (depth == 0) {
-        return i + 1;
+  /// Returns the index after the parenthesis that closes a condition, unless it is cut off.
+  private static OptionalInt endOfCondition(String text, int start) {
+    int depth = 1;
+    for (int i = start; i < Math.min(text.length(), start + MAX_CONDITION_LENGTH); i++) {
+      if (text.charAt(i) == '(') {
+        depth++;
+      } else if (text.charAt(i) == ')' && --depth == 0) {
+        return OptionalInt.of(i + 1);
       }
     }
-    return -1;
+    return OptionalInt.empty();
   }
 
-  private void endIf(boolean condition) {
-    if (condition) {
-      end();
-    }
-  }
-
-  /// Ends the current crash.
-  private void end() {
-    var crash = new Crash(process, function, line, stack(), version);
+  /// Ends the current crash. Keeps it unless it repeats a recent one, and drops those that it
+  /// completes.
+  private void endCrash() {
+    var stack = current.stack();
+    var crash = new Crash(current.process, current.function, current.line, stack, version);
     var recent = reports.subList(Math.max(0, reports.size() - REMEMBERED), reports.size());
-    if (!(crash.stack().isEmpty() && (function + line).isEmpty())
+    if ((current.hasFailure() || !stack.isEmpty())
         && recent.stream().noneMatch(it -> repeats(crash, it.crash()))) {
       recent.removeIf(it -> repeats(it.crash(), crash));
-      reports.add(new CrashReport(place, crash));
+      reports.add(new CrashReport(current.place, crash));
     }
-    place = function = line = "";
-    frames.clear();
+    current = new CrashParts();
   }
 
   /// Whether `crash` says nothing that `other` does not.
   private static boolean repeats(Crash crash, Crash other) {
-    return List.of("", ABORTED, other.line()).contains(crash.line())
-        && List.of("", other.function()).contains(crash.function())
+    var line = crash.line();
+    return (line.isEmpty() || line.equals(ABORTED) || line.equals(other.line()))
+        && (crash.function().isEmpty() || crash.function().equals(other.function()))
         && other.stackBeginsWith(crash.innermost());
-  }
-
-  private List<String> stack() {
-    var stack = new ArrayList<String>();
-    int abort = frames.indexOf("abort");
-    for (int i = 0; i < frames.size(); i++) {
-      var frame = frames.get(i);
-      if (stack.isEmpty() && frame.matches("ceph::__ceph_a.*|std::__throw_.*")) {
-        stack.add(frame.startsWith("std::") ? frame : Crash.ASSERT);
-      } else if (frame.contains("::") && !frame.matches("(std::|__|ceph::__).*")) {
-        // The C library's assert calls abort through two functions, which often have no names.
-        if (stack.isEmpty() && abort >= 0 && i == abort + 3) {
-          stack.add(Crash.PLAIN_ASSERT);
-        }
-        stack.add(frame);
-      }
-    }
-    return stack;
   }
 }

@@ -8,9 +8,9 @@ final class Paste {
   private static final Pattern MARGIN = Pattern.compile("(?: ?>)++ ?");
 
   /// The widths of a full line of a mail, which may end in the middle of a long word.
-  private static final int NARROWEST = 70;
+  private static final int MIN_FULL_WIDTH = 70;
 
-  private static final int WIDEST = 82;
+  private static final int MAX_FULL_WIDTH = 82;
 
   /// The ends of the words that a space follows in a crash.
   private static final Pattern WHOLE_WORD =
@@ -23,11 +23,11 @@ final class Paste {
           Pattern.COMMENTS);
 
   /// The start of JSON or of a log's line, which continues no word.
-  private static final Pattern FRESH =
+  private static final Pattern NEW_RECORD =
       Pattern.compile("\\[?\\{|\\[]?$|(\\S{3,5} +\\d+ |\\d{4}-\\d\\d-\\d\\d.)\\d\\d:");
 
   private final StringBuilder text = new StringBuilder();
-  private String last = "";
+  private String lastLine = "";
 
   static String restore(String pasted) {
     var paste = new Paste();
@@ -39,17 +39,17 @@ final class Paste {
   int add(String line) {
     var margin = MARGIN.matcher(line);
     var rest = margin.lookingAt() ? line.substring(margin.end()) : line;
-    boolean full = last.length() >= NARROWEST && last.length() <= WIDEST;
+    boolean full = lastLine.length() >= MIN_FULL_WIDTH && lastLine.length() <= MAX_FULL_WIDTH;
     if (!text.isEmpty() && !(full && continuesWord(rest))) {
       text.append('\n');
     }
-    last = line;
+    lastLine = line;
     return text.append(rest).length() - rest.length();
   }
 
   private boolean continuesWord(String line) {
-    return !FRESH.matcher(line).lookingAt()
-        && (line.startsWith("_") || line.startsWith(":") || !WHOLE_WORD.matcher(last).find());
+    return !NEW_RECORD.matcher(line).lookingAt()
+        && (line.startsWith("_") || line.startsWith(":") || !WHOLE_WORD.matcher(lastLine).find());
   }
 
   /// Returns the text so far, and forgets it.

@@ -15,7 +15,7 @@ public final class Symptoms {
   /// Returns the findings of a crash in `text`; or else those with a sign that occurs in `text`; or
   /// else those whose description has all its words.
   public static List<Bug> search(Findings findings, String text) {
-    var crash = CrashText.first(text).filter(it -> !Crash.condition(it.line()).isEmpty());
+    var crash = CrashText.first(text).filter(it -> !it.condition().isEmpty());
     if (crash.isPresent()) {
       var found = Diagnosis.of(crash.get(), findings).findings();
       return found.isEmpty() ? withSign(findings, text) : found;

@@ -20,12 +20,13 @@ import tern.tla.UserError;
 /// @param notes remarks for the user
 /// @param shift the microseconds to add to each time in the files
 record DaemonFiles(Vector<LogFile> files, Vector<String> notes, long shift) {
+  /// A name with any suffixes of rotation and compression, as in `x.log.2.gz` or `x.log-20240101`.
   private static final Pattern ROTATED =
       Pattern.compile(
           "(?s)(?<stem>.*?)(?:(?<=\\.log)(?:\\.(?<number>\\d{1,4})|[-.](?<date>\\d[-\\d]{7,11})))?(?:\\.[gx]z)?$");
 
   /// The depth of a report in cephadm's directory: `FSID/crash/posted/ID/meta`.
-  private static final int DEPTH = 5;
+  private static final int MAX_DEPTH = 5;
 
   /// Finds the files in `paths`, and groups those whose names differ only by rotation.
   static List<DaemonFiles> find(List<Path> paths) {
@@ -83,7 +84,7 @@ record DaemonFiles(Vector<LogFile> files, Vector<String> notes, long shift) {
     Predicate<Path> isLog = it -> isNamed(it, ".log");
     var isOfServer = isLog.and(it -> isNamed(it, "mds"));
     var own = list(path, 1).filter(isLog.and(it -> !isNamed(it, "cephadm"))).toList();
-    var files = own.isEmpty() ? list(path, DEPTH).toList() : own;
+    var files = own.isEmpty() ? list(path, MAX_DEPTH).toList() : own;
     return Stream.of(isOfServer, it -> it.endsWith("meta"), isLog)
         .filter(kind -> files.stream().anyMatch(kind))
         .findFirst()

@@ -23,8 +23,13 @@ import tern.tla.UserError;
 /// A file, or standard input, in UTF-8 or UTF-16, that may be compressed with gzip or xz. It is
 /// opened at the first read.
 public final class LogFile implements AutoCloseable {
-  /// The first bytes of zstd, bzip2, zip and lz4.
-  private static final String UNREADABLE = "(28b52ffd|425a68|504b0304|04224d18).*";
+  /// The first bytes of zstd, bzip2, zip and lz4, in hexadecimal.
+  private static final String UNREADABLE_MAGIC = "(28b52ffd|425a68|504b0304|04224d18).*";
+
+  private static final String GZIP_MAGIC = "1f8b.*";
+  private static final String XZ_MAGIC = "fd377a58";
+  private static final String UTF_16_MAGIC = "(fffe|feff).*";
+  private static final int MAGIC_LENGTH = 4;
 
   final Path path;
   final String name;
@@ -59,24 +64,24 @@ public final class LogFile implements AutoCloseable {
           new BufferedInputStream(
               new FilterInputStream(isStandardInput() ? System.in : new FileInputStream(name)) {
                 @Override
-                public int read(byte[] bytes, int from, int most) throws IOException {
-                  int length = super.read(bytes, from, most);
+                public int read(byte[] bytes, int from, int maxLength) throws IOException {
+                  int length = super.read(bytes, from, maxLength);
                   progress.accept(Math.max(length, 0));
                   return length;
                 }
               });
       in = raw;
-      raw.mark(4);
-      var magic = HexFormat.of().formatHex(raw.readNBytes(4));
+      raw.mark(MAGIC_LENGTH);
+      var magic = HexFormat.of().formatHex(raw.readNBytes(MAGIC_LENGTH));
       raw.reset();
-      if (magic.matches(UNREADABLE)) {
+      if (magic.matches(UNREADABLE_MAGIC)) {
         throw new UserError(name + " is not text, gzip or xz; unpack it first");
-      } else if (magic.startsWith("1f8b")) {
+      } else if (magic.matches(GZIP_MAGIC)) {
         in = new GZIPInputStream(raw, 1 << 13);
-      } else if (magic.equals("fd377a58")) {
+      } else if (magic.matches(XZ_MAGIC)) {
         in = new XZInputStream(raw);
         xz = true;
-      } else if (magic.matches("(fffe|feff).*")) {
+      } else if (magic.matches(UTF_16_MAGIC)) {
         try (raw) {
           in = new ByteArrayInputStream(new String(raw.readAllBytes(), UTF_16).getBytes(UTF_8));
         }

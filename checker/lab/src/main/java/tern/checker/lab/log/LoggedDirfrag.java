@@ -10,22 +10,24 @@ import java.util.regex.Pattern;
 /// @param path the path without its final slash, or `/`
 /// @param details the rest of the line, from `auth` or `rep@`; empty if the line is cut off
 public record LoggedDirfrag(String id, String path, String details) {
+  private static final String OPENING = "[dir ";
   private static final Pattern SNAPSHOTS = Pattern.compile(" \\[\\w+,head\\] ");
-  private static final Pattern OTHER =
+  private static final Pattern INODE_OR_DENTRY =
       Pattern.compile(
           "\\[(?:inode \\S+ \\S+ |dentry (?:#0x1(?=/))?)(.+?)/? (?:auth[ {]|rep@|\\[\\w+,head)");
 
   /// Returns the path of the first inode or dentry in `text`, or `?`.
   static String pathIn(String text) {
-    var other = OTHER.matcher(text);
+    var other = INODE_OR_DENTRY.matcher(text);
     return other.find() ? other.group(1) : "?";
   }
 
   /// Returns the first dirfrag in `text`.
   public static Optional<LoggedDirfrag> in(String text) {
-    int start = text.indexOf("[dir ") + "[dir ".length();
+    int bracket = text.indexOf(OPENING);
+    int start = bracket + OPENING.length();
     int space = text.indexOf(' ', start);
-    if (start < "[dir ".length() || space < 0) {
+    if (bracket < 0 || space < 0) {
       return Optional.empty();
     }
     var snapshots = SNAPSHOTS.matcher(text);
@@ -36,6 +38,11 @@ public record LoggedDirfrag(String id, String path, String details) {
             text.substring(start, space),
             path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path,
             whole ? text.substring(snapshots.end()) : ""));
+  }
+
+  /// Whether the directory has several fragments, of which this is one.
+  public boolean isFragment() {
+    return id.endsWith("*");
   }
 
   /// Returns the word after `key`, or an empty string. For example, `dir_auth=` may give `0,1`,

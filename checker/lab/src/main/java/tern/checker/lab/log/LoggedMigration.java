@@ -1,16 +1,48 @@
 package tern.checker.lab.log;
 
+import static tern.checker.lab.log.LogEntry.NO_RANK;
+import static tern.checker.lab.log.LogText.rankName;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A migration as the log of one side, the exporter or the importer, shows it.
 final class LoggedMigration {
+  /// The time without a step after which a migration is called stuck.
+  static final long STUCK_MICROS = 10_000_000;
+
+  /// The side whose log shows the migration.
+  enum Side {
+    EXPORTER,
+    IMPORTER
+  }
+
+  enum Outcome {
+    UNFINISHED,
+    MOVED,
+    CANCELLED,
+
+    /// The export was replaced by exports of its parts.
+    SPLIT,
+
+    /// The rank of this side has failed.
+    INTERRUPTED,
+
+    /// The log lacks the lines that would show the outcome.
+    UNKNOWN;
+
+    final String word = name().toLowerCase(Locale.ROOT);
+  }
+
   /// A phase by Ceph's name. Each side passes through its phases in this order. `BEGUN` stands for
   /// any phase of an export in a log below level 7.
   enum Phase {
@@ -34,28 +66,35 @@ final class LoggedMigration {
     final String word = name().toLowerCase(Locale.ROOT);
   }
 
-  record Step(Phase phase, long micros) {}
+  private record Step(Phase phase, long micros) {}
 
-  final boolean isExport;
+  final Side side;
   final LoggedDirfrag dir;
   final LogEntry first;
-  final List<Step> steps = new ArrayList<>();
+  private final List<Step> steps = new ArrayList<>();
 
-  /// The ranks and clients whose acknowledgement is due, each with the number of its request.
-  final Map<String, Long> awaited = new TreeMap<>();
-
-  final Map<String, Long> bystanders = new TreeMap<>();
+  /// The line of the last step.
   LogEntry last;
-  int peer = -1;
-  String outcome = "unfinished";
+
+  /// The rank of the other side, or [LogEntry#NO_RANK].
+  int peer = NO_RANK;
+
+  private Outcome outcome = Outcome.UNFINISHED;
+
+  /// The words for the cause of a cancel, a split or an interruption; empty if none is known.
   String reason = "";
 
-  /// The obstacle that a line has named since the last step. For a lock, `lock` is the last line
-  /// that shows its state.
-  String obstacle = "";
+  /// The names of the ranks that the exporter has warned.
+  private final Set<String> bystanders = new TreeSet<>();
 
-  String lockedObject = "";
-  @Nullable LogEntry lock;
+  /// The names of the bystanders whose acknowledgement is due.
+  final Set<String> awaitedRanks = new TreeSet<>();
+
+  /// The names of the clients that must acknowledge a flush, each with the flush's number.
+  final Map<String, Long> awaitedClients = new TreeMap<>();
+
+  /// The obstacle that a line has named since the last step.
+  @Nullable Obstacle obstacle;
 
   /// The record of this migration in the log of the other rank: the exporter or the importer.
   @Nullable LoggedMigration other;
@@ -65,13 +104,12 @@ final class LoggedMigration {
 
   private final Consumer<LoggedMigration> ended;
 
-  LoggedMigration(
-      boolean isExport, LoggedDirfrag dir, LogEntry entry, Consumer<LoggedMigration> ended) {
-    this.ended = ended;
-    this.isExport = isExport;
+  LoggedMigration(Side side, LoggedDirfrag dir, LogEntry entry, Consumer<LoggedMigration> ended) {
+    this.side = side;
     this.dir = new LoggedDirfrag(dir.id(), dir.path(), "");
     this.first = entry;
     this.last = entry;
+    this.ended = ended;
   }
 
   void advance(LogEntry entry, Phase phase) {
@@ -79,36 +117,60 @@ final class LoggedMigration {
       steps.add(new Step(phase, entry.micros()));
     }
     last = entry;
-    obstacle = "";
-    lock = null;
+    obstacle = null;
+  }
+
+  /// Takes back the phase that an exporter's handler has entered, because the handler gives up.
+  void retractPhase() {
+    if (isExport() && steps.size() > 1 && phase() != Phase.LOCKING) {
+      steps.removeLast();
+    }
+  }
+
+  /// Notes that the exporter warns the holders of replicas, apart from the importer.
+  void warn(List<String> holders) {
+    bystanders.addAll(holders);
+    bystanders.remove(rankName(peer));
+    awaitBystanders();
+  }
+
+  void awaitBystanders() {
+    awaitedRanks.addAll(bystanders);
+  }
+
+  /// Returns the names of the clients and ranks whose acknowledgement is due.
+  List<String> awaited() {
+    return Stream.concat(awaitedClients.keySet().stream(), awaitedRanks.stream()).sorted().toList();
   }
 
   /// Cancels the migration unless it is committed. Bystanders that have been warned must answer.
   void cancel(LogEntry entry, String why) {
-    if (isOpen() && isBefore(Phase.LOGGINGFINISH)) {
-      reason = why;
-      awaited.clear();
-      awaited.putAll(isBefore(Phase.WARNING) ? Map.of() : bystanders);
-      if (awaited.isEmpty()) {
-        end(entry, "cancelled");
-      } else {
-        advance(entry, Phase.CANCELLING);
-      }
+    if (!isOpen() || !isBefore(Phase.LOGGINGFINISH)) {
+      return;
+    }
+    reason = why;
+    awaitedClients.clear();
+    awaitedRanks.clear();
+    if (isBefore(Phase.WARNING) || bystanders.isEmpty()) {
+      end(entry, Outcome.CANCELLED);
+    } else {
+      awaitBystanders();
+      advance(entry, Phase.CANCELLING);
     }
   }
 
   void acknowledge(LogEntry entry, int bystander) {
-    awaited.remove(name(bystander));
-    if (phase() == Phase.CANCELLING && awaited.isEmpty()) {
-      end(entry, "cancelled");
+    awaitedRanks.remove(rankName(bystander));
+    if (phase() == Phase.CANCELLING && awaited().isEmpty()) {
+      end(entry, Outcome.CANCELLED);
     }
   }
 
   /// Applies Ceph's rules for the failure or stop of another rank, which only level 10 logs.
   void peerFails(LogEntry entry, int rank) {
-    var why = name(rank) + " failed or stopped";
-    if (isExport) {
-      bystanders.remove(name(rank));
+    var why = rankName(rank) + " failed or stopped";
+    if (isExport()) {
+      bystanders.remove(rankName(rank));
       acknowledge(entry, rank);
       if (showsPhases() && (peer == rank || isBefore(Phase.WARNING))) {
         cancel(entry, why);
@@ -117,9 +179,9 @@ final class LoggedMigration {
       reason = why;
       last = entry;
       if (phase() == Phase.FINISHING) {
-        end(entry, "moved");
+        end(entry, Outcome.MOVED);
       } else if (isBefore(Phase.PREPPED)) {
-        end(entry, knowsPeer() ? "cancelled" : "unknown");
+        end(entry, knowsPeer() ? Outcome.CANCELLED : Outcome.UNKNOWN);
       }
     }
   }
@@ -128,15 +190,17 @@ final class LoggedMigration {
   /// detail, the migration may have ended long before.
   void interrupt(long micros) {
     boolean known = showsPhases() && last.log().hasDetail(first.rank(), micros);
-    reason = known ? name(first.rank()) + " failed" : reason;
+    if (known) {
+      reason = rankName(first.rank()) + " failed";
+    }
     idle = Math.min(waited(), micros - last.micros());
     switch (phase()) {
-      case NOTIFYING, FINISHING -> end(last, "moved");
-      default -> end(last, known ? "interrupted" : "unknown");
+      case NOTIFYING, FINISHING -> end(last, Outcome.MOVED);
+      default -> end(last, known ? Outcome.INTERRUPTED : Outcome.UNKNOWN);
     }
   }
 
-  void end(LogEntry entry, String result) {
+  void end(LogEntry entry, Outcome result) {
     if (isOpen()) {
       last = entry;
       outcome = result;
@@ -146,16 +210,29 @@ final class LoggedMigration {
 
   /// Gives up at the end of the log, if the log lacks the detail to show that the export is open.
   void logEnds() {
-    outcome = showsPhases() ? outcome : "unknown";
+    if (!showsPhases()) {
+      outcome = Outcome.UNKNOWN;
+    }
   }
 
   /// Links this import and `export`, if they are the two sides of one migration.
-  void linkIfSame(@Nullable LoggedMigration export) {
-    if (export != null && export.peer == importer() && export.phase() != Phase.CANCELLING) {
+  void linkIfSame(LoggedMigration export) {
+    if (export.peer == importer() && export.phase() != Phase.CANCELLING) {
       export.other = this;
       other = export;
-      peer = knowsPeer() ? peer : export.exporter();
+      learnPeer(export.exporter());
     }
+  }
+
+  /// Sets the peer, unless it is known.
+  void learnPeer(int rank) {
+    if (!knowsPeer()) {
+      peer = rank;
+    }
+  }
+
+  boolean isExport() {
+    return side == Side.EXPORTER;
   }
 
   boolean knowsPeer() {
@@ -179,15 +256,15 @@ final class LoggedMigration {
   }
 
   boolean isOpen() {
-    return outcome.equals("unfinished");
+    return outcome == Outcome.UNFINISHED;
   }
 
   int exporter() {
-    return isExport ? first.rank() : peer;
+    return isExport() ? first.rank() : peer;
   }
 
   int importer() {
-    return isExport ? peer : first.rank();
+    return isExport() ? peer : first.rank();
   }
 
   /// Returns the time for which the log shows that nothing has happened since the last step.
@@ -206,19 +283,23 @@ final class LoggedMigration {
     return phases;
   }
 
-  /// Returns the number that follows the first `key` in `text`, or -1.
-  static long number(String text, String key) {
-    int start = text.indexOf(key) + key.length();
-    int end = start;
-    while (start >= key.length()
-        && end < Math.min(text.length(), start + 18)
-        && Character.isDigit(text.charAt(end))) {
-      end++;
-    }
-    return end == start ? -1 : Long.parseLong(text, start, end, 10);
+  /// Whether the log shows a long wait, and has the detail to show any end of it.
+  boolean isStuck() {
+    return waited() >= STUCK_MICROS && !needsLevel10();
   }
 
-  static String name(int rank) {
-    return rank < 0 ? "r?" : "r" + rank;
+  /// Whether the log might miss a cancel, which only level 10 shows in the first phases.
+  boolean needsLevel10() {
+    return isBefore(Phase.DISCOVERED) && last.log().debugMds() < 10;
+  }
+
+  /// Returns the outcome. The other side may know it if this side's log does not show it.
+  Outcome knownOutcome() {
+    boolean isInDoubt = outcome == Outcome.INTERRUPTED || outcome == Outcome.UNKNOWN;
+    return isInDoubt
+            && other != null
+            && (other.outcome == Outcome.MOVED || other.outcome == Outcome.CANCELLED)
+        ? other.outcome
+        : outcome;
   }
 }

@@ -36,7 +36,7 @@ final class MigrationScanner {
   }
 
   private final Map<Integer, RankLog> ranks = new HashMap<>();
-  private final Holders holders = new Holders();
+  private final RankHolders holders = new RankHolders();
 
   /// For each rank, the period in which its log shows phases of exports.
   private final Map<Integer, Period> exporting = new HashMap<>();
@@ -68,7 +68,7 @@ final class MigrationScanner {
   }
 
   private boolean needs(LogLine line) {
-    if (line.level() > HIGHEST_LEVEL || line.rank < 0) {
+    if (line.level() > HIGHEST_LEVEL || line.rank() == LogEntry.NO_RANK) {
       return false;
     } else if (line.isFrom("mig")) {
       for (var start : CONTENTS) {
@@ -78,7 +78,7 @@ final class MigrationScanner {
       }
       return true;
     } else if (line.isFrom("locker")) {
-      return rank(line.rank).needs(line);
+      return rank(line.rank()).needs(line);
     } else if (line.isFrom("cache")) {
       return line.startsWith("freeze_tree waiting") || line.startsWith("ambiguous import succ");
     }
@@ -122,10 +122,12 @@ final class MigrationScanner {
   }
 
   private void stepped(LoggedMigration side) {
-    if (side.isExport) {
+    if (side.isExport()) {
       extendPeriod(side);
     } else if (side.other == null && side.isBefore(Phase.FINISHING)) {
-      ranks.values().forEach(rank -> side.linkIfSame(rank.exports.get(side.dir.id())));
+      for (var rank : ranks.values()) {
+        rank.exports.find(side.dir.id()).ifPresent(side::linkIfSame);
+      }
     }
   }
 
@@ -149,8 +151,8 @@ final class MigrationScanner {
   /// The exporter's side is preferred, unless it lacks phases or only the import is still open.
   private boolean isShownByOtherSide(LoggedMigration side) {
     if (side.other == null) {
-      return !side.isExport && !side.isOpen() && isInExportersLog(side);
-    } else if (side.isExport) {
+      return !side.isExport() && !side.isOpen() && isInExportersLog(side);
+    } else if (side.isExport()) {
       return !side.showsPhases();
     }
     return side.other.showsPhases() && (side.other.isOpen() || !side.isOpen());

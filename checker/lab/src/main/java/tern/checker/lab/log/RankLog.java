@@ -1,8 +1,7 @@
 package tern.checker.lab.log;
 
-import static tern.checker.lab.log.LoggedMigration.name;
+import static tern.checker.lab.log.LogEntry.NO_RANK;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,18 +9,14 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.lab.log.LoggedMigration.Outcome;
 import tern.checker.lab.log.LoggedMigration.Phase;
+import tern.checker.lab.log.LoggedMigration.Side;
 
 /// Follows the exports and imports of one rank through its lines. After Nautilus, each line of the
 /// migrator begins with its function's name, so many lines have two wordings.
 final class RankLog {
-  /// The number of open migrations above which the oldest is given up. Only a log that omits the
-  /// ends of migrations has so many.
-  private static final int MOST_OPEN = 1000;
-
   private static final Pattern REPLICA = Pattern.compile("(\\d+)=");
-  private static final Pattern LOCK =
-      Pattern.compile("start waiting on \\((\\w+) .*?(\\[\\w+ \\S+ )");
 
   /// The phrases with which the migrator gives up, each with the reason.
   private static final Map<String, String> CANCELS =
@@ -33,44 +28,41 @@ final class RankLog {
           "all needed locks, failing", "a lock was busy once the subtree was frozen",
           "not active, failing", "the importer was not active");
 
-  /// The phrases with which an export begins to wait in LOCKING, each with the obstacle.
-  private static final Map<String, String> OBSTACLES =
-      Map.of(
-          "not yet an export target", "the monitor, to make the importer an export target",
-          "to become stable", "the directory's creation to be journaled",
-          "requesting remote auth_pins", "an auth pin on its path, from r%s",
-          "ambiguous auth, waiting", "the end of another migration on its path",
-          "waiting for cluster recovered", "the recovery of a rank",
-          "rdlock_try_set failed", "the lock idft of a nested subtree's root",
-          "try_rdlock_snap_layout failed", "the lock isnap or ipolicy of a directory on its path");
-
-  private interface Stepper {
-    LoggedMigration to(Phase phase, String peerKey);
+  /// A line that prints a dirfrag.
+  private record DirLine(LogEntry entry, LoggedDirfrag dir) {
+    int rankAfter(String key) {
+      return LogText.rankAfter(entry.text(), key);
+    }
   }
 
-  final Map<String, LoggedMigration> exports = new LinkedHashMap<>();
-  final Map<String, LoggedMigration> imports = new LinkedHashMap<>();
+  final OpenMigrations exports;
+  private final OpenMigrations imports;
   private final Consumer<LoggedMigration> stepped;
-  private final Consumer<LoggedMigration> ended;
 
   /// The subject of the running handler, to which lines without a dirfrag refer.
   private @Nullable LoggedMigration current;
 
-  /// The last line, which is void if the next one says that its export has been cancelled.
+  /// The last line, which is held back because the next one may say that its export has already
+  /// been cancelled.
   private @Nullable LogEntry held;
 
-  private String requested = "";
-  private int destination = -1;
+  // The dirfrag whose export was last requested, and the rank to which it is to go
+  private @Nullable String requestedDirfrag;
+  private int requestedPeer = NO_RANK;
 
+  /// Creates a log that passes a migration to `stepped` after each step, and to `ended` at its end.
   RankLog(Consumer<LoggedMigration> stepped, Consumer<LoggedMigration> ended) {
     this.stepped = stepped;
-    this.ended = ended;
+    this.exports = new OpenMigrations(Side.EXPORTER, ended);
+    this.imports = new OpenMigrations(Side.IMPORTER, ended);
   }
 
   /// Returns true if this line of the locker may show why an export waits.
   boolean needs(LogLine line) {
-    for (var it : exports.values()) {
-      if (it.lock != null && line.level() <= 7 && line.contains(it.lockedObject)) {
+    for (var export : exports.all()) {
+      if (export.obstacle instanceof Obstacle.Lock lock
+          && line.level() <= DetailPeriod.LEVEL
+          && line.contains(lock.object())) {
         return true;
       }
     }
@@ -82,34 +74,41 @@ final class RankLog {
     return current != null
         && current.isOpen()
         && current.phase() == Phase.LOCKING
-        && current.obstacle.isEmpty();
+        && current.obstacle == null;
   }
 
   void read(LogEntry entry) {
     var text = entry.text();
-    if (text.contains("must have aborted")
-        && !text.contains("aborted on ")
-        && !text.contains(" import ")) {
-      held = null;
+    boolean voidsLastLine =
+        text.contains("must have aborted")
+            && !text.contains("aborted on ")
+            && !text.contains(" import ");
+    if (!voidsLastLine) {
+      readHeld();
     }
-    flush();
     held = entry;
     if (text.contains(".locker ")) {
-      flush();
+      readHeld();
     }
   }
 
-  /// Reads the line that is held back.
-  private void flush() {
+  /// Returns the migrations that are open after all lines so far.
+  List<LoggedMigration> open() {
+    readHeld();
+    return Stream.concat(exports.all().stream(), imports.all().stream()).toList();
+  }
+
+  private void readHeld() {
     var entry = held;
+    if (entry == null) {
+      return;
+    }
     held = null;
-    if (entry != null) {
-      var message = entry.text().substring(entry.text().indexOf(' ') + 1).strip();
-      var dir = LoggedDirfrag.in(message).orElse(null);
-      var words = words(message.replace('\u00a0', ' ').strip());
-      if (dir == null || !(readExport(entry, words, dir) || readImport(entry, words, dir))) {
-        readOther(entry, message);
-      }
+    var message = entry.text().substring(entry.text().indexOf(' ') + 1).strip();
+    var line = LoggedDirfrag.in(message).map(dir -> new DirLine(entry, dir));
+    var words = words(message.replace('\u00a0', ' ').strip());
+    if (line.isEmpty() || !(readExport(line.get(), words) || readImport(line.get(), words))) {
+      readOther(entry, message);
     }
   }
 
@@ -125,90 +124,63 @@ final class RankLog {
     return words.toString().strip();
   }
 
-  private boolean readExport(LogEntry entry, String words, LoggedDirfrag dir) {
-    var open = Optional.ofNullable(exports.get(dir.id()));
+  /// Reads a line that begins with `words`, and returns whether it is about an export.
+  private boolean readExport(DirLine line, String words) {
+    var entry = line.entry();
+    var open = exports.find(line.dir().id());
     var locking = open.filter(it -> it.phase() == Phase.LOCKING);
-    Stepper step = (phase, peer) -> step(true, entry, dir, phase, peer);
     switch (words) {
-      case "export_dir Starting export to mds." -> step.to(Phase.BEGUN, "to mds.");
+      case "export_dir Starting export to mds." ->
+          step(exports, line, Phase.BEGUN, line.rankAfter("to mds."));
       case "nicely exporting to mds." -> {
         if (!entry.log().hasDetail(entry.rank(), entry.micros())) {
-          step.to(Phase.BEGUN, "to mds.");
+          step(exports, line, Phase.BEGUN, line.rankAfter("to mds."));
         }
       }
-      case "export_dir", "sub", "dispatch_export_dir sub" -> { // a dispatch follows, unless refused
-        requested = dir.id();
-        destination = words.endsWith("sub") ? destination : number(entry, "] to ");
+      case "export_dir" -> { // a dispatch follows, unless the export is refused
+        requestedDirfrag = line.dir().id();
+        requestedPeer = line.rankAfter("] to ");
       }
+      case "sub", "dispatch_export_dir sub" -> requestedDirfrag = line.dir().id();
       case "dispatch_export_dir request" -> {
-        var it = step.to(Phase.LOCKING, "");
-        it.peer = !it.knowsPeer() && requested.equals(dir.id()) ? destination : it.peer;
+        var export = step(exports, line, Phase.LOCKING);
+        if (line.dir().id().equals(requestedDirfrag)) {
+          export.learnPeer(requestedPeer);
+        }
       }
       case "freeze_tree waiting" -> locking.ifPresent(it -> it.advance(entry, Phase.DISCOVERING));
       case "export_discover_ack from mds. on", "handle_export_discover_ack from mds. on" -> {
         locking.ifPresent(it -> it.advance(it.last, Phase.DISCOVERING)); // unlogged at level 7
-        step.to(Phase.FREEZING, "from mds.");
+        step(exports, line, Phase.FREEZING, line.rankAfter("from mds."));
       }
-      case "export_frozen", "export_frozen on" -> step.to(Phase.PREPPING, "");
-      case "export_prep_ack", "handle_export_prep_ack" -> {
-        var it = step.to(Phase.WARNING, "");
-        var replicas = REPLICA.matcher(dir.field("auth{")).results();
-        replicas.forEach(replica -> it.bystanders.put("r" + replica.group(1), 0L));
-        it.bystanders.remove(name(it.peer));
-        it.awaited.putAll(it.bystanders);
+      case "export_frozen", "export_frozen on" -> step(exports, line, Phase.PREPPING);
+      case "export_prep_ack", "handle_export_prep_ack" ->
+          step(exports, line, Phase.WARNING).warn(replicaHolders(line.dir()));
+      case "export_go" -> {
+        var export = step(exports, line, Phase.WARNING, line.rankAfter("] to "));
+        export.obstacle = new Obstacle.Journal();
       }
-      case "export_go" -> step.to(Phase.WARNING, "] to ").obstacle = LoggedWait.JOURNAL;
-      case "export_go_synced" -> step.to(Phase.EXPORTING, "] to ");
-      case "handle_export_ack" -> step.to(Phase.LOGGINGFINISH, "");
-      case "export_logged_finish" -> {
-        var it = step.to(Phase.NOTIFYING, " dir_auth=");
-        it.awaited.putAll(it.bystanders);
-      }
+      case "export_go_synced" -> step(exports, line, Phase.EXPORTING, line.rankAfter("] to "));
+      case "handle_export_ack" -> step(exports, line, Phase.LOGGINGFINISH);
+      case "export_logged_finish" ->
+          step(exports, line, Phase.NOTIFYING, line.rankAfter(" dir_auth=")).awaitBystanders();
       case "export_finish" ->
-          open.orElseGet(() -> step.to(Phase.BEGUN, " dir_auth=")).end(entry, "moved");
-      case "show_exporting exporting to :", "exporting to :" ->
-          Stream.of(Phase.values())
-              .filter(it -> entry.text().contains(") " + it.word + " ") && it != Phase.CANCELLING)
-              .filter(it -> open.isEmpty() || open.get().phase() == Phase.BEGUN)
-              .findFirst()
-              .ifPresent(phase -> step.to(phase, "exporting to "));
+          open.orElseGet(() -> step(exports, line, Phase.BEGUN, line.rankAfter(" dir_auth=")))
+              .end(entry, Outcome.MOVED);
+      case "show_exporting exporting to :", "exporting to :" -> {
+        if (open.isEmpty() || !open.get().showsPhases()) {
+          listedPhase(entry)
+              .ifPresent(phase -> step(exports, line, phase, line.rankAfter("exporting to ")));
+        }
+      }
       case "export_try_cancel" -> {
         locking.ifPresent(it -> it.cancel(entry, "an auth pin on its path was refused"));
         open.ifPresent(it -> it.cancel(entry, "its freeze was stale and blocked others"));
       }
-      default -> {
-        if (open.isEmpty() || !words.startsWith("handle_export_notify_ack")) {
-          return false;
-        }
+      case String _ when open.isPresent() && words.startsWith("handle_export_notify_ack") -> {
         open.get().last = entry;
-        open.get().acknowledge(entry, number(entry, "from mds."));
+        open.get().acknowledge(entry, line.rankAfter("from mds."));
       }
-    }
-    return true;
-  }
-
-  private boolean readImport(LogEntry entry, String words, LoggedDirfrag dir) {
-    var open = Optional.ofNullable(imports.get(dir.id()));
-    Stepper step = (phase, peer) -> step(false, entry, dir, phase, peer);
-    switch (words) {
-      case "handle_export_prep on" -> step.to(Phase.PREPPING, " rep@");
-      case "sending export_prep_ack on", "handle_export_prep sending export_prep_ack on" ->
-          open.ifPresent(it -> it.advance(entry, Phase.PREPPED));
-      case "handle_export_dir importing" -> step.to(Phase.LOGGINGSTART, "] from ");
-      case "sending ack for", "import_logged_start sending ack for" ->
-          step.to(Phase.ACKING, "auth mds.");
-      case "handle_export_finish", "handle_export_finish on" -> {
-        if (entry.text().contains("] last")) {
-          step.to(Phase.FINISHING, "").end(entry, "moved");
-        } else if (dir.details().contains("]")) {
-          step.to(Phase.FINISHING, "");
-        } else { // the line is cut off, and may have ended in "last"
-          open.ifPresent(it -> it.end(entry, "moved"));
-        }
-      }
-      case "ambiguous import succeeded on" -> open.ifPresent(it -> it.end(entry, "moved"));
-      case "import_notify_abort" -> open.ifPresent(it -> it.advance(entry, Phase.ABORTING));
-      case "import_reverse_final" -> open.ifPresent(it -> it.end(entry, "cancelled"));
       default -> {
         return false;
       }
@@ -216,96 +188,107 @@ final class RankLog {
     return true;
   }
 
+  private static List<String> replicaHolders(LoggedDirfrag dir) {
+    return REPLICA.matcher(dir.field("auth{")).results().map(it -> "r" + it.group(1)).toList();
+  }
+
+  /// Returns the phase that Ceph's list of its exports gives in a line.
+  private static Optional<Phase> listedPhase(LogEntry entry) {
+    return Stream.of(Phase.values())
+        .filter(it -> it != Phase.CANCELLING && entry.text().contains(") " + it.word + " "))
+        .findFirst();
+  }
+
+  /// Reads a line that begins with `words`, and returns whether it is about an import.
+  private boolean readImport(DirLine line, String words) {
+    var entry = line.entry();
+    var open = imports.find(line.dir().id());
+    switch (words) {
+      case "handle_export_prep on" -> step(imports, line, Phase.PREPPING, line.rankAfter(" rep@"));
+      case "sending export_prep_ack on", "handle_export_prep sending export_prep_ack on" ->
+          open.ifPresent(it -> it.advance(entry, Phase.PREPPED));
+      case "handle_export_dir importing" ->
+          step(imports, line, Phase.LOGGINGSTART, line.rankAfter("] from "));
+      case "sending ack for", "import_logged_start sending ack for" ->
+          step(imports, line, Phase.ACKING, line.rankAfter("auth mds."));
+      case "handle_export_finish", "handle_export_finish on" -> {
+        if (entry.text().contains("] last")) {
+          step(imports, line, Phase.FINISHING).end(entry, Outcome.MOVED);
+        } else if (line.dir().details().contains("]")) {
+          step(imports, line, Phase.FINISHING);
+        } else { // the line is cut off, and may have ended in "last"
+          open.ifPresent(it -> it.end(entry, Outcome.MOVED));
+        }
+      }
+      case "ambiguous import succeeded on" -> open.ifPresent(it -> it.end(entry, Outcome.MOVED));
+      case "import_notify_abort" -> open.ifPresent(it -> it.advance(entry, Phase.ABORTING));
+      case "import_reverse_final" -> open.ifPresent(it -> it.end(entry, Outcome.CANCELLED));
+      default -> {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /// Reads a line that is no step of a printed dirfrag's migration.
   private void readOther(LogEntry entry, String message) {
     if (message.startsWith("handle_export_discover have ")) {
-      var dir = new LoggedDirfrag(message.split(" ", 4)[2], LoggedDirfrag.pathIn(message), "");
-      step(false, entry, dir, Phase.DISCOVERED, "");
+      var dir = new LoggedDirfrag(word(message, 2), LoggedDirfrag.pathIn(message), "");
+      step(imports, new DirLine(entry, dir), Phase.DISCOVERED);
     } else if (message.startsWith("handle_export_cancel on ")) {
-      Optional.ofNullable(imports.get(message.split(" ", 4)[2]))
-          .ifPresent(it -> it.cancel(entry, "the exporter gave up"));
+      imports.find(word(message, 2)).ifPresent(it -> it.cancel(entry, "the exporter gave up"));
     } else if (message.contains("(flushmsg_ack seq ")) {
-      long acked = LoggedMigration.number(message, " seq ");
-      var client = "client." + LoggedMigration.number(message, "from client.");
-      for (var it : exports.values()) {
-        it.awaited.computeIfPresent(client, (_, seq) -> seq <= acked ? null : seq);
+      long acked = LogText.numberAfter(message, " seq ");
+      var client = "client." + LogText.numberAfter(message, "from client.");
+      for (var export : exports.all()) {
+        export.awaitedClients.computeIfPresent(client, (_, seq) -> seq <= acked ? null : seq);
       }
     } else if (current != null && current.isOpen()) {
       readRemark(current, entry, message);
     }
-    for (var it : exports.values()) {
-      it.lock = it.lock != null && message.contains(it.lockedObject) ? entry : it.lock;
+    for (var export : exports.all()) {
+      if (export.obstacle instanceof Obstacle.Lock lock && message.contains(lock.object())) {
+        export.obstacle = new Obstacle.Lock(lock.type(), lock.object(), entry);
+      }
     }
   }
 
-  /// Reads a line that may continue the last step of `it`.
-  private void readRemark(LoggedMigration it, LogEntry entry, String message) {
-    var reason = find(CANCELS, message);
-    if (!reason.isEmpty()) {
-      if (it.isExport && it.steps.size() > 1 && it.phase() != Phase.LOCKING) {
-        it.steps.removeLast(); // the handler gave up, so its phase did not begin
-      }
-      it.cancel(entry, reason);
-    } else if (message.contains("(flushmsg seq ") && it.phase() == Phase.PREPPING) {
-      it.awaited.put(message.split(" ", 3)[1], LoggedMigration.number(message, " seq "));
+  /// Returns a word of a message, counted from 0.
+  private static String word(String message, int index) {
+    return message.split(" ", -1)[index];
+  }
+
+  /// Reads a line that may continue the last step of a migration.
+  private void readRemark(LoggedMigration migration, LogEntry entry, String message) {
+    var reason = LogText.meaning(CANCELS, message);
+    if (reason.isPresent()) {
+      migration.retractPhase();
+      migration.cancel(entry, reason.get());
+    } else if (message.contains("(flushmsg seq ") && migration.phase() == Phase.PREPPING) {
+      migration.awaitedClients.put(word(message, 1), LogText.numberAfter(message, " seq "));
     } else if (message.contains("splitting it") || message.contains("under exporting")) {
-      destination = it.peer;
-      it.reason = "it is too large, or partly in another export";
-      it.end(entry, "split");
-    } else if (isTakingLocks() && entry.thread().equals(it.last.thread())) {
-      it.obstacle = find(OBSTACLES, message).formatted(number(entry, "from mds."));
-      var lock = LOCK.matcher(message);
-      if (lock.find()) {
-        it.obstacle = lock.group(1);
-        it.lockedObject = lock.group(2);
-        it.lock = entry;
-      }
+      requestedPeer = migration.peer; // the parts go to the same rank
+      migration.reason = "it is too large, or partly in another export";
+      migration.end(entry, Outcome.SPLIT);
+    } else if (isTakingLocks() && entry.thread().equals(migration.last.thread())) {
+      migration.obstacle = Obstacle.in(entry, message).orElse(null);
     }
   }
 
-  private static String find(Map<String, String> phrases, String message) {
-    for (var phrase : phrases.entrySet()) {
-      if (message.contains(phrase.getKey())) {
-        return phrase.getValue();
-      }
-    }
-    return "";
+  private LoggedMigration step(OpenMigrations side, DirLine line, Phase phase) {
+    return step(side, line, phase, NO_RANK);
   }
 
-  /// Returns the migrations that are open after all lines so far.
-  List<LoggedMigration> open() {
-    flush();
-    return Stream.concat(exports.values().stream(), imports.values().stream()).toList();
-  }
-
-  /// Moves a migration to `phase`. Begins one if the log has shown none, or an earlier attempt.
+  /// Moves the migration of a line's dirfrag to `phase`, and makes it the current one.
   ///
-  /// @param peerKey the text that precedes the peer's rank in the line, or an empty string
-  private LoggedMigration step(
-      boolean isExport, LogEntry entry, LoggedDirfrag dir, Phase phase, String peerKey) {
-    var side = isExport ? exports : imports;
-    var it = side.get(dir.id());
-    if (it == null
-        || phase == Phase.BEGUN
-        || phase == Phase.DISCOVERED
-        || phase.compareTo(it.phase()) < 0) {
-      var lost = it == null && side.size() >= MOST_OPEN ? side.values().iterator().next() : it;
-      if (lost != null) {
-        lost.end(lost.last, "unknown");
-      }
-      it =
-          new LoggedMigration(
-              isExport, dir, entry, ended.andThen(over -> side.remove(over.dir.id())));
-      side.put(dir.id(), it);
+  /// @param peer the rank that the line names, which is ignored if it is this one
+  private LoggedMigration step(OpenMigrations side, DirLine line, Phase phase, int peer) {
+    var migration = side.advance(line.entry(), line.dir(), phase);
+    if (peer != line.entry().rank()) {
+      migration.learnPeer(peer);
     }
-    int peer = peerKey.isEmpty() ? -1 : number(entry, peerKey);
-    it.peer = !it.knowsPeer() && peer != entry.rank() ? peer : it.peer;
-    it.advance(entry, phase);
-    current = it;
-    stepped.accept(it);
-    return it;
-  }
-
-  private static int number(LogEntry entry, String key) {
-    return (int) LoggedMigration.number(entry.text(), key);
+    current = migration;
+    stepped.accept(migration);
+    return migration;
   }
 }

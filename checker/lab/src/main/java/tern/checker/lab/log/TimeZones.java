@@ -52,7 +52,7 @@ final class TimeZones {
           it = log.next(isMapOrEnd)) {
         times.putIfAbsent(it.text().replaceFirst(".*" + NEW_MAP + "(\\d+).*", "$1"), it.micros());
       }
-      return new Start(daemon, log.isZoned(), new HashMap<>(times));
+      return new Start(daemon, log.namesZone(), times);
     }
   }
 

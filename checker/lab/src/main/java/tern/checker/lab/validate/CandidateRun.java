@@ -7,7 +7,6 @@ import io.vavr.collection.TreeMap;
 import io.vavr.collection.Vector;
 import java.util.function.UnaryOperator;
 import tern.checker.lab.log.LogEntry;
-import tern.checker.lab.validate.Span.LoggedMessage;
 import tern.kernel.Event;
 import tern.kernel.Mds;
 import tern.kernel.Message;
@@ -30,15 +29,29 @@ record CandidateRun(
     Model model,
     Cluster cluster,
     List<Taken> taken,
-    List<Found> departures,
+    List<Departure> departures,
     Vector<Mail> unsent,
     Map<LoggedMessage, Vector<Message>> inFlight,
     Map<Rank, Vector<Entry>> written) {
-  /// A step, which either a line shows or its effects imply.
-  record Taken(Event event, boolean shown) {}
+  /// The way in which the logs support a step.
+  enum Evidence {
+    /// A line shows the step.
+    SHOWN,
 
-  /// A departure, after a number of steps.
-  record Found(AllowedDeviation kind, LogEntry at, int steps) {}
+    /// Only the step's effects imply it.
+    IMPLIED
+  }
+
+  record Taken(Event event, Evidence evidence) {
+    boolean isShown() {
+      return evidence == Evidence.SHOWN;
+    }
+  }
+
+  /// A departure from the kernel.
+  ///
+  /// @param steps the number of steps before it
+  record Departure(DepartureKind kind, LogEntry at, int steps) {}
 
   record Mail(Rank from, Rank to, Message message) {}
 
@@ -62,10 +75,20 @@ record CandidateRun(
     return cluster.mds().get(r).get();
   }
 
-  /// Takes a step, or throws a [LogMismatch] at a line.
-  CandidateRun take(Event event, boolean shown, LogEntry at) {
+  /// Takes a step that a line shows, or throws a [LogMismatch] at that line.
+  CandidateRun takeShown(Event event, LogEntry at) {
+    return take(new Taken(event, Evidence.SHOWN), at);
+  }
+
+  /// Takes a step that no line shows, or throws a [LogMismatch] at the line that implies it.
+  CandidateRun takeImplied(Event event, LogEntry at) {
+    return take(new Taken(event, Evidence.IMPLIED), at);
+  }
+
+  private CandidateRun take(Taken step, LogEntry at) {
+    var event = step.event();
     return switch (cluster.apply(model, event)) {
-      case Cluster.Outcome.Happened(var next) -> after(new Taken(event, shown), next);
+      case Cluster.Outcome.Happened(var next) -> after(step, next);
       case Cluster.Outcome.Disabled(var guard) ->
           throw new LogMismatch(
               at,
@@ -73,29 +96,31 @@ record CandidateRun(
     };
   }
 
-  boolean can(Event event) {
+  boolean canTake(Event event) {
     return cluster.apply(model, event) instanceof Cluster.Outcome.Happened;
   }
 
   /// Takes a step that no line shows, if it is enabled.
-  CandidateRun infer(Event event) {
+  CandidateRun takeIfEnabled(Event event) {
     return cluster.apply(model, event) instanceof Cluster.Outcome.Happened(var next)
-        ? after(new Taken(event, false), next)
+        ? after(new Taken(event, Evidence.IMPLIED), next)
         : this;
   }
 
+  /// Writes an event as the spec does, such as `ExportDir(0, /a, 1)`.
   private static String name(Event event) {
     return event.toString().replace('[', '(').replace(']', ')').replaceAll("\\w=", "");
   }
 
   private CandidateRun after(Taken step, Cluster next) {
-    var mail = step.event() instanceof Event.AtRank at ? sent(at.r(), next) : unsent;
-    return new CandidateRun(
-        model, next, taken.prepend(step), departures, mail, inFlight, written(step.event(), next));
+    var mail = step.event() instanceof Event.AtRank at ? unsentAfter(at.r(), next) : unsent;
+    var durable = writtenAfter(step.event(), next);
+    return new CandidateRun(model, next, taken.prepend(step), departures, mail, inFlight, durable);
   }
 
-  /// Adds the entries that a step completes. A new incarnation discards those that are pending.
-  private Map<Rank, Vector<Entry>> written(Event event, Cluster next) {
+  /// Returns [#written] with the entries that a step completes. A new incarnation discards those
+  /// that are pending.
+  private Map<Rank, Vector<Entry>> writtenAfter(Event event, Cluster next) {
     if (!(event instanceof Event.AtRank at)
         || (mds(at.r()).halted() && !(event instanceof Event.SurviveJournal))) {
       return written;
@@ -109,52 +134,55 @@ record CandidateRun(
     return done == 0 ? written : written.put(at.r(), before.take(done), Vector::appendAll);
   }
 
-  private Vector<Mail> sent(Rank r, Cluster next) {
-    return next.net()
-        .get(r)
-        .get()
-        .foldLeft(
-            unsent,
-            (all, channel) ->
-                all.appendAll(
-                    channel
-                        ._2
-                        .drop(Network.channel(cluster.net(), r, channel._1).size())
-                        .map(it -> new Mail(r, channel._1, it))));
+  /// Returns [#unsent] with the messages that a rank has added to its channels.
+  private Vector<Mail> unsentAfter(Rank from, Cluster next) {
+    var all = unsent;
+    for (var channel : next.net().get(from).get()) {
+      var to = channel._1;
+      var added = channel._2.drop(Network.channel(cluster.net(), from, to).size());
+      all = all.appendAll(added.map(message -> new Mail(from, to, message)));
+    }
+    return all;
   }
 
-  CandidateRun with(Vector<Mail> nextUnsent, Map<LoggedMessage, Vector<Message>> nextInFlight) {
+  CandidateRun withMail(
+      Vector<Mail> nextUnsent, Map<LoggedMessage, Vector<Message>> nextInFlight) {
     return new CandidateRun(model, cluster, taken, departures, nextUnsent, nextInFlight, written);
   }
 
-  CandidateRun with(Mds m) {
-    return new CandidateRun(
-        model, cluster(m, cluster.net()), taken, departures, unsent, inFlight, written);
+  CandidateRun withRank(Mds m) {
+    var next = clusterWith(m, cluster.net());
+    return new CandidateRun(model, next, taken, departures, unsent, inFlight, written);
   }
 
-  CandidateRun under(Model other) {
+  CandidateRun withModel(Model other) {
     return new CandidateRun(other, cluster, taken, departures, unsent, inFlight, written);
   }
 
+  /// Notes a departure that needs no correction.
+  CandidateRun depart(DepartureKind kind, LogEntry at, Rank r) {
+    return correct(kind, at, r, UnaryOperator.identity());
+  }
+
   /// Notes a departure, and changes a rank as no event of the kernel does.
-  CandidateRun correct(AllowedDeviation kind, LogEntry at, Rank r, UnaryOperator<Step> change) {
+  CandidateRun correct(DepartureKind kind, LogEntry at, Rank r, UnaryOperator<Step> change) {
     var t = change.apply(Step.begin(model.rules(), mds(r)));
     if (t.died() != null) {
       throw new LogMismatch(at, "the kernel fails the assertion %s".formatted(t.died()));
     }
-    var next = cluster(t.mds(), Network.post(cluster.net(), r, t.effects()));
+    var next = clusterWith(t.mds(), Network.post(cluster.net(), r, t.effects()));
     return new CandidateRun(
         model,
         next,
         taken,
-        departures.prepend(new Found(kind, at, taken.size())),
-        sent(r, next),
+        departures.prepend(new Departure(kind, at, taken.size())),
+        unsentAfter(r, next),
         inFlight,
         written);
   }
 
   /// Notes a departure, and edits the state of a rank without any effects.
-  CandidateRun edit(AllowedDeviation kind, LogEntry at, Rank r, UnaryOperator<Mds> change) {
+  CandidateRun edit(DepartureKind kind, LogEntry at, Rank r, UnaryOperator<Mds> change) {
     return correct(kind, at, r, t -> t.with(change));
   }
 
@@ -162,12 +190,13 @@ record CandidateRun(
   CandidateRun overtake(Mail mail, LogEntry at) {
     var row = cluster.net().get(mail.from()).get();
     var channel = row.get(mail.to()).get().remove(mail.message()).prepend(mail.message());
-    var next = cluster(mds(mail.to()), cluster.net().put(mail.from(), row.put(mail.to(), channel)));
+    var net = cluster.net().put(mail.from(), row.put(mail.to(), channel));
+    var next = clusterWith(mds(mail.to()), net);
     return new CandidateRun(model, next, taken, departures, unsent, inFlight, written)
-        .correct(AllowedDeviation.MESSAGE_ORDER, at, mail.to(), t -> t);
+        .depart(DepartureKind.MESSAGE_ORDER, at, mail.to());
   }
 
-  private Cluster cluster(Mds m, TreeMap<Rank, TreeMap<Rank, Vector<Message>>> net) {
+  private Cluster clusterWith(Mds m, TreeMap<Rank, TreeMap<Rank, Vector<Message>>> net) {
     var c = cluster;
     return new Cluster(
         c.mds().put(m.rank(), m), net, c.maps(), c.monitor(), c.clients(), c.calls(), c.budget());

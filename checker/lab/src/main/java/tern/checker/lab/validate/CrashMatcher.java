@@ -16,7 +16,7 @@ import tern.kernel.Rank;
 record CrashMatcher(LogEntry at, Crash crash) {
   /// Reads the crash from the lines of its report.
   static CrashMatcher of(LogEntry at, List<String> report) {
-    return new CrashMatcher(at, Crash.of("", String.join("\n", report), 0));
+    return new CrashMatcher(at, Crash.parse(String.join("\n", report)));
   }
 
   /// Returns the runs that account for the crash of rank `r`. The kernel has taken the whole step,
@@ -26,18 +26,18 @@ record CrashMatcher(LogEntry at, Crash crash) {
   /// @param runs the runs after the step; not empty
   /// @param isReached whether the kernel can die at a kill point in the step
   List<CandidateRun> select(List<CandidateRun> runs, Rank r, Predicate<KillPoint> isReached) {
-    var live = runs.stream().filter(c -> c.cluster().isAlive()).toList();
+    var live = runs.stream().filter(run -> run.cluster().isAlive()).toList();
     var points = Vector.of(KillPoint.values());
     var named = points.find(this::names);
-    if (!live.isEmpty()
-        && (named.isDefined() ? named : points.filter(this::suggests)).exists(isReached)) {
+    var possible = named.isDefined() ? named.toVector() : points.filter(this::suggests);
+    if (!live.isEmpty() && possible.exists(isReached)) {
       return live;
     } else if (named.isDefined()) {
       throw new LogMismatch(
           at, "the kernel does not reach this kill point with the same messages sent");
     }
     var aborted =
-        runs.stream().filter(c -> Option.of(c.mds(r).assertion()).exists(this::fails)).toList();
+        runs.stream().filter(it -> Option.of(it.mds(r).assertion()).exists(this::fails)).toList();
     if (!aborted.isEmpty()) {
       return aborted;
     } else if (live.isEmpty()) {
@@ -45,7 +45,7 @@ record CrashMatcher(LogEntry at, Crash crash) {
       throw new LogMismatch(
           at, "Ceph crashes elsewhere than the kernel, which fails the assertion " + assertion);
     }
-    return live.stream().map(c -> c.correct(AllowedDeviation.OTHER_CRASH, at, r, t -> t)).toList();
+    return live.stream().map(run -> run.depart(DepartureKind.OTHER_CRASH, at, r)).toList();
   }
 
   /// Whether the failed condition is that of a kill point.
@@ -65,17 +65,19 @@ record CrashMatcher(LogEntry at, Crash crash) {
   /// Whether the crash is an abort, other than at a kill point, in the function of an assertion.
   boolean fails(Assertion assertion) {
     if (assertion.isException()) {
-      return crash.function().isEmpty()
-          && at.text().contains("(Aborted)")
-          && crash.stack().contains(assertion.ceph());
+      return isAbortWithoutAssertion() && crash.stack().contains(assertion.ceph());
     }
     return !at.text().contains("mds_kill_")
         && (crash.function().equals(assertion.ceph()) || isPlainAssertIn(assertion.ceph()));
   }
 
   private boolean isPlainAssertIn(String function) {
-    return crash.function().isEmpty()
-        && at.text().contains("(Aborted)")
-        && crash.stack().stream().limit(2).toList().equals(List.of("assert", function));
+    return isAbortWithoutAssertion()
+        && crash.stackBeginsWith(List.of(Crash.PLAIN_ASSERT, function));
+  }
+
+  /// Whether the daemon has aborted without naming the function of a failed assertion.
+  private boolean isAbortWithoutAssertion() {
+    return crash.function().isEmpty() && at.text().contains("(Aborted)");
   }
 }

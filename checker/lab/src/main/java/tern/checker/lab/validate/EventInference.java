@@ -2,88 +2,85 @@ package tern.checker.lab.validate;
 
 import static java.util.Objects.requireNonNull;
 
-import io.vavr.collection.Vector;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import tern.checker.lab.log.LogEntry;
-import tern.checker.lab.validate.CandidateRun.Mail;
-import tern.checker.lab.validate.Span.LoggedEvent;
+import tern.checker.lab.validate.Deliveries.Form;
+import tern.checker.lab.validate.ExportAttempt.Outcome;
 import tern.kernel.Context;
 import tern.kernel.Dir;
 import tern.kernel.Event;
-import tern.kernel.Mds;
 import tern.kernel.MdsMap;
-import tern.kernel.Rank;
 import tern.kernel.cluster.Enabled;
-import tern.kernel.cluster.Network;
 import tern.kernel.journal.Entry;
 import tern.kernel.queue.ExportBase;
 import tern.kernel.queue.ExportQueue;
 
-/// The kernel's events for the logged events of one span.
+/// The kernel's steps for the logged events of one span.
 ///
-/// @param allowed the departures that a move may make
 /// @param epoch the kernel's epoch of the map that the rank has in this span
-record EventInference(Recording recording, Span span, Set<AllowedDeviation> allowed, int epoch) {
-  private Rank r() {
-    return span.rank();
+record EventInference(SpanContext context, int epoch) {
+  /// One way to follow a logged event on the kernel.
+  @FunctionalInterface
+  interface Move {
+    /// Returns the continued run, or throws a [LogMismatch] if the move is impossible.
+    CandidateRun apply(CandidateRun run);
   }
 
-  /// Returns the moves for a logged event. Each throws a [LogMismatch] if it is impossible.
-  List<UnaryOperator<CandidateRun>> of(LoggedEvent logged) {
-    var r = r();
-    var d = recording.dir(logged.ino);
+  /// Returns the alternative moves for a logged event.
+  List<Move> moves(LoggedEvent logged) {
+    var r = context.rank();
+    var d = context.dir(logged.ino);
     var at = logged.at;
+    var deliveries = new Deliveries(context, epoch);
     return switch (logged.kind) {
-      case RECEIVE -> List.of(c -> receive(c, logged, false), c -> receive(c, logged, true));
-      case MAP -> List.of(c -> map(c, at, false), c -> map(c, at, true));
-      case HALT -> only(new Event.Halt(r), at);
-      case START -> only(new Event.ExportDir(r, d, logged.attempts.getFirst().peer), at);
-      case RETRY -> List.of(c -> retry(c, logged, d));
+      case RECEIVE ->
+          List.of(
+              run -> deliveries.receive(run, logged, Form.PLAIN),
+              run -> deliveries.receive(run, logged, Form.WITH_TRIM));
+      case MAP ->
+          List.of(
+              run -> deliveries.handleMap(run, at, Form.PLAIN),
+              run -> deliveries.handleMap(run, at, Form.WITH_TRIM));
+      case HALT -> step(new Event.Halt(r), at);
+      case START -> step(new Event.ExportDir(r, d, logged.attempts.getFirst().peer), at);
+      case RETRY -> List.of(run -> retry(run, logged, d));
       case FROZEN ->
-          List.of(c -> run(c, it -> it instanceof Context.ExportFrozen x && x.dir().equals(d), at));
-      case FLUSHED -> only(new Event.ExportSessionsFlushed(r, d), at);
-      case SYNCED -> List.of(c -> sync(c, d, at));
-      case EXPORT_LOGGED -> only(new Event.ExportLoggedFinish(r), at);
-      case IMPORT_LOGGED -> only(new Event.ImportLoggedStart(r), at);
-      case RESUME_DISCOVER ->
-          List.of(c -> run(c, Context.ResumeExportDiscover.class::isInstance, at));
-      case RESUME_PREP -> List.of(c -> run(c, Context.ResumeExportPrep.class::isInstance, at));
-      case STALE ->
-          List.of(c ->
-              take(
-                  c.infer(new Event.RemoteWaiter(r, d)),
-                  new Event.FindStaleExportFreeze(r, d),
-                  at));
-      case PIN -> only(new Event.PinSubtree(r, d), at);
-      case UNPIN -> only(new Event.UnpinSubtree(r, d), at);
-      case READ_ONLY -> only(new Event.ForceReadonly(r), at);
-      case STOP -> only(new Event.ShutdownPass(r), at);
-      case TRIM_INODE -> List.of(c -> c.mds(r).inodes().containsKey(d) ? trim(c, d, true, at) : c);
-      case TRIM_DIRFRAG -> List.of(c -> c.mds(r).holds(d) ? trim(c, d, false, at) : c);
-      case FREEZE -> List.of(c -> unpin(c, d, at));
-      case SEND -> List.of(c -> c, c -> send(c, requireNonNull(logged.message)));
+          continuation(it -> it instanceof Context.ExportFrozen x && x.dir().equals(d), at);
+      case FLUSHED -> step(new Event.ExportSessionsFlushed(r, d), at);
+      case SYNCED -> List.of(run -> sync(run, d, at));
+      case EXPORT_LOGGED -> step(new Event.ExportLoggedFinish(r), at);
+      case IMPORT_LOGGED -> step(new Event.ImportLoggedStart(r), at);
+      case RESUME_DISCOVER -> continuation(Context.ResumeExportDiscover.class::isInstance, at);
+      case RESUME_PREP -> continuation(Context.ResumeExportPrep.class::isInstance, at);
+      case STALE -> List.of(run -> cancelStaleFreeze(run, d, at));
+      case PIN -> step(new Event.PinSubtree(r, d), at);
+      case UNPIN -> step(new Event.UnpinSubtree(r, d), at);
+      case READ_ONLY -> step(new Event.ForceReadonly(r), at);
+      case STOP -> step(new Event.ShutdownPass(r), at);
+      case TRIM_INODE -> List.of(run -> trimInode(run, d, at));
+      case TRIM_DIRFRAG -> List.of(run -> trimDirfrag(run, d, at));
+      case FREEZE -> List.of(run -> releasePins(run, d, at));
+      // Another step may have sent the message already.
+      case SEND -> List.of(run -> run, run -> send(run, requireNonNull(logged.message)));
     };
   }
 
-  /// Keeps the kernel from exporting the rest of a split directory, if an export pin forbids that
-  /// in Ceph. The kernel's pins forbid exports only if they are part of the topology.
-  CandidateRun dropPinned(CandidateRun start) {
-    var c = start;
-    if (allowed.contains(AllowedDeviation.CHANGED_PIN)) {
-      for (var refusal : span.pinned.entrySet()) {
-        var queue = withoutRest(c.mds(r()).exportQueue(), recording.dir(refusal.getKey()));
-        c =
-            c.edit(
-                AllowedDeviation.CHANGED_PIN,
-                refusal.getValue(),
-                r(),
-                m -> m.withExportQueue(queue));
-      }
+  /// Begins the span. Keeps the kernel from exporting the rest of a split directory, if an export
+  /// pin forbids that in Ceph. The kernel's pins forbid exports only if they are part of the
+  /// topology.
+  CandidateRun beginSpan(CandidateRun start) {
+    if (!context.allows(DepartureKind.CHANGED_PIN)) {
+      return start;
     }
-    return c;
+    var r = context.rank();
+    var run = start;
+    for (var refusal : context.span().pinned.entrySet()) {
+      var at = refusal.getValue();
+      var queue = withoutRest(run.mds(r).exportQueue(), context.dir(refusal.getKey()));
+      run = run.edit(DepartureKind.CHANGED_PIN, at, r, m -> m.withExportQueue(queue));
+    }
+    return run;
   }
 
   private static ExportQueue withoutRest(ExportQueue q, Dir d) {
@@ -99,210 +96,123 @@ record EventInference(Recording recording, Span span, Set<AllowedDeviation> allo
         entries, q.gen(), q.locking(), q.exporting(), q.maxSize(), q.sizes(), q.parents(), splits);
   }
 
-  private List<UnaryOperator<CandidateRun>> only(Event event, LogEntry at) {
-    return List.of(c -> take(c, event, at));
+  /// Ends the span by running its last silent continuations, if Ceph's thread has run any.
+  CandidateRun endSpan(CandidateRun run) {
+    var span = context.span();
+    // A rank that becomes active answers discovers at once, not from its queue.
+    boolean answersDiscover =
+        span.sends.stream().anyMatch(it -> it.isDiscoverReply() && it.summary.isPresent());
+    return span.runsContexts || answersDiscover || run.mds(context.rank()).draining()
+        ? silent().runContinuations(run)
+        : run;
   }
 
-  private CandidateRun take(CandidateRun c, Event event, LogEntry at) {
-    return ready(c, event).take(event, true, at);
+  private SilentSteps silent() {
+    return new SilentSteps(context);
   }
 
-  /// Takes a step of an anonymous request, which no line shows.
-  private CandidateRun imply(CandidateRun c, Event event, LogEntry at) {
-    return ready(c, event).take(event, false, at);
+  private List<Move> step(Event event, LogEntry at) {
+    return List.of(run -> takeShown(run, event, at));
   }
 
-  /// Takes the steps that must precede an event, but that the log does not show.
-  private CandidateRun ready(CandidateRun start, Event event) {
-    var c = start.mds(r()).draining() ? runQuiet(start, _ -> false) : start;
-    while ((event instanceof Event.Completes || event instanceof Event.ShutdownPass)
-        && Enabled.completedBy(c.mds(r()), event).isEmpty()
-        && c.can(new Event.JournalSafe(r()))) {
-      c = c.infer(new Event.JournalSafe(r()));
-    }
-    return c;
+  private List<Move> continuation(Predicate<Context> wanted, LogEntry at) {
+    return List.of(run -> runContinuation(run, wanted, at));
   }
 
-  /// Runs the continuations that have no logged event, up to one that has a logged event or is
-  /// `wanted`.
-  CandidateRun runQuiet(CandidateRun start, Predicate<Context> wanted) {
-    var c = start;
-    while (c.cluster().isAlive()
-        && c.mds(r()).contexts().headOption().filter(wanted.negate()).exists(isQuiet(c.mds(r())))) {
-      var head = c.mds(r()).contexts().head();
-      c = c.take(Enabled.run(r(), head), false, span.at);
-    }
-    return c;
+  private CandidateRun takeShown(CandidateRun run, Event event, LogEntry at) {
+    return silent().before(run, event).takeShown(event, at);
   }
 
-  private static Predicate<Context> isQuiet(Mds m) {
-    return context ->
-        switch (context) {
-          case Context.EndLookUp _, Context.RetryDiscover _, Context.RetryDiscoverPath _ -> true;
-          case Context.DispatchExportDir it ->
-              !m.exports().get(it.dir()).exists(e -> e.tid() == it.tid());
-          default -> false;
-        };
+  private CandidateRun takeImplied(CandidateRun run, Event event, LogEntry at) {
+    return silent().before(run, event).takeImplied(event, at);
   }
 
-  private CandidateRun run(CandidateRun start, Predicate<Context> wanted, LogEntry at) {
-    var c = runQuiet(start, wanted);
-    var queue = c.mds(r()).contexts();
+  private CandidateRun runContinuation(CandidateRun start, Predicate<Context> wanted, LogEntry at) {
+    var run = silent().runContinuationsUntil(start, wanted);
+    var queue = run.mds(context.rank()).contexts();
     if (!queue.headOption().exists(wanted)) {
       throw new LogMismatch(
           at, "the kernel has not queued this work" + (queue.exists(wanted) ? " first" : ""));
     }
-    return c.take(Enabled.run(r(), queue.head()), true, at);
+    return run.takeShown(Enabled.run(context.rank(), queue.head()), at);
   }
 
+  /// Completes the sync of the journal for which the export of `d` waits.
   private CandidateRun sync(CandidateRun start, Dir d, LogEntry at) {
-    var event = new Event.ExportGoSynced(r());
-    var c = ready(start, event);
-    var journal = c.mds(r()).journal();
-    int i = journal.indexWhere(it -> it instanceof Entry.ExportGo go && go.dir().equals(d));
-    if (i > 0 && !allowed.contains(AllowedDeviation.JOURNAL_ORDER)) {
-      throw new LogMismatch(
-          at, "the kernel must first complete an earlier entry or sync of the journal");
-    } else if (i > 0) {
-      c =
-          c.edit(
-              AllowedDeviation.JOURNAL_ORDER,
-              at,
-              r(),
-              m -> m.withJournal(journal.removeAt(i).prepend(journal.get(i))));
-    }
-    return c.take(event, true, at);
-  }
-
-  // Messages and maps
-
-  private CandidateRun receive(CandidateRun start, LoggedEvent logged, boolean trims) {
-    var sent = requireNonNull(logged.message).otherEnd;
-    if (sent == null) {
-      throw new LogMismatch(
-          logged.at,
-          "the log of rank %s does not send %s; is it cut off?"
-              .formatted(logged.message.peer, logged.message.text));
-    }
-    var from = logged.message.peer;
-    var messages = start.inFlight().getOrElse(sent, Vector.empty());
-    var c = start.with(start.unsent(), start.inFlight().remove(sent));
-    for (var message : messages) {
-      var event = Enabled.deliveries(r(), from, message).head();
-      // A reply can overtake the map that its sender has seen.
-      c = ready(see(c, r(), message.epoch()), event);
-      if (c.mds(r()).draining() && allowed.contains(AllowedDeviation.STEP_ORDER)) {
-        c = c.edit(AllowedDeviation.STEP_ORDER, logged.at, r(), m -> m.withDraining(false));
+    var r = context.rank();
+    var event = new Event.ExportGoSynced(r);
+    var run = silent().before(start, event);
+    var journal = run.mds(r).journal();
+    int position = journal.indexWhere(it -> it instanceof Entry.ExportGo go && go.dir().equals(d));
+    if (position > 0) {
+      if (!context.allows(DepartureKind.JOURNAL_ORDER)) {
+        throw new LogMismatch(
+            at, "the kernel must first complete an earlier entry or sync of the journal");
       }
-      while (!Network.channel(c.cluster().net(), from, r()).headOption().forAll(message::equals)) {
-        var drop = new Event.DropStale(r(), from);
-        if (!c.can(drop) && !allowed.contains(AllowedDeviation.MESSAGE_ORDER)) {
-          throw new LogMismatch(
-              logged.at,
-              "the kernel must first deliver an earlier message from rank %s".formatted(from));
-        }
-        c = c.can(drop) ? c.infer(drop) : c.overtake(new Mail(from, r(), message), logged.at);
-      }
-      c = c.take(trims ? trimming(event, logged.at) : event, true, logged.at);
+      var reordered = journal.removeAt(position).prepend(journal.get(position));
+      run = run.edit(DepartureKind.JOURNAL_ORDER, at, r, m -> m.withJournal(reordered));
     }
-    return c;
+    return run.takeShown(event, at);
   }
 
-  private Event trimming(Event event, LogEntry at) {
-    return Enabled.andTrim(event)
-        .filter(_ -> span.has(Span.Kind.TRIM_INODE) || span.has(Span.Kind.TRIM_DIRFRAG))
-        .getOrElseThrow(() -> new LogMismatch(at, "the step does not trim"));
-  }
-
-  /// Has a rank see the kernel's map of an epoch, if that is pending.
-  static CandidateRun see(CandidateRun c, Rank r, int epoch) {
-    int k = pending(c, r, epoch);
-    return k == 0 ? c : c.infer(new Event.HandleMdsMap(r, k));
-  }
-
-  private static int pending(CandidateRun c, Rank r, int epoch) {
-    return c.cluster().maps().get(r).get().count(map -> map.epoch() <= epoch);
-  }
-
-  private CandidateRun map(CandidateRun start, LogEntry at, boolean trims) {
-    int k = pending(start, r(), epoch);
-    if (k == 0) {
-      return start;
-    }
-    var event = Enabled.map(start.mds(r()), k);
-    boolean boots = start.mds(r()).halted();
-    var replay =
-        new JournalComparison(
-            recording, span.incarnation, allowed.contains(AllowedDeviation.JOURNAL_ORDER));
-    var c =
-        boots && replay.anyOrder()
-            ? start.correct(AllowedDeviation.JOURNAL_ORDER, at, r(), t -> t)
-            : start;
-    for (int n = boots ? replay.survivors(start, at) : 0; n > 0; n--) {
-      c = c.take(new Event.SurviveJournal(r()), false, at);
-    }
-    return take(c, trims ? trimming(event, at) : event, at);
+  private CandidateRun cancelStaleFreeze(CandidateRun start, Dir d, LogEntry at) {
+    var run = start.takeIfEnabled(new Event.RemoteWaiter(context.rank(), d));
+    return takeShown(run, new Event.FindStaleExportFreeze(context.rank(), d), at);
   }
 
   /// Takes the step of the environment that sends a discover or a dentry's link.
-  private CandidateRun send(CandidateRun c, Span.LoggedMessage message) {
-    var words = message.says.split(" ", -1);
-    var d = new Dir(words[words.length - 1]);
-    return take(
-        c,
-        words[0].equals("dentry_link")
-            ? new Event.SendDentryLink(r(), d, message.peer)
-            : words[1].equals(words[2])
-                ? new Event.LookUpDirfrag(r(), d)
-                : new Event.LookUpInode(r(), d),
-        message.at);
-  }
-
-  private CandidateRun trim(CandidateRun start, Dir d, boolean inode, LogEntry at) {
-    var r = r();
+  private CandidateRun send(CandidateRun run, LoggedMessage message) {
+    var r = context.rank();
     Event event =
-        start.mds(r).state() == MdsMap.State.STOPPING
-            ? inode ? new Event.ShutdownTrimInode(r, d) : new Event.ShutdownTrimDirfrag(r, d)
-            : inode ? new Event.TrimInode(r, d) : new Event.TrimDirfrag(r, d);
-    return take(start, event, at);
+        switch (message.summary.orElseThrow()) {
+          case MessageSummary.DentryLink(var d) -> new Event.SendDentryLink(r, d, message.peer);
+          case MessageSummary.Discover(var base, var want) ->
+              want.equals(base) ? new Event.LookUpDirfrag(r, want) : new Event.LookUpInode(r, want);
+          default -> throw new IllegalArgumentException(message.text);
+        };
+    return takeShown(run, event, message.at);
   }
 
-  private CandidateRun retry(CandidateRun start, LoggedEvent logged, Dir d) {
-    var m = start.mds(r());
-    Predicate<Context> wanted =
+  private CandidateRun trimInode(CandidateRun run, Dir d, LogEntry at) {
+    var r = context.rank();
+    Event trim = isStopping(run) ? new Event.ShutdownTrimInode(r, d) : new Event.TrimInode(r, d);
+    return run.mds(r).inodes().containsKey(d) ? takeShown(run, trim, at) : run;
+  }
+
+  private CandidateRun trimDirfrag(CandidateRun run, Dir d, LogEntry at) {
+    var r = context.rank();
+    Event trim =
+        isStopping(run) ? new Event.ShutdownTrimDirfrag(r, d) : new Event.TrimDirfrag(r, d);
+    return run.mds(r).holds(d) ? takeShown(run, trim, at) : run;
+  }
+
+  private boolean isStopping(CandidateRun run) {
+    return run.mds(context.rank()).state() == MdsMap.State.STOPPING;
+  }
+
+  /// Follows a later attempt of an export. In the kernel, its cause is a queued dispatch, or else a
+  /// peer's answer about a scatter lock.
+  private CandidateRun retry(CandidateRun run, LoggedEvent logged, Dir d) {
+    var mds = run.mds(context.rank());
+    Predicate<Context> isDispatch =
         it ->
-            it instanceof Context.DispatchExportDir x && x.dir().equals(d) && !isQuiet(m).test(it);
-    var peers = m.remoteRequests().unanswered(d);
-    if (m.contexts().exists(wanted) || peers.isEmpty()) {
-      return run(start, wanted, logged.at);
+            it instanceof Context.DispatchExportDir dispatch
+                && dispatch.dir().equals(d)
+                && !SilentSteps.isSilent(it, mds);
+    var peers = mds.remoteRequests().unanswered(d);
+    if (mds.contexts().exists(isDispatch) || peers.isEmpty()) {
+      return runContinuation(run, isDispatch, logged.at);
     }
-    return logged.attempts.getFirst().outcome == Span.Outcome.AWAITS_LOCK
-        ? start
-        : imply(start, new Event.ScatterAcked(r(), d, peers.head()), logged.at);
+    return logged.attempts.getFirst().outcome == Outcome.AWAITS_LOCK
+        ? run
+        : takeImplied(run, new Event.ScatterAcked(context.rank(), d, peers.head()), logged.at);
   }
 
-  /// Ends the requests that keep the subtree at `d` from freezing.
-  private CandidateRun unpin(CandidateRun start, Dir d, LogEntry at) {
-    var m = start.mds(r());
-    return m.clientPins()
-        .filter(x -> x.equals(d) || m.dirfrag(x).freeze().equals(d))
-        .foldLeft(start, (c, x) -> imply(c, new Event.AuthUnpin(r(), x), at));
-  }
-
-  /// Ends a span: runs its last continuations, and ends the requests that have served their
-  /// purpose.
-  CandidateRun settle(CandidateRun start, List<Dir> flushing) {
-    var r = r();
-    // A rank that becomes active answers discovers at once, not from its queue.
-    boolean answers = span.sends.stream().anyMatch(it -> it.says.startsWith("discover_reply"));
-    var c =
-        span.runsContexts || answers || start.mds(r).draining()
-            ? runQuiet(start, _ -> false)
-            : start;
-    return requests().release(c, flushing);
-  }
-
-  InferredRequests requests() {
-    return new InferredRequests(recording, r(), allowed.contains(AllowedDeviation.SHARED_LOCK));
+  /// Ends the requests that keep the subtree at `root` from freezing.
+  private CandidateRun releasePins(CandidateRun start, Dir root, LogEntry at) {
+    var mds = start.mds(context.rank());
+    return mds.clientPins()
+        .filter(d -> d.equals(root) || mds.dirfrag(d).freeze().equals(root))
+        .foldLeft(start, (run, d) -> takeImplied(run, new Event.AuthUnpin(context.rank(), d), at));
   }
 }

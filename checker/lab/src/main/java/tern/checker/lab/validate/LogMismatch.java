@@ -12,4 +12,12 @@ final class LogMismatch extends RuntimeException {
     super(message, null, false, false);
     this.at = at;
   }
+
+  /// Throws a mismatch unless Ceph and the kernel have the same value for a subject.
+  static void requireEqual(LogEntry at, String subject, Object ceph, Object kernel) {
+    if (!ceph.equals(kernel)) {
+      throw new LogMismatch(
+          at, "%s is %s in Ceph, but %s in the kernel".formatted(subject, ceph, kernel));
+    }
+  }
 }

@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import tern.checker.lab.log.LogEntry;
-import tern.checker.lab.validate.Span.Kind;
+import tern.checker.lab.validate.LoggedEvent.Kind;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.KillPoint;
@@ -25,20 +25,20 @@ final class LogValidator {
   private static final long MICROS_TO_DELIVER = 500_000;
 
   /// The departures to allow in a span that cannot be followed exactly: each alone, then all.
-  private static final Vector<Set<AllowedDeviation>> CONCESSIONS =
-      Vector.ofAll(AllowedDeviation.OF_STEPS).map(Set::of).append(AllowedDeviation.OF_STEPS);
+  private static final Vector<Set<DepartureKind>> CONCESSIONS =
+      Vector.ofAll(DepartureKind.OF_STEPS).map(Set::of).append(DepartureKind.OF_STEPS);
 
   /// The result of a validation.
   ///
   /// @param run the run with the fewest departures, as far as the logs were followed
   /// @param reasons the reason why no exact step was possible, by the number of earlier departures
   /// @param lost the line that no run accounts for
-  /// @param end the crash that ends the check, because the kernel fails an assertion there too
+  /// @param finalCrash the crash that ends the check, because the kernel fails an assertion too
   record Result(
       CandidateRun run,
       Map<Integer, String> reasons,
-      @Nullable LogMismatch lost,
-      @Nullable LogEntry end) {}
+      Optional<LogMismatch> lost,
+      Optional<LogEntry> finalCrash) {}
 
   private final Recording recording;
   private final Model model;
@@ -47,7 +47,7 @@ final class LogValidator {
   private final TreeMap<Integer, Integer> epochs = new TreeMap<>(Map.of(0, 0));
 
   /// The directories for which each incarnation awaits a flush of client sessions.
-  private final Map<IncarnationLog, List<Dir>> flushing = new HashMap<>();
+  private final Map<Incarnation, List<Dir>> flushing = new HashMap<>();
 
   private final Map<Integer, String> reasons = new HashMap<>();
 
@@ -67,14 +67,15 @@ final class LogValidator {
       for (var span : recording.spans) {
         follow(span);
         if (!best().cluster().isAlive()) {
-          return new Result(best(), reasons, null, span.incarnation.crash);
+          var crash = Optional.ofNullable(span.incarnation.crash);
+          return new Result(best(), reasons, Optional.empty(), crash);
         }
       }
       requireSent();
       noteUndelivered();
-      return new Result(best(), reasons, null, null);
+      return new Result(best(), reasons, Optional.empty(), Optional.empty());
     } catch (LogMismatch e) {
-      return new Result(best(), reasons, e, null);
+      return new Result(best(), reasons, Optional.of(e), Optional.empty());
     }
   }
 
@@ -88,48 +89,57 @@ final class LogValidator {
     } else if (span.has(Kind.MAP)) {
       publishMaps(span);
     }
-    candidates = candidates.stream().map(c -> recording.late.adjust(c, span)).toList();
+    candidates = candidates.stream().map(run -> recording.lateDirs.adjust(run, span)).toList();
     trackFlushes(span);
-    var exact = new DeadEnds();
-    var runs = search(span, Set.of(), model).from(candidates, exact);
-    for (var allowed : CONCESSIONS) {
-      runs = runs.isEmpty() ? search(span, allowed, model).from(candidates, new DeadEnds()) : runs;
-    }
-    if (runs.stream().allMatch(run -> run.cost() > best().cost())) {
-      exact.furthest().ifPresent(it -> reasons.put(best().cost(), String.valueOf(it.getMessage())));
+    var exact = search(span, Set.of(), model);
+    var runs = exact.runs().isEmpty() ? searchWithDepartures(span) : exact.runs();
+    int departures = best().cost();
+    if (runs.stream().allMatch(run -> run.cost() > departures)) {
+      var mismatch = exact.deadEnds().furthest();
+      mismatch.ifPresent(it -> reasons.put(departures, String.valueOf(it.getMessage())));
     }
     var crash = span.crash();
     if (crash != null && !runs.isEmpty()) {
-      var matcher = CrashMatcher.of(crash, span.incarnation.report);
+      var matcher = CrashMatcher.of(crash, span.incarnation.crashReport);
       runs = matcher.select(runs, span.rank(), point -> reaches(span, point));
     }
-    keepBest(runs, exact);
+    keepBest(runs, exact.deadEnds());
+  }
+
+  /// Returns the runs for the first of the [#CONCESSIONS] that has any.
+  private List<CandidateRun> searchWithDepartures(Span span) {
+    for (var allowed : CONCESSIONS) {
+      var runs = search(span, allowed, model).runs();
+      if (!runs.isEmpty()) {
+        return runs;
+      }
+    }
+    return List.of();
   }
 
   private void trackFlushes(Span span) {
     var dirs = flushing.computeIfAbsent(span.incarnation, _ -> new ArrayList<>());
-    span.flushes.forEach(ino -> dirs.add(recording.dir(ino)));
+    span.flushes.forEach(ino -> dirs.add(recording.tree.dir(ino)));
     span.events.stream()
         .filter(it -> it.kind == Kind.FLUSHED)
-        .forEach(it -> dirs.remove(recording.dir(it.ino)));
+        .forEach(it -> dirs.remove(recording.tree.dir(it.ino)));
   }
 
-  private SpanSearch search(Span span, Set<AllowedDeviation> allowed, Model rules) {
+  private SpanSearch.Result search(Span span, Set<DepartureKind> allowed, Model searched) {
     return new SpanSearch(
-        span,
-        rules,
-        new EventInference(recording, span, allowed, epochs.floorEntry(span.epoch).getValue()),
-        new SpanComparison(recording, span, allowed),
-        flushing.getOrDefault(span.incarnation, List.of()));
+            new SpanContext(recording.tree, span, allowed),
+            searched,
+            epochs.floorEntry(span.epoch).getValue(),
+            flushing.getOrDefault(span.incarnation, List.of()))
+        .from(candidates);
   }
 
   /// Whether the kernel can die at a kill point in a span, having sent exactly what Ceph has sent.
   /// Only a rank's first incarnation has kill points in the kernel, so a later one passes.
   private boolean reaches(Span span, KillPoint point) {
-    var search = search(span, Set.of(), model.killingAt(TreeSet.of(point)));
     return !span.incarnation.isFirst()
-        || search.from(candidates, new DeadEnds()).stream()
-            .anyMatch(c -> c.cluster().isAlive() && c.mds(span.rank()).halted());
+        || search(span, Set.of(), model.killingAt(TreeSet.of(point))).runs().stream()
+            .anyMatch(run -> run.cluster().isAlive() && run.mds(span.rank()).halted());
   }
 
   /// Continues with the runs that have the fewest departures, or throws if there is no run.
@@ -138,7 +148,7 @@ final class LogValidator {
       throw deadEnds.furthest().orElseThrow();
     }
     int fewest = runs.stream().mapToInt(CandidateRun::cost).min().orElseThrow();
-    candidates = runs.stream().filter(c -> c.cost() == fewest).limit(MAX_CANDIDATES).toList();
+    candidates = runs.stream().filter(it -> it.cost() == fewest).limit(MAX_CANDIDATES).toList();
   }
 
   /// Has the kernel's monitor publish the maps up to the epoch of a span.
@@ -149,27 +159,27 @@ final class LogValidator {
       for (var event : map.getValue()) {
         var deadEnds = new DeadEnds();
         var runs = new ArrayList<CandidateRun>();
-        candidates.forEach(c -> deadEnds.attempt(0, () -> publish(c, event, span), runs));
+        candidates.forEach(run -> deadEnds.attempt(0, () -> publish(run, event, span), runs));
         keepBest(runs, deadEnds);
       }
       epochs.put(map.getKey(), best().cluster().monitor().map().epoch());
     }
   }
 
-  private static CandidateRun publish(CandidateRun c, Event event, Span span) {
+  private static CandidateRun publish(CandidateRun run, Event event, Span span) {
     // One map of Ceph can grant several states. In the kernel, each rank first sees the last grant.
     var seen =
         switch (event) {
-          case Event.PublishWanted(Rank r) -> EventInference.see(c, r, Integer.MAX_VALUE);
-          case Event.PublishStopped(Rank r) -> EventInference.see(c, r, Integer.MAX_VALUE);
-          default -> c;
+          case Event.PublishWanted(Rank r) -> Deliveries.seeAllMaps(run, r);
+          case Event.PublishStopped(Rank r) -> Deliveries.seeAllMaps(run, r);
+          default -> run;
         };
     // Targets, and the maps that wake an export, are inferred from the exports that they explain.
     boolean inferred =
         event instanceof Event.PublishTarget
             || event instanceof Event.DropTarget
             || event instanceof Event.PublishEpoch;
-    return seen.take(event, !inferred, span.at);
+    return inferred ? seen.takeImplied(event, span.at) : seen.takeShown(event, span.at);
   }
 
   /// Checks that Ceph has sent every message between the ranks that still run.
@@ -178,14 +188,14 @@ final class LogValidator {
     for (var mail : best().unsent()) {
       var sender =
           Vector.ofAll(recording.incarnations).findLast(it -> it.rank.equals(mail.from())).get();
-      if (!sender.ends
+      if (!sender.ends()
           && map.isUp(mail.to())
           && mail.message().sender() == map.incarnationOf(mail.from())
           && mail.message().receiver() == map.incarnationOf(mail.to())) {
         throw new LogMismatch(
-            sender.line,
+            sender.lastLine,
             "the log ends, and only the kernel has sent %s to rank %s"
-                .formatted(MessageText.of(mail.message()), mail.to()));
+                .formatted(MessageSummary.of(mail.message()), mail.to()));
       }
     }
   }
@@ -195,9 +205,8 @@ final class LogValidator {
     for (var sent : Vector.ofAll(best().inFlight().keySet()).sortBy(it -> it.at.micros())) {
       if (recording.incarnations.stream()
           .filter(it -> it.address.equals(sent.from) || it.address.equals(sent.to))
-          .allMatch(it -> it.line.micros() > sent.at.micros() + MICROS_TO_DELIVER)) {
-        candidates =
-            List.of(best().correct(AllowedDeviation.UNDELIVERED, sent.at, sent.peer, t -> t));
+          .allMatch(it -> it.lastLine.micros() > sent.at.micros() + MICROS_TO_DELIVER)) {
+        candidates = List.of(best().depart(DepartureKind.UNDELIVERED, sent.at, sent.peer));
       }
     }
   }

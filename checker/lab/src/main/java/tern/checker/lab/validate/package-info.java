@@ -1,9 +1,12 @@
 /// Decides whether the logs of a real cluster are a behaviour of the kernel.
 ///
-/// [IncarnationLog] cuts a daemon's log into spans: the lines that one thread writes as it handles
-/// one input. [Recording] orders the spans of all daemons, and [LogValidator] follows them. For
-/// each, [SpanSearch] tries the moves that [EventInference] proposes, which are steps of the
-/// kernel, and [SpanComparison] compares their results with the log.
+/// The check has two stages:
+/// 1. [Recording] reads the logs. [DaemonReader] divides each into [Incarnation]s, and
+///    [IncarnationReader] cuts those into [Span]s: the lines that one thread writes as it handles
+///    one input. The recording then orders the spans of all daemons.
+/// 2. [LogValidator] follows the spans on the kernel. For each, [SpanSearch] tries the moves that
+///    [EventInference] proposes, which are steps of the kernel. [DirfragComparison],
+///    [MessageComparison] and [CacheComparison] compare their results with the log.
 ///
 /// The check compares:
 /// - the messages of migrations and discovers by receiver, directory, result, authorities and

@@ -22,7 +22,7 @@ final class CrashTest {
   }
 
   @Test
-  void anyOtherDeathGivesTheMostTellingLine() {
+  void aDeathWithoutAnAssertionGivesItsMostTellingLine() {
     var signal = "*** Caught signal (Aborted) **\n 1: abort()\n";
     assertEquals(
         "terminate called after throwing 'e' what(): map::at",

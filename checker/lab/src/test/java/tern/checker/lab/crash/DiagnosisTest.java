@@ -31,7 +31,7 @@ final class DiagnosisTest {
   }
 
   @Test
-  void eachRecordedCrashIsItsFindingAndOthersOnlyIfTheLogCanTellThemApart() {
+  void eachRecordedCrashMatchesItsFindingAndOnlyThoseWithTheSameCrash() {
     int crashes = 0;
     for (var finding : FINDINGS.bugs()) {
       for (var run : finding.evidence().results()) {
@@ -77,7 +77,7 @@ final class DiagnosisTest {
   }
 
   @Test
-  void bothAbortsOfTheLostOwnerNameIt() {
+  void bothAbortsOfNoOwnerAreDiagnosedAsThatFinding() {
     assertEquals(
         "match: no-owner or early-ack",
         diagnose(in("MDCache::open_undef_inodes_dirfrags"), "FAILED assert(in->get_parent_dir())")
@@ -98,7 +98,7 @@ final class DiagnosisTest {
   }
 
   @Test
-  void functionAndConditionDecideTogether() {
+  void aMatchNeedsBothTheFunctionAndTheCondition() {
     var failed = "MDCache.cc: 9: FAILED ceph_assert(mds->is_rejoin())";
     assertEquals(
         "match: early-rejoin", diagnose(in("MDCache::handle_cache_rejoin_weak"), failed).summary());

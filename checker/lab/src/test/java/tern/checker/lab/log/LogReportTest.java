@@ -135,7 +135,7 @@ final class LogReportTest {
   }
 
   @Test
-  void aFailureLongAfterTheLastDetailIsNoReason() throws IOException {
+  void aFailureLongAfterTheLastDetailedLineLeavesTheOutcomeUnknown() throws IOException {
     var replay =
         "2026-12-26T%s.000+0000 7f0000000700  1 mds.1.9 handle_mds_map state change up:boot --> up:replay";
     var lines = new ArrayList<>(lines(STUCK).subList(0, 1164));
@@ -191,7 +191,7 @@ final class LogReportTest {
   }
 
   @Test
-  void aLowLevelAndAnUnknownReleaseAreNamed() throws IOException {
+  void aLowDebugLevelAndAnUnknownReleaseEachGetANote() throws IOException {
     var lines = lines(STUCK).stream().filter(line -> line.matches("\\S+ \\S+  [0-5] .*"));
     assertHas(
         reportOf(lines.map(line -> line.replace("version 18.2.7", "version 99.2.0"))),
@@ -202,7 +202,7 @@ final class LogReportTest {
   }
 
   @Test
-  void aPathStaysText() throws IOException {
+  void formatAndControlCharactersInAPathAreNotInterpreted() throws IOException {
     var report =
         reportOf(lines(STUCK).stream().map(line -> line.replace(" /a/ ", " /%s \033[2J/ ")));
     assertHas(report, "r1 exports /%s \\u001b[2J to r0");
@@ -238,7 +238,7 @@ final class LogReportTest {
   }
 
   @Test
-  void moreMigrationsThanTheWindowAreAllListed() throws IOException {
+  void allMigrationsAreListedEvenIfTheScannerCannotHoldThemAll() throws IOException {
     var line =
         "2020-04-03 12:54:55.892 7f924e082700  0 mds.2.migrator nicely exporting to mds.0 [dir 0x%x /d/ [2,head] auth]";
     assertHas(

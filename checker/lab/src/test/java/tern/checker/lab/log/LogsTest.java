@@ -81,7 +81,7 @@ final class LogsTest {
   }
 
   @Test
-  void theJournalsHeaderCanReplaceCephs() throws IOException {
+  void aLogWithJournaldHeadersInsteadOfCephHeadersGivesTheSameReport() throws IOException {
     var lines =
         lines(STUCK).stream().map(line -> line.replaceAll("(rc\\S+) ", "$1 b10000000 ")).toList();
     var header = "^(\\S+T([\\d:.]+)\\S+) \\w+ +\\d+ ";

@@ -18,13 +18,21 @@ import org.junit.jupiter.api.io.TempDir;
 /// Damages exact logs at random. The properties `damage.seed` and `damage.logs`, a path of
 /// directories, choose other copies.
 final class DamagedLogsTest {
-  private static final Pattern STEP =
-      Pattern.compile(
-          "(?:==== export(?!_caps)\\w*\\(|(?:export_frozen|export_go_synced|logged\\w*|sessions_flushed|"
-              + "\\bexport_dir|to mds\\.\\d)(?: on)? \\[dir )(0x\\w+)");
-  private static final Pattern RECEIVER = Pattern.compile(" --> (\\S+) -- export(?!_caps)");
-  private static final Pattern OWNER =
-      Pattern.compile("(?:\\[dir \\S+ /.*? dir_auth=| --> .* export_notify\\(.* -> )(\\d)");
+  /// A kind of damage, with the lines that can have it. The pattern's group is the inode number of
+  /// the step, or the text to change.
+  private enum Damage {
+    DROPPED_STEP(
+        "(?:==== export(?!_caps)\\w*\\(|(?:export_frozen|export_go_synced|logged\\w*"
+            + "|sessions_flushed|\\bexport_dir|to mds\\.\\d)(?: on)? \\[dir )(0x\\w+)"),
+    OTHER_RECEIVER(" --> (\\S+) -- export(?!_caps)"),
+    OTHER_OWNER("(?:\\[dir \\S+ /.*? dir_auth=| --> .* export_notify\\(.* -> )(\\d)");
+
+    final Pattern lines;
+
+    Damage(String regex) {
+      lines = Pattern.compile(regex);
+    }
+  }
 
   private final SplittableRandom random = new SplittableRandom(Long.getLong("damage.seed", 1));
   @TempDir private Path directory = Path.of("");
@@ -43,22 +51,25 @@ final class DamagedLogsTest {
       var original = any(originals);
       var file = any(List.copyOf(original.files().entrySet()));
       var lines = file.getValue();
-      int kind = copies % 3;
-      var pattern = List.of(STEP, RECEIVER, OWNER).get(kind);
+      var kind = Damage.values()[copies % Damage.values().length];
       int i = random.nextInt(lines.size());
       var line = lines.get(i);
-      var found = pattern.matcher(line);
+      var found = kind.lines.matcher(line);
       if (!line.startsWith("20") || !found.find()) {
         continue;
       }
       var logs = original.copy();
       lines = requireNonNull(logs.files().get(file.getKey()));
-      if (kind == 0
-          ? dropStep(lines, i, found.group(1))
-          : change(lines, i, found, kind == 1 ? address(logs) : "" + random.nextInt(3))) {
+      boolean isDamaged =
+          switch (kind) {
+            case DROPPED_STEP -> dropStep(lines, i, found.group(1));
+            case OTHER_RECEIVER -> change(lines, i, found, address(logs));
+            case OTHER_OWNER -> change(lines, i, found, String.valueOf(random.nextInt(3)));
+          };
+      if (isDamaged) {
         copies++;
         var check = logs.check(directory);
-        var damage = "damage %d at %s:%d: %s".formatted(kind, file.getKey(), i + 1, line);
+        var damage = "%s at %s:%d: %s".formatted(kind, file.getKey(), i + 1, line);
         assertFalse(check.isExact(), damage);
         assertTrue(check.text().get(1).matches(".*mds\\.\\w\\.log:\\d+: .*"), damage);
       }
@@ -83,7 +94,7 @@ final class DamagedLogsTest {
         i++;
       } else if (line.contains(" <== ")
           || line.contains("queued contexts")
-          || STEP.matcher(line).find()) {
+          || Damage.DROPPED_STEP.lines.matcher(line).find()) {
         break;
       } else {
         begun |= lines.remove(i).contains("dispatch_export_dir");

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class LogCheckCase {
   @TempDir Path directory = Path.of("");
 
-  final void assertSays(String verdict, String text, RecordedLogs logs) {
+  final void assertSays(LogCheck.Verdict verdict, String text, RecordedLogs logs) {
     var check = logs.check(directory);
     var report = String.join("\n", check.text());
     assertEquals(verdict, check.verdict(), report);

@@ -3,6 +3,9 @@ package tern.checker.lab.validate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static tern.checker.lab.validate.LogCheck.Verdict.EXACT;
+import static tern.checker.lab.validate.LogCheck.Verdict.FOLLOWED;
+import static tern.checker.lab.validate.LogCheck.Verdict.LOST;
 import static tern.checker.lab.validate.RecordedLogs.named;
 
 import java.io.IOException;
@@ -72,40 +75,40 @@ final class LogCheckTest extends LogCheckCase {
 
   @Test
   void aLockThatANestedExportSharesIsADeparture() {
-    assertSays("followed", "shared-lock: the export of /src", named("reef-shared-lock"));
+    assertSays(FOLLOWED, "shared-lock: the export of /src", named("reef-shared-lock"));
   }
 
   @Test
   void aMessageThatPrecedesQueuedContinuationsIsADeparture() {
-    assertSays("followed", "step-order: ", named("reef-step-order"));
+    assertSays(FOLLOWED, "step-order: ", named("reef-step-order"));
   }
 
   @Test
   @Tag("exhaustive")
   void anExportPinThatForbidsTheRestOfASplitIsADeparture() {
     var text = "changed-pin: only the kernel sends export_discover /src to rank 1";
-    assertSays("followed", text, named("pacific-changed-pin"));
+    assertSays(FOLLOWED, text, named("pacific-changed-pin"));
     // Nautilus does not name the directory.
     assertSays(
-        "followed",
+        FOLLOWED,
         text,
         named("pacific-changed-pin")
             .replace("export_dir Cannot export to .*: (dir is export pinned)", "$1"));
     assertSays(
-        "lost",
+        LOST,
         "export_discover /src",
         named("pacific-changed-pin").replace(".*dir is export pinned", ""));
   }
 
   @Test
   void aReplayInAnotherOrderIsADeparture() {
-    assertSays("followed", "journal-order: the replay", named("pacific-replay-order"));
+    assertSays(FOLLOWED, "journal-order: the replay", named("pacific-replay-order"));
   }
 
   @Test
   void aDifferentNonceIsADeparture() {
     assertSays(
-        "followed",
+        FOLLOWED,
         "replica-state: ",
         named("reef-kill").replace("(replica_dir added .* /a/b/ .* rep@\\d)\\.1 ", "$1.7 "));
   }
@@ -113,17 +116,17 @@ final class LogCheckTest extends LogCheckCase {
   @Test
   @Tag("exhaustive")
   void aCrashMustBeAtItsKillPointOrIsADeparture() {
-    assertSays("exact", "Not compared: sessions, caps", named("reef-kill"));
+    assertSays(EXACT, "Not compared: sessions, caps", named("reef-kill"));
     assertSays(
-        "followed",
+        FOLLOWED,
         "Rank 0 crashes at ",
         named("reef-kill").replace(".*FAILED.*", "").replace("Aborted", "Segmentation fault"));
     assertSays(
-        "lost",
+        LOST,
         "does not reach this kill point",
         named("reef-kill").replace("mds_kill_\\w+ != \\d+", "mds_kill_import_at != 10"));
     assertSays(
-        "followed",
+        FOLLOWED,
         "other-crash",
         named("reef-kill").replace("g_conf\\(\\)->mds_kill_\\w+ != \\d+", "dir"));
   }
@@ -138,12 +141,12 @@ final class LogCheckTest extends LogCheckCase {
                 .filter(it -> it.contains("dispatch_export_dir request"))
                 .findFirst()
                 .ifPresent(lines::remove));
-    assertSays("lost", "ExportDir(0, /a/b, -1)", logs);
+    assertSays(LOST, "ExportDir(0, /a/b, -1)", logs);
   }
 
   @Test
   @Tag("exhaustive")
-  void otherLogsAreRefusedInOneLine() {
+  void logsThatCannotBeCheckedAreRefusedWithTheReason() {
     assertRefused("without debug_ms 1", named("reef-kill").replace(".* 1 -- .*", ""));
     assertRefused("without debug_mds 10", named("reef-kill").replace(".* 10 +mds\\..*", ""));
     assertRefused(
@@ -172,7 +175,7 @@ final class LogCheckTest extends LogCheckCase {
   void theManualExplainsEveryDeparture() throws IOException {
     var page =
         Files.readString(Installation.spec().resolveSibling("docs/reference/differences.md"));
-    for (var departure : AllowedDeviation.values()) {
+    for (var departure : DepartureKind.values()) {
       assertTrue(page.contains("| `" + departure + "` |"), departure.toString());
     }
   }

@@ -10,6 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tern.checker.binding.Installation;
 import tern.checker.lab.log.LogFile;
 import tern.checker.lab.log.Logs;
@@ -52,6 +55,18 @@ record RecordedLogs(SortedMap<String, List<String>> files) {
 
   RecordedLogs replace(String regex, String replacement) {
     files.values().forEach(lines -> lines.replaceAll(it -> it.replaceAll(regex, replacement)));
+    return this;
+  }
+
+  RecordedLogs replaceText(String text, String replacement) {
+    return replace(Pattern.quote(text), Matcher.quoteReplacement(replacement));
+  }
+
+  /// Empties each line that contains one of some texts, and so keeps the numbers of the others.
+  RecordedLogs blankLinesWith(String... texts) {
+    for (var lines : files.values()) {
+      lines.replaceAll(line -> Stream.of(texts).anyMatch(line::contains) ? "" : line);
+    }
     return this;
   }
 

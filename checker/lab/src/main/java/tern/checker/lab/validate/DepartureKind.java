@@ -7,7 +7,7 @@ import java.util.Set;
 
 /// The ways in which Ceph can depart from the kernel without the run being lost.
 /// `docs/reference/differences.md` explains each.
-public enum AllowedDeviation {
+public enum DepartureKind {
   STEP_ORDER("Ceph handles a message before a continuation that the kernel must run first"),
   MESSAGE_ORDER("a message overtakes one that the kernel sent earlier"),
   JOURNAL_ORDER("a sync of the journal ends before an earlier sync or entry"),
@@ -19,14 +19,14 @@ public enum AllowedDeviation {
   OTHER_CRASH("Ceph crashes in a step in which the kernel fails no assertion");
 
   /// The departures that the search for a span's steps may make.
-  static final Set<AllowedDeviation> OF_STEPS =
+  static final Set<DepartureKind> OF_STEPS =
       Collections.unmodifiableSet(
           EnumSet.of(
               STEP_ORDER, MESSAGE_ORDER, JOURNAL_ORDER, SHARED_LOCK, CHANGED_PIN, REPLICA_STATE));
 
   final String meaning;
 
-  AllowedDeviation(String meaning) {
+  DepartureKind(String meaning) {
     this.meaning = meaning;
   }
 
