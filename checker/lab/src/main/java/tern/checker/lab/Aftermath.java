@@ -16,7 +16,10 @@ public enum Aftermath {
   STILL_BROKEN;
 
   static Aftermath of(PlanVerdict verdict, boolean healthy) {
-    return !healthy ? STILL_BROKEN : verdict == PlanVerdict.BLOCKED ? ORDER_PREVENTED : PASSED;
+    if (!healthy) {
+      return STILL_BROKEN;
+    }
+    return verdict == PlanVerdict.BLOCKED ? ORDER_PREVENTED : PASSED;
   }
 
   @JsonValue

@@ -7,7 +7,6 @@ import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.report.Units;
@@ -18,15 +17,15 @@ import tern.checker.lab.cluster.LabCluster;
 import tern.checker.lab.cluster.PlanBlockedException;
 import tern.checker.lab.cluster.Sandbox;
 import tern.checker.lab.host.Programs;
+import tern.checker.lab.plans.Plan;
 import tern.checker.lab.plans.Plans;
-import tern.checker.lab.plans.Remedy;
+import tern.checker.lab.plans.Remedies;
 import tern.checker.lab.plans.Scenarios;
 import tern.tla.UserError;
 import tern.tla.support.TextFiles;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The first process in a cluster's namespaces. It runs one plan, and prints a line of JSON for
-/// each `step`, and then one for the `run` or an `error`.
+/// The first process in a cluster's namespaces. It runs one plan, and prints a [DriverOutput].
 final class Driver {
   /// The driver's only argument, as JSON.
   ///
@@ -44,12 +43,12 @@ final class Driver {
       var job = JsonMapper.shared().readValue(args[0], Job.class);
       var sandbox = Sandbox.enter(job.setup(), Programs.onPath());
       try {
-        report("run", new Driver().run(sandbox, job));
+        DriverOutput.printResult( new Driver().run(sandbox, job));
       } finally {
         Optional.ofNullable(job.output()).ifPresent(Driver::keepLogs);
       }
     } catch (UserError e) {
-      report("error", String.valueOf(e.getMessage()));
+      DriverOutput.printError(e);
     } catch (IOException | RuntimeException e) {
       e.printStackTrace(System.err);
     } finally {
@@ -68,59 +67,65 @@ final class Driver {
     Runtime.getRuntime().halt(1);
   }
 
-  private static void report(String field, Object value) {
-    System.out.println(JsonMapper.shared().writeValueAsString(Map.of(field, value)));
-  }
-
   private PlanResult run(Sandbox sandbox, Job job) throws IOException {
     var plan = Plans.of(job.plan()).orElseGet(() -> Scenarios.named(job.plan()));
-    boolean control = job.control();
     try (var log = new PrintWriter(Sandbox.OUT.resolve("steps.txt").toFile(), UTF_8)) {
       var cluster =
           new LabCluster(
               sandbox,
-              control,
+              job.control(),
               step -> {
                 log.println(timed(step));
-                report("step", timed(step));
+                DriverOutput.printStep( timed(step));
               },
               delivery -> log.println(timed("    " + delivery)));
-      Optional<String> symptom = Optional.empty();
-      Optional<String> blockage = Optional.empty();
-      try {
-        symptom = plan.script().run(cluster);
-        // A process that is dying now must count as a crash.
-        cluster.pass(1);
-        if (symptom.isPresent() && !control) {
-          plan.requireDelays(cluster.delayed());
-        }
-      } catch (PlanBlockedException e) {
-        blockage = Optional.ofNullable(e.getMessage());
-        cluster.pass(1);
-      }
-      var judgement = PlanResult.judge(symptom, blockage, cluster.otherCrashes());
-      var crashes = cluster.crashes();
-      var remedy = Remedy.of(plan.finding());
-      RemedyResult result = null;
-      Aftermath health = null;
-      if (judgement.verdict() == PlanVerdict.CONFIRMED) {
-        result = cluster.triesRemedy() ? remedy.attempt(cluster) : null;
-      } else if (!control && Plans.of(job.plan()).isPresent()) {
-        boolean healthy =
-            judgement.verdict() != PlanVerdict.ANOTHER_CRASH
-                && remedy.isUnnecessary(cluster, blockage.isEmpty());
-        health = Aftermath.of(judgement.verdict(), healthy);
-        crashes = cluster.crashes();
-      }
-      return new PlanResult(
-          cluster.version(),
-          judgement.verdict(),
-          judgement.detail(),
-          crashes,
-          Units.rounded(seconds()),
-          result,
-          health);
+      return conclude(cluster, plan, perform(cluster, plan));
     }
+  }
+
+  /// The end of a plan's script.
+  ///
+  /// @param blockage the reason why the script did not reach its end
+  private record Ending(Optional<String> symptom, Optional<String> blockage) {}
+
+  private static Ending perform(LabCluster cluster, Plan plan) {
+    Optional<String> symptom = Optional.empty();
+    try {
+      symptom = plan.script().run(cluster);
+      // A process that is dying now must count as a crash.
+      cluster.pass(1);
+      if (symptom.isPresent() && !cluster.isControl()) {
+        plan.requireDelays(cluster.delayed());
+      }
+      return new Ending(symptom, Optional.empty());
+    } catch (PlanBlockedException e) {
+      cluster.pass(1);
+      return new Ending(symptom, Optional.ofNullable(e.getMessage()));
+    }
+  }
+
+  /// Judges a run. If it shows the symptom, tries any remedy. If a finding's plan does not show it,
+  /// tests the cluster's health.
+  private PlanResult conclude(LabCluster cluster, Plan plan, Ending ending) {
+    var judgement = PlanResult.judge(ending.symptom(), ending.blockage(), cluster.otherCrashes());
+    var verdict = judgement.verdict();
+    var crashes = cluster.crashes();
+    var remedy = Remedies.of(plan.finding());
+    boolean isScenario = Plans.of(plan.finding()).isEmpty();
+    RemedyResult remedyResult = null;
+    Aftermath health = null;
+    if (verdict == PlanVerdict.CONFIRMED) {
+      remedyResult = cluster.triesRemedy() ? remedy.attempt(cluster) : null;
+    } else if (!cluster.isControl() && !isScenario) {
+      boolean healthy =
+          verdict != PlanVerdict.ANOTHER_CRASH
+              && remedy.isUnnecessary(cluster, /* complete= */ ending.blockage().isEmpty());
+      health = Aftermath.of(verdict, healthy);
+      crashes = cluster.crashes();
+    }
+    double seconds = Units.rounded(seconds());
+    return new PlanResult(
+        cluster.version(), verdict, judgement.detail(), crashes, seconds, remedyResult, health);
   }
 
   private double seconds() {

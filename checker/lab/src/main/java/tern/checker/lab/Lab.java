@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import tern.checker.lab.cluster.ClusterSetup;
 import tern.checker.lab.cluster.Sandbox;
 import tern.checker.lab.host.Programs;
@@ -49,47 +48,22 @@ public final class Lab {
   ///
   /// @param output the directory for the logs and crash reports; empty to discard them
   /// @param steps receives each step as it happens
-  public PlanResult run(Plan plan, boolean control, Optional<Path> output, Consumer<String> steps) {
+  public PlanResult run(
+      Plan plan, boolean isControl, Optional<Path> output, Consumer<String> steps) {
     var command = new ArrayList<>(launcher);
     command.add(JavaLauncher.PATH);
     command.addAll(JVM_OPTIONS);
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), Driver.class.getName()));
-    var job = new Driver.Job(setup, plan.finding(), control, output.orElse(null));
+    var job = new Driver.Job(setup, plan.finding(), isControl, output.orElse(null));
     command.add(JsonMapper.shared().writeValueAsString(job));
     try {
       var driver = Cleanup.start(new ProcessBuilder(command).redirectErrorStream(true));
       try (var _ = driver.getOutputStream();
           var lines = driver.inputReader(UTF_8)) {
-        return read(lines.lines(), steps);
+        return DriverOutput.read(lines.lines(), steps);
       }
     } catch (IOException e) {
       throw new UserError("cannot start the cluster: " + TextFiles.reason(e), e);
     }
-  }
-
-  /// Reads a driver's output to its end.
-  static PlanResult read(Stream<String> lines, Consumer<String> steps) {
-    var json = JsonMapper.shared();
-    Optional<PlanResult> run = Optional.empty();
-    var other = new ArrayList<String>();
-    for (var rest = lines.iterator(); rest.hasNext(); ) {
-      var line = rest.next();
-      if (line.startsWith("{\"step\":")) {
-        steps.accept(json.readTree(line).path("step").asString());
-      } else if (line.startsWith("{\"run\":")) {
-        run = Optional.of(json.treeToValue(json.readTree(line).path("run"), PlanResult.class));
-      } else if (line.startsWith("{\"error\":")) {
-        throw new UserError(json.readTree(line).path("error").asString());
-      } else {
-        other.add(line);
-      }
-    }
-    if (run.isEmpty() && other.stream().anyMatch(line -> line.startsWith("\tat "))) {
-      throw new IllegalStateException(String.join("\n", other));
-    }
-    return run.orElseThrow(() ->
-        new UserError(
-            "the cluster ended without a verdict, perhaps for lack of memory: free some, or lower --jobs"
-                + (other.isEmpty() ? "" : " (" + other.getLast() + ")")));
   }
 }

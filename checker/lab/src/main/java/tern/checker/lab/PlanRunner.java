@@ -53,7 +53,7 @@ public record PlanRunner(Runner runner, int jobs, Optional<Path> output) {
         waiting.add(() -> runJob(plan, /* isControl= */ false, listener));
         waiting.add(() -> runJob(plan, /* isControl= */ true, listener));
       }
-      var halves = new HashMap<Plan, Job>();
+      var finishedJobs = new HashMap<Plan, Job>();
       var results = new HashMap<Plan, Reproduction>();
       int running = 0;
       while (results.size() < plans.size()) {
@@ -64,7 +64,7 @@ public record PlanRunner(Runner runner, int jobs, Optional<Path> output) {
         }
         var job = next(finished);
         running--;
-        var other = halves.put(job.plan(), job);
+        var other = finishedJobs.put(job.plan(), job);
         if (other != null) {
           var result = job.isControl() ? other.withControl(job) : job.withControl(other);
           results.put(job.plan(), result);

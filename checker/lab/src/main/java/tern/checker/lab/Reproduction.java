@@ -52,7 +52,7 @@ public record Reproduction(Plan plan, PlanResult run, PlanResult control) {
   public List<String> text(Findings findings) {
     var lines = new ArrayList<String>();
     lines.add("%s on Ceph %s: %s".formatted(plan.finding(), run.ceph(), verdict()));
-    describe("plan", run, lines);
+    lines.addAll(describe("plan", run));
     run.crashes().stream()
         .map(crash -> "  crash:   " + Diagnosis.of(crash, findings).summary())
         .distinct()
@@ -66,19 +66,21 @@ public record Reproduction(Plan plan, PlanResult run, PlanResult control) {
     if (run.health() != null) {
       lines.add("  health:  " + run.health());
     }
-    describe("control", control, lines);
+    lines.addAll(describe("control", control));
     return lines;
   }
 
-  private static void describe(String label, PlanResult run, List<String> lines) {
+  private static List<String> describe(String label, PlanResult run) {
     var result =
         switch (run.verdict()) {
           case CONFIRMED -> run.detail();
           case NO_SYMPTOM -> run.verdict().toString();
           case BLOCKED, ANOTHER_CRASH -> run.verdict() + ": " + run.detail();
         };
+    var lines = new ArrayList<String>();
     lines.add("  %-8s %s".formatted(label + ":", result));
     run.crashes().forEach(crash -> lines.add("    " + crash.process() + ": " + crash.line()));
+    return lines;
   }
 
   /// Returns the JSON for a finding that was not tried because it has no plan.

@@ -150,7 +150,7 @@ final class LabTest {
         List.of("  crash:   match: alone-in-doubt or rejoins-twice", "  remedy:  failed"),
         result.text(FINDINGS).subList(3, 5));
     var json = JsonMapper.shared().writeValueAsString(Map.of("run", run));
-    assertEquals(run, Lab.read(Stream.of(json), _ -> {}));
+    assertEquals(run, DriverOutput.read(Stream.of(json), _ -> {}));
 
     var two =
         new PlanResult("18.2.7", PlanVerdict.CONFIRMED, "", List.of(own, CRASH), 1, null, null);
@@ -162,10 +162,11 @@ final class LabTest {
   void aDriverReportsStepsAndThenARunOrAnError() {
     var run = JsonMapper.shared().writeValueAsString(Map.of("run", CONFIRMED));
     assertEquals(
-        CONFIRMED, Lab.read(Stream.of("a warning", "{\"step\":\"kill a\"}", run), events::add));
+        CONFIRMED,
+        DriverOutput.read(Stream.of("a warning", "{\"step\":\"kill a\"}", run), events::add));
     assertEquals(List.of("kill a"), events);
-    assertRefused("disk", () -> Lab.read(Stream.of(run, "{\"error\":\"disk\"}"), _ -> {}));
-    assertRefused("without a verdict", () -> Lab.read(Stream.of("Killed"), _ -> {}));
+    assertRefused("disk", () -> DriverOutput.read(Stream.of(run, "{\"error\":\"disk\"}"), _ -> {}));
+    assertRefused("without a verdict", () -> DriverOutput.read(Stream.of("Killed"), _ -> {}));
   }
 
   @Test

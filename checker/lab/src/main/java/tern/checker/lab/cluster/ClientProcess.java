@@ -15,24 +15,30 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// A client of the cluster: a process that runs `client.py`, and calls libcephfs or librados.
 public final class ClientProcess {
+  private static final long NO_ID = 0;
+
   private final String name;
   private final Process process;
-  private final Poller waiter;
+  private final Poller poller;
   private final Consumer<String> steps;
   private final Executor inOrder =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory());
-  private long id;
+  private long id = NO_ID;
 
-  ClientProcess(String name, Processes processes, Poller waiter, Consumer<String> steps) {
+  ClientProcess(String name, Processes processes, Poller poller, Consumer<String> steps) {
     this.name = name;
     this.process = processes.start(name, Redirect.PIPE, "python3", "/lab/run/client.py", name);
-    this.waiter = waiter;
+    this.poller = poller;
     this.steps = steps;
   }
 
   /// Returns the number by which the ranks know this client's current mount.
   public long id() {
     return id;
+  }
+
+  public boolean hasMounted() {
+    return id != NO_ID;
   }
 
   /// Begins a call of a method of `client.py`, and does not wait for its end.
@@ -49,7 +55,7 @@ public final class ClientProcess {
         answer.completeExceptionally(e);
       }
     });
-    return new PendingRequest("'%s' at %s".formatted(words, name), answer, waiter);
+    return new PendingRequest("'%s' at %s".formatted(words, name), answer, poller);
   }
 
   private JsonNode exchange(List<Object> request) throws IOException {

@@ -23,7 +23,8 @@ public record ClusterSetup(
     });
   }
 
+  /// Creates the setup of an unchanged Ceph.
   public ClusterSetup(CephRoot root) {
-    this(root, null, Map.of(), false);
+    this(root, /* mds= */ null, Map.of(), /* remedy= */ false);
   }
 }

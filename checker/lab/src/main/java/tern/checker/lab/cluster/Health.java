@@ -54,7 +54,7 @@ public record Health(LabCluster ceph) {
   /// Returns a text that changes if a daemon of the second file system fails or restarts. Only a
   /// cluster that tries a remedy has that file system.
   public String otherFileSystem() {
-    return ceph.monitor().other();
+    return ceph.monitor().otherFileSystem();
   }
 
   /// Returns the number of clients that have been evicted for not reconnecting, even by a rank that

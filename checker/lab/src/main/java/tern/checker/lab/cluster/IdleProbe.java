@@ -12,11 +12,15 @@ import tern.checker.lab.relay.Relay;
 /// a hold. A process that is merely slow is never idle, because it has a thread that is ready to
 /// run.
 final class IdleProbe implements BooleanSupplier {
+  private static final long NO_SAMPLE = -1;
+
   private final ProcFiles proc;
   private final Relay relay;
   private final Supplier<Collection<Long>> pids;
   private final Set<Long> seenAsleep = new HashSet<>();
-  private long activity = -1;
+
+  /// The relay's activity at the last sample; none at first.
+  private long activity = NO_SAMPLE;
 
   IdleProbe(ProcFiles proc, Relay relay, Supplier<Collection<Long>> pids) {
     this.proc = proc;

@@ -3,7 +3,6 @@ package tern.checker.lab.cluster;
 import static java.util.stream.Collectors.toSet;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -39,12 +38,12 @@ public final class LabCluster {
   public static final int WATCH = 10;
 
   private final ClusterSetup setup;
-  private final boolean control;
+  private final boolean isControl;
   private final Consumer<String> steps;
   private final Relay relay;
   private final Processes processes;
-  private final RelayRouting network;
-  private final Poller waiter;
+  private final RelayRouting routing;
+  private final Poller poller;
   private final Map<String, Object> options = new LinkedHashMap<>();
   private final Map<String, ClientProcess> clients = new HashMap<>();
   private final Set<String> expectedCrashes = new HashSet<>();
@@ -56,33 +55,33 @@ public final class LabCluster {
 
   /// Sets up the network of a cluster that has no daemons yet.
   ///
-  /// @param control whether this is the plan's control run
+  /// @param isControl whether this is the plan's control run
   /// @param steps receives a line for each step of the plan
   /// @param deliveries receives a line for each delivered message
   public LabCluster(
-      Sandbox sandbox, boolean control, Consumer<String> steps, Consumer<String> deliveries)
+      Sandbox sandbox, boolean isControl, Consumer<String> steps, Consumer<String> deliveries)
       throws IOException {
     this.setup = sandbox.setup;
-    this.control = control;
+    this.isControl = isControl;
     this.steps = steps;
     this.relay = new Relay(steps, deliveries);
     this.processes = new Processes(sandbox);
-    this.network = new RelayRouting(relay, processes);
-    this.waiter =
+    this.routing = new RelayRouting(relay, processes);
+    this.poller =
         new Poller(
             () -> new IdleProbe(ProcFiles.SYSTEM, relay, () -> processes.running().values()),
             this::pause);
-    network.start(sandbox);
+    routing.start(sandbox);
   }
 
   /// Whether this is the control run, which leaves out the order that causes the symptom.
   public boolean isControl() {
-    return control;
+    return isControl;
   }
 
   /// Whether a remedy follows the plan, which must therefore leave its symptom in place.
   public boolean triesRemedy() {
-    return setup.remedy() && !control;
+    return setup.remedy() && !isControl;
   }
 
   /// Sets an option of `ceph.conf`, before the start.
@@ -99,8 +98,8 @@ public final class LabCluster {
     try {
       options.putAll(setup.settings());
       Bootstrap.writeFiles(options);
-      var admin = new ClientProcess("admin", processes, waiter, _ -> {});
-      monitor = new Bootstrap(processes, waiter).start(admin, triesRemedy());
+      var admin = new ClientProcess("admin", processes, poller, _ -> {});
+      monitor = new Bootstrap(processes, poller).start(admin, triesRemedy());
       startRank(0);
       setup.settings().keySet().forEach(this::requireOption);
       // A client's first request goes to a random rank, so they mount while there is only one.
@@ -113,14 +112,14 @@ public final class LabCluster {
         startRank(rank);
       }
       settle();
-      populate(admin, files);
+      Bootstrap.populate(admin, files);
       fileCount = files.length;
       version = send("mds.a", "version", Map.of()).value().path("version").asString();
     } catch (PlanBlockedException e) {
       throw doesNotStart(e.getMessage());
     }
     starting = false;
-    step("Ceph %s is up; ranks: %s".formatted(version, holders()));
+    step("Ceph %s is up; ranks: %s".formatted(version, describeHolders()));
   }
 
   private void startRank(int rank) {
@@ -141,21 +140,7 @@ public final class LabCluster {
     return mds(name);
   }
 
-  private static void populate(ClientProcess admin, String... files) {
-    var made = new HashSet<Path>();
-    for (var file : files) {
-      var path = Path.of(file);
-      for (int depth = 1; depth < path.getNameCount(); depth++) {
-        if (made.add(path.subpath(0, depth))) {
-          admin.call("mkdir", "/" + path.subpath(0, depth));
-        }
-      }
-      admin.call("create", file);
-    }
-    admin.call("unmount");
-  }
-
-  private String holders() {
+  private String describeHolders() {
     return String.join(
         ", ",
         monitor().holders().entrySet().stream()
@@ -163,6 +148,7 @@ public final class LabCluster {
             .toList());
   }
 
+  /// Returns the error for a failed start. Its reason is the first crash, if there is one.
   private UserError doesNotStart(@Nullable String otherwise) {
     var reason =
         crashes().stream().findFirst().map(it -> it.process() + ": " + it.line()).orElse(otherwise);
@@ -214,7 +200,7 @@ public final class LabCluster {
   /// Returns a client. One that [#start] has not mounted is started now, and is not mounted.
   public ClientProcess client(String name) {
     return clients.computeIfAbsent(
-        name, _ -> new ClientProcess(name, processes, waiter, this::step));
+        name, _ -> new ClientProcess(name, processes, poller, this::step));
   }
 
   // Operations
@@ -233,7 +219,7 @@ public final class LabCluster {
   /// Has the monitor declare a rank failed, as it would after `mds_beacon_grace`.
   public void fail(int rank) {
     step("fail rank " + rank);
-    monitor().holders();
+    monitor().rememberRanks();
     var role = MonitorDaemon.FILE_SYSTEM + ":" + rank;
     monitor().command("mds fail", Map.of("role_or_gid", role, "yes_i_really_mean_it", true));
   }
@@ -277,24 +263,27 @@ public final class LabCluster {
 
   /// Holds the messages from one process to another, from the next one of a kind on.
   public HoldHandle hold(String from, String to, MessageType first) {
-    return hold(from, to, first, 0);
+    return hold(from, to, first, /* skip= */ 0);
   }
 
   /// Holds the messages from one process to another, after `skip` messages of a kind have passed.
-  public HoldHandle hold(String from, String to, @Nullable MessageType first, int skip) {
-    var hold = new Hold(new RelayLink(from, to), first, skip);
-    relay.add(hold);
-    return new HoldHandle(hold, relay, waiter);
+  public HoldHandle hold(String from, String to, MessageType first, int skip) {
+    return add(Hold.from(new RelayLink(from, to), first, skip));
   }
 
   /// Holds all messages from one process to another.
-  public HoldHandle hold(String from, String to) {
-    return hold(from, to, null, 0);
+  public HoldHandle holdAll(String from, String to) {
+    return add(Hold.all(new RelayLink(from, to)));
+  }
+
+  private HoldHandle add(Hold hold) {
+    relay.add(hold);
+    return new HoldHandle(hold, relay, poller);
   }
 
   /// Ends all holds and refusals.
   public void releaseAll() {
-    network.acceptAll();
+    routing.acceptAll();
     relay.holds().forEach(relay::release);
   }
 
@@ -303,10 +292,16 @@ public final class LabCluster {
     relay.cut(new RelayLink(one, other));
   }
 
-  /// Sets whether one process fails to open a connection to another.
-  public void refuse(String from, String to, boolean refuse) {
-    step("%s connections from %s to %s".formatted(refuse ? "refuse" : "accept", from, to));
-    network.refuse(new RelayLink(from, to), refuse);
+  /// Makes one process fail to open a connection to another.
+  public void refuse(String from, String to) {
+    step("refuse connections from %s to %s".formatted(from, to));
+    routing.refuse(new RelayLink(from, to));
+  }
+
+  /// Lets one process open connections to another.
+  public void accept(String from, String to) {
+    step("accept connections from %s to %s".formatted(from, to));
+    routing.accept(new RelayLink(from, to));
   }
 
   /// Returns the number of such messages that have been sent, including held ones.
@@ -321,7 +316,7 @@ public final class LabCluster {
 
   /// Returns the kinds of message that holds have delayed. A metadata server is named by its rank.
   public Set<Relay.Traffic> delayed() {
-    monitor().holders();
+    monitor().rememberRanks();
     return relay.delayed().stream()
         .map(it ->
             new Relay.Traffic(
@@ -329,6 +324,7 @@ public final class LabCluster {
         .collect(toSet());
   }
 
+  /// Returns the last rank of a metadata server, or the name of any other process.
   private String role(String name) {
     return monitor().lastRank(name).map(String::valueOf).orElse(name);
   }
@@ -344,6 +340,11 @@ public final class LabCluster {
   public String state(int rank) {
     var holder = monitor().holders().get(rank);
     return holder == null ? NONE : holder.state();
+  }
+
+  /// Whether a rank is in one of some states, as [#state] names them.
+  public boolean isIn(int rank, String... states) {
+    return List.of(states).contains(state(rank));
   }
 
   public void awaitState(int rank, String state) {
@@ -365,14 +366,14 @@ public final class LabCluster {
 
   /// Returns whether a condition comes true within a number of ticks.
   public boolean within(int ticks, BooleanSupplier condition) {
-    return waiter.within(ticks, condition);
+    return poller.within(ticks, condition);
   }
 
   /// Waits for a condition, or throws [PlanBlockedException].
   ///
   /// @param what a noun phrase for the awaited event
   public void until(String what, BooleanSupplier condition) {
-    waiter.until(what, condition);
+    poller.until(what, condition);
   }
 
   /// Returns the answer of a client's admin socket to a command.
@@ -393,16 +394,16 @@ public final class LabCluster {
 
   /// Watches a process, and returns the symptom if an assertion fails in the given function.
   public Optional<String> abortsIn(String name, String function) {
-    return expect(name, crash -> crash.function().endsWith("::" + function));
+    return awaitCrash(name, crash -> crash.function().endsWith("::" + function));
   }
 
   /// Watches a process, and returns the symptom if it dies with a text on its standard error, such
   /// as a function in its stack.
   public Optional<String> diesWith(String name, String text) {
-    return expect(name, _ -> processes.errors(name).contains(text));
+    return awaitCrash(name, _ -> processes.errors(name).contains(text));
   }
 
-  private Optional<String> expect(String name, Predicate<Crash> expected) {
+  private Optional<String> awaitCrash(String name, Predicate<Crash> expected) {
     within(WATCH, () -> !isRunning(name));
     var crash = processes.crash(name);
     crash.ifPresent(it -> step(it.summary()));
@@ -432,6 +433,6 @@ public final class LabCluster {
   /// Sends a command to the admin socket of an entity such as `mds.a`.
   PendingRequest send(String entity, String prefix, Map<String, ?> arguments) {
     var answer = AdminSocket.send(Sandbox.RUN.resolve(entity + ".asok"), prefix, arguments);
-    return new PendingRequest("'%s' at %s".formatted(prefix, entity), answer, waiter);
+    return new PendingRequest("'%s' at %s".formatted(prefix, entity), answer, poller);
   }
 }

@@ -56,6 +56,11 @@ public record MdsDaemon(String name, LabCluster cluster) {
     set("mds_cache_memory_limit", 1);
   }
 
+  /// Gives the cache room again after [#trimCache].
+  public void enlargeCache() {
+    set("mds_cache_memory_limit", 1 << 30);
+  }
+
   /// Makes the daemon read-only, as a failed write would.
   public void forceReadOnly() {
     cluster.step(name + ": become read-only");

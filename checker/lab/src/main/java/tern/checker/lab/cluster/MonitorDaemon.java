@@ -47,6 +47,12 @@ final class MonitorDaemon {
     return map().path("epoch").asLong();
   }
 
+  /// Asks for the current map, so that [#lastRank] knows its daemons even after they have gone.
+  void rememberRanks() {
+    var _ = holders();
+  }
+
+  /// Returns the holder of each rank, and remembers it for [#lastRank].
   Map<Integer, Holder> holders() {
     var holders = new TreeMap<Integer, Holder>();
     for (var info : map().path("info")) {
@@ -65,7 +71,7 @@ final class MonitorDaemon {
   }
 
   /// Returns the id and the state of each daemon of the file system [#OTHER].
-  String other() {
+  String otherFileSystem() {
     var info = command("fs get", Map.of("fs_name", OTHER)).at("/mdsmap/info");
     return info.propertyNames() + " " + info.findValuesAsString("state");
   }

@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 
 /// A request to a client or an admin socket, which may still be in progress.
 public record PendingRequest(
-    String description, CompletableFuture<JsonNode> answer, Poller waiter) {
+    String description, CompletableFuture<JsonNode> answer, Poller poller) {
 
   public boolean isDone() {
     return answer.isDone();
@@ -18,7 +18,7 @@ public record PendingRequest(
     var error = answer.handle((_, e) -> Optional.ofNullable(e).map(Throwable::toString));
     // Most calls end at once, and need not wait for the next poll.
     error.copy().completeOnTimeout(Optional.empty(), 1, TimeUnit.SECONDS).join();
-    waiter.until("the end of " + description, this::isDone);
+    poller.until("the end of " + description, this::isDone);
     return error.join().map(text -> text.replaceFirst("^[\\w.]+: ", ""));
   }
 

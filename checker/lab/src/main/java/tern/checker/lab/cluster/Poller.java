@@ -19,7 +19,7 @@ final class Poller {
   private final Supplier<BooleanSupplier> idleProbes;
   private final Runnable pause;
 
-  /// Creates a waiter.
+  /// Creates a poller.
   ///
   /// @param idleProbes creates a probe that says whether the cluster has become idle
   /// @param pause lets the time between two polls pass

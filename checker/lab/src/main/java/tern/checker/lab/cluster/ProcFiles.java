@@ -21,6 +21,9 @@ record ProcFiles(Path proc) {
   /// @param unread the number of bytes that its owner has yet to read or, for a listening socket,
   ///   the number of connections that it has yet to accept
   record Socket(int address, int port, int remotePort, int state, long unread, String inode) {
+    /// Reads a line of `net/tcp`. Its fields, which colons also separate, are the slot (0), the
+    /// local address and port (1, 2), the remote ones (3, 4), the state (5), the queues of output
+    /// and input (6, 7), five others, and the inode (13).
     private static Socket parse(String line) {
       var fields = line.strip().split("[\\s:]+", -1);
       return new Socket(

@@ -50,13 +50,13 @@ final class RelayRouting {
     }
   }
 
-  /// Sets whether new connections on a link are refused.
-  void refuse(RelayLink link, boolean refuse) {
-    if (refuse) {
-      refused.add(link);
-    } else {
-      refused.remove(link);
-    }
+  /// Refuses new connections on a link.
+  void refuse(RelayLink link) {
+    refused.add(link);
+  }
+
+  void accept(RelayLink link) {
+    refused.remove(link);
   }
 
   void acceptAll() {

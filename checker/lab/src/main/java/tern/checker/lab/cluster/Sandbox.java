@@ -56,6 +56,7 @@ public final class Sandbox {
         List.of("--net", "--mount", "--ipc", "--pid", "--fork", "--kill-child", "--mount-proc"));
     var mount = programs.require("mount", UTIL_LINUX);
     var refusal = "";
+    // The first trial works for root, and the second for a user who may create namespaces.
     for (var user : List.of(List.<String>of(), List.of("--map-root-user"))) {
       var launcher = concat(words, user);
       var trial = Programs.run(concat(launcher, List.of(mount, "-t", "tmpfs", "lab", "/sys")));

@@ -2,6 +2,7 @@ package tern.checker.lab.plans;
 
 import static tern.checker.lab.plans.Delay.delivery;
 import static tern.checker.lab.plans.Delay.grant;
+import static tern.checker.lab.plans.Recipes.awaitScatterLocks;
 import static tern.checker.lab.plans.Recipes.exportUntil;
 import static tern.checker.lab.plans.Recipes.exportUntilAck;
 import static tern.checker.lab.plans.Recipes.finishReconnect;
@@ -32,13 +33,13 @@ final class CachePlans {
 
   static List<Plan> all() {
     return List.of(
-        Plan.of("late-expire", ceph -> lateExpire(ceph, 0, 1))
+        Plan.of("late-expire", ceph -> lateExpire(ceph, /* from= */ 0, /* to= */ 1))
             .order(
                 "The exporter dies when its export is durable. A bystander trims the subtree before"
                     + " it learns of the new owner.")
             .control(NEWS_FIRST)
             .delays(delivery(EXPORT_NOTIFY, 1, 2).leftPending()),
-        Plan.of("late-expire-missing", ceph -> lateExpire(ceph, 1, 0))
+        Plan.of("late-expire-missing", ceph -> lateExpire(ceph, /* from= */ 1, /* to= */ 0))
             .order(
                 "The exporter dies when its export to rank 0 is durable, and keeps nothing of the"
                     + " subtree. A bystander trims it before it learns of the new owner.")
@@ -93,6 +94,7 @@ final class CachePlans {
   /// Starts a cluster in which the exporter of `/a` dies when its export is durable, and recovers.
   /// The bystander, rank 2, does not learn of the new owner, except in the control.
   private static void recoverBeforeNews(LabCluster ceph, int ranks, int from, int to) {
+    // The daemons are named in the order of their start.
     var successor = Character.toString('a' + ranks);
     var exporter = List.of("a", "b").get(from);
     var importer = List.of("a", "b").get(to);
@@ -105,7 +107,7 @@ final class CachePlans {
     ceph.mds("c").move("/a/b", from);
     ceph.mds("c").flushJournal();
     // The first notify is the warning, and the second says that the export is durable.
-    var durable = ceph.hold(exporter, "c", EXPORT_NOTIFY, 1);
+    var durable = ceph.hold(exporter, "c", EXPORT_NOTIFY, /* skip= */ 1);
     ceph.hold(exporter, importer, EXPORT_FINISH);
     ceph.mds(exporter).export("/a", to);
     durable.await();
@@ -120,15 +122,15 @@ final class CachePlans {
   }
 
   private static Optional<String> lateExpire(LabCluster ceph, int from, int to) {
-    recoverBeforeNews(ceph, 3, from, to);
+    recoverBeforeNews(ceph, /* ranks= */ 3, from, to);
     ceph.mds("c").trimCache();
     return ceph.abortsIn("d", "handle_cache_expire");
   }
 
   private static Optional<String> lateExpireReturned(LabCluster ceph) {
-    recoverBeforeNews(ceph, 3, 0, 1);
-    // The scatter locks come to rest, or the export would wait for them.
-    ceph.pass(12);
+    recoverBeforeNews(ceph, /* ranks= */ 3, /* from= */ 0, /* to= */ 1);
+    // Otherwise the export would wait for them.
+    awaitScatterLocks(ceph);
     var expire = ceph.hold("c", "d", CACHE_EXPIRE);
     ceph.mds("c").trimCache();
     expire.await();
@@ -139,7 +141,7 @@ final class CachePlans {
   }
 
   private static Optional<String> rejoinsTwice(LabCluster ceph) {
-    recoverBeforeNews(ceph, 4, 0, 1);
+    recoverBeforeNews(ceph, /* ranks= */ 4, /* from= */ 0, /* to= */ 1);
     ceph.replace(3);
     return ceph.abortsIn("c", "rejoin_send_rejoins");
   }
@@ -149,7 +151,7 @@ final class CachePlans {
     // Rank 1 keeps replicas.
     ceph.mds("a").move("/a", 1);
     ceph.mds("b").move("/a", 0);
-    var beacons = ceph.hold("a", "mon");
+    var beacons = ceph.holdAll("a", "mon");
     ceph.mds("a").set("mds_beacon_grace", 4);
     ceph.mds("a").awaitLog("appears laggy");
     ceph.mds("b").flushJournal();
@@ -209,13 +211,13 @@ final class CachePlans {
     ceph.client("c1").begin("rename", "/a/f", "/a/b/g");
     lookUp.await();
     // The look-up arrives when /a is frozen, so it is answered after the export.
-    var warning = exportUntil(ceph, "b", 0, "b", "c", EXPORT_NOTIFY);
+    var warning = exportUntil(ceph, "b", 0, ceph.hold("b", "c", EXPORT_NOTIFY));
     var reply = ceph.hold("b", "c", DISCOVER_REPLY);
     lookUp.release();
     warning.release();
     reply.await();
     releaseInControl(ceph, reply);
-    var subtree = exportUntil(ceph, "a", 2, "a", "c", EXPORT_DIR);
+    var subtree = exportUntil(ceph, "a", 2, ceph.hold("a", "c", EXPORT_DIR));
     reply.release();
     ceph.pass(1);
     subtree.release();
@@ -239,7 +241,7 @@ final class CachePlans {
     ceph.settle();
     offer.release();
     rank0.awaitLog("not yet active");
-    var second = ceph.hold("d", "b", DISCOVER_REPLY, 1);
+    var second = ceph.hold("d", "b", DISCOVER_REPLY, /* skip= */ 1);
     rejoin.release();
     second.await();
     releaseInControl(ceph, second);
@@ -261,7 +263,7 @@ final class CachePlans {
     ceph.mds("a").move("/a/b/c", 2);
     ceph.mds("c").move("/a/b/c", 0);
     // The first message is rank 0's own rejoin, and the second is the ack.
-    var ack = ceph.hold("d", "c", CACHE_REJOIN, 1);
+    var ack = ceph.hold("d", "c", CACHE_REJOIN, /* skip= */ 1);
     ceph.replace(0);
     ack.await();
     ceph.awaitState(0, "active");

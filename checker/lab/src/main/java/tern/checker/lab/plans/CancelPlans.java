@@ -79,7 +79,7 @@ final class CancelPlans {
 
   private static Optional<String> unknownCancel(LabCluster ceph) {
     ceph.start(/* ranks= */ 3, /* clients= */ 0, "/a/f");
-    var discover = exportUntil(ceph, "a", 2, "a", "c", EXPORT_DISCOVER);
+    var discover = exportUntil(ceph, "a", 2, ceph.hold("a", "c", EXPORT_DISCOVER));
     ceph.hold("c", "mon", BEACON_STOPPED);
     ceph.set("max_mds", 2);
     ceph.awaitState(2, "stopping");
@@ -110,7 +110,7 @@ final class CancelPlans {
   private static Optional<String> secondDiscover(LabCluster ceph) {
     startForStaleFreeze(ceph, 2);
     var cancel = ceph.hold("c", "b", EXPORT_CANCEL);
-    var answer = exportUntil(ceph, "c", 1, "b", "c", EXPORT_DISCOVER_ACK);
+    var answer = exportUntil(ceph, "c", 1, ceph.hold("b", "c", EXPORT_DISCOVER_ACK));
     cancelByStaleFreeze(ceph, "c", "b");
     answer.release();
     ceph.mds("c").move("/a", 0);
@@ -122,7 +122,7 @@ final class CancelPlans {
   private static Optional<String> movedPath(LabCluster ceph) {
     startForStaleFreeze(ceph, 1);
     var cancel = ceph.hold("b", "c", EXPORT_CANCEL);
-    var discover = exportUntil(ceph, "b", 2, "b", "c", EXPORT_DISCOVER);
+    var discover = exportUntil(ceph, "b", 2, ceph.hold("b", "c", EXPORT_DISCOVER));
     cancelByStaleFreeze(ceph, "b", "c");
     ceph.client("c1").rename("/a", "/z");
     releaseInControl(ceph, cancel);
@@ -132,7 +132,7 @@ final class CancelPlans {
 
   private static Optional<String> lateAnswer(LabCluster ceph) {
     startForStaleFreeze(ceph, 1);
-    var answer = exportUntil(ceph, "b", 2, "c", "b", EXPORT_DISCOVER_ACK);
+    var answer = exportUntil(ceph, "b", 2, ceph.hold("c", "b", EXPORT_DISCOVER_ACK));
     cancelByStaleFreeze(ceph, "b", "c");
     releaseInControl(ceph, answer);
     ceph.mds("b").split("/a");
@@ -143,7 +143,7 @@ final class CancelPlans {
   private static Optional<String> splitAnswer(LabCluster ceph) {
     ceph.start(/* ranks= */ 4, /* clients= */ 0, "/a/f", "/a/g");
     ceph.mds("a").move("/a", 1);
-    var answer = exportUntil(ceph, "b", 2, "c", "b", EXPORT_PREP_ACK);
+    var answer = exportUntil(ceph, "b", 2, ceph.hold("c", "b", EXPORT_PREP_ACK));
     // The stop of any rank cancels an export in this phase.
     ceph.set("max_mds", 3);
     ceph.awaitSent("b", "c", EXPORT_CANCEL);
@@ -160,7 +160,7 @@ final class CancelPlans {
     ceph.mds("a").move("/a", 2);
     var refusal = ceph.hold("b", "c", EXPORT_PREP_ACK);
     var cancel = ceph.hold("c", "b", EXPORT_CANCEL);
-    var prep = exportUntil(ceph, "c", 1, "c", "b", EXPORT_PREP);
+    var prep = exportUntil(ceph, "c", 1, ceph.hold("c", "b", EXPORT_PREP));
     // The stat takes a lock that the importer needs.
     int locks = ceph.sent("a", "b", LOCK);
     ceph.client("c1").begin("stat", "/a");
@@ -182,7 +182,7 @@ final class CancelPlans {
     var cancel = declineAndCancel(ceph);
     ceph.mds("b").trimCache();
     ceph.pass(3);
-    var reply = exportUntil(ceph, "a", 1, "a", "b", DISCOVER_REPLY);
+    var reply = exportUntil(ceph, "a", 1, ceph.hold("a", "b", DISCOVER_REPLY));
     cancel.release();
     ceph.settle();
     reply.release();
@@ -197,7 +197,7 @@ final class CancelPlans {
   private static Optional<String> cancelOvertakes(
       LabCluster ceph, MessageType message, String handler) {
     var cancel = declineAndCancel(ceph);
-    var overtaken = exportUntil(ceph, "a", 1, "a", "b", message);
+    var overtaken = exportUntil(ceph, "a", 1, ceph.hold("a", "b", message));
     // A cache expire from rank 2 could make the importer abort first.
     ceph.hold("c", "b", CACHE_EXPIRE);
     cancel.release();
@@ -208,7 +208,7 @@ final class CancelPlans {
 
   private static Optional<String> cancelledJournal(LabCluster ceph) {
     var cancel = declineAndCancel(ceph);
-    ceph.hold("b", "osd");
+    ceph.holdAll("b", "osd");
     ceph.mds("a").export("/a", 1);
     ceph.mds("b").awaitLog(IMPORT_SUBMITTED);
     cancel.release();

@@ -10,6 +10,7 @@ import static tern.checker.lab.plans.Recipes.hangs;
 import static tern.checker.lab.plans.Recipes.isPinnedByImport;
 import static tern.checker.lab.plans.Recipes.losesCaps;
 import static tern.checker.lab.plans.Recipes.mountAtRank1;
+import static tern.checker.lab.plans.Recipes.refuseExceptInControl;
 import static tern.checker.lab.plans.Recipes.releaseInControl;
 import static tern.checker.lab.plans.Recipes.reverseDurableImport;
 import static tern.checker.lab.plans.Recipes.reverseImportBeforeItIsDurable;
@@ -134,7 +135,7 @@ final class CapPlans {
     ceph.start(/* ranks= */ 2, /* clients= */ 1, "/a/f");
     ceph.client("c1").open("/a/f");
     var ack = exportUntilAck(ceph);
-    var journal = ceph.hold("a", "osd");
+    var journal = ceph.holdAll("a", "osd");
     ack.release();
     ceph.mds("a").awaitLog("handle_export_ack");
     ceph.kill("b");
@@ -166,14 +167,14 @@ final class CapPlans {
   private static Optional<String> thirdExport(LabCluster ceph) {
     ceph.start(/* ranks= */ 2, /* clients= */ 1, "/a/f");
     long file = openFile(ceph);
-    ceph.refuse("c1", "b", !ceph.isControl());
+    refuseExceptInControl(ceph, "c1", "b");
     ceph.mds("a").move("/a", 1);
     ceph.mds("b").move("/a", 0);
-    var firstImport = ceph.hold("b", "c1");
+    var firstImport = ceph.holdAll("b", "c1");
     var thirdExport = ceph.hold("a", "c1", CAPS_EXPORT);
     ceph.hold("b", "c1", CAPS_EXPORT);
     ceph.mds("a").move("/a", 1);
-    ceph.refuse("c1", "b", false);
+    ceph.accept("c1", "b");
     firstImport.await();
     ceph.settle();
     firstImport.release();
@@ -186,11 +187,11 @@ final class CapPlans {
   private static Optional<String> noAuthCap(LabCluster ceph) {
     ceph.start(/* ranks= */ 2, /* clients= */ 2, "/a/f");
     long file = openFile(ceph);
-    ceph.refuse("c1", "b", true);
+    ceph.refuse("c1", "b");
     ceph.mds("a").move("/a", 1);
     ceph.mds("b").move("/a", 0);
-    var late = ceph.hold("b", "c1");
-    ceph.refuse("c1", "b", false);
+    var late = ceph.holdAll("b", "c1");
+    ceph.accept("c1", "b");
     late.await();
     releaseInControl(ceph, late);
     ceph.replace(0);
@@ -206,15 +207,15 @@ final class CapPlans {
   private static Optional<String> overtakenCap(LabCluster ceph) {
     ceph.start(/* ranks= */ 3, /* clients= */ 1, "/a/f");
     long file = openFile(ceph);
-    ceph.refuse("c1", "b", !ceph.isControl());
-    ceph.refuse("c1", "c", !ceph.isControl());
+    refuseExceptInControl(ceph, "c1", "b");
+    refuseExceptInControl(ceph, "c1", "c");
     ceph.mds("a").move("/a", 1);
     ceph.mds("b").move("/a", 2);
     ceph.mds("c").move("/a", 1);
     ceph.mds("b").move("/a", 0);
-    var last = ceph.hold("c", "c1");
-    ceph.refuse("c1", "b", false);
-    ceph.refuse("c1", "c", false);
+    var last = ceph.holdAll("c", "c1");
+    ceph.accept("c1", "b");
+    ceph.accept("c1", "c");
     ceph.awaitSent("c", "c1", CAPS_EXPORT);
     ceph.settle();
     last.release();
@@ -241,12 +242,12 @@ final class CapPlans {
   private static long reconnectDuringImport(LabCluster ceph) {
     ceph.start(/* ranks= */ 2, /* clients= */ 1, "/a/f");
     long file = openFile(ceph);
-    var maps = ceph.hold("mon", "c1");
+    var maps = ceph.holdAll("mon", "c1");
     ceph.replace(1);
     ceph.awaitState(1, "active");
     ceph.settle();
     releaseInControl(ceph, maps);
-    var finish = exportUntil(ceph, "a", 1, "a", "c", EXPORT_FINISH);
+    var finish = exportUntil(ceph, "a", 1, ceph.hold("a", "c", EXPORT_FINISH));
     ceph.settle();
     maps.release();
     ceph.pass(3);
@@ -307,7 +308,7 @@ final class CapPlans {
 
   private static Optional<String> lateImport(LabCluster ceph) {
     startWithCapOnReplica(ceph);
-    ceph.refuse("c1", "b", true);
+    ceph.refuse("c1", "b");
     ceph.mds("a").move("/a", 1);
     ceph.mds("b").move("/a", 0);
     ceph.hold("a", "c1", CAPS_EXPORT);
@@ -326,7 +327,7 @@ final class CapPlans {
     ceph.mds("c").move("/a/d", 0);
     ceph.mds("c").flushJournal();
     // A rank acknowledges only the caps of clients that have not connected to it.
-    ceph.refuse("c1", "b", true);
+    ceph.refuse("c1", "b");
     ceph.mds("a").move("/a", 1);
     var ack = ceph.hold("b", "c", EXPORT_CAPS_ACK);
     gatherCaps(ceph);
@@ -350,7 +351,7 @@ final class CapPlans {
     // Rank 1 numbers the caps on /, /a and /a/b in a row. After its recovery it counts on from the
     // newest cap that the client still has.
     var client = mountAtRank1(ceph, "/a/b");
-    ceph.refuse("c1", "a", true);
+    ceph.refuse("c1", "a");
     client.call("chdir", "/a");
     client.open("b");
     long directory = client.stat("b");
@@ -366,8 +367,8 @@ final class CapPlans {
     ceph.awaitState(1, "active");
     ceph.settle();
     ceph.mds("a").move("/a", 1);
-    var late = ceph.hold("a", "c1");
-    ceph.refuse("c1", "a", false);
+    var late = ceph.holdAll("a", "c1");
+    ceph.accept("c1", "a");
     late.await();
     ceph.settle();
     late.release();
@@ -377,7 +378,7 @@ final class CapPlans {
   }
 
   private static void connectToRank1(LabCluster ceph) {
-    ceph.refuse("c1", "b", false);
+    ceph.accept("c1", "b");
     ceph.awaitSent("b", "c1", CAPS_IMPORT);
     ceph.pass(1);
   }

@@ -16,6 +16,8 @@ import tern.checker.lab.relay.RelayLink;
 /// @param pending whether the trace ends or drops the message before it takes the step
 public record Delay(
     String action, List<String> roles, List<Relay.Traffic> causes, boolean pending) {
+  private static final String CLIENT = "c1";
+
   /// Returns the delivery of a message from one rank to another.
   static Delay delivery(MessageType message, int from, int to) {
     var action =
@@ -29,8 +31,7 @@ public record Delay(
 
   /// Returns a delivery whose action is not named after its message.
   static Delay delivery(String action, MessageType message, int from, int to) {
-    return new Delay(
-        action, List.of("" + to, "" + from), List.of(traffic(from, to, message)), false);
+    return taken(action, List.of(role(to), role(from)), traffic(role(from), role(to), message));
   }
 
   /// Returns the delivery of a cap message from a rank to the client `c1`.
@@ -40,46 +41,54 @@ public record Delay(
 
   /// Returns the delivery of a message from a rank to the client `c1`.
   static Delay toClient(String action, MessageType message, int from) {
-    return new Delay(
-        action, List.of("c1", "" + from), List.of(traffic(from, "c1", message)), false);
+    return taken(action, List.of(CLIENT, role(from)), traffic(role(from), CLIENT, message));
   }
 
   /// Returns the delivery of a message from the client `c1` to a rank.
   static Delay fromClient(String action, MessageType message, int to) {
-    return new Delay(action, List.of("" + to, "c1"), List.of(traffic("c1", to, message)), false);
+    return taken(action, List.of(role(to), CLIENT), traffic(CLIENT, role(to), message));
   }
 
   /// Returns the delivery of a map to a rank.
   static Delay map(int rank) {
-    return of("HandleMdsMap", rank, traffic("mon", rank, MessageType.MDS_MAP));
+    return atRank("HandleMdsMap", rank, traffic("mon", role(rank), MessageType.MDS_MAP));
   }
 
   /// Returns the monitor's grant of the state that a rank asks for in a beacon.
   static Delay grant(MessageType beacon, int rank) {
     var action = beacon == MessageType.BEACON_STOPPED ? "PublishStopped" : "PublishWanted";
-    return of(action, rank, traffic(rank, "mon", beacon));
+    return atRank(action, rank, traffic(role(rank), "mon", beacon));
   }
 
   /// Returns the step in which a rank learns that a journal entry is durable.
   static Delay journal(String action, int rank) {
-    return of(
+    return atRank(
         action,
         rank,
-        traffic(rank, "osd", MessageType.OSD_OP),
-        traffic("osd", rank, MessageType.OSD_REPLY));
+        traffic(role(rank), "osd", MessageType.OSD_OP),
+        traffic("osd", role(rank), MessageType.OSD_REPLY));
   }
 
-  private static Delay of(String action, int rank, Relay.Traffic... causes) {
-    return new Delay(action, List.of("" + rank), List.of(causes), false);
+  private static Delay atRank(String action, int rank, Relay.Traffic... causes) {
+    return taken(action, List.of(role(rank)), causes);
   }
 
-  private static Relay.Traffic traffic(Object from, Object to, MessageType message) {
-    return new Relay.Traffic(new RelayLink(from.toString(), to.toString()), message);
+  /// Returns a step that the trace takes.
+  private static Delay taken(String action, List<String> roles, Relay.Traffic... causes) {
+    return new Delay(action, roles, List.of(causes), /* pending= */ false);
+  }
+
+  private static String role(int rank) {
+    return String.valueOf(rank);
+  }
+
+  private static Relay.Traffic traffic(String from, String to, MessageType message) {
+    return new Relay.Traffic(new RelayLink(from, to), message);
   }
 
   /// Returns this step as one that becomes possible in the trace, but is not taken.
   Delay leftPending() {
-    return new Delay(action, roles, causes, true);
+    return new Delay(action, roles, causes, /* pending= */ true);
   }
 
   boolean isCausedBy(Relay.Traffic held) {

@@ -5,6 +5,7 @@ import static tern.checker.lab.plans.Delay.delivery;
 import static tern.checker.lab.plans.Delay.grant;
 import static tern.checker.lab.plans.Delay.map;
 import static tern.checker.lab.plans.Recipes.exportUntil;
+import static tern.checker.lab.plans.Recipes.hasReplayed;
 import static tern.checker.lab.plans.Recipes.symptomIf;
 import static tern.checker.lab.plans.Recipes.trimNow;
 import static tern.checker.lab.plans.Recipes.waitsForResolve;
@@ -25,11 +26,11 @@ final class MapPlans {
 
   static List<Plan> all() {
     return List.of(
-        Plan.of("stops-again", ceph -> stopsTwice(ceph, false))
+        Plan.of("stops-again", ceph -> stopsTwice(ceph, /* seesFirstStop= */ false))
             .order("Rank 1 stops, starts and is stopped again. Rank 0 gets only the last map.")
             .control("Rank 0 gets every map, late.")
             .delays(map(0)),
-        Plan.of("stops-unheard", ceph -> stopsTwice(ceph, true))
+        Plan.of("stops-unheard", ceph -> stopsTwice(ceph, /* seesFirstStop= */ true))
             .order("Rank 0 sees rank 1 stop, misses its next start, and sees it stopping again.")
             .control("Rank 0 gets every map, late.")
             .delays(map(0)),
@@ -56,12 +57,12 @@ final class MapPlans {
   private static Optional<String> stopsTwice(LabCluster ceph, boolean seesFirstStop) {
     ceph.start(/* ranks= */ 2, /* clients= */ 0);
     // A rank sends its map ahead of its own messages.
-    ceph.hold("b", "a");
+    ceph.holdAll("b", "a");
     if (seesFirstStop) {
       stopRank1(ceph);
       ceph.mds("a").awaitMap();
     }
-    var maps = ceph.hold("mon", "a");
+    var maps = ceph.holdAll("mon", "a");
     if (!seesFirstStop) {
       stopRank1(ceph);
     }
@@ -76,8 +77,8 @@ final class MapPlans {
 
   private static Optional<String> skipsActive(LabCluster ceph) {
     var active = restartRank1(ceph);
-    var maps = ceph.hold("mon", "b");
-    ceph.hold("a", "b");
+    var maps = ceph.holdAll("mon", "b");
+    ceph.holdAll("a", "b");
     active.release();
     ceph.awaitState(1, "active");
     ceph.set("max_mds", 1);
@@ -105,7 +106,7 @@ final class MapPlans {
   private static Optional<String> startsInResolve(LabCluster ceph) {
     var active = startRank1Late(ceph);
     var successor = ceph.replace(0);
-    ceph.until("the replay of rank 0", () -> !ceph.state(0).matches("none|replay"));
+    ceph.until("the replay of rank 0", () -> hasReplayed(ceph, 0));
     ceph.settle();
     active.release();
     ceph.awaitState(1, "active");
@@ -128,11 +129,11 @@ final class MapPlans {
     // Rank 2 keeps a replica of /a.
     ceph.mds("a").move("/a/b", 2);
     ceph.mds("c").move("/a/b", 0);
-    exportUntil(ceph, "a", 1, "b", "a", EXPORT_PREP_ACK);
+    exportUntil(ceph, "a", 1, ceph.hold("b", "a", EXPORT_PREP_ACK));
     // Rank 0 cancels the export when rank 2 has stopped, but dies before that cancel arrives.
-    ceph.hold("a", "b");
-    var maps = ceph.hold("mon", "b");
-    var bystander = ceph.hold("c", "b");
+    ceph.holdAll("a", "b");
+    var maps = ceph.holdAll("mon", "b");
+    var bystander = ceph.holdAll("c", "b");
     ceph.set("max_mds", 2);
     ceph.awaitState(2, NONE);
     ceph.set("max_mds", 3);

@@ -42,7 +42,7 @@ final class OwnerPlans {
   private static void importTwice(LabCluster ceph) {
     ceph.start(/* ranks= */ 3, /* clients= */ 1, "/a/f");
     exportUntilAck(ceph);
-    var journal = ceph.hold("b", "osd");
+    var journal = ceph.holdAll("b", "osd");
     ceph.replace(0);
     ceph.awaitState(0, "active");
     journal.await();
@@ -50,7 +50,7 @@ final class OwnerPlans {
     releaseInControl(ceph, journal);
     ceph.client("c1").call("save", "/a", "saved");
     ceph.client("c1").call("unmount");
-    exportUntil(ceph, "d", 2, "d", "c", EXPORT_FINISH);
+    exportUntil(ceph, "d", 2, ceph.hold("d", "c", EXPORT_FINISH));
   }
 
   private static Optional<String> noOwner(LabCluster ceph) {
@@ -98,7 +98,7 @@ final class OwnerPlans {
 
   static boolean hasSavedFile(LabCluster ceph) {
     var client = ceph.client("c2");
-    if (client.id() == 0) {
+    if (!client.hasMounted()) {
       client.mount();
     }
     return client.call("names", "/a").toString().contains("saved");

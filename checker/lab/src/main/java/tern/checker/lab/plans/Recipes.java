@@ -15,7 +15,6 @@ import tern.checker.lab.cluster.HoldHandle;
 import tern.checker.lab.cluster.LabCluster;
 import tern.checker.lab.cluster.MdsDaemon;
 import tern.checker.lab.cluster.PlanBlockedException;
-import tern.checker.lab.relay.MessageType;
 
 /// Sequences of steps that several plans share.
 final class Recipes {
@@ -39,6 +38,25 @@ final class Recipes {
     }
   }
 
+  /// Refuses the connections from one process to another. The control run accepts them.
+  static void refuseExceptInControl(LabCluster ceph, String from, String to) {
+    if (ceph.isControl()) {
+      ceph.accept(from, to);
+    } else {
+      ceph.refuse(from, to);
+    }
+  }
+
+  /// Lets enough ticks pass for the scatter locks to come to rest.
+  static void awaitScatterLocks(LabCluster ceph) {
+    ceph.pass(12);
+  }
+
+  /// Whether a rank has a daemon that is past the replay of its journal.
+  static boolean hasReplayed(LabCluster ceph, int rank) {
+    return !ceph.isIn(rank, LabCluster.NONE, "replay");
+  }
+
   /// Keeps a daemon from returning as a standby after its rank has stopped.
   static void retire(LabCluster ceph, String name) {
     ceph.hold(name, "mon", BEACON_BOOT);
@@ -49,13 +67,11 @@ final class Recipes {
     ceph.mds(name).trimCache();
     // The cache is trimmed once a second, and a subtree's root may go a pass before its parent.
     ceph.pass(3);
-    ceph.mds(name).set("mds_cache_memory_limit", 1 << 30);
+    ceph.mds(name).enlargeCache();
   }
 
-  /// Begins an export of `/a`, and waits until a message of that export is held.
-  static HoldHandle exportUntil(
-      LabCluster ceph, String exporter, int rank, String from, String to, MessageType at) {
-    var hold = ceph.hold(from, to, at);
+  /// Begins an export of `/a` to a rank, and waits until `hold` catches a message. Returns `hold`.
+  static HoldHandle exportUntil(LabCluster ceph, String exporter, int rank, HoldHandle hold) {
     ceph.mds(exporter).export("/a", rank);
     hold.await();
     return hold;
@@ -63,15 +79,15 @@ final class Recipes {
 
   /// Exports `/a` from `a` to rank 1 until the import is durable, and holds the importer's ack.
   static HoldHandle exportUntilAck(LabCluster ceph) {
-    return exportUntil(ceph, "a", 1, "b", "a", EXPORT_ACK);
+    return exportUntil(ceph, "a", 1, ceph.hold("b", "a", EXPORT_ACK));
   }
 
   /// Has rank 0 die while rank 1 journals an import of `/a`, in which `c1` has a file open. In the
   /// control, rank 0 dies before rank 1 gets the subtree.
   static void reverseImportBeforeItIsDurable(LabCluster ceph) {
     ceph.client("c1").open("/a/f");
-    var subtree = exportUntil(ceph, "a", 1, "a", "b", EXPORT_DIR);
-    var journal = ceph.hold("b", "osd");
+    var subtree = exportUntil(ceph, "a", 1, ceph.hold("a", "b", EXPORT_DIR));
+    var journal = ceph.holdAll("b", "osd");
     if (!ceph.isControl()) {
       subtree.release();
       ceph.mds("b").awaitLog(IMPORT_SUBMITTED);
@@ -145,7 +161,7 @@ final class Recipes {
   static void finishReconnect(LabCluster ceph, MdsDaemon daemon, int rank) {
     ceph.until(
         "the reconnect of rank " + rank,
-        () -> ceph.state(rank).matches("reconnect|rejoin|clientreplay|active"));
+        () -> ceph.isIn(rank, "reconnect", "rejoin", "clientreplay", "active"));
     if (!ceph.within(3, () -> !ceph.state(rank).equals("reconnect"))) {
       daemon.set("mds_reconnect_timeout", 1);
     }
@@ -166,7 +182,7 @@ final class Recipes {
 
   /// Returns the symptom if a rank waits in resolve, and its log says that it lacks a resolve.
   static Optional<String> waitsForResolve(LabCluster ceph, MdsDaemon daemon, int rank) {
-    ceph.until("the replay of rank " + rank, () -> !ceph.state(rank).matches("none|replay"));
+    ceph.until("the replay of rank " + rank, () -> hasReplayed(ceph, rank));
     return hangs(
         ceph,
         () -> ceph.state(rank).equals("active"),

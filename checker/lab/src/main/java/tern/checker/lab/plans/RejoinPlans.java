@@ -73,7 +73,7 @@ final class RejoinPlans {
     releaseInControl(ceph, resolve);
     rejoin.release();
     ceph.awaitState(1, "rejoin");
-    ceph.until("the rejoin of rank 2", () -> ceph.state(2).matches("rejoin|active"));
+    ceph.until("the rejoin of rank 2", () -> ceph.isIn(2, "rejoin", "active"));
     ceph.settle();
     ceph.hold("f", "mon", BEACON_RECONNECT);
     ceph.replace(2);
@@ -105,7 +105,7 @@ final class RejoinPlans {
   private static Optional<String> servedEarly(LabCluster ceph) {
     startWithClientOfRank1(ceph);
     var active = recoverRank0(ceph, "c");
-    var journal = ceph.hold("c", "osd");
+    var journal = ceph.holdAll("c", "osd");
     ceph.replace(1);
     ceph.awaitSent("d", "c", CACHE_REJOIN);
     ceph.settle();
@@ -123,7 +123,7 @@ final class RejoinPlans {
     ceph.replace(1);
     rejoin.await();
     ceph.awaitSent("c", "a", CACHE_REJOIN);
-    var journal = ceph.hold("c", "osd");
+    var journal = ceph.holdAll("c", "osd");
     rejoin.release();
     ceph.mds("c").awaitLog(JOURNALS_SESSION);
     if (ceph.isControl()) {
@@ -147,7 +147,7 @@ final class RejoinPlans {
     ceph.fail(1);
     ceph.standby();
     rejoin.await();
-    ceph.hold("c", "osd");
+    ceph.holdAll("c", "osd");
     rejoin.release();
     ceph.mds("c").awaitLog(JOURNALS_SESSION);
     if (!ceph.isControl()) {
@@ -171,7 +171,7 @@ final class RejoinPlans {
     rejoin.await();
     ceph.awaitSent("c", "b", CACHE_REJOIN);
     ceph.pass(1);
-    var journal = ceph.hold("c", "osd");
+    var journal = ceph.holdAll("c", "osd");
     if (!ceph.isControl()) {
       rejoin.release();
       rank0.awaitLog(JOURNALS_SESSION);

@@ -2,6 +2,7 @@ package tern.checker.lab.plans;
 
 import static tern.checker.lab.cluster.LabCluster.NONE;
 import static tern.checker.lab.plans.Delay.delivery;
+import static tern.checker.lab.plans.Recipes.awaitScatterLocks;
 import static tern.checker.lab.plans.Recipes.exportUntil;
 import static tern.checker.lab.plans.Recipes.hangs;
 import static tern.checker.lab.plans.Recipes.releaseInControl;
@@ -57,8 +58,8 @@ final class ReplicaPlans {
     // Rank 2 keeps a replica of /a.
     ceph.mds("b").move("/a/b", 2);
     ceph.mds("c").move("/a/b", 1);
-    // The scatter locks come to rest, or the export would wait for them.
-    ceph.pass(12);
+    // Otherwise the export would wait for them.
+    awaitScatterLocks(ceph);
     var expires = ceph.hold("c", "b", CACHE_EXPIRE);
     ceph.set("max_mds", 2);
     expires.await();
@@ -106,7 +107,7 @@ final class ReplicaPlans {
     ceph.mds("a").move("/a/b", 1);
     ceph.mds("b").move("/a/b", 0);
     ceph.mds("b").flushJournal();
-    var prepared = exportUntil(ceph, "a", 1, "b", "a", EXPORT_PREP_ACK);
+    var prepared = exportUntil(ceph, "a", 1, ceph.hold("b", "a", EXPORT_PREP_ACK));
     if (!ceph.isControl()) {
       trimNow(ceph, "b");
     }
@@ -134,7 +135,7 @@ final class ReplicaPlans {
     ceph.mds("a").awaitLog("inode expire on .* /a/ .* from mds.2");
     releaseInControl(ceph, expire);
     ceph.mds("a").move("/a", 1);
-    var ack = exportUntil(ceph, "b", 0, "a", "b", EXPORT_ACK);
+    var ack = exportUntil(ceph, "b", 0, ceph.hold("a", "b", EXPORT_ACK));
     expire.release();
     ceph.pass(1);
     ack.release();

@@ -4,6 +4,7 @@ import static tern.checker.lab.plans.Delay.delivery;
 import static tern.checker.lab.plans.Delay.grant;
 import static tern.checker.lab.plans.Delay.journal;
 import static tern.checker.lab.plans.Recipes.IMPORT_SUBMITTED;
+import static tern.checker.lab.plans.Recipes.awaitScatterLocks;
 import static tern.checker.lab.plans.Recipes.exportUntil;
 import static tern.checker.lab.plans.Recipes.killsEachStandby;
 import static tern.checker.lab.plans.Recipes.releaseInControl;
@@ -90,7 +91,7 @@ final class ResolvePlans {
     ceph.start(/* ranks= */ 3, /* clients= */ 0, "/a/f");
     ceph.mds("a").move("/a", 1);
     var cancel = ceph.hold("b", "c", EXPORT_CANCEL);
-    var discover = exportUntil(ceph, "b", 2, "b", "c", EXPORT_DISCOVER);
+    var discover = exportUntil(ceph, "b", 2, ceph.hold("b", "c", EXPORT_DISCOVER));
     var rejoin = ceph.hold("d", "mon", BEACON_REJOIN);
     ceph.replace(0);
     rejoin.await();
@@ -106,7 +107,7 @@ final class ResolvePlans {
     ceph.start(/* ranks= */ 3, /* clients= */ 0, "/a/f");
     ceph.mds("a").move("/a", 2);
     var cancel = ceph.hold("c", "b", EXPORT_CANCEL);
-    exportUntil(ceph, "c", 1, "b", "a", DISCOVER);
+    exportUntil(ceph, "c", 1, ceph.hold("b", "a", DISCOVER));
     releaseInControl(ceph, cancel);
     var successor = ceph.replace(0);
     if (!ceph.isControl()) {
@@ -147,11 +148,11 @@ final class ResolvePlans {
     ceph.mds("a").move("/b", 3);
     var reply = recoverDuringLookUp(ceph);
     // The export sends no discover until the monitor's map lists rank 3 as its target.
-    ceph.hold("e", "mon");
+    ceph.holdAll("e", "mon");
     ceph.mds("e").export("/p/a", 3);
     ceph.mds("e").awaitLog("not yet an export target");
     // Without its journal, rank 3 cannot give /b back, so it keeps stopping.
-    ceph.hold("d", "osd");
+    ceph.holdAll("d", "osd");
     ceph.set("max_mds", 3);
     ceph.awaitState(3, "stopping");
     ceph.mds("d").awaitMap();
@@ -162,21 +163,21 @@ final class ResolvePlans {
   private static Optional<String> resumedPrep(LabCluster ceph) {
     ceph.start(/* ranks= */ 3, /* clients= */ 0, "/a/f", "/a/b/f", "/x/f");
     ceph.mds("a").move("/a/b", 2);
-    var reply = exportUntil(ceph, "a", 1, "c", "b", DISCOVER_REPLY);
+    var reply = exportUntil(ceph, "a", 1, ceph.hold("c", "b", DISCOVER_REPLY));
     var successor = ceph.replace(0);
     ceph.awaitState(0, "active");
     ceph.settle();
     releaseInControl(ceph, reply);
     // The export of /a was the second one of a, and is to be the second one of its successor.
     successor.move("/x", 2);
-    exportUntil(ceph, "d", 1, "d", "b", EXPORT_PREP);
+    exportUntil(ceph, "d", 1, ceph.hold("d", "b", EXPORT_PREP));
     reply.release();
     return ceph.abortsIn("b", "handle_export_prep");
   }
 
   private static Optional<String> earlyAck(LabCluster ceph) {
     ceph.start(/* ranks= */ 2, /* clients= */ 1, "/a/f");
-    var first = exportUntil(ceph, "a", 1, "a", "b", EXPORT_DIR);
+    var first = exportUntil(ceph, "a", 1, ceph.hold("a", "b", EXPORT_DIR));
     var confirmation = ceph.hold("osd", "b", OSD_REPLY);
     first.release();
     confirmation.await();
@@ -188,8 +189,8 @@ final class ResolvePlans {
     ceph.settle();
     ceph.client("c1").create("/a/second");
     ceph.client("c1").call("unmount");
-    var second = exportUntil(ceph, "c", 1, "c", "b", EXPORT_DIR);
-    ceph.hold("b", "osd");
+    var second = exportUntil(ceph, "c", 1, ceph.hold("c", "b", EXPORT_DIR));
+    ceph.holdAll("b", "osd");
     second.release();
     ceph.until("the second import at b", () -> ceph.mds("b").log(IMPORT_SUBMITTED).size() == 2);
     confirmation.release();
@@ -209,7 +210,7 @@ final class ResolvePlans {
     ceph.mds("a").export("/a/b", 1);
     prepared.await();
     // The first notify is the warning, and the second says that the export is durable.
-    var news = ceph.hold("c", "b", EXPORT_NOTIFY, 1);
+    var news = ceph.hold("c", "b", EXPORT_NOTIFY, /* skip= */ 1);
     ceph.mds("c").export("/a", 0);
     news.await();
     var reversal = ceph.hold("b", "c", EXPORT_NOTIFY);
@@ -229,14 +230,14 @@ final class ResolvePlans {
     // Rank 2 keeps a replica of /a.
     ceph.mds("a").move("/a/b", 2);
     ceph.mds("c").move("/a/b", 1);
-    // The scatter locks come to rest, or the second export would wait for the journal.
-    ceph.pass(12);
-    var finish = exportUntil(ceph, "a", 1, "a", "b", EXPORT_FINISH);
-    ceph.hold("b", "osd");
+    // Otherwise the second export would wait for the journal.
+    awaitScatterLocks(ceph);
+    var finish = exportUntil(ceph, "a", 1, ceph.hold("a", "b", EXPORT_FINISH));
+    ceph.holdAll("b", "osd");
     finish.release();
     ceph.until("the import of /a", () -> ceph.mds("b").owns("/a"));
     ceph.pass(1);
-    exportUntil(ceph, "b", 0, "a", "b", EXPORT_PREP_ACK);
+    exportUntil(ceph, "b", 0, ceph.hold("a", "b", EXPORT_PREP_ACK));
     var reversal = ceph.hold("a", "c", EXPORT_NOTIFY);
     ceph.kill("b");
     ceph.fail(1);

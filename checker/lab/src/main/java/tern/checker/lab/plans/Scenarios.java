@@ -1,5 +1,7 @@
 package tern.checker.lab.plans;
 
+import static tern.checker.lab.plans.Recipes.hasReplayed;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,10 @@ import tern.kernel.KillPoint;
 public final class Scenarios {
   private static final int RANKS = 3;
   private static final int MAX_EXPORTS = 200;
+
+  /// The value of an export pin that removes the pin.
+  private static final int NO_PIN = -1;
+
   private static final List<String> DIRS =
       List.of("/src", "/src/lib", "/src/lib/io", "/src/lib/net", "/doc", "/doc/api", "/out");
   private static final Map<String, Consumer<Scenarios>> SCRIPTS = new LinkedHashMap<>();
@@ -71,7 +77,7 @@ public final class Scenarios {
   }
 
   private void nested() {
-    start(0);
+    start(/* clients= */ 0);
     ceph.mds("a").move("/src/lib", 2);
     ceph.mds("c").move("/src/lib/io", 1);
     ceph.mds("a").move("/src", 1);
@@ -81,7 +87,7 @@ public final class Scenarios {
 
   /// Stops one or two ranks, in two runs of three while exports go on, and starts one again.
   private void stop() {
-    start(0);
+    start(/* clients= */ 0);
     exports(12);
     int left = 1 + random.nextInt(2);
     boolean quiet = random.nextInt(3) == 0;
@@ -99,7 +105,7 @@ public final class Scenarios {
 
   /// Sets four export pins and then removes them, with exports after each change.
   private void pins() {
-    start(0);
+    start(/* clients= */ 0);
     // This client asks a random rank first, which then learns of the new directory by a link.
     ceph.client("c1").mount();
     ceph.client("c1").call("mkdir", "/new");
@@ -112,7 +118,7 @@ public final class Scenarios {
     }
     ceph.pass(1);
     for (var dir : dirs) {
-      ceph.client("c1").call("pin", dir, -1);
+      ceph.client("c1").call("pin", dir, NO_PIN);
       exports(3);
     }
     ceph.until(
@@ -126,7 +132,7 @@ public final class Scenarios {
   /// since a split would make any other new directory a subtree, which is a departure.
   private void load() {
     var parents = List.of("", "/src/lib/io", "/doc/api", "/out");
-    start(2);
+    start(/* clients= */ 2);
     var clients = List.of(ceph.client("c1"), ceph.client("c2"));
     clients.forEach(client -> client.call("start_work", random.nextInt(), DIRS, parents));
     exports(30);
@@ -137,7 +143,7 @@ public final class Scenarios {
   /// Twice, exports until a rank dies at a random kill point. Half of the time, the monitor also
   /// fails a second rank, while migrations wait for the first or while the first recovers.
   private void failures() {
-    start(0);
+    start(/* clients= */ 0);
     var points =
         Stream.of(KillPoint.values()).filter(it -> it != KillPoint.ImportAborting).toList();
     for (int round = 0; round < 2; round++) {
@@ -152,7 +158,7 @@ public final class Scenarios {
       replace(rank);
       if (random.nextBoolean()) {
         ceph.within(
-            random.nextInt(2), () -> !ceph.state(rank).matches(LabCluster.NONE + "|replay"));
+            random.nextInt(2), () -> hasReplayed(ceph, rank));
         ceph.fail((rank + 1 + random.nextInt(RANKS - 1)) % RANKS);
       }
       recover();
@@ -162,7 +168,7 @@ public final class Scenarios {
 
   /// Has rank 0 export `/a` to rank 1 while rank 2 is a bystander, and replaces the ranks that die.
   private void kill(KillPoint point) {
-    ceph.start(RANKS, 0, "/a/b/f");
+    ceph.start(RANKS, /* clients= */ 0, "/a/b/f");
     ceph.mds("a").move("/a/b", 2);
     // An importer aborts an import only after its exporter has died.
     var points =
@@ -190,6 +196,7 @@ public final class Scenarios {
     ceph.start(RANKS, clients, DIRS.stream().map(dir -> dir + "/f0").toArray(String[]::new));
   }
 
+  /// Makes a rank abort when it reaches a kill point.
   private void arm(int rank, KillPoint point) {
     ceph.holder(rank).set("mds_kill_%s_at".formatted(side(point)), point.number());
   }
@@ -207,6 +214,7 @@ public final class Scenarios {
   private void exports(int count) {
     for (int i = 0; i < count; i++) {
       export(any(DIRS), 1 + random.nextInt(RANKS - 1));
+      // Half of the exports follow at once, and the others after up to 80 ms.
       LockSupport.parkNanos(Math.max(0, random.nextInt(-80, 80)) * 1_000_000L);
     }
   }

@@ -14,6 +14,7 @@ import static tern.checker.lab.plans.Recipes.finishReconnect;
 import static tern.checker.lab.plans.Recipes.hangs;
 import static tern.checker.lab.plans.Recipes.isPinnedByImport;
 import static tern.checker.lab.plans.Recipes.mountAtRank1;
+import static tern.checker.lab.plans.Recipes.refuseExceptInControl;
 import static tern.checker.lab.plans.Recipes.releaseInControl;
 import static tern.checker.lab.plans.Recipes.reverseDurableImport;
 import static tern.checker.lab.plans.Recipes.reverseImportBeforeItIsDurable;
@@ -136,7 +137,7 @@ final class SessionPlans {
 
   private static Optional<String> sparedSession(LabCluster ceph) {
     startWithSessionsAtBothRanks(ceph);
-    var finish = exportUntil(ceph, "a", 1, "a", "b", EXPORT_FINISH);
+    var finish = exportUntil(ceph, "a", 1, ceph.hold("a", "b", EXPORT_FINISH));
     releaseInControl(ceph, finish);
     ceph.mds("a").evict(ceph.client("c1"));
     ceph.mds("b").awaitLog("apply_bl..klist: killed [1-9]");
@@ -162,8 +163,8 @@ final class SessionPlans {
     ceph.client("c1").call("open", "/a/f", "w");
     // The client keeps its session with rank 2.
     ceph.mds("c").move("/b", 0);
-    var subtree = exportUntil(ceph, "b", 2, "b", "c", EXPORT_DIR);
-    var journal = ceph.hold("c", "osd");
+    var subtree = exportUntil(ceph, "b", 2, ceph.hold("b", "c", EXPORT_DIR));
+    var journal = ceph.holdAll("c", "osd");
     ceph.hold("c", "b", EXPORT_ACK);
     subtree.release();
     ceph.mds("c").awaitLog(IMPORT_SUBMITTED + ".* /a/");
@@ -180,7 +181,7 @@ final class SessionPlans {
   private static Optional<String> crossedClose(LabCluster ceph) {
     startWithSessionsAtBothRanks(ceph);
     ceph.mds("b").move("/b", 0);
-    var subtree = exportUntil(ceph, "a", 1, "a", "b", EXPORT_DIR);
+    var subtree = exportUntil(ceph, "a", 1, ceph.hold("a", "b", EXPORT_DIR));
     var close = ceph.hold("b", "c1", SESSION_CLOSE);
     // The stopping rank must not give the subtree back at once.
     ceph.hold("b", "a", EXPORT_DISCOVER);
@@ -283,17 +284,17 @@ final class SessionPlans {
     ceph.set("max_mds", 2);
     // The connection itself must be late. One that the rank accepts before the import does not
     // belong to the imported session, which then needs no flush.
-    ceph.refuse("c1", "c", !ceph.isControl());
+    refuseExceptInControl(ceph, "c1", "c");
     var reconnect = ceph.hold("c1", "c", CLIENT_RECONNECT);
     ceph.fail(1);
     var rank1 = ceph.standby();
     ceph.awaitState(1, "active");
     ceph.settle();
     releaseInControl(ceph, reconnect);
-    var denial = ceph.hold("c", "c1");
+    var denial = ceph.holdAll("c", "c1");
     var news = ceph.hold("a", "c1", CAPS_EXPORT);
-    var finish = exportUntil(ceph, "a", 1, "a", "c", EXPORT_FINISH);
-    ceph.refuse("c1", "c", false);
+    var finish = exportUntil(ceph, "a", 1, ceph.hold("a", "c", EXPORT_FINISH));
+    ceph.accept("c1", "c");
     reconnect.await();
     reconnect.release();
     ceph.pass(1);
@@ -354,7 +355,7 @@ final class SessionPlans {
     ceph.start(/* ranks= */ 3, /* clients= */ 1, "/a/f", "/a/b/f");
     ceph.mds("a").move("/a/b", 2);
     var journal = submitImport(ceph);
-    var bystander = ceph.hold("c", "b");
+    var bystander = ceph.holdAll("c", "b");
     failExporter(ceph, journal);
     ceph.pass(1);
     bystander.release();
@@ -369,9 +370,9 @@ final class SessionPlans {
   /// journal write. Rank 0 never gets the ack.
   private static HoldHandle submitImport(LabCluster ceph) {
     ceph.client("c1").open("/a/f");
-    var subtree = exportUntil(ceph, "a", 1, "a", "b", EXPORT_DIR);
-    var journal = ceph.hold("b", "osd");
-    ceph.hold("b", "a");
+    var subtree = exportUntil(ceph, "a", 1, ceph.hold("a", "b", EXPORT_DIR));
+    var journal = ceph.holdAll("b", "osd");
+    ceph.holdAll("b", "a");
     subtree.release();
     ceph.mds("b").awaitLog(IMPORT_SUBMITTED);
     releaseInControl(ceph, journal);

@@ -95,7 +95,7 @@ final class StopPlans {
 
   private static Optional<String> stoppedWithImport(LabCluster ceph) {
     ceph.start(/* ranks= */ 2, /* clients= */ 0, "/a/f");
-    var lookUp = exportUntil(ceph, "a", 1, "b", "a", DISCOVER);
+    var lookUp = exportUntil(ceph, "a", 1, ceph.hold("b", "a", DISCOVER));
     releaseInControl(ceph, lookUp);
     ceph.set("max_mds", 1);
     return ceph.abortsIn("b", "shutdown_pass");
@@ -104,10 +104,10 @@ final class StopPlans {
   private static Optional<String> declinedEntry(LabCluster ceph) {
     ceph.start(/* ranks= */ 3, /* clients= */ 0, "/a/f", "/b/f");
     ceph.mds("a").move("/b", 2);
-    var late =
-        exportUntil(ceph, "a", 2, "a", "c", ceph.isControl() ? EXPORT_DISCOVER : DISCOVER_REPLY);
+    var lateMessage = ceph.isControl() ? EXPORT_DISCOVER : DISCOVER_REPLY;
+    var late = exportUntil(ceph, "a", 2, ceph.hold("a", "c", lateMessage));
     // Without its journal, rank 2 cannot give /b back, so it keeps stopping.
-    var journal = ceph.hold("c", "osd");
+    var journal = ceph.holdAll("c", "osd");
     ceph.set("max_mds", 2);
     ceph.awaitState(2, "stopping");
     ceph.mds("c").awaitMap();
@@ -166,7 +166,7 @@ final class StopPlans {
     var locking = ceph.hold("b", "a", LOCK);
     ceph.client("c1").begin("rmdir", "/a");
     locking.await();
-    var unpin = ceph.hold("c", "a", PEER_REQUEST, 1);
+    var unpin = ceph.hold("c", "a", PEER_REQUEST, /* skip= */ 1);
     ceph.set("max_mds", 2);
     boolean pinned = ceph.within(WATCH, () -> ceph.mds("a").hasRequestOf(2));
     locking.release();
@@ -208,7 +208,7 @@ final class StopPlans {
     ceph.mds("a").move("/b", 1);
     retire(ceph, "c");
     // The first reply has the inode of /a, and the second names the owner of its contents.
-    var hint = ceph.hold("a", "b", DISCOVER_REPLY, 1);
+    var hint = ceph.hold("a", "b", DISCOVER_REPLY, /* skip= */ 1);
     var rename = ceph.client("c1").begin("rename", "/a/f", "/b/g");
     hint.await();
     releaseInControl(ceph, hint);

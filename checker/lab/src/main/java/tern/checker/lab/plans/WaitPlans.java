@@ -74,8 +74,8 @@ final class WaitPlans {
   private static Optional<String> unheardQueue(LabCluster ceph) {
     ceph.configure("mds_max_export_size", EXPORT_SIZE);
     var large = IntStream.range(0, 25).mapToObj(i -> "/a/" + i);
-    ceph.start(
-        3, 0, files(Stream.concat(Stream.of("/c/f", "/a/b/f"), large).toList(), "/b/x", "/b/y"));
+    var paths = Stream.concat(Stream.of("/c/f", "/a/b/f"), large).toList();
+    ceph.start(/* ranks= */ 3, /* clients= */ 0, files(paths, "/b/x", "/b/y"));
     // Rank 2 becomes a bystander of /a, whose export takes all the room.
     ceph.mds("a").move("/a/b", 2);
     var ack = exportUntilAck(ceph);

@@ -14,8 +14,16 @@ import org.jspecify.annotations.Nullable;
 /// A unit of Ceph's wire protocol, msgr 2.1 without encryption: the banner, a message, or a control
 /// frame such as a keepalive.
 final class Frame {
+  /// The length of `ceph v2\n` and of the 16-bit length of the banner's rest.
   private static final int BANNER_HEAD = 10;
+
+  /// The length of a frame's preamble. It begins with a byte for the tag and one for the number of
+  /// segments, and then has an entry for each segment, which begins with the segment's length.
   private static final int PREAMBLE = 32;
+
+  private static final int TAG_OFFSET = 0;
+  private static final int SEGMENT_COUNT_OFFSET = 1;
+  private static final int FIRST_ENTRY_OFFSET = 2;
   private static final int SEGMENT_ENTRY = 6;
   private static final int MAX_SEGMENTS = 4;
   private static final int CHECKSUM = 4;
@@ -39,7 +47,9 @@ final class Frame {
   /// @throws ProtocolException if the sender does not support revision 1 of the protocol
   static Frame readBanner(InputStream in) throws IOException {
     var head = extend(new byte[0], in, BANNER_HEAD);
-    var banner = extend(head, in, Short.toUnsignedInt(numbers(head).getShort(BANNER_HEAD - 2)));
+    int length = Short.toUnsignedInt(numbers(head).getShort(BANNER_HEAD - Short.BYTES));
+    var banner = extend(head, in, length);
+    // The lowest bit of the sender's features stands for revision 1.
     if (banner.length == BANNER_HEAD || (banner[BANNER_HEAD] & 1) == 0) {
       throw new ProtocolException("it does not support msgr 2.1");
     }
@@ -51,21 +61,22 @@ final class Frame {
   /// @throws EOFException if the stream ends before the frame does
   static Frame read(InputStream in) throws IOException {
     var preamble = extend(new byte[0], in, PREAMBLE);
-    int segments = preamble[1];
+    int segments = preamble[SEGMENT_COUNT_OFFSET];
     long length = segments > 1 ? EPILOGUE : 0;
     for (int i = 0; i < Math.min(segments, MAX_SEGMENTS); i++) {
-      length += Integer.toUnsignedLong(numbers(preamble).getInt(2 + SEGMENT_ENTRY * i));
+      length += Integer.toUnsignedLong(segmentLength(preamble, i));
     }
     if (segments < 1 || segments > MAX_SEGMENTS || length > MAX_LENGTH) {
       throw new ProtocolException("it sends frames that are not msgr 2.1 without encryption");
     }
-    int first = numbers(preamble).getInt(2);
+    // In a message, the first segment is the header, and the second is the payload.
+    int first = segmentLength(preamble, 0);
     var bytes = extend(preamble, in, (int) length + (first > 0 ? CHECKSUM : 0));
-    if (preamble[0] != MESSAGE_TAG) {
+    if (preamble[TAG_OFFSET] != MESSAGE_TAG) {
       return new Frame(bytes, null);
     }
     int payload = PREAMBLE + first + CHECKSUM;
-    int payloadLength = segments > 1 ? numbers(preamble).getInt(2 + SEGMENT_ENTRY) : 0;
+    int payloadLength = segments > 1 ? segmentLength(preamble, 1) : 0;
     return new Frame(
         bytes,
         MessageType.of(
@@ -74,6 +85,10 @@ final class Frame {
                 offset + Integer.BYTES <= payloadLength
                     ? OptionalInt.of(numbers(bytes).getInt(payload + offset))
                     : OptionalInt.empty()));
+  }
+
+  private static int segmentLength(byte[] preamble, int segment) {
+    return numbers(preamble).getInt(FIRST_ENTRY_OFFSET + SEGMENT_ENTRY * segment);
   }
 
   /// Returns `start` followed by the next `count` bytes of the stream.

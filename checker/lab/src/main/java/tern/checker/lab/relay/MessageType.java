@@ -4,7 +4,8 @@ import java.util.Locale;
 import java.util.OptionalInt;
 
 /// A kind of message between Ceph's processes, as the relay tells them apart. A kind is a message
-/// type or, for beacons, sessions and caps, one operation of a type.
+/// type or, for beacons, sessions and caps, one operation of a type. Each has Ceph's number of the
+/// type and, for an operation, the offset of the operation's number in the payload and that number.
 public enum MessageType {
   MDS_MAP(21),
   SESSION_CLOSE_REQUEST(22, 0, 2),

@@ -68,11 +68,11 @@ public final class Relay {
   }
 
   public List<Hold> holds() {
-    return get(() -> List.copyOf(holds));
+    return query(() -> List.copyOf(holds));
   }
 
   public boolean hasCaught(Hold hold) {
-    return get(() -> hold.caught);
+    return query(() -> hold.caught);
   }
 
   /// Closes the connections between the ends of a link. The messages held on them are lost.
@@ -91,33 +91,33 @@ public final class Relay {
 
   /// Returns the number of such messages that the relay has received, including held ones.
   public int count(RelayLink link, MessageType message) {
-    return get(() -> sent.getOrDefault(new Traffic(link, message), 0));
+    return query(() -> sent.getOrDefault(new Traffic(link, message), 0));
   }
 
   /// Returns the kinds of message that have waited for a hold.
   public Set<Traffic> delayed() {
-    return get(() -> Set.copyOf(delayed));
+    return query(() -> Set.copyOf(delayed));
   }
 
   /// Returns a number that grows with each message that is not periodic.
   public long activity() {
-    return get(() -> activity);
+    return query(() -> activity);
   }
 
   /// Whether every frame that the relay has received is delivered or held.
   public boolean isDrained() {
-    return get(() -> pipes.stream().allMatch(pipe -> pipe.queue.isEmpty() || pipe.isHeld()));
+    return query(() -> pipes.stream().allMatch(pipe -> pipe.queue.isEmpty() || pipe.isHeld()));
   }
 
   /// Returns the reason why the relay could not read a process's frames, if that has happened.
   public Optional<String> unreadable() {
-    return get(() -> Optional.ofNullable(unreadable));
+    return query(() -> Optional.ofNullable(unreadable));
   }
 
-  private <T> T get(Supplier<T> query) {
+  private <T> T query(Supplier<T> reader) {
     lock.lock();
     try {
-      return query.get();
+      return reader.get();
     } finally {
       lock.unlock();
     }
@@ -180,7 +180,7 @@ public final class Relay {
     }
 
     void write() {
-      for (var next = get(this::next); next.isPresent(); next = get(this::next)) {
+      for (var next = query(this::next); next.isPresent(); next = query(this::next)) {
         var message = next.get().message;
         try {
           target.getOutputStream().write(next.get().bytes);

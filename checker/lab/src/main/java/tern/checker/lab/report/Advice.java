@@ -15,7 +15,7 @@ import tern.checker.ceph.findings.Unmodelled;
 import tern.checker.lab.crash.Crash;
 import tern.checker.lab.crash.CrashReport;
 import tern.checker.lab.crash.Diagnosis;
-import tern.checker.lab.plans.Remedy;
+import tern.checker.lab.plans.Remedies;
 import tern.harness.Paper;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,24 +24,37 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Advice {
   private static final int SHOWN_FRAMES = 4;
 
+  /// The number of columns before the text of an item.
+  private static final int LABEL_WIDTH = 12;
+
   private Advice() {}
 
   /// Returns the text for several reports of one crash.
   public static List<String> text(List<CrashReport> reports, Diagnosis diagnosis) {
     var crash = reports.getFirst().crash();
-    var lines = new ArrayList<String>();
     var more = reports.size() > 1 ? ", and %s more of this kind".formatted(reports.size() - 1) : "";
-    lines.addAll(wrap("Crash at " + reports.getFirst().place() + more));
-    item(lines, "Process", all(reports, Crash::process));
-    item(lines, "Ceph", all(reports, Crash::version));
-    item(lines, "Function", crash.function());
-    item(lines, "Failure", crash.line());
-    var frames = crash.stack().stream().limit(crash.function().isEmpty() ? SHOWN_FRAMES : 0);
-    item(lines, "Stack", String.join(", from ", frames.toList()));
-    item(lines, "Verdict", diagnosis.summary() + ". " + diagnosis.reason());
-    diagnosis.findings().forEach(it -> describe(lines, it, isMatch(diagnosis)));
+    var lines = new ArrayList<>(wrap("Crash at " + reports.getFirst().place() + more));
+    lines.addAll(item("Process", all(reports, Crash::process)));
+    lines.addAll(item("Ceph", all(reports, Crash::version)));
+    lines.addAll(item("Function", crash.function()));
+    lines.addAll(item("Failure", crash.line()));
+    if (crash.function().isEmpty()) {
+      var frames = crash.stack().stream().limit(SHOWN_FRAMES).toList();
+      lines.addAll(item("Stack", String.join(", from ", frames)));
+    }
+    lines.addAll(item("Verdict", diagnosis.summary() + ". " + diagnosis.reason()));
+    for (var finding : diagnosis.findings()) {
+      lines.add("");
+      lines.addAll(describe(finding, isMatch(diagnosis) ? remedy(finding) : pointer(finding)));
+    }
     lines.add("");
     return lines;
+  }
+
+  /// Returns the sentence that takes the place of a mere candidate's remedy, if it has one.
+  private static Optional<String> pointer(Bug finding) {
+    return remedy(finding)
+        .map(_ -> "If you can confirm this finding, see tern findings " + finding.name() + ".");
   }
 
   private static String all(List<CrashReport> reports, Function<Crash, String> field) {
@@ -60,39 +73,34 @@ public final class Advice {
             wrap(
                 "Candidates, the likeliest first (model-labelled). A symptom alone proves nothing: most public reports have causes outside Tern's model, such as the kernel client. If you can confirm a candidate, tern findings NAME shows its cause and any remedy."));
     for (var finding : findings) {
-      heading(lines, finding);
-      item(lines, "Confirm", finding.production().confirmation());
+      lines.addAll(List.of("", heading(finding)));
+      lines.addAll(item("Confirm", finding.production().confirmation()));
     }
     return lines;
   }
 
   /// Returns all that is known of a bug which has no trace.
   public static List<String> text(Unmodelled bug) {
-    var lines = new ArrayList<String>();
-    describe(lines, bug, true);
-    bug.evidence().crashes().forEach(crash -> item(lines, "Crash", crash));
-    item(lines, "Plan", "tern ceph reproduce " + bug.name());
-    return lines.subList(1, lines.size());
+    var lines = new ArrayList<>(describe(bug, remedy(bug)));
+    bug.evidence().crashes().forEach(crash -> lines.addAll(item("Crash", crash)));
+    lines.addAll(item("Plan", "tern ceph reproduce " + bug.name()));
+    return lines;
   }
 
-  private static void heading(List<String> lines, Bug finding) {
-    lines.addAll(List.of("", "%s (%s)".formatted(finding.name(), finding.summary())));
+  private static String heading(Bug finding) {
+    return "%s (%s)".formatted(finding.name(), finding.summary());
   }
 
-  private static void describe(List<String> lines, Bug finding, boolean isMatch) {
-    heading(lines, finding);
-    item(lines, "Cause", finding.consequence());
-    item(lines, "Needs", finding.production().circumstances());
-    item(lines, "Confirm", finding.production().confirmation());
-    item(lines, "Releases", (finding.evidence().summary() + ". " + finding.upstream()).strip());
-    var later = "If you can confirm this finding, see tern findings " + finding.name() + ".";
-    item(
-        lines,
-        "Remedy",
-        remedy(finding)
-            .map(it -> isMatch ? it : later)
-            .or(() -> warning(finding))
-            .orElse("None has been shown to work."));
+  private static List<String> describe(Bug finding, Optional<String> remedy) {
+    var releases = (finding.evidence().summary() + ". " + finding.upstream()).strip();
+    var advice = remedy.or(() -> warning(finding)).orElse("None has been shown to work.");
+    var lines = new ArrayList<>(List.of(heading(finding)));
+    lines.addAll(item("Cause", finding.consequence()));
+    lines.addAll(item("Needs", finding.production().circumstances()));
+    lines.addAll(item("Confirm", finding.production().confirmation()));
+    lines.addAll(item("Releases", releases));
+    lines.addAll(item("Remedy", advice));
+    return lines;
   }
 
   /// Returns the advice for a finding after which a rank cannot start again.
@@ -111,7 +119,7 @@ public final class Advice {
     return Optional.of(
             "%s This restored a test cluster of %s%s%s."
                 .formatted(
-                    Remedy.of(finding.name()).advice(),
+                    Remedies.of(finding.name()).advice(),
                     Phrases.and(worked),
                     failed.isEmpty() ? "" : ", but not of " + Phrases.and(failed),
                     evicted.isEmpty() ? "" : "; the recovering rank evicted a client"))
@@ -125,13 +133,16 @@ public final class Advice {
         .toList();
   }
 
-  private static void item(List<String> lines, String label, String text) {
+  /// Returns the lines of a labelled text, or none if the text is empty.
+  private static List<String> item(String label, String text) {
+    var lines = new ArrayList<String>();
     if (!text.isEmpty()) {
-      var wrapped = Paper.wrap(text, Paper.PLAIN.width() - 12, 0);
-      for (int i = 0; i < wrapped.size(); i++) {
-        lines.add("  %-9s %s".formatted(i == 0 ? label + ":" : "", wrapped.get(i)));
+      for (var line : Paper.wrap(text, Paper.PLAIN.width() - LABEL_WIDTH, 0)) {
+        var margin = lines.isEmpty() ? "  " + label + ":" : "";
+        lines.add(margin + " ".repeat(LABEL_WIDTH - margin.length()) + line);
       }
     }
+    return lines;
   }
 
   private static List<String> wrap(String text) {

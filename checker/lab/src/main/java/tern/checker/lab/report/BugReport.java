@@ -1,8 +1,6 @@
 package tern.checker.lab.report;
 
-import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.mapping;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,16 +34,17 @@ public final class BugReport {
   private final List<String> blocks = new ArrayList<>();
   private final List<String> limits = new ArrayList<>();
 
+  /// Begins a report with the sections that every bug has.
   private BugReport(Bug finding, Findings findings) {
     this.finding = finding;
     this.evidence = finding.evidence();
-    symptom();
-    releases(findings.compared());
+    addSymptom();
+    addReleases(findings.compared());
     if (!finding.source().analysis().isEmpty()) {
-      section("Cause");
+      addSection("Cause");
       blocks.addAll(finding.source().analysis());
     }
-    reproduction();
+    addReproduction();
     limits.add(
         evidence.reproducedOn().isEmpty()
             ? "No recorded run of Ceph shows this bug, so it may be an error in Tern's model."
@@ -59,16 +58,16 @@ public final class BugReport {
   /// Returns the text of the report on a finding.
   ///
   /// @param spec the directory of the spec, whose comments name Ceph's function for each action
-  public static String of(Path spec, Findings findings, ReplayedFinding witness) {
-    var finding = witness.finding();
+  public static String of(Path spec, Findings findings, ReplayedFinding replayed) {
+    var finding = replayed.finding();
     var report = new BugReport(finding, findings);
     report.add(
         "`tern findings %s` shows the bug in Tern's model of Ceph, step by step.", finding.name());
-    report.section("Steps");
-    report.blocks.addAll(ReportSteps.of(witness, SpecActions.read(spec)));
-    report.change(finding);
-    report.build(findings.build(finding.repair()));
-    report.limitsOfModel(finding);
+    report.addSection("Steps");
+    report.blocks.addAll(ReportSteps.of(replayed, SpecActions.read(spec)));
+    report.addChange(finding);
+    report.addBuild(findings.build(finding.repair()));
+    report.addLimitsOfModel(finding);
     return report.finish();
   }
 
@@ -80,12 +79,12 @@ public final class BugReport {
   }
 
   private String finish() {
-    section("Limits");
+    addSection("Limits");
     blocks.add("- " + String.join("\n- ", limits));
     return String.join("\n\n", blocks) + "\n";
   }
 
-  private void symptom() {
+  private void addSymptom() {
     var source = finding.source();
     add(
         "# %s: %s (%s)",
@@ -93,29 +92,19 @@ public final class BugReport {
         finding.production().effect().summary(),
         source.function());
     add("Evidence: **%s.**", evidence.summary());
-    section("Symptom");
+    addSection("Symptom");
     blocks.add(finding.consequence());
     add("An operator would see: %s", finding.seen());
     add("Preconditions: %s", finding.production().circumstances());
     if (!evidence.crashes().isEmpty()) {
       blocks.add("Ceph's own crash line, by version:");
-      code("text", evidence.crashes());
+      addCode("text", evidence.crashes());
     }
   }
 
-  private void releases(String compared) {
-    section("Releases");
-    blocks.add(
-        evidence.results().stream()
-            .collect(
-                groupingBy(
-                    it -> it.verdict() + " | " + it.seen(),
-                    LinkedHashMap::new,
-                    mapping(BugReport::title, joining(", "))))
-            .entrySet()
-            .stream()
-            .map(it -> "| %s | %s |".formatted(it.getValue(), it.getKey()))
-            .collect(joining("\n", "| release | evidence | seen |\n|---|---|---|\n", "")));
+  private void addReleases(String compared) {
+    addSection("Releases");
+    blocks.add(releaseTable());
     if (!evidence.reproducedOn().isEmpty()) {
       blocks.add(
           "\"Reproduced\" means that Debian's unmodified daemons showed the symptom, and that a control run did not.");
@@ -128,20 +117,34 @@ public final class BugReport {
     }
   }
 
+  /// Returns a table with one row for all releases that have the same result.
+  private String releaseTable() {
+    record Observation(String verdict, String seen) {}
+    var releases = new LinkedHashMap<Observation, List<String>>();
+    for (var result : evidence.results()) {
+      var observation = new Observation(result.verdict().toString(), result.seen());
+      releases.computeIfAbsent(observation, _ -> new ArrayList<>()).add(title(result));
+    }
+    var rows = new ArrayList<String>();
+    releases.forEach((it, titles) ->
+        rows.add("| %s | %s | %s |".formatted(String.join(", ", titles), it.verdict(), it.seen())));
+    return "| release | evidence | seen |\n|---|---|---|\n" + String.join("\n", rows);
+  }
+
   private static String title(Evidence.Result result) {
     return result.release().title()
         + (result.seen().isEmpty() ? "" : " " + result.release().version());
   }
 
-  private void reproduction() {
-    section("How to reproduce");
+  private void addReproduction() {
+    addSection("How to reproduce");
     Plans.whyNoPlan(finding.name())
         .ifPresentOrElse(
             reason -> add("Tern has no plan that makes this happen on real Ceph. %s", reason),
-            () -> commands(Plans.allOf(finding.name())));
+            () -> addCommands(Plans.allOf(finding.name())));
   }
 
-  private void commands(List<Plan> plans) {
+  private void addCommands(List<Plan> plans) {
     var reproduced = evidence.reproducedOn();
     var release = reproduced.isEmpty() ? Release.NAUTILUS : reproduced.getLast();
     blocks.add(
@@ -151,7 +154,7 @@ public final class BugReport {
             + " messages, including journal writes to the OSD. Such a script is called a plan; it"
             + " starts exports with `export dir`, not the balancer. The commands need Debian, JDK 25"
             + " and Maven, and keep the daemons' logs and crash reports in `logs`.");
-    code(
+    addCode(
         "sh",
         List.of(
             "tern ceph install " + release,
@@ -167,9 +170,9 @@ public final class BugReport {
             + " gives the exit codes of `git bisect run`.");
   }
 
-  private void change(Finding finding) {
+  private void addChange(Finding finding) {
     var repair = finding.repair();
-    section("Proposed change");
+    addSection("Proposed change");
     add("In `%s`: %s", repair.ceph().replace(", ", "`, `"), repair.sentence());
     var lines = finding.seedLines();
     add(
@@ -178,27 +181,26 @@ public final class BugReport {
         lines.matches(".*\\bL\\d.*") ? " L numbers are lines of `Migrator.cc` in 14.2.9." : "");
   }
 
-  private void build(Build build) {
-    section("The change in real Ceph");
+  private void addBuild(Build build) {
+    addSection("The change in real Ceph");
     boolean tried = build.outcome() != Build.Outcome.UNTRIED;
     blocks.add("**%s** %s".formatted(build.outcome().sentence(), build.remark()).strip());
     var needs = build.needs().stream().map(it -> "`%s`. %s".formatted(it, it.sentence()));
-    var none =
+    var needsNothing =
         tried && build.outcome() != Build.Outcome.FAILS
             ? "none."
             : "not known. The model checks this change together with all of Tern's others.";
+    var sameWire = tried ? "unchanged." : "no change is expected.";
     add(
         "- Other changes needed: %s\n- Wire format: %s",
-        build.needs().isEmpty() ? none : needs.collect(joining(" ")),
-        build.wire()
-            ? "**changes**, in the MDS and in both clients."
-            : tried ? "unchanged." : "no change is expected.");
+        build.needs().isEmpty() ? needsNothing : needs.collect(joining(" ")),
+        build.wire() ? "**changes**, in the MDS and in both clients." : sameWire);
     if (tried) {
       blocks.add(BUILD_METHOD);
     }
   }
 
-  private void limitsOfModel(Finding finding) {
+  private void addLimitsOfModel(Finding finding) {
     Plans.otherMeans(finding.name())
         .ifPresent(means -> limits.add("The run uses other means than the steps above. " + means));
     if (finding.protocol() == Protocol.SOUND) {
@@ -211,11 +213,11 @@ public final class BugReport {
             .formatted(finding.repair()));
   }
 
-  private void section(String title) {
+  private void addSection(String title) {
     blocks.add("## " + title);
   }
 
-  private void code(String language, List<String> lines) {
+  private void addCode(String language, List<String> lines) {
     add("```%s\n%s\n```", language, String.join("\n", lines));
   }
 

@@ -69,16 +69,16 @@ public final class FindingsText {
   }
 
   /// Returns a finding and its trace as one line of JSON.
-  public static String json(ReplayedFinding witness) {
-    var finding = witness.finding();
+  public static String json(ReplayedFinding replayed) {
+    var finding = replayed.finding();
     var json = JsonNodeFactory.instance.objectNode().put("name", finding.name());
     putEvidence(finding, json);
     json.put("consequence", finding.consequence())
         .put("property", finding.property())
-        .put("handler", witness.handler())
-        .put("phases", witness.phases())
-        .put("takes", witness.requiredEvents())
-        .put("steps", witness.length())
+        .put("handler", replayed.handler())
+        .put("phases", replayed.phases())
+        .put("takes", replayed.requiredEvents())
+        .put("steps", replayed.length())
         .put("model", finding.model())
         .put("protocol", finding.protocol().toString())
         .put("repair", finding.repair().toString())
@@ -93,7 +93,7 @@ public final class FindingsText {
         .put("later", finding.source().later().toString())
         .put("upstream", finding.source().upstream());
     finding.head().repairs().forEach(json.putArray("repairsInForce")::add);
-    json.putArray("trace").addAll(NdjsonTrace.steps(witness.behaviour()));
+    json.putArray("trace").addAll(NdjsonTrace.steps(replayed.behaviour()));
     return json.toString();
   }
 

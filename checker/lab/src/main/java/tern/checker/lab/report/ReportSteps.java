@@ -25,12 +25,12 @@ import tern.kernel.cluster.Cluster;
 /// The steps of a finding's trace for a [BugReport]: each with Ceph's function and Ceph's names,
 /// and without the model's bookkeeping.
 record ReportSteps(
-    ReplayedFinding witness,
+    ReplayedFinding replayed,
     Map<String, SpecActions.Action> actions,
     List<Cluster> states,
-    TraceDescription story) {
+    TraceDescription trace) {
   /// Ceph's names for the messages and journal entries that the model names differently.
-  private static final Map<String, String> NAMES =
+  private static final Map<String, String> CEPH_NAMES =
       Map.ofEntries(
           entry("MdsMap", "MMDSMap"),
           entry("MMDSSlaveAuthPin", "MMDSSlaveRequest OP_AUTHPIN"),
@@ -61,55 +61,56 @@ record ReportSteps(
   private static final Pattern WORD = Pattern.compile("\\b[A-Z]\\w+");
 
   /// Returns the paragraphs that describe the initial state, the steps and the outcome.
-  static List<String> of(ReplayedFinding witness, Map<String, SpecActions.Action> actions) {
-    var states = KernelMachine.states(witness.behaviour());
-    var steps = new ReportSteps(witness, actions, states, TraceDescription.of(witness.behaviour()));
-    return Stream.of(steps.start(), steps.list(), steps.outcome())
+  static List<String> of(ReplayedFinding replayed, Map<String, SpecActions.Action> actions) {
+    var states = KernelMachine.states(replayed.behaviour());
+    var trace = TraceDescription.of(replayed.behaviour());
+    var steps = new ReportSteps(replayed, actions, states, trace);
+    return Stream.of(steps.initialState(), steps.numberedSteps(), steps.outcome())
         .map(ReportSteps::inCephTerms)
         .toList();
   }
 
-  private String start() {
+  private String initialState() {
     var initial = states.getFirst();
     return "These steps come from Tern's model of Nautilus, which leaves out most locks and client"
         + " requests. The cluster has %s ranks. ".formatted(initial.mds().size())
         + Legend.start(initial);
   }
 
-  private String list() {
-    return story.scenes().stream().map(this::step).collect(joining("\n"));
+  private String numberedSteps() {
+    return trace.scenes().stream().map(this::describe).collect(joining("\n"));
   }
 
-  private String step(StepDescription scene) {
-    var event = witness.steps().get(scene.number() - 1).event();
-    var arrival = Optional.ofNullable(scene.arrival()).filter(ReportSteps::isReal);
-    var effects = effects(scene);
+  private String describe(StepDescription step) {
+    var event = replayed.steps().get(step.number() - 1).event();
+    var arrival = Optional.ofNullable(step.arrival()).filter(ReportSteps::isReal);
+    var effects = effects(step);
     var sentences = new ArrayList<String>();
-    arrival.ifPresent(
-        it -> sentences.add((loses(event) ? "Never handled: " : "Receives ") + message(it) + "."));
+    var verb = losesMessage(event) ? "Never handled: " : "Receives ";
+    arrival.ifPresent(it -> sentences.add(verb + message(it) + "."));
     if (event instanceof Event.Environment
-        || loses(event)
+        || losesMessage(event)
         || isApproximate(event)
         || (arrival.isEmpty() && effects.isEmpty())) {
-      sentences.add(scene.reason());
+      sentences.add(step.reason());
     }
     if (!effects.isEmpty()) {
       sentences.add(sentence(String.join("; ", effects).replace("✗ ", "")));
     }
     return "%s. **%s**%s: %s"
-        .formatted(scene.number(), scene.actor(), functions(event), String.join(" ", sentences));
+        .formatted(step.number(), step.actor(), functions(event), String.join(" ", sentences));
   }
 
-  private List<String> effects(StepDescription scene) {
-    if (scene.fate() == Status.DIED) {
+  private List<String> effects(StepDescription step) {
+    if (step.fate() == Status.DIED) {
       return List.of("dies");
     }
     var changes =
-        scene.actor().rank() < 0
-            ? scene.changes()
+        step.actor().rank() < 0
+            ? step.changes()
             : RankChanges.outline(
-                states.get(scene.number() - 1), states.get(scene.number()), scene.actor());
-    return Stream.concat(changes.stream(), scene.sent().stream())
+                states.get(step.number() - 1), states.get(step.number()), step.actor());
+    return Stream.concat(changes.stream(), step.sent().stream())
         .filter(it -> !it.equals(TraceDescription.NOTHING))
         .filter(it -> UNSENT.stream().noneMatch(name -> it.startsWith("sends " + name + " ")))
         .toList();
@@ -119,7 +120,7 @@ record ReportSteps(
     return "%s from %s%s".formatted(it.title(), it.from(), it.sent());
   }
 
-  private static boolean loses(Event event) {
+  private static boolean losesMessage(Event event) {
     return event instanceof Event.DropStale
         || event instanceof Event.DropCall
         || event instanceof Event.ResetSession;
@@ -144,16 +145,16 @@ record ReportSteps(
   }
 
   private String outcome() {
-    var last = story.scenes().getLast();
+    var last = trace.scenes().getLast();
     var outcome =
-        KernelViolation.named(witness.finding().property()).orElseThrow()
+        KernelViolation.named(replayed.finding().property()).orElseThrow()
                 instanceof KernelViolation.Death(var assertion)
             ? "In step %s, %s dies in `%s`. %s"
                 .formatted(last.number(), last.actor(), assertion.ceph(), assertion.sentence())
             : "Step %s leaves the cluster as the symptom describes. Phases at that moment: %s."
-                .formatted(last.number(), witness.phases());
+                .formatted(last.number(), replayed.phases());
     var late =
-        story.inFlight().stream()
+        trace.inFlight().stream()
             .filter(it -> isReal(it) && !it.from().isMonitor())
             .map(it -> "to " + it.to() + ", " + message(it))
             .toList();
@@ -171,7 +172,7 @@ record ReportSteps(
 
   private static String inCephTerms(String text) {
     return WORD.matcher(text)
-        .replaceAll(word -> NAMES.getOrDefault(word.group(), word.group()))
+        .replaceAll(word -> CEPH_NAMES.getOrDefault(word.group(), word.group()))
         .replaceAll("\\br(\\d)\\b", "mds.$1")
         .replaceAll("\\bc(\\d)\\b", "client.$1")
         .replaceAll("\\bt(\\d+)\\b", "tid $1");

@@ -19,8 +19,8 @@ final class PollerTest {
   @TempDir private Path proc = Path.of("");
   private int polls;
 
-  /// Returns a waiter for one process with two threads and one socket.
-  private Poller waiter(char secondThread, int unreadBytes) throws IOException {
+  /// Returns a poller for one process with two threads and one socket.
+  private Poller poller(char secondThread, int unreadBytes) throws IOException {
     var states = List.of('S', secondThread);
     for (int i = 0; i < states.size(); i++) {
       var thread = Files.createDirectories(proc.resolve("7/task/" + i));
@@ -37,12 +37,12 @@ final class PollerTest {
 
   @Test
   void anIdleClusterEndsTheWait() throws IOException {
-    var waiter = waiter('S', 0);
-    assertFalse(waiter.within(3, () -> false));
+    var poller = poller('S', 0);
+    assertFalse(poller.within(3, () -> false));
     assertEquals(30, polls);
     assertEquals(
         "waited in vain for the ack",
-        assertThrows(PlanBlockedException.class, () -> waiter.until("the ack", () -> false))
+        assertThrows(PlanBlockedException.class, () -> poller.until("the ack", () -> false))
             .getMessage());
   }
 
@@ -50,19 +50,19 @@ final class PollerTest {
   void aThreadThatWaitsForAProcessorOrADiskOrIsStoppedProlongsTheWait() throws IOException {
     for (char state : List.of('R', 'D', 'T')) {
       polls = 0;
-      assertTrue(waiter(state, 0).within(1, () -> polls == 100));
+      assertTrue(poller(state, 0).within(1, () -> polls == 100));
     }
   }
 
   @Test
   void unreadInputProlongsTheWait() throws IOException {
-    assertTrue(waiter('S', 64).within(1, () -> polls == 100));
+    assertTrue(poller('S', 64).within(1, () -> polls == 100));
   }
 
   @Test
   void aClusterThatIsNeverIdleGetsNoVerdict() {
-    var waiter = new Poller(() -> () -> false, () -> {});
-    var error = assertThrows(UserError.class, () -> waiter.within(1, () -> false));
+    var poller = new Poller(() -> () -> false, () -> {});
+    var error = assertThrows(UserError.class, () -> poller.within(1, () -> false));
     assertTrue(String.valueOf(error.getMessage()).contains("there is no verdict"));
   }
 }

@@ -36,7 +36,7 @@ final class FrameTest {
   }
 
   @Test
-  void anotherProtocolIsRefused() {
+  void aProtocolOtherThanMsgr21IsRefused() {
     assertThrows(
         ProtocolException.class, () -> Frame.readBanner(new ByteArrayInputStream(Wire.banner(0))));
     var noise = new byte[64];

@@ -65,7 +65,7 @@ final class RelayTest {
   }
 
   private Hold holdCancel(int skip) {
-    var hold = new Hold(LINK, MessageType.EXPORT_CANCEL, skip);
+    var hold = Hold.from(LINK, MessageType.EXPORT_CANCEL, skip);
     relay.add(hold);
     return hold;
   }

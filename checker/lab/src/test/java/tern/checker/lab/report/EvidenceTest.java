@@ -149,7 +149,7 @@ final class EvidenceTest {
   }
 
   @Test
-  void aReportWithoutARunSaysSo() {
+  void aBugReportSaysIfNoRunOfCephShowsTheBug() {
     var report = report(FINDINGS.named("lost-flush"));
     assertHas(report, "No recorded run of Ceph shows this bug", "Tern has no plan");
     assertFalse(report.contains("tern ceph reproduce"), report);
