@@ -98,14 +98,14 @@ public record Coverage(Map<Protocol, Map<String, Reached>> reached) {
 
   /// Returns the name of the smallest model, by number of states, that exercises the protocol rule
   /// `row`.
-  public Optional<String> smallest(Protocol protocol, CoverageRule row) {
-    return smallest(protocol, model -> model.rows().containsKey(row.id()));
+  public Optional<String> smallest(Protocol protocol, CoverageRule rule) {
+    return smallest(protocol, model -> model.rows().containsKey(rule.id()));
   }
 
   /// Returns how many steps of a model exercise the protocol rule `row`.
-  public int steps(Protocol protocol, String model, CoverageRule row) {
+  public int steps(Protocol protocol, String model, CoverageRule rule) {
     var reached = models(protocol).get(model);
-    return reached == null ? 0 : reached.rows().getOrDefault(row.id(), 0);
+    return reached == null ? 0 : reached.rows().getOrDefault(rule.id(), 0);
   }
 
   private Optional<String> smallest(Protocol protocol, Predicate<Reached> reaches) {

@@ -48,14 +48,14 @@ public record Reached(
   public static Reached in(StateGraph<Cluster, Event> graph, Rules rules) {
     var cells = new TreeSet<CoverageCell>();
     var edges = new TreeSet<Edge>();
-    var rows = new RuleCounter(rules);
+    var counter = new RuleCounter(rules);
     for (int number = 0; number < graph.expanded(); number++) {
       var before = graph.state(number);
       graph.forEachStep(
           number,
           (event, successor) -> {
             // Skip a step that the rank has already taken from the same local state.
-            if (!rows.see(before, event)) {
+            if (!counter.see(before, event)) {
               return;
             }
             switch (event) {
@@ -68,7 +68,7 @@ public record Reached(
             }
           });
     }
-    return new Reached(graph.size(), cells, edges, rows.counts());
+    return new Reached(graph.size(), cells, edges, counter.counts());
   }
 
   private static void addCells(

@@ -3,6 +3,7 @@ package tern.checker.tools.coverage;
 import static tern.checker.ceph.model.Manifest.Protocol.SEED;
 import static tern.checker.ceph.model.Manifest.Protocol.SOUND;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import tern.checker.ceph.model.Manifest.Protocol;
@@ -13,15 +14,16 @@ import tern.checker.tools.rules.Reasons;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The output of `tern coverage --rows`: for each protocol rule ([CoverageRule]), the smallest
-/// model that exercises it, or the reason why none does.
+/// model that exercises it, or the reason why none does. The printed text and the JSON call a rule
+/// a row.
 ///
-/// @param ofAll whether the report covers all models. If it does, each rule that no model exercises
-///   must have a hand-written reason in `rows.json`
-public record RuleReport(List<Line> lines, boolean ofAll) {
+/// @param coversAllModels whether the report covers all models. If it does, each rule that no model
+///   exercises must have a hand-written reason in `rows.json`
+public record RuleReport(List<RuleResult> results, boolean coversAllModels) {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
   public RuleReport {
-    lines = List.copyOf(lines);
+    results = List.copyOf(results);
   }
 
   /// A model that exercises a protocol rule.
@@ -43,51 +45,49 @@ public record RuleReport(List<Line> lines, boolean ofAll) {
 
   /// The result for one protocol rule: the smallest model that exercises it, or the hand-written
   /// reason why none does.
-  public record Line(
-      CoverageRule row, Optional<CoveringModel> coveredBy, Optional<Reasons.Reason> reason) {
+  public record RuleResult(
+      CoverageRule rule, Optional<CoveringModel> coveredBy, Optional<Reasons.Reason> reason) {
     /// Checks this rule against `rows.json`, which lists the rules that no model exercises. Returns
     /// an error message if the rule is both listed and exercised, or neither.
     Optional<String> problem() {
       if (coveredBy.isPresent()) {
         return reason.map(_ ->
             "row %s is listed in rows.json, but is covered by model %s"
-                .formatted(row, coveredBy.get()));
+                .formatted(rule, coveredBy.get()));
       }
       return reason.isPresent()
           ? Optional.empty()
-          : Optional.of("row " + row + " is covered by no model, and has no reason in rows.json");
+          : Optional.of("row " + rule + " is covered by no model, and has no reason in rows.json");
     }
   }
 
   /// Builds the report from the coverage of all models and the hand-written reasons why some rules
   /// are not exercised.
   public static RuleReport of(Coverage coverage, Reasons reasons) {
-    return of(coverage, reasons, true);
+    return new RuleReport(evaluate(coverage, reasons), /* coversAllModels= */ true);
   }
 
   /// Builds the report from the coverage of only some models. The [#problems] of such a report are
   /// always empty, because other models may exercise the remaining rules.
   public static RuleReport ofSome(Coverage coverage, Reasons reasons) {
-    return of(coverage, reasons, false);
+    return new RuleReport(evaluate(coverage, reasons), /* coversAllModels= */ false);
   }
 
-  private static RuleReport of(Coverage coverage, Reasons reasons, boolean ofAll) {
-    return new RuleReport(
-        CoverageRules.byId().values().stream()
-            .map(row -> new Line(row, coveringModel(coverage, row), reasons.of(row)))
-            .toList(),
-        ofAll);
-  }
-
-  private static Optional<CoveringModel> coveringModel(Coverage coverage, CoverageRule row) {
-    return coveringModel(coverage, row, SEED).or(() -> coveringModel(coverage, row, SOUND));
+  private static List<RuleResult> evaluate(Coverage coverage, Reasons reasons) {
+    var results = new ArrayList<RuleResult>();
+    for (var rule : CoverageRules.byId().values()) {
+      var model =
+          coveringModel(coverage, rule, SEED).or(() -> coveringModel(coverage, rule, SOUND));
+      results.add(new RuleResult(rule, model, reasons.of(rule)));
+    }
+    return results;
   }
 
   private static Optional<CoveringModel> coveringModel(
-      Coverage coverage, CoverageRule row, Protocol protocol) {
+      Coverage coverage, CoverageRule rule, Protocol protocol) {
     return coverage
-        .smallest(protocol, row)
-        .map(model -> new CoveringModel(protocol, model, coverage.steps(protocol, model, row)));
+        .smallest(protocol, rule)
+        .map(model -> new CoveringModel(protocol, model, coverage.steps(protocol, model, rule)));
   }
 
   /// Checks the coverage against `rows.json`, which lists the rules that no model exercises.
@@ -95,23 +95,25 @@ public record RuleReport(List<Line> lines, boolean ofAll) {
   ///
   /// The list is empty for a report on only some models, because other models may exercise a rule.
   public List<String> problems() {
-    return !ofAll ? List.of() : lines.stream().flatMap(line -> line.problem().stream()).toList();
+    return coversAllModels
+        ? results.stream().flatMap(result -> result.problem().stream()).toList()
+        : List.of();
   }
 
   /// Returns the section numbers, in order.
   public List<String> sections() {
-    return lines.stream().map(line -> line.row().section()).distinct().toList();
+    return results.stream().map(result -> result.rule().section()).distinct().toList();
   }
 
   /// Returns the results for the protocol rules in one section of the report.
-  public List<Line> of(String section) {
-    return lines.stream().filter(line -> line.row().section().equals(section)).toList();
+  public List<RuleResult> inSection(String section) {
+    return results.stream().filter(result -> result.rule().section().equals(section)).toList();
   }
 
   /// Returns the hand-written reasons why some protocol rules are not exercised, in the order of
   /// the rules.
   public List<Reasons.Reason> reasons() {
-    return lines.stream().flatMap(line -> line.reason().stream()).distinct().toList();
+    return results.stream().flatMap(result -> result.reason().stream()).distinct().toList();
   }
 
   /// Returns the report as text, grouped by section.
@@ -119,50 +121,51 @@ public record RuleReport(List<Line> lines, boolean ofAll) {
     var text = new StringBuilder();
     for (var section : sections()) {
       text.append("section %s%n".formatted(section));
-      for (var line : of(section)) {
+      for (var result : inSection(section)) {
         text.append(
             "  %-34s %s%n  %-34s   %s%n"
-                .formatted(line.row().id(), line.row().words(), "", outcome(line)));
+                .formatted(result.rule().id(), result.rule().words(), "", outcome(result)));
       }
       text.append('\n');
     }
     return text.append(summary()).toString();
   }
 
-  private String outcome(Line line) {
-    return line.coveredBy()
+  private String outcome(RuleResult result) {
+    return result.coveredBy()
         .map(CoveringModel::toString)
-        .or(() -> line.reason().map(reason -> reason.kind() + ": " + reason.why()))
-        .orElse(ofAll ? "NEITHER COVERED NOR EXPLAINED" : "not covered by the given models");
+        .or(() -> result.reason().map(reason -> reason.kind() + ": " + reason.why()))
+        .orElse(
+            coversAllModels ? "NEITHER COVERED NOR EXPLAINED" : "not covered by the given models");
   }
 
   private String summary() {
-    long taken = lines.stream().filter(line -> line.coveredBy().isPresent()).count();
-    long explained = lines.stream().filter(line -> line.reason().isPresent()).count();
-    return ofAll
+    long covered = results.stream().filter(result -> result.coveredBy().isPresent()).count();
+    long explained = results.stream().filter(result -> result.reason().isPresent()).count();
+    return coversAllModels
         ? "%s rows, %s covered, %s explained, %s problems%n"
-            .formatted(lines.size(), taken, explained, problems().size())
+            .formatted(results.size(), covered, explained, problems().size())
         : "%s rows, %s covered by the given models, %s listed as covered by no model%n"
-            .formatted(lines.size(), taken, explained);
+            .formatted(results.size(), covered, explained);
   }
 
   /// Returns the report as JSON, one object per line.
   public String json() {
     var text = new StringBuilder();
-    for (var line : lines) {
+    for (var result : results) {
       var object =
           JSON.createObjectNode()
               .put("kind", "row")
-              .put("row", line.row().id())
-              .put("section", line.row().section())
-              .put("words", line.row().words());
-      line.coveredBy()
+              .put("row", result.rule().id())
+              .put("section", result.rule().section())
+              .put("words", result.rule().words());
+      result.coveredBy()
           .ifPresent(model ->
               object
                   .put("protocol", model.protocol().toString())
                   .put("model", model.model())
                   .put("steps", model.steps()));
-      line.reason().ifPresent(reason -> object.put(reason.kind().field(), reason.why()));
+      result.reason().ifPresent(reason -> object.put(reason.kind().field(), reason.why()));
       text.append(object).append('\n');
     }
     return text.toString();

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import tern.checker.tools.coverage.RuleReport;
-import tern.checker.tools.coverage.RuleReport.Line;
+import tern.checker.tools.coverage.RuleReport.RuleResult;
 import tern.checker.tools.rules.Reasons;
 
 /// Generates the report that shows which model exercises each rule of the protocol, or why none
@@ -45,16 +45,16 @@ final class RowsTable {
       heads.add(kind.toString());
     }
     var table = new MarkdownTable(heads);
-    report.sections().forEach(section -> table.addRow(counts(section, report.of(section))));
+    report.sections().forEach(section -> table.addRow(counts(section, report.inSection(section))));
     return table.toString();
   }
 
-  private static List<String> counts(String section, List<Line> lines) {
+  private static List<String> counts(String section, List<RuleResult> results) {
     var cells =
-        new ArrayList<>(List.of(section, ABOUT.getOrDefault(section, ""), "" + lines.size()));
-    cells.add("" + lines.stream().filter(line -> line.coveredBy().isPresent()).count());
+        new ArrayList<>(List.of(section, ABOUT.getOrDefault(section, ""), "" + results.size()));
+    cells.add("" + results.stream().filter(result -> result.coveredBy().isPresent()).count());
     for (var kind : Reasons.Kind.values()) {
-      var reasons = lines.stream().flatMap(line -> line.reason().stream());
+      var reasons = results.stream().flatMap(result -> result.reason().stream());
       long count = reasons.filter(reason -> reason.kind() == kind).count();
       cells.add(count == 0 ? "" : "" + count);
     }
@@ -63,10 +63,11 @@ final class RowsTable {
 
   private static String rows(RuleReport report) {
     var table = new MarkdownTable("section", "row", "rule", "model");
-    for (var line : report.lines()) {
-      var row = line.row();
-      line.coveredBy()
-          .ifPresent(it -> table.add(row.section(), "`" + row.id() + "`", row.words(), it.where()));
+    for (var result : report.results()) {
+      var rule = result.rule();
+      result.coveredBy()
+          .ifPresent(
+              it -> table.add(rule.section(), "`" + rule.id() + "`", rule.words(), it.where()));
     }
     return MarkdownTable.folded("Every row, with the smallest model that exercises it", table);
   }

@@ -4,13 +4,13 @@ import java.util.function.Predicate;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
 
-/// A coverage row: one rule of the protocol, such as the effect of a cancel in one phase, which
-/// some step of a model should exercise ("cover").
+/// One rule of the protocol, such as the effect of a cancel in one phase, which some step of a
+/// model should exercise ("cover"). The command line and `rows.json` call a rule a row.
 ///
-/// @param id the row's permanent identifier
-/// @param section a number that groups related rows
+/// @param id the rule's permanent identifier
+/// @param section a number that groups related rules
 /// @param words a one-line description of the rule
-/// @param proof the condition under which a step covers the row
+/// @param proof the condition under which a step covers the rule
 public record CoverageRule(String id, String section, String words, Proof proof) {
   /// The condition under which a step counts as exercising a protocol rule.
   public sealed interface Proof {

@@ -45,11 +45,11 @@ public final class CoverageRules {
             new StartRules(),
             new StopRules());
     var all = new LinkedHashMap<String, CoverageRule>();
-    // The sort is stable, so the rows of one section stay in their order of definition.
-    var rows = tables.stream().flatMap(table -> table.rows.stream());
-    for (var row : rows.sorted(comparingInt(it -> place(it.section()))).toList()) {
-      if (all.put(row.id(), row) != null) {
-        throw new IllegalStateException("duplicate row id: " + row.id());
+    // The sort is stable, so the rules of one section stay in their order of definition.
+    var rules = tables.stream().flatMap(table -> table.rules.stream());
+    for (var rule : rules.sorted(comparingInt(it -> place(it.section()))).toList()) {
+      if (all.put(rule.id(), rule) != null) {
+        throw new IllegalStateException("duplicate row id: " + rule.id());
       }
     }
     return Collections.unmodifiableSequencedMap(all);
@@ -65,11 +65,11 @@ public final class CoverageRules {
   /// Returns the protocol rules that a step with this type of event could exercise.
   static synchronized List<CoverageRule> of(Class<? extends Event> event) {
     return BY_EVENT.computeIfAbsent(
-        event, _ -> ALL.values().stream().filter(row -> appliesTo(row, event)).toList());
+        event, _ -> ALL.values().stream().filter(rule -> appliesTo(rule, event)).toList());
   }
 
-  private static boolean appliesTo(CoverageRule row, Class<? extends Event> event) {
-    return switch (row.proof()) {
+  private static boolean appliesTo(CoverageRule rule, Class<? extends Event> event) {
+    return switch (rule.proof()) {
       case Proof.OfRank(var type, _) -> type.isAssignableFrom(event);
       case Proof.OfCluster(var type, _) -> type.isAssignableFrom(event);
       case Proof.OfAssertion _ -> true;

@@ -35,9 +35,9 @@ final class MapRules extends RuleTable {
     delivery();
     maps();
     journal();
-    corrections();
-    cases();
-    environment();
+    deliveryExceptions();
+    specialMapCases();
+    failures();
   }
 
   private void delivery() {
@@ -112,11 +112,11 @@ final class MapRules extends RuleTable {
     onNewMap.rule(
         "map.replaced.replay",
         "A rank that was up has a new incarnation in replay: this is handled as a failure.",
-        step -> replacedIn(step, State.REPLAY, true));
+        step -> replacesUpRank(step, State.REPLAY));
     onNewMap.rule(
         "map.replaced.resolve",
         "A rank that was up has a new incarnation in resolve: this is handled as a failure.",
-        step -> replacedIn(step, State.RESOLVE, true));
+        step -> replacesUpRank(step, State.RESOLVE));
     onNewMap.rule(
         "map.restarted",
         "A rank that was up has a new incarnation that is starting or active: only the"
@@ -156,9 +156,16 @@ final class MapRules extends RuleTable {
         step -> !step.before().map().isDegraded() && step.map().isDegraded());
   }
 
-  private static boolean replacedIn(RankStep step, State state, boolean wasUp) {
+  /// Whether the new map has a new incarnation, in `state`, of a rank that was up.
+  private static boolean replacesUpRank(RankStep step, State state) {
     return step.replaced()
-        .exists(q -> step.map().stateOf(q) == state && step.before().map().isUp(q) == wasUp);
+        .exists(q -> step.map().stateOf(q) == state && step.before().map().isUp(q));
+  }
+
+  /// Whether the new map has a new incarnation, in `state`, of a rank that was not up.
+  private static boolean replacesDownRank(RankStep step, State state) {
+    return step.replaced()
+        .exists(q -> step.map().stateOf(q) == state && !step.before().map().isUp(q));
   }
 
   private void journal() {
@@ -194,7 +201,7 @@ final class MapRules extends RuleTable {
 
   /// Adds the coverage rules for exceptions to the normal handling of messages. Normally, a rank
   /// drops a stale message, and handles a message only after the MDS maps that precede it.
-  private void corrections() {
+  private void deliveryExceptions() {
     section("3.1");
     on(ResumeExportDiscover.class)
         .rule(
@@ -225,7 +232,7 @@ final class MapRules extends RuleTable {
         .cluster(
             "causality.prep-ack",
             "A PrepAck arrives at an exporter whose MDS map is older than the importer's.",
-            step -> hasOlderMap(step));
+            MapRules::receiverHasOlderMap);
     none(
         "causality.resolve-ack",
         "A resolve ack arrives at a rank whose MDS map is older than the sender's.");
@@ -233,10 +240,10 @@ final class MapRules extends RuleTable {
         .cluster(
             "causality.discover-reply",
             "A discover reply arrives at a rank whose MDS map is older than the sender's.",
-            step -> hasOlderMap(step));
+            MapRules::receiverHasOlderMap);
   }
 
-  private static boolean hasOlderMap(ClusterStep step) {
+  private static boolean receiverHasOlderMap(ClusterStep step) {
     return step.event() instanceof Delivery d
         && step.rank(d.r()).map().epoch() < step.rank(d.p()).map().epoch();
   }
@@ -244,18 +251,18 @@ final class MapRules extends RuleTable {
   /// Adds the coverage rules for special cases in the handling of a new MDS map, such as a rank
   /// that comes back up. Also adds the rules for the order in which a rank handles the map's
   /// changes.
-  private void cases() {
+  private void specialMapCases() {
     section("3.8");
     onNewMap.rule(
         "map.joined.replay",
         "A rank that was not up appears in replay: this is handled as a failure, for the"
             + " second time.",
-        step -> replacedIn(step, State.REPLAY, false));
+        step -> replacesDownRank(step, State.REPLAY));
     onNewMap.rule(
         "map.joined.resolve",
         "A rank that was not up appears in resolve: this is handled as a failure, for the"
             + " second time.",
-        step -> replacedIn(step, State.RESOLVE, false));
+        step -> replacesDownRank(step, State.RESOLVE));
     onNewMap.rule(
         "map.joined.active",
         "A rank that was stopped appears as starting or active: the other ranks do nothing.",
@@ -313,7 +320,7 @@ final class MapRules extends RuleTable {
   }
 
   /// Adds the coverage rules for the ways in which a rank can fail.
-  private void environment() {
+  private void failures() {
     section("3.1");
     on(Halt.class)
         .rule(

@@ -89,7 +89,7 @@ public record Reasons(List<Reason> reasons) {
   }
 
   /// Returns the reason why no model exercises the protocol rule `row`, if one is listed.
-  public Optional<Reason> of(CoverageRule row) {
-    return reasons.stream().filter(reason -> reason.rows().contains(row.id())).findFirst();
+  public Optional<Reason> of(CoverageRule rule) {
+    return reasons.stream().filter(reason -> reason.rows().contains(rule.id())).findFirst();
   }
 }

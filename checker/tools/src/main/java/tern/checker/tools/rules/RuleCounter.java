@@ -42,9 +42,9 @@ public final class RuleCounter {
   ///   state and with the same input, in another cluster state
   public boolean see(Cluster before, Event event) {
     var whole = new ClusterStep(before, event);
-    for (var row : CoverageRules.of(event.getClass())) {
-      if (row.proof() instanceof Proof.OfCluster(_, var taken) && taken.test(whole)) {
-        count(row);
+    for (var rule : CoverageRules.of(event.getClass())) {
+      if (rule.proof() instanceof Proof.OfCluster(_, var taken) && taken.test(whole)) {
+        count(rule);
       }
     }
     if (event instanceof Event.AtRank at) {
@@ -61,15 +61,15 @@ public final class RuleCounter {
   private void countRows(Mds before, Event.AtRank event, Input input) {
     var step = step(before, event, input);
     boolean failsAssertion = step.after().assertion() != null;
-    for (var row : CoverageRules.of(event.getClass())) {
+    for (var rule : CoverageRules.of(event.getClass())) {
       boolean taken =
-          switch (row.proof()) {
+          switch (rule.proof()) {
             case Proof.OfRank(_, var takes) -> !failsAssertion && takes.test(step);
             case Proof.OfAssertion(var assertion) -> step.after().assertion() == assertion;
             case Proof.OfCluster _, Proof.None _ -> false;
           };
       if (taken) {
-        count(row);
+        count(rule);
       }
     }
   }
@@ -86,8 +86,8 @@ public final class RuleCounter {
     };
   }
 
-  private void count(CoverageRule row) {
-    counts.merge(row.id(), 1, Integer::sum);
+  private void count(CoverageRule rule) {
+    counts.merge(rule.id(), 1, Integer::sum);
   }
 
   private static @Nullable Object payload(Input input) {

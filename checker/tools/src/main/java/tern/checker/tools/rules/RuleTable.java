@@ -12,7 +12,7 @@ import tern.kernel.importing.Import;
 /// A list of protocol rules that the models should exercise ([CoverageRule]), grouped into
 /// sections. A subclass adds its rules in its constructor.
 abstract class RuleTable {
-  final List<CoverageRule> rows = new ArrayList<>();
+  final List<CoverageRule> rules = new ArrayList<>();
 
   /// Adds rules that a step of a rank can exercise, whatever its event.
   final Trigger onAnyStep = on(Event.AtRank.class);
@@ -44,7 +44,7 @@ abstract class RuleTable {
   }
 
   private void add(String id, String words, Proof proof) {
-    rows.add(new CoverageRule(id, section, words, proof));
+    rules.add(new CoverageRule(id, section, words, proof));
   }
 
   /// Adds the rules for one type of event to a table.

@@ -26,13 +26,13 @@ final class RuleReportTest {
 
   @TempDir private Path directory;
 
-  private Reasons read(String row, String kind) throws IOException {
+  private Reasons read(String rule, String kind) throws IOException {
     var text =
         """
         {"reasons": [{"rows": ["cancel.kick"], "leftOut": "No queue."},
                      {"rows": ["%s"], "%s": "Because."}]}
         """
-            .formatted(row, kind);
+            .formatted(rule, kind);
     return Reasons.read(Files.writeString(directory.resolve("rows.json"), text));
   }
 
@@ -45,17 +45,20 @@ final class RuleReportTest {
     return new Reached(states, new TreeSet<>(), new TreeSet<>(), rows);
   }
 
-  private static RuleReport.Line line(RuleReport report, String id) {
-    return report.lines().stream().filter(l -> l.row().id().equals(id)).findFirst().orElseThrow();
+  private static RuleReport.RuleResult result(RuleReport report, String id) {
+    return report.results().stream()
+        .filter(it -> it.rule().id().equals(id))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Test
   void theSmallestModelIsNamedWithItsSteps() throws IOException {
     var report =
         RuleReport.of(taking(new TreeMap<>(Map.of(ROW, 7))), read("reverse.caps", "cannot"));
-    var model = line(report, ROW).coveredBy().orElseThrow();
+    var model = result(report, ROW).coveredBy().orElseThrow();
     assertEquals(new RuleReport.CoveringModel(SEED, "small", 7), model);
-    assertTrue(line(report, ROW).problem().isEmpty());
+    assertTrue(result(report, ROW).problem().isEmpty());
   }
 
   @Test
@@ -65,7 +68,7 @@ final class RuleReportTest {
         report
             .problems()
             .contains("row " + ROW + " is covered by no model, and has no reason in rows.json"));
-    assertTrue(line(report, "cancel.kick").problem().isEmpty());
+    assertTrue(result(report, "cancel.kick").problem().isEmpty());
   }
 
   @Test
@@ -82,7 +85,7 @@ final class RuleReportTest {
     var report = RuleReport.of(taking(new TreeMap<>(Map.of(ROW, 1))), read(ROW, "beyond"));
     assertEquals(
         "row " + ROW + " is listed in rows.json, but is covered by model small, 1 step",
-        line(report, ROW).problem().orElseThrow());
+        result(report, ROW).problem().orElseThrow());
   }
 
   @ParameterizedTest
@@ -91,8 +94,8 @@ final class RuleReportTest {
     "cancel.kick, cannot, reasons[1].rows[0]: already has a reason",
     "loss.import.acking, perhaps, reasons[1].perhaps: unknown field"
   })
-  void anErrorInTheFileIsReportedWithItsLocation(String row, String kind, String error) {
-    var thrown = assertThrows(UserError.class, () -> read(row, kind));
+  void anErrorInTheFileIsReportedWithItsLocation(String rule, String kind, String error) {
+    var thrown = assertThrows(UserError.class, () -> read(rule, kind));
     assertTrue(String.valueOf(thrown.getMessage()).contains(error), thrown.getMessage());
   }
 }
