@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import tern.kernel.Event;
+import tern.kernel.MdsMap;
 import tern.kernel.MdsMap.State;
 import tern.kernel.Rank;
 import tern.kernel.Repair;
@@ -28,10 +29,10 @@ import tern.kernel.cluster.Monitor;
 public final class MonitorNode {
   /// The number of ticks after which a silent rank is marked as failed, or an unfinished vote is
   /// rejected.
-  private static final int GRACE = 30;
+  private static final int GRACE_TICKS = 30;
 
   /// The number of ticks after which a silent client is evicted.
-  private static final int LEASE = 600;
+  private static final int LEASE_TICKS = 600;
 
   /// The number of recent bulletins that the monitor keeps for processes that have missed them.
   /// Older bulletins can be dropped, because a rank need not see every MDS map.
@@ -52,22 +53,26 @@ public final class MonitorNode {
   private final Rules rules;
   private final World world;
   private final TreeSet<String> members;
+
+  /// The latest beacon from the newest process of each rank and client.
   private final Map<String, Report.Beacon> beacons = new LinkedHashMap<>();
 
   /// The latest beacon from each rank's current incarnation. The process that sent it may have died
   /// since.
-  private final Map<Rank, Report.Beacon> appointed = new HashMap<>();
+  private final Map<Rank, Report.Beacon> incarnationBeacons = new HashMap<>();
 
-  private final Map<String, Integer> silence = new HashMap<>();
+  private final Map<String, Integer> silentTicks = new HashMap<>();
   private final Set<String> agreed = new HashSet<>();
   private Vector<Bulletin> history;
 
   /// The lineage that each rank's current incarnation last reported. The next bulletin stores it.
   private TreeMap<Rank, Lineage> journals;
 
+  /// The request for the change of the tree on which the ranks are voting.
   private Option<Request> proposer = Option.none();
+
   private int votingTicks;
-  private boolean led;
+  private boolean isManual;
 
   /// Creates a monitor, and restores its state from the latest bulletins that earlier monitor
   /// processes saved. If `saved` is empty, the monitor publishes nothing until every rank and
@@ -78,7 +83,7 @@ public final class MonitorNode {
     members = Names.members(rules);
     history = saved.isEmpty() ? Vector.of(Bulletin.none(rules.firstMap())) : saved;
     journals = last().journals();
-    votingTicks = GRACE;
+    votingTicks = GRACE_TICKS;
   }
 
   /// Returns the latest bulletin, which is the monitor's current state.
@@ -86,23 +91,28 @@ public final class MonitorNode {
     return history.last();
   }
 
+  /// Whether the monitor has published its first bulletin.
+  private boolean hasStarted() {
+    return last().number() > 0;
+  }
+
   /// Switches to manual stepping, for replaying a trace: from now on, the monitor takes kernel
   /// steps only through [#take].
   public void lead() {
-    led = true;
+    isManual = true;
   }
 
   /// Handles a beacon or a vote from a rank or client.
   public void report(Report report) {
     switch (report) {
-      case Report.Beacon beacon -> heard(beacon);
+      case Report.Beacon beacon -> handleBeacon(beacon);
       case Report.Vote vote when vote.bulletin() == last().number() && proposer.isDefined() ->
-          count(vote);
+          countVote(vote);
       case Report.Vote _ -> {}
     }
   }
 
-  private void heard(Report.Beacon beacon) {
+  private void handleBeacon(Report.Beacon beacon) {
     var rank = last().lives().keysIterator().find(r -> Names.of(r).equals(beacon.member()));
     var known = last().withJournals(journals);
     if (rank.exists(r -> known.objection(r, beacon.lineage()).isDefined())) {
@@ -118,17 +128,19 @@ public final class MonitorNode {
     }
     if (beacon.life() >= beacons.getOrDefault(beacon.member(), beacon).life()) {
       beacons.put(beacon.member(), beacon);
-      silence.remove(beacon.member());
+      silentTicks.remove(beacon.member());
     }
     for (var life : last().lives().find(it -> isFrom(beacon, it))) {
-      appointed.put(life._1, beacon);
-      journals = last().number() == 0 ? journals : journals.put(life._1, beacon.lineage());
+      incarnationBeacons.put(life._1, beacon);
+      if (hasStarted()) {
+        journals = journals.put(life._1, beacon.lineage());
+      }
     }
-    inform(beacon);
-    if (last().number() == 0 && members.forAll(beacons::containsKey)) {
+    sendMissed(beacon);
+    if (!hasStarted() && members.forAll(beacons::containsKey)) {
       publish(last().proposing(Option.none()));
     }
-    settle();
+    takeDueSteps();
   }
 
   private static boolean isFrom(Report.Beacon beacon, Tuple2<Rank, Integer> life) {
@@ -138,7 +150,7 @@ public final class MonitorNode {
   /// Sends the missed bulletins to the process that sent the beacon `to`. Of the bulletins that the
   /// process has not seen, the latest is always sent. An older one is sent only if it lists the
   /// process as the current incarnation of a rank.
-  private void inform(Report.Beacon to) {
+  private void sendMissed(Report.Beacon to) {
     for (var bulletin : history.takeRight(last().number() - to.seen())) {
       if (bulletin.number() == last().number() || bulletin.lives().exists(it -> isFrom(to, it))) {
         world.send(to, bulletin);
@@ -148,70 +160,79 @@ public final class MonitorNode {
 
   private void publish(Bulletin next) {
     if (next.cause().isDefined()) {
-      conclude(new Answer.Refused("the MDS map changed during the vote; try again"));
+      answerProposer(new Answer.Refused("the MDS map changed during the vote; try again"));
     }
     for (var life : next.lives()) {
-      if (last().number() == 0 || !last().lives().contains(life)) {
-        journals = journals.put(life._1, beacon(life._1).lineage());
+      if (!hasStarted() || !last().lives().contains(life)) {
+        journals = journals.put(life._1, latestBeacon(life._1).lineage());
       }
     }
     var complete = next.withJournals(journals);
     world.save(complete);
     history = history.append(complete).takeRight(KEPT);
-    beacons.values().forEach(this::inform);
+    beacons.values().forEach(this::sendMissed);
   }
 
   /// Advances the monitor's timeouts. Call this every [Clock#TICK] milliseconds. Do not make up for
   /// missed ticks, so that a monitor that was paused does not mark healthy ranks as failed.
   public void tick() {
-    if (last().number() == 0) {
+    if (!hasStarted()) {
       return;
     }
-    members.forEach(member -> silence.merge(member, 1, Integer::sum));
-    if (last().proposal().isDefined() && ++votingTicks > GRACE) {
+    members.forEach(member -> silentTicks.merge(member, 1, Integer::sum));
+    if (last().proposal().isDefined() && ++votingTicks > GRACE_TICKS) {
       reject("not every rank voted in time; try again");
     }
-    settle();
+    takeDueSteps();
   }
 
-  private void settle() {
-    boolean moved = !led && last().number() > 0;
+  /// Takes enabled steps until none is left, unless stepping is manual.
+  private void takeDueSteps() {
+    boolean moved = !isManual && hasStarted();
     while (moved) {
-      moved = duties().exists(event -> take(event).isEmpty());
+      moved = dueEvents().exists(event -> take(event).isEmpty());
     }
   }
 
-  private Vector<Event> duties() {
+  /// Returns the failures of silent ranks, the evictions of silent clients, and then the events
+  /// that the kernel enables.
+  private Vector<Event> dueEvents() {
     var silent =
-        last().lives().keysIterator().filter(r -> silence.getOrDefault(Names.of(r), 0) > GRACE);
+        last().lives().keysIterator().filter(r -> isSilentFor(Names.of(r), GRACE_TICKS));
     var gone =
         rules
             .clients()
             .diff(last().gone())
             .iterator()
-            .filter(c -> silence.getOrDefault(c.name(), 0) > LEASE);
+            .filter(c -> isSilentFor(c.name(), LEASE_TICKS));
     return Vector.<Event>ofAll(silent.map(Event.PublishFailed::new))
         .appendAll(gone.map(Event.ClientGone::new))
         .appendAll(
             Enabled.monitor(monitor(), instances(), Budget.NONE.with(Budget.Kind.STANDBYS, 1)));
   }
 
-  private Report.Beacon beacon(Rank r) {
+  private boolean isSilentFor(String member, int ticks) {
+    return silentTicks.getOrDefault(member, 0) > ticks;
+  }
+
+  /// Returns a rank's latest beacon, or a blank one if it has sent none.
+  private Report.Beacon latestBeacon(Rank r) {
     return beacons.getOrDefault(Names.of(r), new Report.Beacon(Names.of(r), 0, 0, Option.none()));
   }
 
+  /// Returns the kernel's monitor: the current map, and the states that the ranks ask for.
   private Monitor monitor() {
     return new Monitor(
         last().map(),
-        TreeMap.ofAll(appointed)
+        TreeMap.ofAll(incarnationBeacons)
             .filter((r, it) -> last().lives().get(r).contains(it.life()) && it.wanted().isDefined())
             .mapValues(it -> it.wanted().get()));
   }
 
   /// Returns the ranks whose latest beacon names an old MDS map.
-  private TreeSet<Rank> behind() {
+  private TreeSet<Rank> ranksBehind() {
     return TreeSet.ofAll(
-        TreeMap.ofAll(appointed)
+        TreeMap.ofAll(incarnationBeacons)
             .filterValues(it -> it.epoch() > 0 && it.epoch() < last().map().epoch())
             .keySet());
   }
@@ -226,7 +247,7 @@ public final class MonitorNode {
   /// rank has seen that map. A beacon that no longer requests a state change shows that the rank
   /// has seen it.
   private Instance instance(Rank r, int life) {
-    var beacon = beacon(r);
+    var beacon = latestBeacon(r);
     if (beacon.life() > life) {
       return Instance.HALTED;
     }
@@ -241,7 +262,7 @@ public final class MonitorNode {
   /// Returns empty on success, or else the precondition that does not hold.
   public Option<String> take(Event event) {
     var last = last();
-    if (last.number() == 0) {
+    if (!hasStarted()) {
       return Option.some("the cluster has started");
     }
     if (event instanceof Event.ClientGone(var c) && rules.clients().diff(last.gone()).contains(c)) {
@@ -252,23 +273,26 @@ public final class MonitorNode {
         || !NestedValues.of(Rank.class, at).forAll(last.lives()::containsKey)) {
       return Option.some("the event is a monitor event and names only known ranks");
     }
-    return switch (monitor().step(at, instances(), behind(), rules.repairs(Repair.HoldStarting))) {
+    boolean holdsStarting = rules.repairs(Repair.HoldStarting);
+    return switch (monitor().step(at, instances(), ranksBehind(), holdsStarting)) {
       case Monitor.Publication.Disabled(var guard) -> Option.some(guard);
       case Monitor.Publication.Published(Monitor(var map, _), _) -> {
-        publish(
-            last.after(
-                event,
-                map,
-                last.lives()
-                    .map((r, life) ->
-                        Tuple.of(
-                            r,
-                            map.incarnationOf(r) > last.map().incarnationOf(r)
-                                ? beacon(r).life()
-                                : life))));
+        publish(last.after(event, map, livesIn(map)));
         yield Option.none();
       }
     };
+  }
+
+  /// Returns the process of each rank under the next map. A new incarnation is the process that has
+  /// sent the rank's latest beacon.
+  private TreeMap<Rank, Integer> livesIn(MdsMap next) {
+    var lives = last().lives();
+    for (var r : last().lives().keysIterator()) {
+      if (next.incarnationOf(r) > last().map().incarnationOf(r)) {
+        lives = lives.put(r, latestBeacon(r).life());
+      }
+    }
+    return lives;
   }
 
   /// Handles an administrator's request, and passes the answer to [World#answer]. A request to
@@ -281,7 +305,7 @@ public final class MonitorNode {
               take(event)
                   .<Answer>map(guard -> new Answer.Refused("precondition not met: " + guard))
                   .getOrElse(Answer.DONE));
-      case Operation.Reshape _ when last().number() == 0 || last().map().isDegraded() ->
+      case Operation.Reshape _ when !hasStarted() || last().map().isDegraded() ->
           world.answer(
               request,
               new Answer.Refused("the tree cannot change while a rank is down or recovering"));
@@ -299,21 +323,21 @@ public final class MonitorNode {
     }
   }
 
-  private void count(Report.Vote vote) {
+  private void countVote(Report.Vote vote) {
     if (vote.objection().isDefined()) {
       reject(vote.objection().get());
     } else if (agreed.add(vote.member()) && agreed.size() == last().lives().size()) {
       publish(last().accepted());
-      conclude(Answer.DONE);
+      answerProposer(Answer.DONE);
     }
   }
 
   private void reject(String why) {
     publish(last().proposing(Option.none()));
-    conclude(new Answer.Refused(why));
+    answerProposer(new Answer.Refused(why));
   }
 
-  private void conclude(Answer answer) {
+  private void answerProposer(Answer answer) {
     proposer.forEach(request -> world.answer(request, answer));
     proposer = Option.none();
   }

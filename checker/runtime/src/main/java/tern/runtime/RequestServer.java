@@ -19,13 +19,13 @@ import tern.runtime.wire.Bytes;
 /// only one client auth pin per directory. Once the writes are durable, the pin is released at the
 /// next tick, or earlier if a freeze is waiting for it.
 final class RequestServer {
-  private static final int MOST_WAITING = 100_000;
+  private static final int MAX_WAITING = 100_000;
 
   /// The size up to which a request is accepted however many bytes of other requests are waiting.
-  private static final int SHORT = 256;
+  private static final int MAX_SMALL_BYTES = 256;
 
   /// The number of bytes of answers after which a [Ready] takes no further request.
-  private static final int BATCH = 4 << 20;
+  private static final int MAX_BATCH_BYTES = 4 << 20;
 
   private final NodeState shared;
   private final JournalQueue journalQueue;
@@ -47,7 +47,8 @@ final class RequestServer {
 
   void add(Request request) {
     boolean crowded =
-        open >= MOST_WAITING || (size(request) > SHORT && openBytes > shared.space.capacity() / 2);
+        open >= MAX_WAITING
+            || (size(request) > MAX_SMALL_BYTES && openBytes > shared.space.capacity() / 2);
     open++;
     openBytes += size(request);
     if (request.operation() instanceof Operation.Write write && write.isTooLong()) {
@@ -95,13 +96,15 @@ final class RequestServer {
       case WAIT -> false;
       case ELSEWHERE -> true;
       case HERE ->
-          in instanceof Operation.Write ? !shared.storage.isBehind() : answeredBytes < BATCH;
+          in instanceof Operation.Write
+              ? !shared.storage.isBehind()
+              : answeredBytes < MAX_BATCH_BYTES;
     };
   }
 
   /// Ends the answers of one [Ready]. Returns whether reads may be waiting for the next one.
   boolean endBatch() {
-    boolean full = answeredBytes >= BATCH;
+    boolean full = answeredBytes >= MAX_BATCH_BYTES;
     answeredBytes = 0;
     return full;
   }

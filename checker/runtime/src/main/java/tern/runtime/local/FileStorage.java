@@ -36,18 +36,23 @@ import tern.runtime.wire.WireException;
 /// To write a file, create an update with [#write]. To read a file, use its name as the query.
 public final class FileStorage implements Storage {
   /// The number of files written back per tick, on the server's thread.
-  private static final int PER_TICK = 4;
+  private static final int FILES_PER_TICK = 4;
 
-  private static final int LONGEST_NAME = 255;
+  private static final int MAX_NAME_BYTES = 255;
 
   /// The name of the file in the shared directory that holds the store's [#identity].
-  private static final String MARK = ".tern-store";
+  private static final String IDENTITY_FILE = ".tern-store";
+
+  /// The [#identity] of a store that lacks that file.
+  private static final long NO_IDENTITY = 0;
 
   /// The estimated number of bytes that a dirty file occupies in addition to its name and content.
   private static final int OVERHEAD = 64;
 
+  /// An update: the new content of one file.
   private record Put(String name, Bytes content) {}
 
+  /// The dirty files of one directory, as an export carries them.
   private record Folder(Vector<String> names, Vector<Bytes> contents) {}
 
   private final Path root;
@@ -69,7 +74,7 @@ public final class FileStorage implements Storage {
     for (var d : tree.parent().keysIterator()) {
       Files.createDirectories(path(root, d));
     }
-    mark(root, disk);
+    ensureIdentity(root, disk);
     for (var d : tree.parent().keysIterator()) {
       if (d.equals(Dir.ROOT) || !tree.childrenOf(d).isEmpty()) {
         disk.syncDirectory(path(root, d));
@@ -78,11 +83,11 @@ public final class FileStorage implements Storage {
     disk.syncAncestors(root);
   }
 
-  /// Writes the mark if it is missing and can be written. Syncs an existing mark too, because its
-  /// writer may have died first.
-  private static void mark(Path root, Disk disk) throws IOException {
-    var path = root.resolve(MARK);
-    if (Files.isWritable(root) && new FileStorage(root).identity() == 0) {
+  /// Writes the identity file if it is missing and can be written. Syncs an existing one too,
+  /// because its writer may have died first.
+  private static void ensureIdentity(Path root, Disk disk) throws IOException {
+    var path = root.resolve(IDENTITY_FILE);
+    if (Files.isWritable(root) && new FileStorage(root).identity() == NO_IDENTITY) {
       try (var out = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
           var _ = out.lock()) {
         if (out.size() == 0) {
@@ -120,13 +125,13 @@ public final class FileStorage implements Storage {
     return !List.of("", ".", "..").contains(name)
         && name.indexOf('/') < 0
         && name.indexOf(0) < 0
-        && Bytes.of(name).size() <= LONGEST_NAME;
+        && Bytes.of(name).size() <= MAX_NAME_BYTES;
   }
 
   private boolean canBeFile(Dir dir, String name) {
     try {
       return isName(name)
-          && !(dir.equals(Dir.ROOT) && name.equals(MARK))
+          && !(dir.equals(Dir.ROOT) && name.equals(IDENTITY_FILE))
           && !Files.isDirectory(path(root, dir).resolve(name));
     } catch (InvalidPathException _) {
       return false;
@@ -175,11 +180,11 @@ public final class FileStorage implements Storage {
   public long size(Predicate<Dir> dirs) {
     return dirty.entrySet().stream()
         .filter(it -> dirs.test(it.getKey()))
-        .mapToLong(it -> weight(it.getValue()))
+        .mapToLong(it -> totalWeight(it.getValue()))
         .sum();
   }
 
-  private static long weight(Map<String, Bytes> files) {
+  private static long totalWeight(Map<String, Bytes> files) {
     return files.entrySet().stream().mapToLong(it -> weight(it.getKey(), it.getValue())).sum();
   }
 
@@ -199,12 +204,12 @@ public final class FileStorage implements Storage {
   public long identity() {
     try {
       var crc = new CRC32C();
-      crc.update(Files.readAllBytes(root.resolve(MARK)));
+      crc.update(Files.readAllBytes(root.resolve(IDENTITY_FILE)));
       return crc.getValue();
     } catch (NoSuchFileException _) {
-      return 0;
+      return NO_IDENTITY;
     } catch (IOException e) {
-      throw new StopException("cannot read " + root.resolve(MARK), e);
+      throw new StopException("cannot read " + root.resolve(IDENTITY_FILE), e);
     }
   }
 
@@ -247,7 +252,7 @@ public final class FileStorage implements Storage {
     var files = LinkedHashMap.<String, Bytes>newLinkedHashMap(folder.names().size());
     var rest = folder.contents().iterator();
     folder.names().forEach(name -> files.put(name, rest.next()));
-    dirtyBytes += weight(files) - weight(dirty.getOrDefault(dir, Map.of()));
+    dirtyBytes += totalWeight(files) - totalWeight(dirty.getOrDefault(dir, Map.of()));
     dirty.put(dir, files);
   }
 
@@ -281,33 +286,34 @@ public final class FileStorage implements Storage {
 
   @Override
   public void writeBack(Predicate<Dir> writable) {
-    writeBack(writable, PER_TICK);
+    writeBack(writable, FILES_PER_TICK);
   }
 
   /// Writes back up to `most` dirty files of one writable directory, taking the directories in
   /// rotation. A file that a crash leaves half written is restored from the journal.
   public void writeBack(Predicate<Dir> writable, int most) {
-    dirty.keySet().stream()
-        .filter(writable)
-        .findFirst()
-        .ifPresent(d -> {
-          var files = Objects.requireNonNull(dirty.remove(d));
-          var rest = files.entrySet().iterator();
-          try {
-            for (int i = 0; i < most && rest.hasNext(); i++) {
-              var file = rest.next();
-              save(path(root, d).resolve(file.getKey()), file.getValue());
-              dirtyBytes -= weight(file.getKey(), file.getValue());
-              rest.remove();
-            }
-            Disk.syncNames(path(root, d));
-          } catch (IOException e) {
-            throw new StopException("cannot write to " + path(root, d), e);
-          }
-          if (!files.isEmpty()) {
-            dirty.put(d, files);
-          }
-        });
+    dirty.keySet().stream().filter(writable).findFirst().ifPresent(d -> saveDirty(d, most));
+  }
+
+  /// Saves some dirty files of a directory. If any remain, the directory goes to the end of the
+  /// rotation.
+  private void saveDirty(Dir d, int maxFiles) {
+    var files = Objects.requireNonNull(dirty.remove(d));
+    var rest = files.entrySet().iterator();
+    try {
+      for (int i = 0; i < maxFiles && rest.hasNext(); i++) {
+        var file = rest.next();
+        save(path(root, d).resolve(file.getKey()), file.getValue());
+        dirtyBytes -= weight(file.getKey(), file.getValue());
+        rest.remove();
+      }
+      Disk.syncNames(path(root, d));
+    } catch (IOException e) {
+      throw new StopException("cannot write to " + path(root, d), e);
+    }
+    if (!files.isEmpty()) {
+      dirty.put(d, files);
+    }
   }
 
   private static void save(Path file, Bytes content) throws IOException {
