@@ -22,7 +22,7 @@ import tern.spec.LazyGraph.Node;
 /// spec is too large to cover, those traces still deliver their messages, and so go deep.
 final class Cover {
   /// The length after which a trace begins no further plan.
-  private static final int LENGTH = 200;
+  private static final int MAX_TRACE_LENGTH = 200;
 
   private static final int MAX_PLACES = 100_000;
 
@@ -38,7 +38,11 @@ final class Cover {
   private final Deque<Node> open;
 
   private boolean tooLarge;
+
+  /// The number of searches for an untried call so far, by which a search marks its places.
   private int searches;
+
+  /// Whether the current trace begins with the calls that its last step has enabled.
   private boolean prefersNewCalls;
 
   /// The states that the code may be in, with the calls that are enabled there.
@@ -79,12 +83,12 @@ final class Cover {
     var start = open.remove();
     long before = series.steps();
     prefersNewCalls = !prefersNewCalls;
-    Run.of(
+    Run.execute(
         series,
         start,
         drivers.get(),
         run -> {
-          while (series.steps() - before < LENGTH && !tooLarge && advance(run)) {
+          while (series.steps() - before < MAX_TRACE_LENGTH && !tooLarge && advance(run)) {
             tooLarge = places.size() > MAX_PLACES || !series.isExact();
           }
         });

@@ -74,12 +74,14 @@ final class CoverageCount {
     }
     var command = driver.command(edge);
     // A call counts if one of its outcomes is within the constraints, even if the code leaves them.
-    if (edge.inside
+    if (edge.withinConstraints
         || offers(driver, edge.from)
             .anyMatch(it -> driver.command(it).call().equals(command.call()))) {
-      bytes += calls.add(new Call(edge.from.state, command.call())) ? ENTRY_BYTES : 0;
+      if (calls.add(new Call(edge.from.state, command.call()))) {
+        bytes += ENTRY_BYTES;
+      }
     }
-    if (edge.inside && outcomes.add(new Outcome(edge.from.state, command, edge.to.state))) {
+    if (edge.withinConstraints && outcomes.add(new Outcome(edge.from.state, command, edge.to.state))) {
       bytes += 2 * ENTRY_BYTES; // with the command
       countState(edge.to);
     }
@@ -101,7 +103,7 @@ final class CoverageCount {
   }
 
   private static Stream<Edge> offers(DriverClass driver, Node node) {
-    return node.edges().stream().filter(it -> it.inside && driver.performs(it));
+    return node.edges().stream().filter(it -> it.withinConstraints && driver.performs(it));
   }
 
   SpecCoverage.Counts covered() {

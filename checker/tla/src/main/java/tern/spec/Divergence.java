@@ -1,5 +1,6 @@
 package tern.spec;
 
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -15,11 +16,16 @@ final class Divergence extends AssertionError {
   /// The failing behaviour; null if it cannot be replayed safely.
   final transient @Nullable Behaviour behaviour;
 
-  /// The action or method that has failed, followed by the class of its exception, if any.
-  private final String kind;
+  private final Kind kind;
+
+  /// The properties by which two failures count as the same during shrinking.
+  ///
+  /// @param place the action or the driver's method that has failed
+  /// @param exception the name of the class of its exception; null if it has thrown none
+  private record Kind(String place, @Nullable String exception) implements Serializable {}
 
   private Divergence(
-      String message, @Nullable Behaviour behaviour, String kind, @Nullable Throwable cause) {
+      String message, @Nullable Behaviour behaviour, Kind kind, @Nullable Throwable cause) {
     super(message, cause);
     this.behaviour = behaviour;
     this.kind = kind;
@@ -44,9 +50,9 @@ final class Divergence extends AssertionError {
       lines.add(Text.format("  and %,d more", problems.size() - MAX_PROBLEMS));
     }
     driver
-        .replay(behaviour.text(edge -> driver.command(edge).call()))
+        .replayStatement(behaviour.text(edge -> driver.command(edge).call()))
         .ifPresent(it -> lines.add("Replay: " + it));
-    var kind = cause == null ? place : place + " " + cause.getClass().getName();
+    var kind = new Kind(place, cause == null ? null : cause.getClass().getName());
     return new Divergence(String.join("\n", lines), behaviour, kind, cause);
   }
 

@@ -22,13 +22,13 @@ final class DriverUse {
   private final Set<String> performed = new HashSet<>();
 
   /// The actions that `perform` has received.
-  private final Set<String> general = new TreeSet<>();
+  private final Set<String> passedToPerform = new TreeSet<>();
 
   /// The names that `observe` has returned so far, and those that it has left out since.
   private final Set<String> observed = new HashSet<>();
 
-  private final Set<String> lost = new TreeSet<>();
-  private final Set<String> noted = new TreeSet<>();
+  private final Set<String> omitted = new TreeSet<>();
+  private final Set<String> otherWarnings = new TreeSet<>();
 
   /// The actions whose offered edges each method would perform.
   private final Map<Method, Set<String>> byMethod = new HashMap<>();
@@ -40,19 +40,19 @@ final class DriverUse {
   private boolean hasCalls;
   private boolean hasCompared;
   private boolean hasIgnoredResults;
-  private long uncertain;
-  private long disabled;
+  private long uncertainSteps;
+  private long disabledSteps;
 
   synchronized void countCall(Command command) {
     hasCalls = true;
     hasCompared |= command.hasInformativeResult();
     if (command.isGeneral()) {
-      general.add(command.call().name());
+      passedToPerform.add(command.call().name());
       hasIgnoredResults |= command.method().getReturnType() != void.class;
     } else {
-      performed.add(DriverClass.methodName(command.call().name()));
+      performed.add(DriverMethods.methodName(command.call().name()));
       if (command.result() == null && command.method().getReturnType() != void.class) {
-        noted.add(
+        otherWarnings.add(
             "the result of %s is ignored, as the trace has none: return it from observe()."
                 .formatted(command.method().getName()));
       }
@@ -64,7 +64,7 @@ final class DriverUse {
       hasCompared |= !names.stream().allMatch(isConstant);
     }
     if (names.size() < observed.size()) {
-      observed.stream().filter(it -> !names.contains(it)).forEach(lost::add);
+      observed.stream().filter(it -> !names.contains(it)).forEach(omitted::add);
     }
   }
 
@@ -75,23 +75,23 @@ final class DriverUse {
 
   /// Adds warnings that have been found elsewhere.
   synchronized void note(List<String> sentences) {
-    noted.addAll(sentences);
+    otherWarnings.addAll(sentences);
   }
 
   /// Counts steps that were skipped because only some of the code's possible states allow them.
   synchronized void countUncertain(int steps) {
-    uncertain += steps;
+    uncertainSteps += steps;
   }
 
   /// Counts a step that was skipped because none of the code's possible states allows it.
   synchronized void countDisabled() {
-    disabled++;
+    disabledSteps++;
   }
 
   /// Returns the actions that went to `perform` while others had methods, since a method that is
   /// private or misnamed has the same effect.
   synchronized List<String> leftToPerform() {
-    return performed.isEmpty() ? List.of() : List.copyOf(general);
+    return performed.isEmpty() ? List.of() : List.copyOf(passedToPerform);
   }
 
   /// Returns a sentence for each reason to doubt the traces that have run.
@@ -101,25 +101,25 @@ final class DriverUse {
       warnings.add(
           "nothing was compared, because observe() returns no variable and no method returns a result of its action.");
     }
-    if (!lost.isEmpty()) {
+    if (!omitted.isEmpty()) {
       warnings.add(
           "observe() sometimes leaves out %s, which is then not compared."
-              .formatted(String.join(", ", lost)));
+              .formatted(String.join(", ", omitted)));
     }
-    warnings.addAll(noted);
+    warnings.addAll(otherWarnings);
     if (hasIgnoredResults) {
       warnings.add(
           "the result of perform is ignored: make it void, and give each action with a result a method of its own.");
     }
-    if (uncertain > 0) {
+    if (uncertainSteps > 0) {
       warnings.add(
           "skipped %s that only some of the code's possible states allow: return more from observe()."
-              .formatted(Text.count(uncertain, "step")));
+              .formatted(Text.count(uncertainSteps, "step")));
     }
-    if (disabled > 0) {
+    if (disabledSteps > 0) {
       warnings.add(
           "skipped %s, because the code had taken another outcome that the spec allows."
-              .formatted(Text.count(disabled, "step")));
+              .formatted(Text.count(disabledSteps, "step")));
     }
     return warnings;
   }
@@ -167,7 +167,7 @@ final class DriverUse {
       } else if (driver.hasMethod(call.name()) && !call.name().equals("Next")) {
         misuses.add(
             "%s performs some steps of %s by %s(): if that is a helper, make it private."
-                .formatted(driver.name(), call.name(), DriverClass.methodName(taken)));
+                .formatted(driver.name(), call.name(), DriverMethods.methodName(taken)));
       }
     }
   }
@@ -178,7 +178,7 @@ final class DriverUse {
     var unused =
         driver
             .actions()
-            .map(DriverClass::methodName)
+            .map(DriverMethods::methodName)
             .filter(it -> !performed.contains(it))
             .map(it ->
                 "%s.%s never ran: check that Next enables its action, with every result."
@@ -188,7 +188,7 @@ final class DriverUse {
             .unlistedActions()
             .map(it ->
                 "%s.%s never ran: Next must call %s, and its definition must prime a variable or say UNCHANGED."
-                    .formatted(driver.name(), DriverClass.methodName(it), it));
+                    .formatted(driver.name(), DriverMethods.methodName(it), it));
     var shared = byMethod.values().stream().flatMap(it -> shared(driver, it));
     return Stream.of(unused, unlisted, shared, misuses.stream(), otherStart())
         .flatMap(it -> it)

@@ -4,6 +4,7 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import tern.checker.conform.SpecEvaluator;
 import tern.checker.engine.Internal;
 import tern.checker.engine.Text;
@@ -11,6 +12,7 @@ import tern.tla.UserError;
 import tern.tla.log.LogOptions;
 import tern.tla.log.LogReport;
 import tern.tla.log.LogSearch;
+import tern.tla.log.RejectedLine;
 import tern.tla.log.SpecSearch;
 import tern.tla.support.TextFiles;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -25,6 +27,10 @@ public final class LogResult {
 
   private final Verdict verdict;
   private final List<String> lines;
+
+  /// Those of the `lines` that are warnings.
+  private final List<String> warningLines = new ArrayList<>();
+
   private final ObjectNode json;
 
   /// The answer to whether a spec allows a log.
@@ -53,26 +59,14 @@ public final class LogResult {
   @Internal
   public static LogResult of(SpecEvaluator spec, String file, InputStream in, LogOptions options) {
     var log = read(file, in);
-    var suspicion = "";
+    var suspicion = ""; // the finding of the last search that has dropped states
     for (int pass = 0; ; pass++) {
       var search = SpecSearch.of(spec, file, log, options, WIDTHS.get(pass));
       try {
         var mismatch = search.run(steps -> {});
-        var verdict =
-            mismatch.isPresent()
-                ? Verdict.REJECTED
-                : search.violations().isEmpty() ? Verdict.ACCEPTED : Verdict.VIOLATED;
+        var verdict = verdictOf(search, mismatch);
         if (verdict == Verdict.ACCEPTED || search.isExhaustive()) {
-          var warnings = spec.service().warnings().stream().map(Object::toString).toList();
-          var tlc = new LogReport.Tlc(spec.tlc().version(), warnings);
-          var result = of(spec, verdict, new LogReport(file, search, mismatch, tlc));
-          search.warning().ifPresent(result::warn);
-          if (verdict == Verdict.ACCEPTED && search.checkedSteps() < search.steps()) {
-            result.warn(file + ": a line without an action or a state matches any step");
-          } else if (verdict == Verdict.ACCEPTED && search.fewestSteps() == 0) {
-            result.warn(file + ": no line needs a step of the spec");
-          }
-          return result;
+          return decided(spec, file, search, mismatch);
         }
         suspicion =
             mismatch
@@ -99,10 +93,34 @@ public final class LogResult {
 
   private void warn(String warning) {
     lines.add(WARNING + warning);
+    warningLines.add(WARNING + warning);
     json.withArrayProperty("warnings").add(warning);
   }
 
-  private static LogResult of(SpecEvaluator spec, Verdict verdict, LogReport report) {
+  private static Verdict verdictOf(SpecSearch search, Optional<RejectedLine> mismatch) {
+    if (mismatch.isPresent()) {
+      return Verdict.REJECTED;
+    }
+    return search.violations().isEmpty() ? Verdict.ACCEPTED : Verdict.VIOLATED;
+  }
+
+  /// Returns the result of a search that has accepted the log, or has dropped no state.
+  private static LogResult decided(
+      SpecEvaluator spec, String file, SpecSearch search, Optional<RejectedLine> mismatch) {
+    var verdict = verdictOf(search, mismatch);
+    var warnings = spec.service().warnings().stream().map(Object::toString).toList();
+    var tlc = new LogReport.Tlc(spec.tlc().version(), warnings);
+    var result = ofReport(spec, verdict, new LogReport(file, search, mismatch, tlc));
+    search.warning().ifPresent(result::warn);
+    if (verdict == Verdict.ACCEPTED && search.checkedSteps() < search.steps()) {
+      result.warn(file + ": a line without an action or a state matches any step");
+    } else if (verdict == Verdict.ACCEPTED && search.fewestSteps() == 0) {
+      result.warn(file + ": no line needs a step of the spec");
+    }
+    return result;
+  }
+
+  private static LogResult ofReport(SpecEvaluator spec, Verdict verdict, LogReport report) {
     var summary =
         "%s, all allowed by %s (TLC %s)"
             .formatted(
@@ -116,6 +134,7 @@ public final class LogResult {
     var properties = spec.properties();
     properties.forEach(it -> notes.add("not checked: PROPERTY " + it));
     var result = new LogResult(report.file(), verdict, report.lines(summary, notes));
+    result.warningLines.addAll(report.warningLines());
     report.addCounts(result.json.put("agrees", report.mismatch().isEmpty()));
     properties.forEach(report.addFindings(result.json).putArray("notChecked")::add);
     return result;
@@ -131,9 +150,7 @@ public final class LogResult {
     if (verdict != Verdict.ACCEPTED) {
       throw new AssertionError(toString());
     }
-    lines.stream()
-        .filter(it -> it.regionMatches(true, 0, WARNING, 0, WARNING.length()))
-        .forEach(System.err::println);
+    warningLines.forEach(System.err::println);
   }
 
   /// Returns the output of `tern validate --json`.

@@ -54,7 +54,7 @@ final class RandomWalk {
   RandomWalk(Node start, SplittableRandom random) {
     this.random = random;
     this.start = start;
-    this.shareOfActionsOff = random.nextInt(3) / 4.0;
+    this.shareOfActionsOff = random.nextInt(3) / 4.0; // none, a quarter or half
     this.preference = PREFERENCES[random.nextInt(PREFERENCES.length)];
     start.edges().forEach(edge -> enabledAtStart.add(edge.call()));
   }

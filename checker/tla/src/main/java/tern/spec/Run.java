@@ -33,18 +33,28 @@ import tern.tla.log.PartialValue;
 final class Run {
   private final TraceSeries series;
   private final Object driver;
-  private final DriverClass methods;
+  private final DriverClass driverClass;
   private final DriverUse use;
-  private List<Way> ways;
+
+  /// A path to each state that the code may be in.
+  private List<SpecPath> paths;
 
   /// The names of the last observation.
   private Set<String> observed = Set.of();
 
   /// The steps up to the call that is running, for a driver that throws or hangs.
-  private Way current;
+  private SpecPath current;
 
   /// A path through the spec, as a list that begins with its last edge.
-  private record Way(Node end, @Nullable Edge edge, @Nullable Way before) {}
+  private record SpecPath(Node end, @Nullable Edge edge, @Nullable SpecPath before) {
+    static SpecPath startingAt(Node start) {
+      return new SpecPath(start, null, null);
+    }
+
+    SpecPath then(Edge next) {
+      return new SpecPath(next.to, next, this);
+    }
+  }
 
   private interface DriverCall<T extends @Nullable Object> {
     T call() throws InvocationTargetException;
@@ -53,27 +63,27 @@ final class Run {
   private Run(TraceSeries series, Node start, Object driver) {
     this.series = series;
     this.driver = driver;
-    this.methods = series.spec.driverClass(driver);
+    this.driverClass = series.spec.driverClass(driver);
     this.use = series.use;
-    this.current = new Way(start, null, null);
-    this.ways = methods.startsLike(start).stream().map(it -> new Way(it, null, null)).toList();
+    this.current = SpecPath.startingAt(start);
+    this.paths = driverClass.startsLike(start).stream().map(SpecPath::startingAt).toList();
   }
 
   /// Initialises a driver, lets `script` take steps, and closes the driver.
   ///
   /// @throws Divergence if the code differs from the spec
-  static void of(TraceSeries series, Node start, Object driver, Consumer<Run> script) {
+  static void execute(TraceSeries series, Node start, Object driver, Consumer<Run> script) {
     var run = new Run(series, start, driver);
     Closer closer = run::close;
     try (closer) {
-      run.require("init", () -> run.methods.init(driver, start));
-      run.keepMatching(run.ways, way -> List.of(), null);
+      run.require("init", () -> run.driverClass.init(driver, start));
+      run.continueWith(run.matching(run.paths, path -> List.of(), null));
       if (!run.states().contains(start)) {
         run.use.countOtherStart();
       }
-      series.countTrace(run.methods, run.states());
+      series.countTrace(run.driverClass, run.states());
       script.accept(run);
-      run.use.note(run.methods.values.doubts());
+      run.use.note(run.driverClass.values.doubts());
       run.use.note(series.spec.graph.tlcWarnings());
     }
   }
@@ -107,7 +117,7 @@ final class Run {
 
   /// Returns the states that the code may be in. Returns none once it has left the constraints.
   List<Node> states() {
-    return ways.stream().map(Way::end).toList();
+    return paths.stream().map(SpecPath::end).toList();
   }
 
   /// Prepares the values that the code will be compared with, if it takes these edges.
@@ -117,40 +127,40 @@ final class Run {
 
   /// Returns the calls that are enabled in all of [#states].
   List<ActionCall> enabled() {
-    var calls = new LinkedHashSet<>(ways.isEmpty() ? List.of() : calls(ways.getFirst()));
-    ways.stream().skip(1).forEach(way -> calls.retainAll(calls(way)));
+    var calls = new LinkedHashSet<>(paths.isEmpty() ? List.of() : calls(paths.getFirst()));
+    paths.stream().skip(1).forEach(path -> calls.retainAll(calls(path)));
     return List.copyOf(calls);
   }
 
   /// Returns the number of calls that are enabled in only some of [#states].
   int uncertain() {
-    return ways.size() < 2
+    return paths.size() < 2
         ? 0
-        : (int) ways.stream().flatMap(it -> calls(it).stream()).distinct().count()
+        : (int) paths.stream().flatMap(it -> calls(it).stream()).distinct().count()
             - enabled().size();
   }
 
-  private List<ActionCall> calls(Way way) {
-    return way.end.edges().stream()
-        .filter(it -> it.inside && methods.performs(it))
-        .map(it -> methods.command(it).call())
+  private List<ActionCall> calls(SpecPath path) {
+    return path.end.edges().stream()
+        .filter(it -> it.withinConstraints && driverClass.performs(it))
+        .map(it -> driverClass.command(it).call())
         .toList();
   }
 
   /// Makes the call of an edge if it is enabled, and otherwise another call of its action. Skips
   /// the step if there is none.
   void follow(Edge edge) {
-    if (!methods.performs(edge)) {
+    if (!driverClass.performs(edge)) {
       return;
     }
-    var call = methods.command(edge).call();
+    var call = driverClass.command(edge).call();
     if (take(call)) {
       return;
     }
     var other = enabled().stream().filter(it -> it.name().equals(call.name())).findFirst();
     if (other.isPresent()) {
       take(other.get());
-    } else if (ways.stream().anyMatch(it -> calls(it).contains(call))) {
+    } else if (paths.stream().anyMatch(it -> calls(it).contains(call))) {
       use.countUncertain(1);
     } else {
       use.countDisabled();
@@ -159,12 +169,12 @@ final class Run {
 
   /// Makes a call unless it is disabled in one of [#states], and returns whether it did.
   boolean take(ActionCall call) {
-    var allowed = new ArrayList<Way>();
-    for (var way : ways) {
+    var allowed = new ArrayList<SpecPath>();
+    for (var path : paths) {
       int before = allowed.size();
-      for (var edge : way.end.edges()) {
-        if (methods.performs(edge) && methods.command(edge).call().equals(call)) {
-          allowed.add(new Way(edge.to, edge, way));
+      for (var edge : path.end.edges()) {
+        if (driverClass.performs(edge) && driverClass.command(edge).call().equals(call)) {
+          allowed.add(path.then(edge));
         }
       }
       if (allowed.size() == before) {
@@ -177,93 +187,118 @@ final class Run {
     return !allowed.isEmpty();
   }
 
-  private void perform(List<Way> allowed) {
+  private void perform(List<SpecPath> allowed) {
     current = allowed.getFirst();
     var command = command(current);
     use.countCall(command);
-    List<Way> matching;
+    List<SpecPath> matching;
     try {
-      var result = watch(() -> methods.perform(driver, command));
-      matching = keepMatching(allowed, way -> resultDifferences(way, result), null);
+      var result = watch(() -> driverClass.perform(driver, command));
+      matching = matching(allowed, path -> resultDifferences(path, result), null);
     } catch (InvocationTargetException e) {
       var thrown = e.getCause();
       if (command.result() == null) {
         throw failure(current, action(current), List.of("the call throws " + thrown), thrown);
       }
       var name = e.getTargetException().getClass().getSimpleName();
-      matching = keepMatching(allowed, way -> resultDifferences(way, name), thrown);
+      matching = matching(allowed, path -> resultDifferences(path, name), thrown);
     }
+    continueWith(matching);
     series.countStep(
-        methods, matching.stream().map(it -> Objects.requireNonNull(it.edge)).toList());
+        driverClass, matching.stream().map(it -> Objects.requireNonNull(it.edge)).toList());
   }
 
-  private Command command(Way way) {
-    return methods.command(Objects.requireNonNull(way.edge));
+  private Command command(SpecPath path) {
+    return driverClass.command(Objects.requireNonNull(path.edge));
   }
 
-  private String action(Way way) {
-    return way.edge == null ? ActionCall.INIT.name() : command(way).call().name();
+  private String action(SpecPath path) {
+    return path.edge == null ? ActionCall.INIT.name() : command(path).call().name();
   }
 
-  private List<Difference> resultDifferences(Way way, @Nullable Object result) {
-    var expected = command(way).result();
+  private List<Difference> resultDifferences(SpecPath path, @Nullable Object result) {
+    var expected = command(path).result();
     return expected == null ? List.of() : differences("result", expected, result);
   }
 
-  /// Observes the code, and goes on with the ways that agree with it, which it returns.
-  private List<Way> keepMatching(
-      List<Way> allowed, Function<Way, List<Difference>> results, @Nullable Throwable thrown) {
-    var seen = require("observe", () -> methods.observe(driver));
-    observed = seen.keySet();
-    use.countObservation(observed, series.spec.graph::isConstant);
-    var matching = new ArrayList<Way>();
-    for (var way : allowed) {
-      if (results.apply(way).isEmpty() && differences(way.end, seen).isEmpty()) {
-        matching.add(way);
-      }
-    }
+  /// Observes the code, and returns the `allowed` paths that agree with it.
+  ///
+  /// @param results compares the result of the last call with the one that a path expects
+  /// @param thrown the exception that stands for that result, if the call has thrown one
+  /// @throws Divergence if no path agrees
+  private List<SpecPath> matching(
+      List<SpecPath> allowed,
+      Function<SpecPath, List<Difference>> results,
+      @Nullable Throwable thrown) {
+    var observation = observe();
+    var matching =
+        allowed.stream()
+            .filter(it ->
+                results.apply(it).isEmpty() && stateDifferences(it.end, observation).isEmpty())
+            .toList();
     if (matching.isEmpty()) {
-      Function<Way, List<Difference>> all =
-          way ->
-              Stream.concat(results.apply(way).stream(), differences(way.end, seen).stream())
-                  .toList();
-      var nearest =
-          Collections.min(
-              allowed,
-              Comparator.comparingInt((Way it) -> results.apply(it).size())
-                  .thenComparingInt(it -> all.apply(it).size()));
-      var lines =
-          new ArrayList<>(all.apply(nearest).stream().map(DifferenceText::ofMismatch).toList());
-      long outcomes = allowed.stream().map(this::outcome).distinct().count();
-      if (outcomes > 1) {
-        lines.add(Text.format("(the spec allows %,d outcomes, and this is the nearest)", outcomes));
-      }
-      throw failure(nearest, action(nearest), lines, thrown);
+      throw nearestMismatch(allowed, results, observation, thrown);
     }
-    current = matching.getFirst();
-    var ends = new HashSet<Node>();
-    // Beyond a constraint, the trace ends: the other ways might wrongly reject the code.
-    ways =
-        matching.stream().allMatch(it -> it.edge == null || it.edge.inside)
-            ? matching.stream().filter(it -> ends.add(it.end)).toList()
-            : List.of();
     return matching;
   }
 
-  private List<?> outcome(Way way) {
-    return way.edge == null ? List.of(way.end) : List.of(way.end, command(way));
+  private Map<String, ?> observe() {
+    var observation = require("observe", () -> driverClass.observe(driver));
+    observed = observation.keySet();
+    use.countObservation(observed, series.spec.graph::isConstant);
+    return observation;
   }
 
-  private List<Difference> differences(Node node, Map<String, ?> seen) {
-    var expected = node.values(seen.keySet());
+  /// Returns the failure on the path that differs least from the code, first in its result.
+  private Divergence nearestMismatch(
+      List<SpecPath> allowed,
+      Function<SpecPath, List<Difference>> results,
+      Map<String, ?> observation,
+      @Nullable Throwable thrown) {
+    Function<SpecPath, List<Difference>> all =
+        path ->
+            Stream.concat(
+                    results.apply(path).stream(), stateDifferences(path.end, observation).stream())
+                .toList();
+    var nearest =
+        Collections.min(
+            allowed,
+            Comparator.comparingInt((SpecPath it) -> results.apply(it).size())
+                .thenComparingInt(it -> all.apply(it).size()));
+    var lines =
+        new ArrayList<>(all.apply(nearest).stream().map(DifferenceText::ofMismatch).toList());
+    long outcomes = allowed.stream().map(this::outcome).distinct().count();
+    if (outcomes > 1) {
+      lines.add(Text.format("(the spec allows %,d outcomes, and this is the nearest)", outcomes));
+    }
+    return failure(nearest, action(nearest), lines, thrown);
+  }
+
+  /// Keeps one of the `matching` paths for each state in which they end.
+  private void continueWith(List<SpecPath> matching) {
+    current = matching.getFirst();
+    var ends = new HashSet<Node>();
+    // Beyond a constraint, the trace ends: the other paths might wrongly reject the code.
+    paths =
+        matching.stream().allMatch(it -> it.edge == null || it.edge.withinConstraints)
+            ? matching.stream().filter(it -> ends.add(it.end)).toList()
+            : List.of();
+  }
+
+  private List<?> outcome(SpecPath path) {
+    return path.edge == null ? List.of(path.end) : List.of(path.end, command(path));
+  }
+
+  private List<Difference> stateDifferences(Node node, Map<String, ?> observation) {
+    var expected = node.values(observation.keySet());
     var found = new ArrayList<Difference>();
-    seen.forEach((name, it) ->
+    observation.forEach((name, it) ->
         found.addAll(differences(name, Objects.requireNonNull(expected.get(name)), it)));
     return found;
   }
 
   private List<Difference> differences(String name, Value expected, @Nullable Object object) {
-    var actual = methods.values.toSpec(object, expected);
+    var actual = driverClass.values.toSpec(object, expected);
     return expected.equals(actual)
             || (series.spec.source == Spec.Source.TLC_JSON_TRACE
                 && PartialValue.isJsonOf(expected, actual))
@@ -272,7 +307,7 @@ final class Run {
   }
 
   private void close() {
-    require("close", () -> methods.close(driver));
+    require("close", () -> driverClass.close(driver));
   }
 
   /// Calls a method of the driver that must not throw.
@@ -284,6 +319,7 @@ final class Run {
     }
   }
 
+  /// Calls a method of the driver under the watchdog, which reports this run if the call hangs.
   private <T extends @Nullable Object> T watch(DriverCall<T> call)
       throws InvocationTargetException {
     Watchdog.at(this);
@@ -294,18 +330,18 @@ final class Run {
     }
   }
 
-  /// Returns the failure at the end of a way.
+  /// Returns the failure at the end of a path.
   ///
   /// @param place the action or the driver's method in which the failure has shown
   private Divergence failure(
-      Way last, String place, List<String> problems, @Nullable Throwable cause) {
+      SpecPath last, String place, List<String> problems, @Nullable Throwable cause) {
     series.countFailure();
     var edges = new ArrayDeque<Edge>();
-    var way = last;
-    for (; way.edge != null && way.before != null; way = way.before) {
-      edges.addFirst(way.edge);
+    var path = last;
+    for (; path.edge != null && path.before != null; path = path.before) {
+      edges.addFirst(path.edge);
     }
     return Divergence.of(
-        new Behaviour(series, way.end, List.copyOf(edges)), methods, place, problems, cause);
+        new Behaviour(series, path.end, List.copyOf(edges)), driverClass, place, problems, cause);
   }
 }

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -52,7 +51,7 @@ final class Shortening {
       best = next;
       next =
           new Shortening(next.behaviour)
-              .candidates(Shortening::shortcuts)
+              .allCandidates()
               .takeWhile(it -> System.nanoTime() < deadline)
               .map(it -> failure(it, drivers, first))
               .filter(Objects::nonNull)
@@ -78,41 +77,65 @@ final class Shortening {
   /// Returns shorter behaviours that depend only on this one, and not on the cache. jqwik finds a
   /// failed sample again by the positions of its candidates.
   static Stream<Behaviour> repeatableCandidates(Behaviour behaviour) {
-    return new Shortening(behaviour).candidates(unused -> Stream.empty());
+    return new Shortening(behaviour).candidates(Stream.empty());
   }
 
-  private Stream<List<Edge>> shortcuts() {
-    return Stream.iterate(edges.size() - 1, k -> k > 1, k -> k - 1).map(this::shortcut);
+  /// Returns shorter behaviours, including those that take a shortcut through the cached graph.
+  private Stream<Behaviour> allCandidates() {
+    return candidates(Stream.iterate(edges.size() - 1, k -> k > 1, k -> k - 1).map(this::shortcut));
   }
 
   /// Returns prefixes, the given shortcuts, and what is left without a run of steps or without two
   /// steps. The stream is lazy.
-  private Stream<Behaviour> candidates(Function<Shortening, Stream<List<Edge>>> shortcuts) {
+  private Stream<Behaviour> candidates(Stream<List<Edge>> shortcuts) {
     int n = edges.size();
     var cuts = new ArrayList<Cut>();
     Cut.offer(n, () -> n, cuts::add);
     var prefixes = Stream.iterate(n, k -> k > 0, k -> k / 2).map(k -> edges.subList(0, n - k));
     var runs = cuts.stream().map(cut -> retake(cut.apply(edges)));
-    var pairs =
-        IntStream.range(0, n > MAX_FOR_PAIRS ? 0 : n * n)
-            .filter(k -> k / n < k % n)
-            .mapToObj(k ->
-                retake(new Cut(k / n, k / n + 1).apply(new Cut(k % n, k % n + 1).apply(edges))));
-    return Stream.concat(Stream.concat(prefixes, shortcuts.apply(this)), Stream.concat(runs, pairs))
+    var pairs = pairsOfSteps().stream().map(pair -> retake(pair.removeFrom(edges)));
+    return Stream.concat(Stream.concat(prefixes, shortcuts), Stream.concat(runs, pairs))
         .filter(path -> path.size() < n)
         .map(path -> new Behaviour(whole.series, whole.start, path))
         .distinct();
   }
 
-  /// Replaces the first `count` steps by a shortest known path to the same state.
-  private List<Edge> shortcut(int count) {
-    for (var queue = new ArrayDeque<>(shortest.isEmpty() ? List.of(whole.start) : List.of());
-        !queue.isEmpty(); ) {
+  /// The indexes of two steps.
+  private record Pair(int earlier, int later) {
+    List<Edge> removeFrom(List<Edge> steps) {
+      return new Cut(earlier, earlier + 1).apply(new Cut(later, later + 1).apply(steps));
+    }
+  }
+
+  /// Returns every pair of steps, or none if the behaviour is too long for that.
+  private List<Pair> pairsOfSteps() {
+    if (edges.size() > MAX_FOR_PAIRS) {
+      return List.of();
+    }
+    var pairs = new ArrayList<Pair>();
+    for (int earlier = 0; earlier < edges.size(); earlier++) {
+      for (int later = earlier + 1; later < edges.size(); later++) {
+        pairs.add(new Pair(earlier, later));
+      }
+    }
+    return pairs;
+  }
+
+  /// Fills [#shortest] by a breadth-first search of the cached edges.
+  private void findShortestPaths() {
+    for (var queue = new ArrayDeque<>(List.of(whole.start)); !queue.isEmpty(); ) {
       for (var edge : queue.remove().cachedEdges()) {
         if (edge.canBeDrawn() && shortest.putIfAbsent(edge.to, edge) == null) {
           queue.add(edge.to);
         }
       }
+    }
+  }
+
+  /// Replaces the first `count` steps by a shortest known path to the same state.
+  private List<Edge> shortcut(int count) {
+    if (shortest.isEmpty()) {
+      findShortestPaths();
     }
     var path = new ArrayDeque<>(edges.subList(count, edges.size()));
     while (!path.getFirst().from.equals(whole.start)) {
@@ -129,9 +152,9 @@ final class Shortening {
   private List<Edge> retake(List<Edge> steps) {
     var path = new ArrayList<Edge>();
     for (var step : steps) {
-      (path.isEmpty() ? whole.start : path.getLast().to)
-          .edges().stream()
-              .filter(it -> it.inside && it.call().name().equals(step.call().name()))
+      var from = path.isEmpty() ? whole.start : path.getLast().to;
+      from.edges().stream()
+              .filter(it -> it.withinConstraints && it.call().name().equals(step.call().name()))
               .max(
                   Comparator.comparingLong((Edge it) -> commonParameters(it.call(), step.call()))
                       .thenComparing(it -> it.to.equals(step.to)))

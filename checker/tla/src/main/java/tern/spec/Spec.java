@@ -56,7 +56,7 @@ import tern.tla.support.TextFiles;
 /// should share an instance. This class is thread-safe.
 public final class Spec {
   /// The length of the random behaviours of [#test].
-  private static final int LENGTH = 200;
+  private static final int WALK_LENGTH = 200;
 
   final LazyGraph graph;
   final Source source;
@@ -152,12 +152,12 @@ public final class Spec {
         seed,
         (series, random) -> {
           var cover = new Cover(series, drivers, random);
-          long covering = 0;
+          long covering = 0; // the steps that have gone to covering
           // The limit on traces ends the test of a spec that has no steps.
           for (long traces = 0; series.steps() < steps && traces < steps; traces++) {
             long before = series.steps();
             if (2 * covering > before || cover.isTooLarge()) {
-              series.replay(series.draw(random.nextLong(), LENGTH), drivers.get());
+              series.replay(series.draw(random.nextLong(), WALK_LENGTH), drivers.get());
             } else {
               cover.runTrace();
               covering += series.steps() - before;

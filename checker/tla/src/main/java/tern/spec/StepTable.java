@@ -23,7 +23,7 @@ final class StepTable {
   private static final int WIDTH = 100;
 
   /// The column in which the calls begin.
-  private static final int CALLS = 6;
+  private static final int CALL_COLUMN = 6;
 
   /// The length after which the initial state, or one change, is cut off.
   private static final int MAX_LENGTH = 4 * WIDTH;
@@ -105,9 +105,9 @@ final class StepTable {
   private static List<String> below(List<Row> rows) {
     var lines = new ArrayList<String>();
     for (int i = 0; i < rows.size(); i++) {
-      lines.addAll(wrap(Text.format("%4d  %s", i, rows.get(i).call()), 2 * CALLS));
+      lines.addAll(wrap(Text.format("%4d  %s", i, rows.get(i).call()), 2 * CALL_COLUMN));
       for (var line : packed(rows.get(i).changes())) {
-        lines.addAll(wrap(" ".repeat(CALLS + 2) + line, 2 * CALLS));
+        lines.addAll(wrap(" ".repeat(CALL_COLUMN + 2) + line, 2 * CALL_COLUMN));
       }
     }
     return lines;
@@ -118,7 +118,7 @@ final class StepTable {
     var lines = new ArrayList<String>();
     for (var change : changes) {
       var joined = lines.isEmpty() ? change : lines.getLast() + ", " + change;
-      if (lines.isEmpty() || hasRecord(joined) || CALLS + 2 + joined.length() > WIDTH) {
+      if (lines.isEmpty() || hasRecord(joined) || CALL_COLUMN + 2 + joined.length() > WIDTH) {
         lines.add(change);
       } else {
         lines.set(lines.size() - 1, joined);

@@ -25,7 +25,9 @@ final class StringLiterals {
 
   /// Whether the code has an action's name as a string, or as the name of a constant or method.
   boolean has(String name) {
-    return classFiles.contains("" + UTF8 + (char) 0 + (char) name.length() + name);
+    // An entry is the tag, the length in two bytes, and the text. A name has under 256 bytes.
+    char[] header = {UTF8, 0, (char) name.length()};
+    return classFiles.contains(String.valueOf(header) + name);
   }
 
   private static String classFile(Class<?> type) {

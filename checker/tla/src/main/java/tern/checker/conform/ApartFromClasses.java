@@ -20,9 +20,7 @@ import tern.tla.support.TextFiles;
 public record ApartFromClasses(Path module, @Nullable Path copies) implements AutoCloseable {
   private static final String SUFFIX = ".tla";
 
-  /// Prepares the TLA+ module at `path` for TLC, copying it if necessary. TLC would load a file
-  /// `Name.class` beside `Name.tla` as Java overrides of that module. So if the directory holds
-  /// such a pair, all its modules are copied to a temporary directory.
+  /// Prepares the TLA+ module at `path` for TLC, and copies the modules beside it if necessary.
   public static ApartFromClasses of(Path path) {
     var place = path.toAbsolutePath().getParent();
     if (place == null || !Files.isRegularFile(path)) {

@@ -61,17 +61,29 @@ public final class ByName<S, E> implements Translation<S, E> {
 
   /// The variants of the translation.
   private enum Mode {
+    /// See [ByName#ByName()].
     STRICT,
+    /// See [ByName#strictInferring].
     STRICT_INFERRING,
+    /// See [ByName#total].
     TOTAL,
+    /// See [ByName#totalInferring].
     TOTAL_INFERRING,
+    /// See [ByName#ofPredicates].
     OF_PREDICATES,
+    /// See [ByName#ofDiffs].
     OF_DIFFS;
 
     /// Whether the values that TLA+ does not have are accepted.
     boolean isTotal() {
       return this != STRICT && this != STRICT_INFERRING;
     }
+  }
+
+  /// Gives the spec's values that correspond to each component of a record.
+  @FunctionalInterface
+  private interface ComponentSamples {
+    SpecSamples of(String name, int index);
   }
 
   /// Creates a translation that rejects the values that TLA+ does not have.
@@ -97,7 +109,7 @@ public final class ByName<S, E> implements Translation<S, E> {
 
   /// Returns a translation that accepts every value, and adds the layouts that it infers to
   /// `layouts`.
-  static ByName<Object, Object> inferring(Map<Class<?>, RecordLayout> layouts) {
+  static ByName<Object, Object> totalInferring(Map<Class<?>, RecordLayout> layouts) {
     return new ByName<>(Mode.TOTAL_INFERRING, layouts, unused -> {});
   }
 
@@ -131,7 +143,7 @@ public final class ByName<S, E> implements Translation<S, E> {
   /// Returns a translation of states that accepts every value, as [#total] does. Its second
   /// argument is a state of the spec, which shows how records are written.
   @Internal
-  public static BiFunction<Object, Value, Value> inferring() {
+  public static BiFunction<Object, Value, Value> inferringFromSample() {
     var names = new ByName<>(Mode.TOTAL_INFERRING);
     return (state, sample) -> names.state(state, () -> Stream.of(sample));
   }
@@ -151,7 +163,7 @@ public final class ByName<S, E> implements Translation<S, E> {
   /// Translates a state, with the spec's `states` as samples for its variables.
   Value state(@Nullable Object state, SpecSamples states) {
     return switch (state) {
-      case Record variables -> Value.record(fields(variables, byName(states)));
+      case Record variables -> Value.record(fields(variables, samplesOfFields(states)));
       case World<?> world -> value(world, states);
       case Map<?, ?> variables
           when variables.keySet().stream().allMatch(String.class::isInstance) ->
@@ -159,11 +171,11 @@ public final class ByName<S, E> implements Translation<S, E> {
       case null, default ->
           throw new IllegalArgumentException(
               "a state must be a record with one component for each variable of the spec, not "
-                  + named(state));
+                  + typeName(state));
     };
   }
 
-  private static BiFunction<String, Integer, SpecSamples> byName(SpecSamples records) {
+  private static ComponentSamples samplesOfFields(SpecSamples records) {
     return (name, index) ->
         records.parts(it -> Fields.isFunction(it) ? Fields.get(it, name).stream() : Stream.empty());
   }
@@ -178,7 +190,7 @@ public final class ByName<S, E> implements Translation<S, E> {
     return switch (event) {
       case Record call -> {
         var name = call.getClass().getSimpleName();
-        BiFunction<String, Integer, SpecSamples> parameters =
+        ComponentSamples parameters =
             (component, index) ->
                 () ->
                     calls
@@ -191,7 +203,7 @@ public final class ByName<S, E> implements Translation<S, E> {
       case null, default ->
           throw new IllegalArgumentException(
               "an event must be a record or an enum constant named after an action, not "
-                  + named(event));
+                  + typeName(event));
     };
   }
 
@@ -204,7 +216,7 @@ public final class ByName<S, E> implements Translation<S, E> {
         .toList();
   }
 
-  private static String named(@Nullable Object object) {
+  private static String typeName(@Nullable Object object) {
     return object == null ? "null" : object.getClass().getSimpleName();
   }
 
@@ -222,7 +234,8 @@ public final class ByName<S, E> implements Translation<S, E> {
       case Integer number -> Value.of(number.intValue());
       case Long number when number == number.intValue() -> Value.of(number.intValue());
       case Number number
-          when isWhole(number) && new BigInteger(number.toString()).bitLength() < 32 ->
+          when isOtherInteger(number)
+              && new BigInteger(number.toString()).bitLength() < Integer.SIZE ->
           Value.of(number.intValue());
       case String text -> mode.isTotal() ? encodable(text) : Value.of(text);
       case Enum<?> constant -> constant(Value.of(constant.toString()), samples);
@@ -235,7 +248,7 @@ public final class ByName<S, E> implements Translation<S, E> {
       case io.vavr.collection.Map<?, ?> map -> function(map.toJavaMap(), samples);
       case io.vavr.collection.Set<?> set -> set(set, samples);
       case Traversable<?> list -> Value.tuple(values(list, samples));
-      case null, default -> foreign(object);
+      case null, default -> withoutTlaValue(object);
     };
   }
 
@@ -247,7 +260,8 @@ public final class ByName<S, E> implements Translation<S, E> {
     return isVariant ? Value.record(Map.of("tag", name, "value", Value.tuple())) : name;
   }
 
-  private static boolean isWhole(@Nullable Object object) {
+  /// Whether an object is an integer of another type than `int`.
+  private static boolean isOtherInteger(@Nullable Object object) {
     return object instanceof Long
         || object instanceof Short
         || object instanceof Byte
@@ -255,12 +269,12 @@ public final class ByName<S, E> implements Translation<S, E> {
   }
 
   /// Translates a value that TLA+ does not have.
-  private Value foreign(@Nullable Object object) {
+  private Value withoutTlaValue(@Nullable Object object) {
     if (!mode.isTotal()) {
       throw new IllegalArgumentException(
-          isWhole(object)
+          isOtherInteger(object)
               ? "cannot translate %s to a TLA+ value: TLC's integers have 32 bits".formatted(object)
-              : "cannot translate " + named(object) + " to a TLA+ value");
+              : "cannot translate " + typeName(object) + " to a TLA+ value");
     }
     return switch (object) {
       case null -> ValueJson.NULL;
@@ -290,7 +304,11 @@ public final class ByName<S, E> implements Translation<S, E> {
     var distinct = SetOf.of(members);
     if (distinct.size() < members.size()) {
       var seen = new HashSet<Value>();
-      members.forEach(member -> requireNew(seen.add(member), "members of a set", member));
+      members.forEach(member -> {
+        if (!seen.add(member)) {
+          noteMerge("members of a set", member);
+        }
+      });
     }
     return distinct;
   }
@@ -300,11 +318,11 @@ public final class ByName<S, E> implements Translation<S, E> {
     return Set.copyOf(merged);
   }
 
-  private void requireNew(boolean isNew, String parts, Value value) {
-    if (!isNew) {
-      merged.add(parts);
-    }
-    if (!isNew && !mode.isTotal()) {
+  /// Records that two parts of a collection have become one value, which only a total translation
+  /// accepts.
+  private void noteMerge(String parts, Value value) {
+    merged.add(parts);
+    if (!mode.isTotal()) {
       throw new IllegalArgumentException(
           "two %s are both translated to %s: each needs a value of its own"
               .formatted(parts, value));
@@ -316,7 +334,9 @@ public final class ByName<S, E> implements Translation<S, E> {
     map.forEach((key, value) -> {
       var argument = value(key, functions.keys());
       var old = mappings.put(argument, value(value, functions.at(argument)));
-      requireNew(old == null, "keys of a map", argument);
+      if (old != null) {
+        noteMerge("keys of a map", argument);
+      }
     });
     return Value.function(mappings);
   }
@@ -343,30 +363,20 @@ public final class ByName<S, E> implements Translation<S, E> {
   }
 
   private Map<String, Value> fields(
-      Record record, BiFunction<String, Integer, SpecSamples> samples) {
+      Record record, ComponentSamples samples) {
     var fields = new LinkedHashMap<String, Value>();
     var parts = parts(record, samples).iterator();
     RecordType.of(record.getClass()).names().forEach(name -> fields.put(name, parts.next()));
     return fields;
   }
 
-  private List<Value> parts(Record record, BiFunction<String, Integer, SpecSamples> samples) {
+  /// Translates the components of a record, in declaration order.
+  private List<Value> parts(Record record, ComponentSamples samples) {
     var parts = new ArrayList<Value>();
     for (var accessor : RecordType.of(record.getClass()).accessors()) {
       var part = RecordType.read(accessor, record);
-      parts.add(value(part, samples.apply(accessor.getName(), parts.size())));
+      parts.add(value(part, samples.of(accessor.getName(), parts.size())));
     }
     return parts;
-  }
-
-  static boolean hasComponent(Object object, String name) {
-    return object instanceof Record && RecordType.of(object.getClass()).names().contains(name);
-  }
-
-  /// Returns the value of a record's component; empty if `object` has no such component.
-  static Optional<Value> component(Object object, String name) {
-    return hasComponent(object, name)
-        ? Optional.of(new ByName<>().value(RecordType.components((Record) object).get(name)))
-        : Optional.empty();
   }
 }

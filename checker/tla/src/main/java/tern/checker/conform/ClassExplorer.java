@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -18,10 +17,8 @@ import tern.checker.engine.Bounded;
 import tern.checker.engine.LazyStateGraph;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
-import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.TwinSearch;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Expansion;
 import tern.checker.tlc.GraphListener;
@@ -43,7 +40,7 @@ import tern.harness.Property;
 final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
   private final NodeSystem<S, ?, ?, E> protocol;
   private final ClassTranslation<S, E> translation;
-  private final boolean names;
+  private final boolean comparesNames;
   private final List<Predicate<S>> bounds;
   private final @Nullable SpecEvaluator unconstrained;
   private final List<Property<S>> properties;
@@ -54,13 +51,17 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
   /// The indexes in `properties` of those that the spec defines.
   private final List<Integer> shared = new ArrayList<>();
 
-  /// The fatal failures in the compared states.
-  private final Set<String> failures = new TreeSet<>();
-
-  private SpecOutline outline = new SpecOutline(Map.of(), Set.of(), false);
+  private SpecOutline outline = SpecOutline.EMPTY;
   private @Nullable LazyStateGraph<S, ?, E> search;
   private @Nullable Conformance<S, E> conformance;
-  private @Nullable TwinSearch<S, E> twins;
+
+  /// The result of one run of TLC.
+  ///
+  /// @param finding the details of the mismatch; null unless the outcome is a difference
+  /// @param notes the notes on the protocol's side of the comparison
+  /// @param outline what the spec defines; nothing if TLC was stopped before it had read the spec
+  record Result<S, E>(
+      Outcome outcome, @Nullable Finding<S, E> finding, List<String> notes, SpecOutline outline) {}
 
   /// Creates a listener.
   ///
@@ -78,7 +79,7 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
       ConformProgress progress) {
     this.protocol = protocol;
     this.translation = new ClassTranslation<>(mapping);
-    this.names = mapping.actions() != null;
+    this.comparesNames = mapping.actions() != null;
     this.bounds = Bounded.of(protocol);
     this.unconstrained = unconstrained;
     this.properties = properties;
@@ -119,12 +120,12 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
         throw new TlcException(new Fault(Fault.Kind.CONFIG, message, List.of()), null);
       }
     }
-    var started = start(protocol);
+    var started = startSearch(protocol);
     search = started;
     conformance = new Conformance<>(started.graph(), translation, progress, started::expand, this);
   }
 
-  private <N> LazyStateGraph<S, N, E> start(NodeSystem<S, N, ?, E> system) {
+  private <N> LazyStateGraph<S, N, E> startSearch(NodeSystem<S, N, ?, E> system) {
     var questions = new ArrayList<Question<S, N>>();
     var seen = new HashMap<String, Integer>();
     for (int index : shared) {
@@ -140,7 +141,7 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
 
   @Override
   public boolean comparesNames() {
-    return names;
+    return comparesNames;
   }
 
   @Override
@@ -189,33 +190,55 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
     conformance().fail(state, fault);
   }
 
-  /// Returns the outcome of the comparison, given the verdict with which TLC ended.
-  Outcome outcome(Verdict verdict) {
+  /// Completes the comparison, given the verdict with which TLC ended.
+  Result<S, E> finish(Verdict verdict) {
     if (conformance == null && verdict instanceof Verdict.Failed(var fault, var unused)) {
       throw new TlcException(fault, null);
     }
+    if (conformance == null && verdict instanceof Verdict.Cancelled) {
+      return new Result<>(new Outcome.Unfinished(0), null, notes(List.of()), outline);
+    }
+    List<String> warnings = List.of();
     if (search != null) {
       search.requireUnchanged();
       if (conformance().outcome(verdict, TreeMap::new) instanceof Outcome.Equal) {
-        findFailures(search.graph());
-        twins = search.searchTwins(conformance()::isCompared, limits.get());
-        twins.witness().ifPresent(conformance()::compare);
+        warnings = checkEqualGraph(search, verdict);
       }
     }
-    return conformance == null && verdict instanceof Verdict.Cancelled
-        ? new Outcome.Unfinished(0)
-        : conformance().outcome(verdict, this::actionCounts);
+    var outcome = conformance().outcome(verdict, this::actionCounts);
+    return new Result<>(outcome, conformance().finding(verdict), notes(warnings), outline);
   }
 
-  private void findFailures(StateGraph<S, E> graph) {
+  /// Looks for the differences that equal graphs can hide: fatal failures, and states that are
+  /// equal but distinguishable. Records a mismatch if such states differ, and returns any warnings.
+  private List<String> checkEqualGraph(LazyStateGraph<S, ?, E> explored, Verdict verdict) {
+    var failures = fatalFailures(explored.graph());
+    var distinguishable = explored.searchTwins(conformance()::isCompared, limits.get());
+    distinguishable.witness().ifPresent(conformance()::compareDistinguishable);
+    var warnings = new ArrayList<String>();
+    if (conformance().finding(verdict) == null) {
+      distinguishable.warning(false).ifPresent(warnings::add);
+    }
+    if (!failures.isEmpty()) {
+      warnings.add(
+          "the class can fail fatally (%s), and the spec merely has no step there"
+              .formatted(String.join(", ", failures)));
+    }
+    return warnings;
+  }
+
+  /// Returns the fatal failures in the compared states.
+  private Set<String> fatalFailures(StateGraph<S, E> graph) {
+    var failures = new TreeSet<String>();
     var cursor = graph.cursor();
     for (int number = 0; number < graph.size(); number++) {
       if (conformance().isCompared(number)) {
         cursor.go(number);
-        cursor.forEachStep((event, owed, next) -> {});
+        cursor.forEachStep((event, fair, next) -> {});
         Optional.ofNullable(cursor.failure()).ifPresent(failures::add);
       }
     }
+    return failures;
   }
 
   private SortedMap<String, Long> actionCounts() {
@@ -227,43 +250,16 @@ final class ClassExplorer<S, E> implements GraphListener, AllowedDifferences {
   }
 
   /// Returns the notes on the protocol's side of the comparison.
-  List<String> notes() {
+  private List<String> notes(List<String> warnings) {
     var notes = new ArrayList<String>();
-    if (!names) {
+    if (!comparesNames) {
       notes.add("the names of steps were not compared, nor were steps that change nothing");
     }
     if (!bounds.isEmpty()) {
       notes.add("the class's steps beyond its own bound were not compared");
     }
-    if (twins != null && approach() == null) {
-      twins.warning(false).ifPresent(it -> notes.add(ComparisonScope.WARNING + it));
-    }
-    if (!failures.isEmpty()) {
-      notes.add(
-          ComparisonScope.WARNING
-              + "the class can fail fatally (%s), and the spec merely has no step there"
-                  .formatted(String.join(", ", failures)));
-    }
+    warnings.forEach(it -> notes.add(ComparisonScope.WARNING + it));
     translation.inferred().forEach(it -> notes.add("in the spec, the record " + it));
     return notes;
-  }
-
-  /// Returns the likely causes of a mismatch, one line each.
-  List<String> hints(Mismatch mismatch) {
-    return MismatchHints.of(mismatch, conformance().unmatched());
-  }
-
-  /// Returns what the spec defines; nothing if TLC was stopped before it had read the spec.
-  SpecOutline outline() {
-    return outline;
-  }
-
-  /// Returns the initial state that leads to the mismatch, if the protocol has several.
-  @Nullable Value start() {
-    return conformance == null ? null : conformance.start();
-  }
-
-  @Nullable Path<S, E> approach() {
-    return conformance == null ? null : conformance.approach();
   }
 }

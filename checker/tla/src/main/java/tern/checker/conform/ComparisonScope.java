@@ -33,6 +33,8 @@ public record ComparisonScope(
   /// The beginning of a note about something that may make the result wrong.
   static final String WARNING = "Warning: ";
 
+  private static final String UNKNOWN_VERSION = "";
+
   public ComparisonScope {
     compared = List.copyOf(compared);
     javaOnly = List.copyOf(javaOnly);
@@ -46,14 +48,14 @@ public record ComparisonScope(
   /// Returns a scope of which only the compared properties are known.
   static ComparisonScope of(List<String> compared) {
     return new ComparisonScope(
-        "", compared, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+        UNKNOWN_VERSION, compared, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
   }
 
   /// Returns a copy that does not name TLC's version.
   @Internal
   public ComparisonScope withoutVersion() {
     return new ComparisonScope(
-        "", compared, javaOnly, specOnly, temporal, checkedByTlc, notes, warnings);
+        UNKNOWN_VERSION, compared, javaOnly, specOnly, temporal, checkedByTlc, notes, warnings);
   }
 
   /// Returns the lines that accompany equal graphs.
@@ -64,13 +66,13 @@ public record ComparisonScope(
     if (compared.isEmpty()) {
       lines.add("No property was compared");
     }
-    list(lines, "In every state they agree on ", compared.stream().sorted().toList());
-    list(lines, "Not compared, only in the " + java + ": ", javaOnly);
-    list(lines, "Not compared, only in the spec: ", specOnly);
+    addIfAny(lines, "In every state they agree on ", compared.stream().sorted().toList());
+    addIfAny(lines, "Not compared, only in the " + java + ": ", javaOnly);
+    addIfAny(lines, "Not compared, only in the spec: ", specOnly);
     lines.add(
         "Not compared: fairness and temporal properties"
             + (temporal.isEmpty() ? "" : " (" + Plain.of(String.join(", ", temporal)) + ")"));
-    list(lines, "TLC checked in the spec: ", checkedByTlc);
+    addIfAny(lines, "TLC checked in the spec: ", checkedByTlc);
     lines.addAll(caveats());
     return lines;
   }
@@ -79,14 +81,14 @@ public record ComparisonScope(
   public List<String> caveats() {
     var lines = new ArrayList<String>();
     notes.forEach(note -> lines.add((note.startsWith(WARNING) ? "" : "note: ") + Plain.of(note)));
-    if (!tlcVersion.isEmpty()) {
+    if (!tlcVersion.equals(UNKNOWN_VERSION)) {
       lines.add("TLC " + tlcVersion);
     }
     warnings.forEach(warning -> lines.add("warning: " + warning));
     return lines;
   }
 
-  private static void list(List<String> lines, String heading, List<String> names) {
+  private static void addIfAny(List<String> lines, String heading, List<String> names) {
     if (!names.isEmpty()) {
       lines.add(heading + Plain.of(String.join(", ", names)));
     }

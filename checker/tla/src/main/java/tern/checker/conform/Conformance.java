@@ -15,7 +15,6 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.Path;
 import tern.checker.engine.StateGraph;
 import tern.checker.engine.TwinSearch;
 import tern.checker.tlc.ActionCall;
@@ -41,21 +40,19 @@ public final class Conformance<S, E> implements GraphListener {
   private final Translation<S, E> translation;
   private final ConformProgress progress;
   private final IntPredicate expand;
-  private final AllowedDifferences leeway;
+  private final AllowedDifferences allowed;
   private final StepMatcher<E> matcher;
-  private final BitSet found = new BitSet();
-  private final Queue<Integer> waiting = new ArrayDeque<>();
   private final Map<E, Long> events = new HashMap<>();
-  private int done;
-  private @Nullable Mismatch mismatch;
-  private @Nullable Value start;
-  private @Nullable Path<S, E> approach;
-  private Unmatched unmatched = new Unmatched(List.of(), List.of(), false);
 
-  /// The steps that only the spec allows, and those that only the kernel allows, in one state.
-  ///
-  /// @param outside whether the spec reaches a state that the kernel's own bound excludes
-  record Unmatched(List<TraceStep> spec, List<TraceStep> kernel, boolean outside) {}
+  /// The numbers of the states that TLC has found, and of those that it has yet to expand.
+  private final BitSet found = new BitSet();
+
+  private final Queue<Integer> waiting = new ArrayDeque<>();
+
+  /// The number of states that have been compared and found equal.
+  private int done;
+
+  private @Nullable Finding<S, E> finding;
 
   /// Creates a comparison, to be passed to TLC as its [GraphListener].
   ///
@@ -74,10 +71,10 @@ public final class Conformance<S, E> implements GraphListener {
       Translation<S, E> translation,
       ConformProgress progress,
       IntPredicate expand,
-      AllowedDifferences leeway) {
+      AllowedDifferences allowed) {
     this.expand = expand;
-    this.leeway = leeway;
-    this.matcher = new StepMatcher<>(leeway);
+    this.allowed = allowed;
+    this.matcher = new StepMatcher<>(allowed);
     this.graph = graph;
     this.translation = translation;
     this.kernel = new JavaGraph<>(graph, translation);
@@ -97,18 +94,21 @@ public final class Conformance<S, E> implements GraphListener {
       kernel.requireSame(ours.putIfAbsent(kernel.value(number), number), number);
     }
     var spec = Set.copyOf(theirs);
+    var unmatched = Unmatched.NONE;
     if (!spec.isEmpty() && ours.keySet().containsAll(spec)) {
-      ours.values().removeIf(leeway::isOutside);
-      unmatched = new Unmatched(List.of(), List.of(), !ours.keySet().containsAll(spec));
+      ours.values().removeIf(allowed::isOutside);
+      if (!ours.keySet().containsAll(spec)) {
+        unmatched = Unmatched.START_OUTSIDE;
+      }
       if (!spec.containsAll(ours.keySet())) {
-        notIn(leeway.unconstrainedStarts(), spec).forEach(ours::remove);
+        notIn(allowed.unconstrainedStarts(), spec).forEach(ours::remove);
       }
     }
     if (!spec.equals(ours.keySet())) {
-      mismatch = beginning(theirs, ours.keySet());
+      finding = new Finding<>(beginning(theirs, ours.keySet()), null, null, unmatched);
       return false;
     }
-    theirs.forEach(state -> find(ours.getOrDefault(state, StateGraph.INITIAL)));
+    theirs.forEach(state -> enqueue(ours.getOrDefault(state, StateGraph.INITIAL)));
     return true;
   }
 
@@ -134,8 +134,8 @@ public final class Conformance<S, E> implements GraphListener {
     if (!expand.test(at)) {
       return false;
     }
-    mismatch = compare(at, theirs);
-    if (mismatch != null) {
+    finding = compareState(at, theirs);
+    if (finding != null) {
       return false;
     }
     done++;
@@ -145,17 +145,22 @@ public final class Conformance<S, E> implements GraphListener {
   @Override
   public void fail(Value state, Fault fault) {
     int at = dequeue(state);
-    mismatch = new Mismatch.Unevaluated(path(at), state, fault.toString());
+    var mismatch = new Mismatch.Unevaluated(kernel.path(at), state, fault.toString());
+    finding = findingAt(kernel, at, mismatch, Unmatched.NONE);
   }
 
-  /// Returns the actions that lead to a mismatch, and remembers their initial state.
-  private List<ActionCall> path(int number) {
-    start = kernel.start(number);
-    approach = graph.path(number);
-    return kernel.path(number);
+  /// Returns the finding for a mismatch in the state of `side` with this number.
+  private Finding<S, E> findingAt(
+      JavaGraph<S, E> side, int number, Mismatch mismatch, Unmatched unmatched) {
+    return new Finding<>(
+        mismatch, ifSeveralStarts(side.start(number)), side.javaPath(number), unmatched);
   }
 
-  private void find(int number) {
+  private @Nullable Value ifSeveralStarts(Value start) {
+    return graph.starts() > 1 ? start : null;
+  }
+
+  private void enqueue(int number) {
     if (!found.get(number)) {
       found.set(number);
       waiting.add(number);
@@ -171,25 +176,29 @@ public final class Conformance<S, E> implements GraphListener {
     return number;
   }
 
-  private @Nullable Mismatch compare(int at, Expansion theirs) {
+  /// Compares the predicates and steps of a state, and returns any mismatch. If there is none, adds
+  /// the state to the hash and queues its new successors.
+  private @Nullable Finding<S, E> compareState(int at, Expansion theirs) {
     var names = kernel.predicates();
     var truths = kernel.truths(at);
     for (int i = 0; i < names.size(); i++) {
       boolean ours = truths.get(i);
       if (ours != theirs.truths().get(i)) {
-        return new Mismatch.Truth(path(at), theirs.state(), names.get(i), !ours, ours);
+        var mismatch =
+            new Mismatch.Truth(kernel.path(at), theirs.state(), names.get(i), !ours, ours);
+        return findingAt(kernel, at, mismatch, Unmatched.NONE);
       }
     }
     var edges = kernel.steps(at);
     var match = matcher.match(theirs.state(), theirs.successors(), edges);
     if (!match.extra().isEmpty()) {
-      unmatched = match.unmatched();
-      return new Mismatch.Steps(path(at), theirs.state(), match.extra());
+      var mismatch = new Mismatch.Steps(kernel.path(at), theirs.state(), match.extra());
+      return findingAt(kernel, at, mismatch, match.unmatched());
     }
     kernel.addToHash(at, match.shared());
     for (var edge : match.shared().values()) {
       events.merge(edge.event(), 1L, Long::sum);
-      find(edge.target());
+      enqueue(edge.target());
     }
     edges.stream().filter(edge -> !found.get(edge.target())).forEach(kernel::forget);
     return null;
@@ -205,11 +214,9 @@ public final class Conformance<S, E> implements GraphListener {
 
   /// Returns the outcome of the comparison, with `actions` as the kernel's counts of steps.
   Outcome outcome(Verdict verdict, Supplier<SortedMap<String, Long>> actions) {
-    if (mismatch != null) {
-      return new Outcome.Different(mismatch, done);
-    }
-    if (verdict instanceof Verdict.Failed(var fault, var behaviour)) {
-      return new Outcome.Different(unevaluated(fault, behaviour), done);
+    var first = finding(verdict);
+    if (first != null) {
+      return new Outcome.Different(first.mismatch(), done);
     }
     if (done > 0 && done == found.cardinality()) {
       return new Outcome.Equal(certificate(actions.get()));
@@ -227,27 +234,26 @@ public final class Conformance<S, E> implements GraphListener {
     return found.get(number);
   }
 
-  /// Compares a twin with the state that the spec has matched, and records any mismatch.
-  void compare(TwinSearch.Witness<S, E> witness) {
-    var apart = new JavaGraph<>(witness.apart(), translation);
-    var state = apart.value(witness.twin());
-    var path = apart.path(witness.twin());
+  /// Compares a state that is equal to one that the spec has matched, but distinguishable from it,
+  /// and records any mismatch. The spec agrees with the matched state, which thus stands in for it.
+  void compareDistinguishable(TwinSearch.Witness<S, E> witness) {
+    var unmerged = new JavaGraph<>(witness.apart(), translation);
+    int number = witness.twin();
+    var state = unmerged.value(number);
+    var path = unmerged.path(number);
     var spec = steps(graph, witness.merged());
-    var ours = steps(witness.apart(), witness.twin());
-    var truths = apart.truths(witness.twin());
+    var ours = steps(witness.apart(), number);
+    var truths = unmerged.truths(number);
     var differing = kernel.truths(witness.merged());
     differing.xor(truths);
-    int first = differing.nextSetBit(0);
-    if (first >= 0) {
-      mismatch =
-          new Mismatch.Truth(
-              path, state, predicates().get(first), !truths.get(first), truths.get(first));
+    if (!differing.isEmpty()) {
+      int first = differing.nextSetBit(0);
+      boolean holds = truths.get(first);
+      var mismatch = new Mismatch.Truth(path, state, predicates().get(first), !holds, holds);
+      finding = findingAt(unmerged, number, mismatch, Unmatched.NONE);
     } else if (!matcher.keys(state, spec).equals(matcher.keys(state, ours))) {
-      mismatch = new Mismatch.Steps(path, state, StepComparison.extraSteps(spec, ours));
-    }
-    if (mismatch != null) {
-      start = apart.start(witness.twin());
-      approach = witness.apart().path(witness.twin());
+      var mismatch = new Mismatch.Steps(path, state, StepComparison.extraSteps(spec, ours));
+      finding = findingAt(unmerged, number, mismatch, Unmatched.NONE);
     }
   }
 
@@ -271,24 +277,16 @@ public final class Conformance<S, E> implements GraphListener {
         ComparisonScope.of(kernel.predicates()));
   }
 
-  /// Returns the initial state that leads to the mismatch; null unless the kernel has several.
-  @Nullable Value start() {
-    return graph.starts() > 1 ? start : null;
-  }
-
-  /// Returns the kernel's path to the state of the mismatch, if there is one.
-  @Nullable Path<S, E> approach() {
-    return approach;
+  /// Returns the first mismatch, given the verdict with which TLC ended; null if there is none.
+  @Nullable Finding<S, E> finding(Verdict verdict) {
+    return finding == null && verdict instanceof Verdict.Failed(var fault, var behaviour)
+        ? unevaluated(fault, behaviour)
+        : finding;
   }
 
   /// Returns the number of the kernel's steps that have been compared, for each event.
   Map<E, Long> events() {
     return events;
-  }
-
-  /// Returns the steps in which the two sides differ; none unless the mismatch is in the steps.
-  Unmatched unmatched() {
-    return unmatched;
   }
 
   /// Returns the hashes of the part of the state graph that has been compared so far. If the
@@ -299,12 +297,14 @@ public final class Conformance<S, E> implements GraphListener {
 
   /// Returns the mismatch for a state in which TLC could not evaluate the spec. `behaviour` is
   /// TLC's path to that state, along which the spec and the kernel agree.
-  private Mismatch unevaluated(Fault fault, Behaviour behaviour) {
+  private Finding<S, E> unevaluated(Fault fault, Behaviour behaviour) {
     if (behaviour.steps().isEmpty() || fault.kind() == Fault.Kind.SYSTEM) {
       throw new TlcException(fault, null);
     }
-    start = behaviour.steps().getFirst().state();
+    var start = ifSeveralStarts(behaviour.steps().getFirst().state());
     List<ActionCall> path = behaviour.steps().stream().skip(1).map(TraceStep::action).toList();
-    return new Mismatch.Unevaluated(path, behaviour.steps().getLast().state(), fault.toString());
+    var mismatch =
+        new Mismatch.Unevaluated(path, behaviour.steps().getLast().state(), fault.toString());
+    return new Finding<>(mismatch, start, null, Unmatched.NONE);
   }
 }

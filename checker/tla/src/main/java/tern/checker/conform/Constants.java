@@ -3,9 +3,11 @@ package tern.checker.conform;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.reflect.RecordType;
 import tern.checker.value.Bool;
 import tern.checker.value.Fn;
 import tern.checker.value.Int;
@@ -68,12 +70,14 @@ public final class Constants {
   static void requireBehaviour(ConfigFile config) {
     if (config.entries(Set.of("SPECIFICATION", "INIT")).isEmpty()) {
       throw new UserError(
-          config.place(0) + " names no behaviour: add SPECIFICATION, or INIT and NEXT");
+          config.place(ConfigFile.WHOLE_FILE)
+              + " names no behaviour: add SPECIFICATION, or INIT and NEXT");
     }
   }
 
   private static IntFunction<String> place(Path file) {
-    return line -> line == 0 ? file.toString() : file.getFileName() + ":" + line;
+    return line ->
+        line == ConfigFile.WHOLE_FILE ? file.toString() : file.getFileName() + ":" + line;
   }
 
   private static String generated(Path module, List<Path> library, Path file, Object protocol) {
@@ -83,9 +87,9 @@ public final class Constants {
     for (var declaration : spec.visible(Kind.CONSTANT)) {
       var constant = declaration.name();
       var value =
-          constant.equals(UNINITIALISED) && !ByName.hasComponent(protocol, constant)
+          constant.equals(UNINITIALISED) && !hasComponent(protocol, constant)
               ? Value.of(constant)
-              : component(protocol, constant, String.valueOf(declaration.file().getFileName()));
+              : requireComponent(protocol, constant, String.valueOf(declaration.file().getFileName()));
       if (!isLiteral(value)) {
         throw new UserError(
             "%s: TLC cannot read %s = %s in a configuration: define an operator with this value, and write CONSTANT %s <- ItsName in %s"
@@ -105,7 +109,7 @@ public final class Constants {
     Value other;
     try {
       other = ConfigFile.value(assignment.value());
-      value = ByName.component(protocol, assignment.name().text()).orElse(other);
+      value = component(protocol, assignment.name().text()).orElse(other);
     } catch (ValueReader.BadText | IllegalArgumentException ignored) {
       return; // Tern has no value for some Java types, and TLC reports an error in the file
     }
@@ -137,11 +141,22 @@ public final class Constants {
     };
   }
 
-  private static Value component(Object protocol, String name, String module) {
-    return ByName.component(protocol, name)
+  private static Value requireComponent(Object protocol, String name, String module) {
+    return component(protocol, name)
         .orElseThrow(() ->
             new IllegalArgumentException(
                 "%s declares the constant %s, but %s has no record component of that name: add one, or write a .cfg file beside the module"
                     .formatted(module, name, protocol.getClass().getSimpleName())));
+  }
+
+  static boolean hasComponent(Object object, String name) {
+    return object instanceof Record && RecordType.of(object.getClass()).names().contains(name);
+  }
+
+  /// Returns the value of a record's component; empty if `object` has no such component.
+  static Optional<Value> component(Object object, String name) {
+    return hasComponent(object, name)
+        ? Optional.of(new ByName<>().value(RecordType.components((Record) object).get(name)))
+        : Optional.empty();
   }
 }

@@ -15,7 +15,7 @@ public record GraphDigest(String graphHash, String truthHash) {
       StateGraph<S, E> graph, Translation<S, E> translation, ConformProgress progress) {
     var kernel = new JavaGraph<>(JavaGraph.complete(graph), translation);
     for (int state = 0; state < graph.size(); state++) {
-      kernel.addToHash(state);
+      kernel.addWithAllSteps(state);
       if (!progress.at(state + 1, graph.size())) {
         return Optional.empty();
       }

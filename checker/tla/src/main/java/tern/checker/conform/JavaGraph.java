@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Path;
 import tern.checker.engine.StateGraph;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.TraceStep;
@@ -19,16 +20,27 @@ import tern.checker.value.Value;
 /// state's own steps have been processed. A later step that leads back to the state therefore
 /// translates it again.
 final class JavaGraph<S, E> {
+  /// The most entries that are added to `digests` at once. Below that, the array doubles.
+  private static final int MAX_GROWTH = 100_000_000;
+
   private final StateGraph<S, E> graph;
   private final Translation<S, E> translation;
   private final GraphHash hash = new GraphHash();
   private final List<String> predicates = new ArrayList<>();
+
+  /// The index of each of the `predicates` among the graph's questions.
   private final List<Integer> questions = new ArrayList<>();
+
+  /// The translations of the states that have been reached, but not yet `hashed`.
   private final Map<Integer, Value> frontier = new HashMap<>();
+
   private final Map<E, ActionCall> actions = new HashMap<>();
   private final Map<ActionCall, String> labels = new HashMap<>();
   private GraphHash.Digest[] digests;
-  private final BitSet taken = new BitSet();
+
+  /// The numbers of the states that have been added to the hash.
+  private final BitSet hashed = new BitSet();
+
   private long transitions;
 
   /// A step with its event, and the number of the state that it leads to.
@@ -72,7 +84,7 @@ final class JavaGraph<S, E> {
 
   /// Returns the state with this number as a TLA+ value.
   Value value(int number) {
-    return taken.get(number)
+    return hashed.get(number)
         ? translate(number)
         : frontier.computeIfAbsent(number, this::translate);
   }
@@ -102,23 +114,23 @@ final class JavaGraph<S, E> {
   }
 
   /// Adds the state with this number and all its steps to the graph's hash.
-  void addToHash(int number) {
+  void addWithAllSteps(int number) {
     graph.forEachStep(number, (event, next) -> addStep(number, action(event), next));
     addState(number);
   }
 
   private void addStep(int from, ActionCall action, int to) {
-    hash.addStep(digest(from), labels.computeIfAbsent(action, ActionCall::toString), digest(to));
+    hash.addStep(digestOf(from), labels.computeIfAbsent(action, ActionCall::toString), digestOf(to));
     transitions++;
   }
 
   private void addState(int number) {
     if (number < graph.starts()) {
-      hash.addInitial(digest(number));
+      hash.addInitial(digestOf(number));
     }
-    hash.addTruths(digest(number), truths(number));
+    hash.addTruths(digestOf(number), truths(number));
     frontier.remove(number);
-    taken.set(number);
+    hashed.set(number);
   }
 
   /// Drops the translations of a step that was left out, since they may be provisional.
@@ -127,9 +139,9 @@ final class JavaGraph<S, E> {
     actions.remove(edge.event());
   }
 
-  private GraphHash.Digest digest(int number) {
+  private GraphHash.Digest digestOf(int number) {
     if (number >= digests.length) {
-      digests = Arrays.copyOf(digests, graph.size() + Math.min(graph.size(), 100_000_000));
+      digests = Arrays.copyOf(digests, graph.size() + Math.min(graph.size(), MAX_GROWTH));
     }
     if (digests[number] == null) {
       digests[number] = hash.state(value(number));
@@ -137,7 +149,7 @@ final class JavaGraph<S, E> {
     return digests[number];
   }
 
-  /// Returns the graph's hashes, which cover the states and steps passed to `addToHash` so far.
+  /// Returns the graph's hashes, which cover the states and steps that have been added so far.
   GraphDigest digest() {
     return hash.result();
   }
@@ -147,7 +159,7 @@ final class JavaGraph<S, E> {
     var numbers = new HashMap<GraphHash.Digest, Integer>();
     for (int number = 0; number < digests.length; number++) {
       if (digests[number] != null || number < graph.starts()) {
-        requireSame(numbers.putIfAbsent(digest(number), number), number);
+        requireSame(numbers.putIfAbsent(digestOf(number), number), number);
       }
     }
   }
@@ -187,6 +199,11 @@ final class JavaGraph<S, E> {
   /// Returns the initial state of that path.
   Value start(int number) {
     return translation.state(graph.path(number).initial());
+  }
+
+  /// Returns that path with its Java states and events.
+  Path<S, E> javaPath(int number) {
+    return graph.path(number);
   }
 
   private ActionCall action(E event) {

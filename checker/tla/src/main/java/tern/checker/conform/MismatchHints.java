@@ -28,7 +28,7 @@ final class MismatchHints {
   private MismatchHints() {}
 
   /// Returns one line for each likely cause of a mismatch.
-  static List<String> of(Mismatch mismatch, Conformance.Unmatched steps) {
+  static List<String> of(Mismatch mismatch, Unmatched steps) {
     if (steps.outside()) {
       return List.of(
           "The spec reaches a state outside the class's bound: give the spec the same bound, as a CONSTRAINT in its .cfg file.");
@@ -51,7 +51,7 @@ final class MismatchHints {
 
   /// Returns a line if all steps that one side lacks change nothing, or if that side only lacks a
   /// further outcome of an action.
-  private static List<String> ofOutcomes(Mismatch.Steps difference, Conformance.Unmatched steps) {
+  private static List<String> ofOutcomes(Mismatch.Steps difference, Unmatched steps) {
     if (steps.spec().isEmpty() == steps.kernel().isEmpty()) {
       return List.of();
     }

@@ -20,10 +20,10 @@ public final class MismatchStory {
   private final Function<ActionCall, String> names;
   private final List<String> lines = new ArrayList<>();
 
-  private final String java;
+  private final String javaSide;
 
-  private MismatchStory(String java, Function<ActionCall, String> names) {
-    this.java = java;
+  private MismatchStory(String javaSide, Function<ActionCall, String> names) {
+    this.javaSide = javaSide;
     this.names = names;
   }
 
@@ -43,8 +43,8 @@ public final class MismatchStory {
 
   /// Returns the lines that describe a mismatch, whose path begins in `start` unless that is null.
   static List<String> tell(
-      Mismatch mismatch, @Nullable Value start, String java, Function<ActionCall, String> names) {
-    var story = new MismatchStory(java, names);
+      Mismatch mismatch, @Nullable Value start, String javaSide, Function<ActionCall, String> names) {
+    var story = new MismatchStory(javaSide, names);
     switch (mismatch) {
       case Mismatch.Beginning beginning -> story.beginning(beginning);
       case Mismatch.Violation violation -> story.violation(violation);
@@ -55,7 +55,7 @@ public final class MismatchStory {
       case Mismatch.Truth(var path, var unused, var predicate, var spec, var kernel) -> {
         story.path(start, path);
         story.lines.add(
-            "%s is %s in the spec and %s in the %s.".formatted(predicate, spec, kernel, java));
+            "%s is %s in the spec and %s in the %s.".formatted(predicate, spec, kernel, javaSide));
       }
       case Mismatch.Unevaluated(var path, var unused, var problem) -> {
         story.path(start, path);
@@ -79,18 +79,18 @@ public final class MismatchStory {
   }
 
   private void beginning(Mismatch.Beginning it) {
-    boolean both = !it.differences().isEmpty();
-    if (both && it.spec().size() == 1) {
-      lines.add("The spec and the %s have different initial states:".formatted(java));
+    boolean bothHaveExtra = !it.differences().isEmpty();
+    if (bothHaveExtra && it.spec().size() == 1) {
+      lines.add("The spec and the %s have different initial states:".formatted(javaSide));
       differences(it.differences());
       return;
     }
-    boolean shared = it.spec().contains(it.kernel());
-    if (both || shared) {
+    boolean specHasKernelState = it.spec().contains(it.kernel());
+    if (bothHaveExtra || specHasKernelState) {
       lines.add("Only the spec begins with " + variables(it.spec().getFirst()) + ".");
     }
-    if (!shared) {
-      lines.add("Only the " + java + " begins with " + variables(it.kernel()) + ".");
+    if (!specHasKernelState) {
+      lines.add("Only the " + javaSide + " begins with " + variables(it.kernel()) + ".");
     }
     if (it.spec().isEmpty()) {
       lines.add("The spec has no initial state.");
@@ -107,7 +107,7 @@ public final class MismatchStory {
         });
     var steps = violation.behaviour().steps();
     if (!steps.isEmpty()) {
-      start(steps.getFirst().state(), steps.size() == 1);
+      start(steps.getFirst().state(), steps.size() - 1);
     }
     for (int i = 1; i < steps.size(); i++) {
       step(i, steps.get(i).action());
@@ -135,7 +135,7 @@ public final class MismatchStory {
 
   private void path(@Nullable Value start, List<ActionCall> path) {
     if (start != null) {
-      start(start, path.isEmpty());
+      start(start, path.size());
     } else if (path.isEmpty()) {
       lines.add("In the initial state:");
     }
@@ -144,8 +144,8 @@ public final class MismatchStory {
     }
   }
 
-  private void start(Value state, boolean last) {
-    lines.add((last ? "In" : "From") + " the initial state " + variables(state) + ":");
+  private void start(Value state, int stepsAfter) {
+    lines.add((stepsAfter == 0 ? "In" : "From") + " the initial state " + variables(state) + ":");
   }
 
   private void step(int number, ActionCall action) {
@@ -189,11 +189,11 @@ public final class MismatchStory {
   private void difference(Difference difference) {
     lines.add(
         "  %s: spec %s, %s %s"
-            .formatted(difference.path(), text(difference.left()), java, text(difference.right())));
+            .formatted(difference.path(), text(difference.left()), javaSide, text(difference.right())));
   }
 
   private String name(Side side) {
-    return side == Side.KERNEL ? java : side.toString();
+    return side == Side.KERNEL ? javaSide : side.toString();
   }
 
   private static String text(@Nullable Value value) {

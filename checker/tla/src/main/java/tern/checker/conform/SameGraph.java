@@ -63,58 +63,58 @@ public final class SameGraph<S, E> {
   /// there is none, each constant takes its value from the protocol's record component of the same
   /// name.
   public SameGraph<S, E> config(Path file) {
-    return with(new ComparisonOptions(file, options.library(), options.names()));
+    return withOptions(new ComparisonOptions(file, options.library(), options.names()));
   }
 
   /// Also looks for modules in these directories and jars.
   public SameGraph<S, E> library(Path... places) {
     var library = Stream.concat(options.library().stream(), Stream.of(places)).toList();
-    return with(new ComparisonOptions(options.config(), library, options.names()));
+    return withOptions(new ComparisonOptions(options.config(), library, options.names()));
   }
 
   /// Runs the TLC in `jar`, a `tla2tools.jar`, instead of the bundled one.
   public SameGraph<S, E> tlc(Path jar) {
-    return with(TlcJar.at(jar));
+    return withTlc(TlcJar.at(jar));
   }
 
   /// Compares only the states, and which of them follows which. Steps that change nothing are left
   /// out on both sides.
   public SameGraph<S, E> withoutNames() {
-    return with(new ComparisonOptions(options.config(), options.library(), false));
+    return withOptions(new ComparisonOptions(options.config(), options.library(), false));
   }
 
   /// Maps each state to the spec's variables, given as a record or as a map from their names. The
   /// comparison throws an [IllegalArgumentException] if two states have the same variables.
   public SameGraph<S, E> variables(Function<S, ?> variables) {
-    return with(new Mapping<>(variables, mapping.actions()));
+    return withMapping(new Mapping<>(variables, mapping.actions()));
   }
 
   /// Maps each event to the spec's action: a record with its name and parameters, or an enum
   /// constant.
   public SameGraph<S, E> actions(Function<E, ?> actions) {
-    return with(new Mapping<>(mapping.variables(), actions));
+    return withMapping(new Mapping<>(mapping.variables(), actions));
   }
 
   /// Also compares these state predicates, which the spec must define under the same names.
   @SafeVarargs
   @SuppressWarnings("varargs") // the array is only read
   public final SameGraph<S, E> check(Property<S>... properties) {
-    return with(List.of(properties));
+    return withRequired(List.of(properties));
   }
 
-  private SameGraph<S, E> with(ComparisonOptions other) {
+  private SameGraph<S, E> withOptions(ComparisonOptions other) {
     return new SameGraph<>(protocol, module, other, tlc, mapping, required);
   }
 
-  private SameGraph<S, E> with(TlcJar other) {
+  private SameGraph<S, E> withTlc(TlcJar other) {
     return new SameGraph<>(protocol, module, options, other, mapping, required);
   }
 
-  private SameGraph<S, E> with(Mapping<S, E> other) {
+  private SameGraph<S, E> withMapping(Mapping<S, E> other) {
     return new SameGraph<>(protocol, module, options, tlc, other, required);
   }
 
-  private SameGraph<S, E> with(List<Property<S>> more) {
+  private SameGraph<S, E> withRequired(List<Property<S>> more) {
     var all = Stream.concat(required.stream(), more.stream()).toList();
     return new SameGraph<>(protocol, module, options, tlc, mapping, all);
   }
@@ -125,7 +125,7 @@ public final class SameGraph<S, E> {
   ///   file names; the message shows the steps that lead there
   public Certificate require() {
     var comparison = comparison();
-    var result = run(comparison);
+    var result = resultOf(comparison);
     var name =
         protocol.getClass().isHidden() ? "The protocol" : protocol.getClass().getSimpleName();
     var sides = name + " and " + module.getFileName();
@@ -144,7 +144,7 @@ public final class SameGraph<S, E> {
   /// Explores the protocol and its spec, and returns the result of comparing their state graphs.
   /// The result is [Outcome.Unfinished] if the states fill the heap.
   public Outcome run() {
-    return run(comparison()).outcome();
+    return resultOf(comparison()).outcome();
   }
 
   /// Saves the steps that lead to a difference, and returns a line on how to open them.
@@ -162,7 +162,7 @@ public final class SameGraph<S, E> {
     return new SpecComparison<>(protocol, module, options, mapping, required);
   }
 
-  private ComparisonResult run(SpecComparison<S, E> comparison) {
+  private ComparisonResult resultOf(SpecComparison<S, E> comparison) {
     var limits =
         new Limits(Limits.NONE.states(), Limits.NONE.time(), Runtime.getRuntime().maxMemory());
     var result = comparison.run(tlc == null ? TlcJar.bundled() : tlc, limits, ConformProgress.NONE);
@@ -186,7 +186,7 @@ public final class SameGraph<S, E> {
   @SuppressWarnings("varargs") // the array is only read
   public static <S, N, M, E> Certificate require(
       NodeSystem<S, N, M, E> protocol, Path module, TlcJar tlc, Property<S>... properties) {
-    return of(protocol, module).with(tlc).check(properties).require();
+    return of(protocol, module).withTlc(tlc).check(properties).require();
   }
 
   /// Explores the protocol and its spec with the bundled TLC, and returns the result of comparing
@@ -210,7 +210,7 @@ public final class SameGraph<S, E> {
       TlcJar tlc,
       Translation<S, E> translation,
       List<Property<S>> properties) {
-    var comparison = of(protocol, module).with(tlc).with(properties);
+    var comparison = of(protocol, module).withTlc(tlc).withRequired(properties);
     return translation instanceof ByName
         ? comparison.run()
         : comparison.variables(translation::state).actions(translation::action).run();

@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import tern.checker.tlc.Levels;
 import tern.checker.tlc.SpecOutline;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcResult;
@@ -23,10 +25,6 @@ import tern.tla.syntax.ParsedSpec;
 /// Works out the [ComparisonScope] of a user's protocol from its spec and the spec's configuration.
 record ScopeFinder(
     Object protocol, Path module, ParsedSpec spec, ConfigFile config, SpecOutline outline) {
-  // The levels of TLA+ formulas. Level 0 is a constant, and level 2 an action.
-  private static final int STATE = 1;
-  private static final int TEMPORAL = 3;
-
   /// The operators of the standard modules whose results TLC draws at random.
   static final List<String> RANDOM =
       List.of("RandomElement", "RandomSubset", "RandomSetOfSubsets", "RandomSubsetSet");
@@ -40,19 +38,19 @@ record ScopeFinder(
         && property.kind() != Kind.EVERY_STEP
         && operator != null
         && operator.arity() == 0
-        && operator.level() <= STATE;
+        && operator.level() <= Levels.STATE;
   }
 
   /// Returns the scope of a comparison.
   ///
   /// @param properties the protocol's properties
   /// @param sideNotes the notes on the protocol's side of the comparison, and on the library
-  /// @param equal whether the graphs are equal
+  /// @param graphs the outcome of comparing the state graphs
   /// @param run the run of TLC that checked the properties of the configuration
   ComparisonScope scope(
       List<? extends Property<?>> properties,
       List<String> sideNotes,
-      boolean equal,
+      Outcome graphs,
       TlcJar tlc,
       TlcResult run) {
     var names = properties.stream().map(Property::name).distinct().toList();
@@ -62,38 +60,22 @@ record ScopeFinder(
     for (var name : names) {
       boolean shared =
           properties.stream().anyMatch(it -> it.name().equals(name) && isPredicate(outline, it));
-      (shared ? compared : has(name, TEMPORAL) ? temporal : javaOnly).add(name);
+      if (shared) {
+        compared.add(name);
+      } else if (defines(name, Levels.TEMPORAL)) {
+        temporal.add(name);
+      } else {
+        javaOnly.add(name);
+      }
     }
     var specOnly = new TreeSet<>(config.names(ConfigFile.CHECKS));
     specOnly.addAll(unusedFormulas());
     names.forEach(specOnly::remove);
-    var notes = new ArrayList<>(notes());
+    var notes = new ArrayList<>(configNotes());
     notes.addAll(sideNotes);
-    for (var operator : RANDOM.stream().filter(spec.tokens()::contains).toList()) {
-      if (spec.declarations(operator).isEmpty()) {
-        notes.add(
-            ComparisonScope.WARNING
-                + "TLC tries only some results of %s, so the spec may have steps that were not compared: use \\E"
-                    .formatted(operator));
-      }
-    }
-    for (var it : config.after("PROPERTY", "PROPERTIES")) {
-      if (has(it.text(), STATE)) {
-        notes.add(
-            ComparisonScope.WARNING
-                + "%s: %s is a state predicate, so TLC tests it only in the initial states: use INVARIANT"
-                    .formatted(config.place(it.line()), it.text()));
-      }
-    }
-    var fairness =
-        protocol instanceof Assumes<?> own ? own.fairness() : List.of(Fairness.byDefault());
-    if (equal
-        && !outline.fairness()
-        && properties.stream().anyMatch(it -> it.kind().isLiveness())
-        && !fairness.stream().allMatch(Fairness.none()::equals)) {
-      notes.add(
-          "the class's liveness properties assume %s fairness, but the spec has no fairness"
-              .formatted(fairness.equals(List.of(Fairness.byDefault())) ? "weak" : "its declared"));
+    warnings().forEach(it -> notes.add(ComparisonScope.WARNING + it));
+    if (graphs instanceof Outcome.Equal) {
+      fairnessNote(properties).ifPresent(notes::add);
     }
     return new ComparisonScope(
         tlc.version(),
@@ -106,7 +88,42 @@ record ScopeFinder(
         run.warnings());
   }
 
-  private boolean has(String name, int level) {
+  /// Returns a sentence for each construct of the spec that makes TLC check less than it seems to.
+  private List<String> warnings() {
+    var warnings = new ArrayList<String>();
+    for (var operator : RANDOM.stream().filter(spec.tokens()::contains).toList()) {
+      if (spec.declarations(operator).isEmpty()) {
+        warnings.add(
+            "TLC tries only some results of %s, so the spec may have steps that were not compared: use \\E"
+                .formatted(operator));
+      }
+    }
+    for (var it : config.after("PROPERTY", "PROPERTIES")) {
+      if (defines(it.text(), Levels.STATE)) {
+        warnings.add(
+            "%s: %s is a state predicate, so TLC tests it only in the initial states: use INVARIANT"
+                .formatted(config.place(it.line()), it.text()));
+      }
+    }
+    return warnings;
+  }
+
+  /// Returns a note if the class's liveness rests on fairness that the spec lacks.
+  private Optional<String> fairnessNote(List<? extends Property<?>> properties) {
+    var fairness =
+        protocol instanceof Assumes<?> own ? own.fairness() : List.of(Fairness.byDefault());
+    if (outline.fairness()
+        || properties.stream().noneMatch(it -> it.kind().isLiveness())
+        || fairness.stream().allMatch(Fairness.none()::equals)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "the class's liveness properties assume %s fairness, but the spec has no fairness"
+            .formatted(fairness.equals(List.of(Fairness.byDefault())) ? "weak" : "its declared"));
+  }
+
+  /// Whether the spec has a parameterless operator of this name and level.
+  private boolean defines(String name, int level) {
     var operator = outline.operators().get(name);
     return operator != null && operator.arity() == 0 && operator.level() == level;
   }
@@ -126,12 +143,12 @@ record ScopeFinder(
         .filter(
             it -> Objects.equals(it.file().getParent(), module.getParent())) // not the library's
         .map(Declaration::name)
-        .filter(name -> (has(name, STATE) || has(name, TEMPORAL)) && !config.mentions(name))
+        .filter(name -> (defines(name, Levels.STATE) || defines(name, Levels.TEMPORAL)) && !config.mentions(name))
         .toList();
   }
 
   /// Returns the notes on the configuration, in the order of its lines.
-  private List<String> notes() {
+  private List<String> configNotes() {
     var notes = new TreeMap<ConfigToken, String>(Comparator.comparingInt(ConfigToken::start));
     for (var entry : config.entries(ConfigFile.IGNORED)) {
       var effect =
@@ -151,7 +168,7 @@ record ScopeFinder(
       if (outline.operators().containsKey(name) || it.sign().is("!")) {
         notes.put(
             it.name(), "the spec was compared with its definition of %s replaced".formatted(name));
-      } else if (it.isSubstitution() && ByName.hasComponent(protocol, name)) {
+      } else if (it.isSubstitution() && Constants.hasComponent(protocol, name)) {
         notes.put(it.name(), "the value of %s was not compared with the class's".formatted(name));
       }
     }

@@ -108,53 +108,56 @@ public final class SpecComparison<S, E> {
             config.entries(ConfigFile.CONSTRAINTS).isEmpty()
                 ? null
                 : new SpecEvaluator(module, config, library, tlc)) {
-      Supplier<ClassExplorer<S, E>> sides =
+      Supplier<ClassExplorer<S, E>> explorers =
           () ->
               new ClassExplorer<>(
                   protocol, mapping, unconstrained, properties, required, left, progress);
-      var side = sides.get();
-      var first = run(tlc, apart.module(), modules, used, side, left.get().time());
-      var violation = violation(first.verdict());
-      var verdict = first.verdict();
-      if (violation != null) {
+      var explorer = explorers.get();
+      var checking = runTlc(tlc, apart.module(), modules, used, explorer, left.get().time());
+      var comparing = checking;
+      if (violation(checking.verdict()) != null) {
         // TLC stops at a violation, so compare the graphs in a run that checks nothing.
-        var unchecked = used.without(ConfigFile.CHECKS).without(Set.of("CHECK_DEADLOCK"));
-        side = sides.get();
-        verdict = run(tlc, apart.module(), modules, unchecked, side, left.get().time()).verdict();
+        var unchecked = used.without(ConfigFile.CHECKS).without(ConfigFile.CHECK_DEADLOCK);
+        explorer = explorers.get();
+        comparing = runTlc(tlc, apart.module(), modules, unchecked, explorer, left.get().time());
       }
-      var graphs = side.outcome(verdict);
-      var notes = Stream.concat(side.notes().stream(), modules.notes().stream()).toList();
-      var scope =
-          new ScopeFinder(
-                  protocol,
-                  module,
-                  new ParsedSpec(module, modules.places()),
-                  config,
-                  side.outline())
-              .scope(properties, notes, graphs instanceof Outcome.Equal, tlc, first);
-      return new ComparisonResult(
-          graphs instanceof Outcome.Equal(var it) ? new Outcome.Equal(it.with(scope)) : graphs,
-          side.start(),
-          graphs instanceof Outcome.Different it ? side.hints(it.mismatch()) : List.of(),
-          side.outline().actions(),
-          violation,
-          scope,
-          side.approach());
+      return result(explorer.finish(comparing.verdict()), checking, modules, tlc);
     } catch (TlcException e) {
       throw MismatchHints.explained(e);
     }
   }
 
-  private static TlcResult run(
+  /// Combines the comparison of the graphs with the run of TLC that has checked the spec.
+  private ComparisonResult result(
+      ClassExplorer.Result<S, E> compared, TlcResult checking, SpecLibrary modules, TlcJar tlc) {
+    var graphs = compared.outcome();
+    var notes = Stream.concat(compared.notes().stream(), modules.notes().stream()).toList();
+    var parsed = new ParsedSpec(module, modules.places());
+    var scope =
+        new ScopeFinder(protocol, module, parsed, config, compared.outline())
+            .scope(properties, notes, graphs, tlc, checking);
+    var finding = compared.finding();
+    return new ComparisonResult(
+        graphs instanceof Outcome.Equal(var it) ? new Outcome.Equal(it.with(scope)) : graphs,
+        finding == null ? null : finding.start(),
+        finding == null ? List.of() : MismatchHints.of(finding.mismatch(), finding.unmatched()),
+        compared.outline().actions(),
+        violation(checking.verdict()),
+        scope,
+        finding == null ? null : finding.approach());
+  }
+
+  /// Runs TLC with the configuration `entries`, and cancels it after `time`.
+  private static TlcResult runTlc(
       TlcJar tlc,
       Path root,
       SpecLibrary library,
       ConfigFile entries,
-      GraphListener side,
+      GraphListener listener,
       Duration time) {
     var timer = new CompletableFuture<Boolean>();
     var spec = new TlcSpec(root, entries.text(), library.places());
-    try (var run = TlcRun.start(tlc, spec, side, entries.checksDeadlock())) {
+    try (var run = TlcRun.start(tlc, spec, listener, entries.checksDeadlock())) {
       var unused =
           timer
               .completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS)

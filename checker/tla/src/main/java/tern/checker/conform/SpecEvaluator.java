@@ -103,7 +103,7 @@ public final class SpecEvaluator implements AutoCloseable {
 
   /// Returns the names of the configuration's invariants.
   public List<String> invariants() {
-    return config.names(Set.of("INVARIANT", "INVARIANTS"));
+    return config.names(ConfigFile.INVARIANTS);
   }
 
   /// Returns the names of the configuration's state constraints.
@@ -123,17 +123,17 @@ public final class SpecEvaluator implements AutoCloseable {
 
   /// Returns the names of the configuration's temporal properties.
   public List<String> properties() {
-    return config.names(Set.of("PROPERTY", "PROPERTIES")).stream().distinct().toList();
+    return config.names(ConfigFile.PROPERTIES).stream().distinct().toList();
   }
 
   /// Whether the configuration lacks `CHECK_DEADLOCK`. TLC then checks for one, but Tern does not.
   public boolean isSilentOnDeadlock() {
-    return config.entries(Set.of("CHECK_DEADLOCK")).isEmpty();
+    return config.entries(ConfigFile.CHECK_DEADLOCK).isEmpty();
   }
 
   /// Returns the parts of the spec and of its configuration that random walks miss.
   public List<String> leftOutOfWalks() {
-    var parts = new ArrayList<>(entries(Set.of("PROPERTY", "PROPERTIES")));
+    var parts = new ArrayList<>(entries(ConfigFile.PROPERTIES));
     if (used(parsed()).stream().anyMatch(it -> it.matches("[WS]F_.*"))) {
       parts.add("fairness");
     }
@@ -179,7 +179,7 @@ public final class SpecEvaluator implements AutoCloseable {
   /// before [#close].
   synchronized TlcRun check(List<String> properties, Consumer<Progress> listener) {
     var others =
-        config.without(UNCHECKED).without(ConfigFile.CHECKS).without(Set.of("CHECK_DEADLOCK"));
+        config.without(UNCHECKED).without(ConfigFile.CHECKS).without(ConfigFile.CHECK_DEADLOCK);
     var text = others.text() + "\nPROPERTIES " + String.join(" ", properties) + "\n";
     var files = running();
     var spec = new TlcSpec(files.apart().module(), text, files.modules().places());

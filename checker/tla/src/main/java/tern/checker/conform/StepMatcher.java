@@ -20,9 +20,10 @@ import tern.checker.value.Value;
 /// that leaves the kernel's bound is a difference, or else the first case could hide a step into a
 /// state of the compared graph.
 final class StepMatcher<E> {
+  /// The action that every step has in a comparison without names.
   private static final ActionCall UNNAMED = new ActionCall("", List.of());
 
-  private final AllowedDifferences leeway;
+  private final AllowedDifferences allowed;
   private final StepNames names = new StepNames();
   private final SortedMap<String, Long> specActions = new TreeMap<>();
   private long repeated;
@@ -34,46 +35,41 @@ final class StepMatcher<E> {
   /// @param extra the steps that only one side allows
   record Match<E>(
       Map<TraceStep, JavaGraph.Edge<E>> shared,
-      Conformance.Unmatched unmatched,
+      Unmatched unmatched,
       List<ExtraStep> extra) {}
 
-  StepMatcher(AllowedDifferences leeway) {
-    this.leeway = leeway;
+  StepMatcher(AllowedDifferences allowed) {
+    this.allowed = allowed;
   }
 
+  /// Pairs the spec's steps from a state (`theirs`) with the kernel's (`edges`).
   Match<E> match(Value state, List<TraceStep> theirs, List<JavaGraph.Edge<E>> edges) {
     var ours = new LinkedHashMap<TraceStep, JavaGraph.Edge<E>>();
     edges.stream()
-        .filter(edge -> counts(state, edge.step()))
+        .filter(edge -> isCompared(state, edge.step()))
         .forEach(edge -> ours.putIfAbsent(key(edge.step()), edge));
-    var spec = distinct(named(state, theirs, ours.keySet()));
+    var spec = countDistinct(named(state, theirs, ours.keySet()));
     var shared = new LinkedHashMap<TraceStep, JavaGraph.Edge<E>>();
     var onlySpec = new ArrayList<TraceStep>();
     spec.forEach((key, step) -> {
       var edge = ours.get(key);
-      if (edge == null || leeway.isOutside(edge.target())) {
+      if (edge == null || allowed.isOutside(edge.target())) {
         onlySpec.add(step);
       } else {
         shared.put(key, edge);
       }
     });
-    var rest = new LinkedHashMap<>(ours);
-    rest.keySet().removeAll(shared.keySet());
-    rest.values().removeIf(edge -> leeway.isOutside(edge.target()));
-    if (!rest.isEmpty()) {
-      named(state, leeway.unconstrainedSteps(state), ours.keySet())
-          .forEach(step -> rest.remove(key(step)));
-    }
-    var onlyKernel = rest.values().stream().map(JavaGraph.Edge::step).toList();
+    var onlyOurs = unexcused(state, ours, shared.keySet());
+    var onlyKernel = onlyOurs.values().stream().map(JavaGraph.Edge::step).toList();
     boolean outside = onlySpec.stream().map(this::key).anyMatch(ours::containsKey);
-    var unmatched = new Conformance.Unmatched(onlySpec, onlyKernel, outside);
+    var unmatched = new Unmatched(onlySpec, onlyKernel, outside);
     if (onlySpec.isEmpty() && onlyKernel.isEmpty()) {
       return new Match<>(shared, unmatched, List.of());
     }
     var extra = new ArrayList<ExtraStep>();
-    if (leeway.comparesNames()) {
+    if (allowed.comparesNames()) {
       var compared = new LinkedHashSet<>(ours.keySet());
-      compared.removeIf(step -> !shared.containsKey(step) && !rest.containsKey(step));
+      compared.removeIf(step -> !shared.containsKey(step) && !onlyOurs.containsKey(step));
       extra.addAll(StepComparison.extraSteps(spec.keySet(), compared));
     } else {
       onlySpec.forEach(step -> extra.add(unnamed(Side.SPEC, state, step)));
@@ -82,32 +78,46 @@ final class StepMatcher<E> {
     return new Match<>(shared, unmatched, extra);
   }
 
+  /// Returns the kernel's steps that are neither shared with the spec, nor beyond a bound.
+  private Map<TraceStep, JavaGraph.Edge<E>> unexcused(
+      Value state, Map<TraceStep, JavaGraph.Edge<E>> ours, Set<TraceStep> shared) {
+    var rest = new LinkedHashMap<>(ours);
+    rest.keySet().removeAll(shared);
+    rest.values().removeIf(edge -> allowed.isOutside(edge.target()));
+    if (!rest.isEmpty()) {
+      named(state, allowed.unconstrainedSteps(state), ours.keySet())
+          .forEach(step -> rest.remove(key(step)));
+    }
+    return rest;
+  }
+
   private static ExtraStep unnamed(Side side, Value state, TraceStep step) {
     return new ExtraStep(side, step.action(), null, Diff.between(state, step.state()));
   }
 
   /// Returns the spec's steps that count, under the names that the kernel uses.
   private List<TraceStep> named(Value state, List<TraceStep> spec, Set<TraceStep> ours) {
-    return leeway.comparesNames()
+    return allowed.comparesNames()
         ? names.of(spec, ours)
-        : spec.stream().filter(step -> counts(state, step)).map(TraceStep::innermost).toList();
+        : spec.stream().filter(step -> isCompared(state, step)).map(TraceStep::innermost).toList();
   }
 
   /// Returns the steps that count, in the form in which they are compared.
   Set<TraceStep> keys(Value state, List<TraceStep> steps) {
-    return Set.copyOf(steps.stream().filter(it -> counts(state, it)).map(this::key).toList());
+    return Set.copyOf(steps.stream().filter(it -> isCompared(state, it)).map(this::key).toList());
   }
 
-  private boolean counts(Value state, TraceStep step) {
-    return leeway.comparesNames() || !step.state().equals(state);
+  /// Whether a step is compared. Without names, a step that changes nothing is not.
+  private boolean isCompared(Value state, TraceStep step) {
+    return allowed.comparesNames() || !step.state().equals(state);
   }
 
   private TraceStep key(TraceStep step) {
-    return leeway.comparesNames() ? step : new TraceStep(UNNAMED, step.state());
+    return allowed.comparesNames() ? step : new TraceStep(UNNAMED, step.state());
   }
 
   /// Removes the duplicates from the spec's steps, keeping their order, and counts both kinds.
-  private Map<TraceStep, TraceStep> distinct(List<TraceStep> steps) {
+  private Map<TraceStep, TraceStep> countDistinct(List<TraceStep> steps) {
     var distinct = new LinkedHashMap<TraceStep, TraceStep>();
     for (var step : steps) {
       if (distinct.putIfAbsent(key(step), step) == null) {

@@ -20,10 +20,11 @@ final class StepNames {
   /// For each chain of actions, the positions that have matched the class in every step so far.
   private final Map<List<Signature>, List<Integer>> choices = new HashMap<>();
 
-  private final Set<Signature> events = new HashSet<>();
+  /// The actions that the class has taken so far.
+  private final Set<Signature> classActions = new HashSet<>();
 
   /// The actions that have been the main one of a step. As a helper, such an action gives no name.
-  private final Set<Signature> mains = new HashSet<>();
+  private final Set<Signature> mainActions = new HashSet<>();
 
   private record Signature(String name, int arity) {
     Signature(ActionCall call) {
@@ -36,11 +37,11 @@ final class StepNames {
   ///
   /// @param ours the class's steps from the same state
   List<TraceStep> of(List<TraceStep> spec, Set<TraceStep> ours) {
-    ours.forEach(step -> events.add(new Signature(step.action())));
+    ours.forEach(step -> classActions.add(new Signature(step.action())));
     if (spec.stream().allMatch(step -> step.chains().isEmpty())) {
       return spec;
     }
-    spec.forEach(step -> step.chains().forEach(it -> mains.add(new Signature(it.mainCall()))));
+    spec.forEach(step -> step.chains().forEach(it -> mainActions.add(new Signature(it.mainCall()))));
     var branches = new LinkedHashSet<List<TraceStep>>();
     for (var step : spec) {
       if (step.chains().isEmpty()) {
@@ -68,7 +69,7 @@ final class StepNames {
   /// Returns the class's steps that a branch may stand for, or else the step that the class lacks.
   private List<TraceStep> names(CallChain chain, Value next, Set<TraceStep> ours) {
     var calls = new ArrayList<>(chain.calls());
-    calls.subList(chain.main() + 1, calls.size()).removeIf(it -> mains.contains(new Signature(it)));
+    calls.subList(chain.main() + 1, calls.size()).removeIf(it -> mainActions.contains(new Signature(it)));
     var key = calls.stream().map(Signature::new).toList();
     var steps = calls.stream().map(call -> new TraceStep(call, next)).toList();
     var chosen = choices.get(key);
@@ -81,9 +82,11 @@ final class StepNames {
     return matching.stream().map(steps::get).toList();
   }
 
+  /// Returns the index of the main call if the class has that action, or else of the first call
+  /// that it has, or else of the main call.
   private int likeliest(List<Signature> calls, int main) {
     return IntStream.concat(IntStream.of(main), IntStream.range(0, calls.size()))
-        .filter(i -> events.contains(calls.get(i)))
+        .filter(i -> classActions.contains(calls.get(i)))
         .findFirst()
         .orElse(main);
   }

@@ -77,7 +77,7 @@ public final class TemporalCheck implements AutoCloseable {
       while (!open.isEmpty() && !over.isDone()) {
         var asked = open.remove();
         if (!asked.isEmpty()) {
-          open.addAll(record(asked, run(asked)));
+          open.addAll(storeAnswers(asked, run(asked)));
         }
       }
     } catch (RuntimeException e) {
@@ -108,7 +108,7 @@ public final class TemporalCheck implements AutoCloseable {
   }
 
   /// Records the answers that a run gives, and returns the groups of properties to check next.
-  private List<List<String>> record(List<String> asked, TlcResult result) {
+  private List<List<String>> storeAnswers(List<String> asked, TlcResult result) {
     var verdict = result.verdict();
     if (verdict instanceof Verdict.Cancelled) {
       return List.of();

@@ -3,6 +3,7 @@ package tern.checker.tlc;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import tern.checker.engine.Internal;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.value.ByteReader;
 
@@ -14,6 +15,9 @@ import tern.checker.value.ByteReader;
 ///   that they call
 /// @param fairness whether the specification has a fairness condition or another temporal conjunct
 public record SpecOutline(Map<String, Operator> operators, Set<String> actions, boolean fairness) {
+  /// The outline of a spec that TLC has not read.
+  @Internal public static final SpecOutline EMPTY = new SpecOutline(Map.of(), Set.of(), false);
+
   /// The definition of an operator.
   ///
   /// @param level 0 for a constant, 1 for a state function, 2 for an action, and 3 for a temporal

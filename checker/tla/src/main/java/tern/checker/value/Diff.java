@@ -28,24 +28,24 @@ public final class Diff {
       return;
     }
     if (left instanceof SetOf a && right instanceof SetOf b) {
-      differences.add(new Difference(path + "{}", without(a, b), without(b, a)));
+      differences.add(new Difference(path + Difference.SET_SUFFIX, without(a, b), without(b, a)));
     } else if (isFunction(left) && isFunction(right) && related(left, right)) {
-      mappings(path, mappings(left), mappings(right));
+      compareByKey(path, mappings(left), mappings(right));
     } else {
       differences.add(new Difference(path, left, right));
     }
   }
 
-  private void mappings(String path, Map<Value, Value> left, Map<Value, Value> right) {
+  private void compareByKey(String path, Map<Value, Value> left, Map<Value, Value> right) {
     TreeSet<Value> keys = new TreeSet<>(left.keySet());
     keys.addAll(right.keySet());
     for (Value key : keys) {
       Value a = left.get(key);
       Value b = right.get(key);
       if (a == null || b == null) {
-        differences.add(new Difference(step(path, key), a, b));
+        differences.add(new Difference(childPath(path, key), a, b));
       } else {
-        compare(step(path, key), a, b);
+        compare(childPath(path, key), a, b);
       }
     }
   }
@@ -74,7 +74,7 @@ public final class Diff {
       }
       case Fn fn -> {
         for (int i = 0; i < fn.size(); i++) {
-          mappings.put(fn.shape().key(i), fn.value(i));
+          mappings.put(fn.domain().key(i), fn.value(i));
         }
       }
       default -> throw new IllegalArgumentException("not a function: " + function);
@@ -86,7 +86,8 @@ public final class Diff {
     return SetOf.of(from.elements().stream().filter(element -> !other.contains(element)).toList());
   }
 
-  static String step(String path, Value key) {
+  /// Returns the path of `f[key]`, given the path of `f`.
+  static String childPath(String path, Value key) {
     if (key instanceof Str name && name.isFieldName()) {
       return path.isEmpty() ? name.text() : path + "." + name.text();
     }

@@ -10,14 +10,14 @@ import java.util.TreeMap;
 /// A TLA+ function whose domain is not 1..n. A record is a function whose domain consists of
 /// strings. A function on 1..n is a [Tuple] instead.
 public final class Fn implements Value {
-  private final FunctionDomain shape;
+  private final FunctionDomain domain;
   private final Value[] values;
   private final int hash;
 
-  private Fn(FunctionDomain shape, Value[] values) {
-    this.shape = shape;
+  private Fn(FunctionDomain domain, Value[] values) {
+    this.domain = domain;
     this.values = values;
-    this.hash = 31 * (31 * shape.hashCode() + Arrays.hashCode(values)) + 5;
+    this.hash = 31 * (31 * domain.hashCode() + Arrays.hashCode(values)) + 5;
   }
 
   /// Returns the function with these mappings: a [Tuple] if its domain is 1..n, an [Fn] otherwise.
@@ -34,15 +34,15 @@ public final class Fn implements Value {
     return of(sorted);
   }
 
-  /// Returns the function that maps the keys of `shape`, in order, to `values`. Takes ownership of
+  /// Returns the function that maps the keys of `domain`, in order, to `values`. Takes ownership of
   /// the array.
-  static Value ofOwned(FunctionDomain shape, Value[] values) {
-    return shape.isSequence() ? Tuple.ofOwned(values) : new Fn(shape, values);
+  static Value ofOwned(FunctionDomain domain, Value[] values) {
+    return domain.isSequence() ? Tuple.ofOwned(values) : new Fn(domain, values);
   }
 
   /// Returns the domain, in ascending order.
   public List<Value> keys() {
-    return shape.keys();
+    return domain.keys();
   }
 
   /// Returns the values, in the order of [#keys].
@@ -57,7 +57,7 @@ public final class Fn implements Value {
       throw new IllegalArgumentException(
           "expected one value for each key of " + keys() + ", found " + others.size());
     }
-    return new Fn(shape, others.toArray(new Value[0]));
+    return new Fn(domain, others.toArray(new Value[0]));
   }
 
   public int size() {
@@ -66,7 +66,7 @@ public final class Fn implements Value {
 
   /// Returns `f[key]`, or an empty result if `key` is not in the domain.
   public Optional<Value> get(Value key) {
-    int index = shape.indexOf(key);
+    int index = domain.indexOf(key);
     return index < 0 ? Optional.empty() : Optional.of(values[index]);
   }
 
@@ -81,11 +81,11 @@ public final class Fn implements Value {
 
   /// Whether the domain consists only of strings.
   public boolean isRecord() {
-    return shape.isRecord();
+    return domain.isRecord();
   }
 
-  FunctionDomain shape() {
-    return shape;
+  FunctionDomain domain() {
+    return domain;
   }
 
   /// Returns the array of the values, which must not be changed.
@@ -102,7 +102,7 @@ public final class Fn implements Value {
     return this == other
         || (other instanceof Fn that
             && hash == that.hash
-            && shape.equals(that.shape)
+            && domain.equals(that.domain)
             && Arrays.equals(values, that.values));
   }
 

@@ -14,7 +14,7 @@ import tern.harness.SelfDescribing;
 @Internal
 public record SpecState(Value variables) implements SelfDescribing {
   /// The length of text above which a function is shown entry by entry.
-  private static final int LONGEST = 60;
+  private static final int MAX_UNSPLIT_LENGTH = 60;
 
   @Override
   public Map<String, String> fields() {
@@ -24,8 +24,9 @@ public record SpecState(Value variables) implements SelfDescribing {
   }
 
   private static void split(String path, Value value, Map<String, String> fields) {
-    if (Diff.isFunction(value) && (path.isEmpty() || text(value).length() > LONGEST)) {
-      Diff.mappings(value).forEach((key, it) -> split(Diff.step(path, key), it, fields));
+    if (Diff.isFunction(value)
+        && (path.isEmpty() || text(value).length() > MAX_UNSPLIT_LENGTH)) {
+      Diff.mappings(value).forEach((key, it) -> split(Diff.childPath(path, key), it, fields));
     } else {
       fields.put(path, text(value));
     }
@@ -35,10 +36,10 @@ public record SpecState(Value variables) implements SelfDescribing {
   public List<String> changesTo(SelfDescribing next) {
     var lines = new ArrayList<String>();
     for (var it : Diff.between(variables, ((SpecState) next).variables)) {
-      if (!it.path().endsWith("{}")) {
+      if (!it.concernsSets()) {
         lines.add(it.path() + ": " + text(it.left()) + " → " + text(it.right()));
       } else if (it.left() instanceof SetOf lost && it.right() instanceof SetOf gained) {
-        var set = it.path().substring(0, it.path().length() - "{}".length());
+        var set = it.pathOfSets();
         gained.elements().forEach(element -> lines.add(set + " gains " + text(element)));
         lost.elements().forEach(element -> lines.add(set + " loses " + text(element)));
       }

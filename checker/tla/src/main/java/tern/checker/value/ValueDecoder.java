@@ -11,7 +11,7 @@ public final class ValueDecoder {
 
   private final ByteReader in;
   private final List<Str> strings;
-  private final List<FunctionDomain> shapes;
+  private final List<FunctionDomain> domains;
   private final List<Value> composites;
 
   /// The index of each domain in the request that is being answered.
@@ -24,12 +24,12 @@ public final class ValueDecoder {
   ValueDecoder(
       ByteReader in,
       List<Str> strings,
-      List<FunctionDomain> shapes,
+      List<FunctionDomain> domains,
       Map<FunctionDomain, Integer> requested,
       List<Value> composites) {
     this.in = in;
     this.strings = new ArrayList<>(strings);
-    this.shapes = new ArrayList<>(shapes);
+    this.domains = new ArrayList<>(domains);
     this.requested = requested;
     this.composites = new ArrayList<>(composites);
   }
@@ -67,15 +67,15 @@ public final class ValueDecoder {
       }
       case Tag.NEW_DOMAIN -> {
         int size = in.readCount();
-        int number = shapes.size();
-        shapes.add(EMPTY);
-        FunctionDomain shape = shared(FunctionDomain.of(readAll(size)));
-        shapes.set(number, shape);
-        yield remember(Fn.ofOwned(shape, readAll(size)), size);
+        int number = domains.size();
+        domains.add(EMPTY); // reserves the number, since the keys may contain further domains
+        FunctionDomain domain = shared(FunctionDomain.of(readAll(size)));
+        domains.set(number, domain);
+        yield remember(Fn.ofOwned(domain, readAll(size)), size);
       }
       case Tag.OLD_DOMAIN -> {
-        FunctionDomain shape = known(shapes);
-        yield remember(Fn.ofOwned(shape, readAll(shape.size())), shape.size());
+        FunctionDomain domain = known(domains);
+        yield remember(Fn.ofOwned(domain, readAll(domain.size())), domain.size());
       }
       case Tag.OLD_VALUE -> known(composites);
       default -> throw new IllegalArgumentException("unknown value tag: " + tag);
@@ -84,9 +84,9 @@ public final class ValueDecoder {
 
   /// Returns an equal domain from the request if there is one, because functions that share their
   /// domain are smaller, and are compared faster.
-  private FunctionDomain shared(FunctionDomain shape) {
-    Integer known = requested.get(shape);
-    return known == null ? shape : shapes.get(known);
+  private FunctionDomain shared(FunctionDomain domain) {
+    Integer known = requested.get(domain);
+    return known == null ? domain : domains.get(known);
   }
 
   private Value[] readAll(int size) {

@@ -10,10 +10,10 @@ import java.util.Map;
 public final class ValueEncoder {
   private final ByteWriter out;
   private final Map<Str, Integer> strings = new HashMap<>();
-  private final Map<FunctionDomain, Integer> shapes = new HashMap<>();
+  private final Map<FunctionDomain, Integer> domains = new HashMap<>();
   private final Map<Value, Integer> composites = new HashMap<>();
   private final List<Str> stringList = new ArrayList<>();
-  private final List<FunctionDomain> shapeList = new ArrayList<>();
+  private final List<FunctionDomain> domainList = new ArrayList<>();
   private final List<Value> compositeList = new ArrayList<>();
 
   public ValueEncoder(ByteWriter out) {
@@ -30,7 +30,7 @@ public final class ValueEncoder {
   /// Returns a decoder for the reply to the request that this encoder has written. The reply may
   /// contain back-references to the values in that request.
   public ValueDecoder answer(ByteReader in) {
-    return new ValueDecoder(in, stringList, shapeList, shapes, compositeList);
+    return new ValueDecoder(in, stringList, domainList, domains, compositeList);
   }
 
   /// Writes a value, referring back to any parts that this encoder has already written.
@@ -78,17 +78,17 @@ public final class ValueEncoder {
     if (writeKnown(function)) {
       return;
     }
-    FunctionDomain shape = function.shape();
-    Integer known = shapes.putIfAbsent(shape, shapeList.size());
+    FunctionDomain domain = function.domain();
+    Integer known = domains.putIfAbsent(domain, domainList.size());
     if (known != null) {
       out.writeByte(Tag.OLD_DOMAIN);
       out.writeCount(known);
     } else {
-      shapeList.add(shape);
+      domainList.add(domain);
       out.writeByte(Tag.NEW_DOMAIN);
-      out.writeCount(shape.size());
-      for (int i = 0; i < shape.size(); i++) {
-        write(shape.key(i));
+      out.writeCount(domain.size());
+      for (int i = 0; i < domain.size(); i++) {
+        write(domain.key(i));
       }
     }
     for (int i = 0; i < function.size(); i++) {

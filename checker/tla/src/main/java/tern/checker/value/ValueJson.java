@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import tern.checker.engine.Internal;
 import tern.tla.json.JacksonTokens;
@@ -31,15 +30,19 @@ public final class ValueJson {
   /// The maximum number of characters of an invalid value that an error message quotes.
   private static final int EXCERPT_LENGTH = 60;
 
-  /// Receives the error for each value that is valid in ITF but not in TLC. If it returns, the
-  /// value is read as a string.
-  private final Consumer<String> unsupported;
+  private final Leniency leniency;
 
-  private final boolean acceptsNull;
+  /// The JSON that is accepted although it is no value of TLC.
+  private enum Leniency {
+    NONE,
+    /// `null` is read as [#NULL].
+    NULL_AS_VALUE,
+    /// A large integer or an `#unserializable` value is read as a string.
+    UNSUPPORTED_AS_TEXT
+  }
 
-  private ValueJson(Consumer<String> unsupported, boolean acceptsNull) {
-    this.unsupported = unsupported;
-    this.acceptsNull = acceptsNull;
+  private ValueJson(Leniency leniency) {
+    this.leniency = leniency;
   }
 
   /// Converts a value to JSON.
@@ -76,27 +79,23 @@ public final class ValueJson {
   /// Reads the value that begins at the current token of any JSON parser.
   @Internal
   public static Value fromTokens(JsonTokens json) {
-    return new ValueJson(ValueJson::refuse, false).read(json);
+    return new ValueJson(Leniency.NONE).read(json);
   }
 
   /// Like [#fromTokens], but reads `null` as [#NULL].
   @Internal
   public static Value nullable(JsonTokens json) {
-    return new ValueJson(ValueJson::refuse, true).read(json);
-  }
-
-  private static void refuse(String error) {
-    throw new IllegalArgumentException(error);
+    return new ValueJson(Leniency.NULL_AS_VALUE).read(json);
   }
 
   /// Like [#fromTokens], but reads a large integer or an `#unserializable` value as its text.
   @Internal
   public static Value lenient(JsonTokens json) {
-    return new ValueJson(unused -> {}, false).read(json);
+    return new ValueJson(Leniency.UNSUPPORTED_AS_TEXT).read(json);
   }
 
   private Value read(JsonTokens json) {
-    if (acceptsNull && json.currentToken() == JsonToken.VALUE_NULL) {
+    if (leniency == Leniency.NULL_AS_VALUE && json.currentToken() == JsonToken.VALUE_NULL) {
       return NULL;
     }
     return switch (json.currentToken()) {
@@ -118,7 +117,7 @@ public final class ValueJson {
         if (!fields.isEmpty()) {
           throw new IllegalArgumentException("not a TLA+ value: " + name + " beside other fields");
         }
-        return special(name, json);
+        return tagged(name, json);
       }
       json.nextToken();
       fields.put(new Str(name), read(json));
@@ -127,7 +126,7 @@ public final class ValueJson {
   }
 
   /// Reads one of ITF's tagged objects, such as `{"#set": [...]}`, whose only key is `name`.
-  private Value special(String name, JsonTokens json) {
+  private Value tagged(String name, JsonTokens json) {
     json.nextToken();
     Value value =
         switch (name) {
@@ -197,7 +196,9 @@ public final class ValueJson {
   }
 
   private Value asText(String error, String text) {
-    unsupported.accept(error + ": " + brief(text));
+    if (leniency != Leniency.UNSUPPORTED_AS_TEXT) {
+      throw new IllegalArgumentException(error + ": " + brief(text));
+    }
     return new Str(text);
   }
 
@@ -231,7 +232,7 @@ public final class ValueJson {
   private static ObjectNode object(Fn function) {
     ObjectNode object = NODES.objectNode();
     for (int i = 0; i < function.size(); i++) {
-      if (function.shape().key(i) instanceof Str name) {
+      if (function.domain().key(i) instanceof Str name) {
         object.set(name.text(), toJson(function.value(i)));
       }
     }
@@ -242,7 +243,7 @@ public final class ValueJson {
     ArrayNode pairs = NODES.arrayNode();
     for (int i = 0; i < function.size(); i++) {
       pairs.add(
-          NODES.arrayNode().add(toJson(function.shape().key(i))).add(toJson(function.value(i))));
+          NODES.arrayNode().add(toJson(function.domain().key(i))).add(toJson(function.value(i))));
     }
     return NODES.objectNode().set("#map", pairs);
   }

@@ -28,7 +28,7 @@ public final class ValueSizes {
     }
     Value[] old = parts(before);
     long size = OBJECT_BYTES + (long) REFERENCE_BYTES * parts.length;
-    int shift = 0;
+    int shift = 0; // the old index of the last shared part, minus its new index
     for (int i = 0; i < parts.length; i++) {
       int shared = indexNear(old, parts[i], i + shift);
       if (shared < 0) {

@@ -17,29 +17,31 @@ final class ValueText {
       case Bool unused -> text.append(value);
       case Int unused -> text.append(value);
       case Str string -> quote(string.text(), text);
-      case SetOf set -> write(set.elements(), text.append('{')).append('}');
-      case Tuple tuple -> write(tuple.elements(), text.append("<<")).append(">>");
-      case Fn function -> write(function, text);
+      case SetOf set -> writeElements(set.elements(), text.append('{')).append('}');
+      case Tuple tuple -> writeElements(tuple.elements(), text.append("<<")).append(">>");
+      case Fn function -> writeFunction(function, text);
     }
   }
 
-  private static StringBuilder write(List<Value> elements, StringBuilder text) {
+  private static StringBuilder writeElements(List<Value> elements, StringBuilder text) {
     for (int i = 0; i < elements.size(); i++) {
       write(elements.get(i), text.append(i == 0 ? "" : ", "));
     }
     return text;
   }
 
-  private static void write(Fn function, StringBuilder text) {
+  private static void writeFunction(Fn function, StringBuilder text) {
     boolean record =
         function.keys().stream().allMatch(key -> key instanceof Str name && name.isFieldName());
     text.append(record ? '[' : '(');
     for (int i = 0; i < function.size(); i++) {
-      text.append(i == 0 ? "" : record ? ", " : " @@ ");
-      if (record && function.shape().key(i) instanceof Str name) {
+      if (i > 0) {
+        text.append(record ? ", " : " @@ ");
+      }
+      if (record && function.domain().key(i) instanceof Str name) {
         text.append(name.text()).append(" |-> ");
       } else {
-        write(function.shape().key(i), text);
+        write(function.domain().key(i), text);
         text.append(" :> ");
       }
       write(function.value(i), text);

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.function.IntFunction;
 import tern.checker.value.Bool;
 import tern.checker.value.Fn;
 import tern.checker.value.Int;
@@ -62,8 +63,8 @@ public record Config(
   ///
   /// @throws UserError if the text is invalid; the message begins with `file:line:`
   public static Config parse(String file, String text) {
-    return ConfigSubset.of(
-        new ConfigFile(line -> file + (line == 0 ? "" : ":" + line), text), unused -> null);
+    IntFunction<String> place = line -> line == ConfigFile.WHOLE_FILE ? file : file + ":" + line;
+    return ConfigSubset.of(new ConfigFile(place, text), operator -> null);
   }
 
   /// Returns the value of a constant.
@@ -107,15 +108,15 @@ public record Config(
       throw new UserError("expected NAME=VALUE, such as MaxPins=2, not " + Excerpt.of(assignment));
     }
     Value old = constant(name);
-    boolean word = (old instanceof Str || old instanceof Fn) && !text.startsWith("\"");
-    if (word && text.matches("(?s)\\[\\s*\\w+\\s*\\|->.*")) {
+    boolean unquoted = (old instanceof Str || old instanceof Fn) && !text.startsWith("\"");
+    if (unquoted && text.matches("(?s)\\[\\s*\\w+\\s*\\|->.*")) {
       try {
         return replaced(name, ValueReader.parse(text));
       } catch (ValueReader.BadText e) {
         throw new UserError(Excerpt.of(assignment) + ": " + e.getMessage(), e);
       }
     }
-    return with(name, word ? Value.of(text) : ConfigSubset.literal(Excerpt.of(assignment), text));
+    return with(name, unquoted ? Value.of(text) : ConfigSubset.literal(Excerpt.of(assignment), text));
   }
 
   /// Returns a copy in which missing constants take their values from `defaults`. In the copy, the

@@ -14,6 +14,13 @@ import tern.tla.trace.ValueReader;
 /// A TLC configuration, split into its entries. It may use all of TLC's language; [Config] admits
 /// only a part.
 public final class ConfigFile {
+  /// The line number that stands for the whole file in a location.
+  public static final int WHOLE_FILE = 0;
+
+  public static final Set<String> INVARIANTS = Set.of("INVARIANT", "INVARIANTS");
+  public static final Set<String> PROPERTIES = Set.of("PROPERTY", "PROPERTIES");
+  public static final Set<String> CHECK_DEADLOCK = Set.of("CHECK_DEADLOCK");
+
   /// The keywords that state what TLC checks in the spec.
   public static final Set<String> CHECKS =
       Set.of("INVARIANT", "INVARIANTS", "PROPERTY", "PROPERTIES");
@@ -63,8 +70,8 @@ public final class ConfigFile {
 
   /// Reads a configuration, or throws a [UserError].
   ///
-  /// @param place maps a line number to the location that begins an error message; line 0 stands
-  ///   for the whole file
+  /// @param place maps a line number to the location that begins an error message; it also
+  ///   receives [#WHOLE_FILE]
   public ConfigFile(IntFunction<String> place, String text) {
     this.place = place;
     this.text = text;
@@ -107,7 +114,7 @@ public final class ConfigFile {
   /// Whether the file has `CHECK_DEADLOCK TRUE`. TLC's default is not enough, because most bounded
   /// protocols have a last state.
   public boolean checksDeadlock() {
-    return names(Set.of("CHECK_DEADLOCK")).contains("TRUE");
+    return names(CHECK_DEADLOCK).contains("TRUE");
   }
 
   /// Returns a copy for TLC, without the entries that have one of these keywords. The other entries
@@ -137,14 +144,14 @@ public final class ConfigFile {
     }
     var names = assignments.stream().map(it -> it.name().text()).toList();
     throw new UserError(
-        place(0) + " sets no constant " + name + Suggestions.suggestion(name, names));
+        place(WHOLE_FILE) + " sets no constant " + name + Suggestions.suggestion(name, names));
   }
 
   public String text() {
     return text;
   }
 
-  /// Returns the location of a line, or of the whole file for line 0.
+  /// Returns the location of a line, or of the [#WHOLE_FILE].
   public String place(int line) {
     return place.apply(line);
   }
@@ -198,14 +205,14 @@ public final class ConfigFile {
       position++;
       take();
     }
-    skip("(", ")");
+    skipBrackets("(", ")");
     var found = take();
     if (!found.is("=") && !found.is("<-")) {
       throw missingSign(name, found);
     }
     int start = position;
-    skip("[", "]"); // the module in which the name is replaced
-    if (!skip("{", "}")) {
+    skipBrackets("[", "]"); // the module in which the name is replaced
+    if (!skipBrackets("{", "}")) {
       var value = take();
       if (value.kind() == Kind.SIGN || value.kind() == Kind.END) {
         throw error(value, "expected a value, not " + value.shown());
@@ -215,16 +222,23 @@ public final class ConfigFile {
   }
 
   /// Skips a pair of brackets with their contents, and returns whether there was one.
-  private boolean skip(String open, String close) {
-    int start = position;
-    for (int depth = 0; depth > 0 || (position == start && peek().is(open)); ) {
+  private boolean skipBrackets(String open, String close) {
+    var first = peek();
+    if (!first.is(open)) {
+      return false;
+    }
+    int depth = 0;
+    do {
       var token = take();
       if (token.kind() == Kind.END) {
-        throw error(tokens.get(start), "expected " + close + ", not " + token.shown());
+        throw error(first, "expected " + close + ", not " + token.shown());
+      } else if (token.is(open)) {
+        depth++;
+      } else if (token.is(close)) {
+        depth--;
       }
-      depth += token.is(open) ? 1 : token.is(close) ? -1 : 0;
-    }
-    return position > start;
+    } while (depth > 0);
+    return true;
   }
 
   private ConfigToken peek() {

@@ -47,9 +47,9 @@ public final class ConfigSubset {
     return new Config(
         behaviours(file),
         constants,
-        file.names(Set.of("INVARIANT", "INVARIANTS")),
-        file.names(Set.of("PROPERTY", "PROPERTIES")),
-        !file.names(Set.of("CHECK_DEADLOCK")).contains("FALSE"));
+        file.names(ConfigFile.INVARIANTS),
+        file.names(ConfigFile.PROPERTIES),
+        !file.names(ConfigFile.CHECK_DEADLOCK).contains("FALSE"));
   }
 
   private static Behaviours behaviours(ConfigFile file) {
@@ -62,7 +62,8 @@ public final class ConfigSubset {
     if (formula.isEmpty() && !first.isEmpty() && !step.isEmpty()) {
       return new Behaviours.InitNext(first.getFirst().text(), step.getFirst().text());
     }
-    throw new UserError(file.place(0) + ": expected either SPECIFICATION, or INIT and NEXT");
+    throw new UserError(
+        file.place(ConfigFile.WHOLE_FILE) + ": expected either SPECIFICATION, or INIT and NEXT");
   }
 
   private static Value value(
@@ -84,15 +85,15 @@ public final class ConfigSubset {
       throw file.error(
           first, name.shown() + " is a model value, which Tern does not support: remove the line");
     }
-    return literal(file::place, assignment.value());
+    return literalOf(file::place, assignment.value());
   }
 
   /// Parses a number, a string, a boolean or a set of them, or throws a [UserError].
   public static Value literal(String place, String text) {
-    return literal(line -> place, new ConfigLexer(line -> place, text).tokens());
+    return literalOf(line -> place, new ConfigLexer(line -> place, text).tokens());
   }
 
-  private static Value literal(IntFunction<String> place, List<ConfigToken> tokens) {
+  private static Value literalOf(IntFunction<String> place, List<ConfigToken> tokens) {
     var kept = new ArrayList<ConfigToken>();
     for (var token : tokens) {
       boolean literal = token.kind() != Kind.WORD && token.kind() != Kind.OPERATOR;

@@ -29,10 +29,13 @@ public record LogReport(
       lines.add(
           "  step %s, on line %s, violates %s".formatted(it.step(), it.line(), it.property()));
     }
-    if (tlc != null) {
-      tlc.warnings.forEach(it -> lines.add("warning: " + it));
-    }
+    lines.addAll(warningLines());
     return lines;
+  }
+
+  /// Returns the last of the [#lines]: one for each of TLC's warnings.
+  public List<String> warningLines() {
+    return tlc == null ? List.of() : tlc.warnings.stream().map(it -> "warning: " + it).toList();
   }
 
   private List<String> acceptance(String summary, List<String> notes) {

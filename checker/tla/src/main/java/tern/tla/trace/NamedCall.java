@@ -32,9 +32,19 @@ public record NamedCall(String action, Map<String, Value> parameters) {
   public static NamedCall of(String action, List<String> names, List<Value> parameters) {
     Map<String, Value> named = new LinkedHashMap<>();
     for (int i = 0; i < parameters.size(); i++) {
-      named.put(i < names.size() ? names.get(i) : "_" + (i + 1), parameters.get(i));
+      named.put(i < names.size() ? names.get(i) : positionalName(i), parameters.get(i));
     }
     return new NamedCall(action, named);
+  }
+
+  /// Returns the name of an unnamed parameter: `_1` for the index 0, and so on.
+  public static String positionalName(int index) {
+    return "_" + (index + 1);
+  }
+
+  /// Whether the parameters are named by their positions, because their real names are unknown.
+  public boolean hasPositionalParameters() {
+    return parameters.containsKey(positionalName(0));
   }
 
   /// Whether `other` has the same action and agrees on every parameter that this call has. If the
@@ -46,7 +56,7 @@ public record NamedCall(String action, Map<String, Value> parameters) {
             .allMatch(given -> given.getValue().equals(other.parameters.get(given.getKey())))) {
       return true;
     }
-    return parameters.containsKey("_1")
+    return hasPositionalParameters()
         && (toString().equals(other.toString()) || toString().equals(other.plain()));
   }
 
@@ -67,7 +77,7 @@ public record NamedCall(String action, Map<String, Value> parameters) {
             .collect(Collectors.joining(", ", action + "(", ")"));
   }
 
-  /// Like [#toString], but takes no parameter for a rank.
+  /// Formats this call as [#toString] does, but writes every number as a number, not as a rank.
   public String plain() {
     return named(List.of()).toString();
   }
@@ -75,10 +85,13 @@ public record NamedCall(String action, Map<String, Value> parameters) {
   /// Formats the value of the parameter `name` for a reader. The parameters `r` and `p` hold ranks,
   /// which are written as `r0`, `r1` and so on; strings have no quotes.
   public static String show(String name, Value value) {
-    return switch (value) {
-      case Int number when name.equals("r") || name.equals("p") -> "r" + number.number();
-      case Str string -> string.text();
-      default -> value.toString();
-    };
+    return value instanceof Int rank && (name.equals("r") || name.equals("p"))
+        ? "r" + rank.number()
+        : unquoted(value);
+  }
+
+  /// Formats a value in TLA+ notation, but a string without its quotes.
+  public static String unquoted(Value value) {
+    return value instanceof Str string ? string.text() : value.toString();
   }
 }

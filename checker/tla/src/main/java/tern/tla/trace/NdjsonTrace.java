@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
 import tern.checker.value.ValueJson;
 import tern.tla.json.JsonTokens;
+import tern.tla.support.Shell;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -114,7 +115,7 @@ public final class NdjsonTrace {
     return JsonMember.unknown(owner, key, known)
         + (ignored == null
             ? ""
-            : " (to skip it, add --ignore-key " + TraceHeader.quoted(JsonSource.brief(key)) + ")");
+            : " (to skip it, add --ignore-key " + Shell.quoted(JsonSource.brief(key)) + ")");
   }
 
   /// Whether a step has the action `Init` but no state. A trace begins with such a step if its

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tern.tla.UserError;
 import tern.tla.support.ReadOnly;
+import tern.tla.support.Shell;
 
 /// The header of a trace: the model and the settings that produced it.
 ///
@@ -18,8 +19,8 @@ import tern.tla.support.ReadOnly;
 /// @param set the constants that differ from the model's, as given with `--set`
 /// @param violates the property that the trace violates or the assertion that it fails, or null if
 ///   none is named
-/// @param revision the [#REVISION] of Ceph's model that the trace was written for, or 0 if the file
-///   does not name one
+/// @param revision the [#REVISION] of Ceph's model that the trace was written for, or
+///   [#NO_REVISION]
 public record TraceHeader(
     @Nullable String model,
     @Nullable String protocol,
@@ -30,6 +31,10 @@ public record TraceHeader(
   /// The current revision of Ceph's model. It rises with each release that corrects the model.
   public static final int REVISION = 3;
 
+  /// The revision of a trace whose header names none.
+  public static final int NO_REVISION = 0;
+
+  /// The header of a trace from another tool, which says nothing about its model.
   public static final TraceHeader UNKNOWN =
       new TraceHeader(null, null, List.of(), new TreeMap<>(), null);
 
@@ -38,6 +43,11 @@ public record TraceHeader(
   /// @param repairs the repairs to enable in addition to those that `protocol` includes
   public static TraceHeader of(String protocol, String... repairs) {
     return new TraceHeader(null, protocol, List.of(repairs), new TreeMap<>(), null);
+  }
+
+  /// Returns the header of a trace of a user's class or spec, which has no protocol or repairs.
+  public static TraceHeader ofModel(String model, SortedMap<String, String> set) {
+    return new TraceHeader(model, null, List.of(), set, null);
   }
 
   public TraceHeader {
@@ -52,23 +62,23 @@ public record TraceHeader(
       List<String> repairs,
       SortedMap<String, String> set,
       @Nullable String violates) {
-    this(model, protocol, repairs, set, violates, protocol == null ? 0 : REVISION);
+    this(model, protocol, repairs, set, violates, protocol == null ? NO_REVISION : REVISION);
   }
 
   /// Returns the command-line arguments that select this model, protocol, repairs and constants.
   public String words() {
-    var words = new StringJoiner(" ").add(quoted(String.valueOf(model)));
+    var words = new StringJoiner(" ").add(Shell.quoted(String.valueOf(model)));
     if (protocol != null) {
       words.add("--protocol").add(protocol);
     }
     repairs.forEach(repair -> words.add("--repair").add(repair));
-    set.forEach((name, value) -> words.add("--set").add(quoted(name + "=" + value)));
+    set.forEach((name, value) -> words.add("--set").add(Shell.quoted(name + "=" + value)));
     return words.toString();
   }
 
-  /// Returns `word`, quoted for the shell if necessary.
+  /// Returns [Shell#quoted].
   public static String quoted(String word) {
-    return word.matches("[\\w./=,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    return Shell.quoted(word);
   }
 
   /// Parses the `NAME=VALUE` of a `--set` option, and adds it to `changes`.

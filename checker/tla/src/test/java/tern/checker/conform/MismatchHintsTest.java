@@ -19,7 +19,7 @@ final class MismatchHintsTest {
   private static List<String> hints(List<TraceStep> spec, List<TraceStep> java) {
     return MismatchHints.of(
         new Mismatch.Steps(List.of(), Value.of(0), StepComparison.extraSteps(spec, java)),
-        new Conformance.Unmatched(
+        new Unmatched(
             spec.stream().filter(it -> !java.contains(it)).toList(),
             java.stream().filter(it -> !spec.contains(it)).toList(),
             false));

@@ -1,7 +1,6 @@
 package tern.checker.binding.userclass;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,9 +20,6 @@ import tern.checker.binding.PageStart;
 import tern.checker.binding.PropertyVerdicts;
 import tern.checker.binding.RunningCheck;
 import tern.checker.binding.TraceView;
-import tern.checker.binding.report.DotGraph;
-import tern.checker.binding.report.DotGraph.Mark;
-import tern.checker.binding.report.TraceConclusion;
 import tern.checker.conform.ComparisonOptions;
 import tern.checker.conform.SpecEvaluator;
 import tern.checker.engine.Limits;
@@ -31,24 +27,20 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Question;
 import tern.checker.engine.StateGraph;
-import tern.checker.engine.Thrown;
 import tern.checker.engine.diff.Change;
 import tern.checker.engine.guard.Watchdog;
 import tern.checker.tlc.TlcJar;
-import tern.checker.value.Diff;
-import tern.checker.value.Value;
+import tern.checker.value.SpecState;
 import tern.harness.Check;
 import tern.harness.Fault;
 import tern.harness.Paper;
-import tern.harness.Plain;
 import tern.harness.Promises;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
-import tern.harness.TraceEnd;
-import tern.harness.Violation;
 import tern.harness.Walk;
 import tern.harness.page.PageGraph;
 import tern.tla.UserError;
+import tern.tla.support.Shell;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHeader;
 import tern.tla.trace.TraceReplay;
@@ -101,17 +93,35 @@ public record ClassBinding(
   /// Starts TLC on a spec, which the caller must close.
   ///
   /// @param options the command-line options that have configured `spec`, each after a space
-  @SuppressWarnings("unchecked") // values are only passed between the machine's own methods
   public static ClassBinding ofSpec(
       String name, SpecEvaluator spec, SortedMap<String, String> set, String options) {
-    NodeSystem<?, ?, ?, ?> machine = new SpecMachine(spec, options);
-    var protocol = (NodeSystem<Object, Object, Object, Object>) machine;
-    return new ClassBinding(name, ClassPath.parse("."), set, protocol, false, List::of);
+    return ofOwnSystem(name, set, new SpecMachine(spec, options));
+  }
+
+  /// Wraps a system that Tern has built itself, and that therefore needs no class path or checks.
+  @SuppressWarnings("unchecked") // values are only passed between the system's own methods
+  static ClassBinding ofOwnSystem(
+      String name, SortedMap<String, String> set, NodeSystem<?, ?, ?, ?> system) {
+    var untyped = (NodeSystem<Object, Object, Object, Object>) system;
+    return new ClassBinding(name, ClassPath.parse("."), set, untyped, false, List::of);
+  }
+
+  /// Returns a binding of the same class that runs as `wrapper`, such as an unreliable network
+  /// around [#system]. The result has no symmetry reduction.
+  @SuppressWarnings("unchecked") // a wrapper passes the class's values through unchanged
+  ClassBinding runningAs(NodeSystem<Object, ?, ?, ?> wrapper) {
+    var untyped = (NodeSystem<Object, Object, Object, Object>) wrapper;
+    return new ClassBinding(name, classPath, set, untyped, false, doubts);
   }
 
   /// Returns the spec, if this is the binding of one.
   Optional<SpecMachine> machine() {
     return (Object) system instanceof SpecMachine it ? Optional.of(it) : Optional.empty();
+  }
+
+  /// Whether the protocol is a TLA+ spec, and not a Java class.
+  boolean isSpec() {
+    return machine().isPresent();
   }
 
   @Override
@@ -121,7 +131,7 @@ public record ClassBinding(
 
   @Override
   public List<String> constants() {
-    return machine().isPresent() ? List.of() : ProtocolFactory.constants(system);
+    return isSpec() ? List.of() : ProtocolFactory.constants(system);
   }
 
   /// Returns this binding with symmetry reduction.
@@ -140,20 +150,21 @@ public record ClassBinding(
     return symmetry ? check.symmetry() : check;
   }
 
-  /// Returns the TLA+ module that the user's class names as its specification, or an empty string
-  /// if it names none.
-  String module() {
-    return system instanceof Promises<?> promises ? promises.module() : "";
+  /// Returns the TLA+ module that the user's class names as its specification, if it names one.
+  Optional<String> declaredModule() {
+    return system instanceof Promises<?> promises && !promises.module().isEmpty()
+        ? Optional.of(promises.module())
+        : Optional.empty();
   }
 
   /// Returns the class name without its package.
   String simpleName() {
-    return machine().map(it -> it.name(0)).orElse(system.getClass().getSimpleName());
+    return machine().map(SpecMachine::moduleName).orElse(system.getClass().getSimpleName());
   }
 
   /// Returns the protocol's name on the browser page: the name as given, without its package.
   public String heading() {
-    return machine().isPresent() ? simpleName() : heading(name);
+    return isSpec() ? simpleName() : heading(name);
   }
 
   /// Returns the name of a class or file without its package, directory and extension.
@@ -164,15 +175,6 @@ public record ClassBinding(
   /// Returns the values from `--set` as the browser page has them, one on each line.
   public String settings() {
     return String.join("\n", set.entrySet().stream().map(Object::toString).toList());
-  }
-
-  /// Returns the error for a protocol that does not fit the page, with ways to make it smaller.
-  public UserError tooLarge(PageGraph.TooLarge cause) {
-    return new UserError(
-        "%s, start later with --steps, show only a counterexample with tern %s %s --format html, or compute each step on demand with tern serve %3$s"
-            .formatted(
-                tooLarge(cause, "--set"), machine().isPresent() ? "explore" : "check", arguments()),
-        cause);
   }
 
   /// Says that the protocol does not fit the page, and names the values that `option` can change.
@@ -207,23 +209,23 @@ public record ClassBinding(
 
   @Override
   public String implementation() {
-    return machine().isPresent() ? "spec" : "protocol";
+    return isSpec() ? "spec" : "protocol";
   }
 
   @Override
   public TraceHeader head() {
-    return new TraceHeader(name, null, List.of(), set, null);
+    return TraceHeader.ofModel(name, set);
   }
 
   @Override
   public String arguments() {
-    var words = new StringBuilder(TraceHeader.quoted(name));
+    var words = new StringBuilder(Shell.quoted(name));
     machine().ifPresent(it -> words.append(it.options()));
     if (!classPath.text().equals(".")) {
-      words.append(" --class-path ").append(TraceHeader.quoted(classPath.text()));
+      words.append(" --class-path ").append(Shell.quoted(classPath.text()));
     }
     set.forEach(
-        (key, value) -> words.append(" --set ").append(TraceHeader.quoted(key + "=" + value)));
+        (key, value) -> words.append(" --set ").append(Shell.quoted(key + "=" + value)));
     return words + (symmetry ? " --symmetry" : "");
   }
 
@@ -241,19 +243,26 @@ public record ClassBinding(
 
   @Override
   public Predicate<Object> situation(String text) {
-    var tests = new HashMap<String, Predicate<Object>>();
     var spec = machine().orElse(null);
-    var names = new HashSet<>(ClassSchemas.ofVariables(initial()).keySet());
-    for (var it : spec == null ? List.<String>of() : spec.spec().parameterless()) {
-      names.add(it);
-      tests.put(it, state -> Relations.truth(new StateVariables(state, spec).variable(it)));
+    var variables = new HashSet<>(ClassSchemas.ofVariables(initial()).keySet());
+    var tests = new HashMap<String, Predicate<Object>>();
+    if (spec != null) {
+      for (var operator : spec.spec().parameterless()) {
+        variables.add(operator);
+        tests.put(operator, state -> Relations.truth(spec.value(operator, (SpecState) state)));
+      }
     }
     properties().stream()
-        .filter(it -> it.kind() != Kind.LEADS_TO && it.kind() != Kind.NO_DEADLOCK)
-        .filter(it -> it.kind() != Kind.EVERY_STEP)
+        .filter(ClassBinding::isAboutOneState)
         .forEach(it -> tests.put(it.name(), it.test()));
-    var predicate = PredicateParser.parse(text, names, tests);
+    var predicate = PredicateParser.parse(text, variables, tests);
     return state -> predicate.test(new StateVariables(state, spec));
+  }
+
+  private static boolean isAboutOneState(Property<?> property) {
+    return property.kind() != Kind.LEADS_TO
+        && property.kind() != Kind.NO_DEADLOCK
+        && property.kind() != Kind.EVERY_STEP;
   }
 
   /// Returns the verdicts on the class's properties, including liveness if the graph has every
@@ -269,7 +278,7 @@ public record ClassBinding(
 
   @Override
   public RunningCheck<Object, Object> beginCheck(Limits limits) {
-    return machine().isPresent()
+    return isSpec()
         ? new SpecCheck(this, machine().get(), limits)
         : Binding.super.beginCheck(limits);
   }
@@ -291,12 +300,12 @@ public record ClassBinding(
       Check<Object, Object> check,
       StateGraph<Object, Object> graph) {
     return new PropertyVerdicts<>(
-        this, properties(), checked, check, check.evaluate(graph), this::view);
+        this, properties(), checked, check, check.evaluate(graph), views()::ofViolation);
   }
 
   @Override
   public CommandResult liveness(Limits limits) {
-    var wanted = liveness().toList();
+    var wanted = livenessProperties().toList();
     if (wanted.isEmpty()) {
       throw new UserError(
           name + " has no liveness property: add eventually(...) or leadsTo(...) to properties()");
@@ -331,27 +340,11 @@ public record ClassBinding(
         ClassSteps.state(path.initial()), path.steps().stream().map(ClassSteps::move).toList());
   }
 
-  /// Returns the state graph in DOT format, with initial states in bold and states that violate an
-  /// invariant in red.
   @Override
   public Optional<String> dot() {
-    var graph =
-        GoalSearch.explore(
-            name, system, List.of(), new Limits(Binding.MOST_DRAWN, limits().time()));
-    if (!graph.complete()) {
-      return Optional.empty();
-    }
-    var dot = new DotGraph();
-    for (int number = 0; number < graph.size(); number++) {
-      int from = number;
-      var state = graph.state(from);
-      var marks = new ArrayList<Mark>(from < graph.starts() ? List.of(Mark.BOLD) : List.of());
-      violated(state).findAny().ifPresent(_ -> marks.add(Mark.RED));
-      dot.box(from, List.of(ClassSteps.state(state).toString()), marks);
-      graph.forEachStep(
-          from, (event, to) -> dot.arrow(from, to, ClassSteps.call(event).plain(), List.of()));
-    }
-    return Optional.of(dot.text(name));
+    var limits = new Limits(Binding.MOST_DRAWN, limits().time());
+    var graph = GoalSearch.explore(name, system, List.of(), limits);
+    return graph.complete() ? Optional.of(views().dot(graph)) : Optional.empty();
   }
 
   @Override
@@ -367,36 +360,17 @@ public record ClassBinding(
 
   @Override
   public TraceReplay.Outcome replay(Trace trace) {
-    return TraceReplay.run(trace, new ClassMachine(this, trace));
+    return TraceReplay.run(trace, ClassReplayTarget.of(this, trace));
   }
 
   @Override
   public TraceView view(Trace trace, TraceReplay.Outcome outcome) {
-    var machine = new ClassMachine(this, trace);
-    var behaviour = TraceReplay.run(trace, machine).behaviour();
-    Predicate<Object> violating = state -> violated(state).findAny().isPresent();
-    var path = machine.path(violating, 0);
-    var end =
-        behaviour.repeated().isEmpty()
-            ? new TraceEnd.Finite()
-            : TraceEnd.forever(machine.path(violating, behaviour.stem()).length());
-    var conclusion =
-        Stream.of(violated(path.last()), forbidden(path), halted(path))
-            .flatMap(it -> it)
-            .map(it -> "✗ " + Plain.of(it))
-            .toList();
-    if (outcome instanceof TraceReplay.Divergence divergence) {
-      var ending = TraceConclusion.of(trace, divergence);
-      conclusion = Stream.concat(Stream.of(ending.headline()), ending.lines().stream()).toList();
-    }
-    return new ClassTrace(this, path, end, !conclusion.isEmpty(), conclusion);
+    return views().ofReplay(trace, outcome);
   }
 
   @Override
   public TraceView view(Path<Object, Object> path, String headline, List<String> notes) {
-    var conclusion = Stream.concat(Stream.of(headline), notes.stream()).toList();
-    return new ClassTrace(
-        this, path, new TraceEnd.Finite(), violated(path.last()).findAny().isPresent(), conclusion);
+    return views().ofPath(path, headline, notes);
   }
 
   @Override
@@ -405,92 +379,19 @@ public record ClassBinding(
       Binding<Object, Object, Object> other,
       List<String> labels,
       boolean first) {
-    var lines = new ArrayList<String>();
-    if (change.instead().isPresent()) {
-      lines.add("Under %s, the last step gives different values:".formatted(labels.getLast()));
-      for (var it :
-          Diff.between((Value) change.way().last(), (Value) change.instead().get().next())) {
-        lines.add("  • %s: %s".formatted(it.path(), it.right() == null ? "absent" : it.right()));
-      }
-    }
-    var under = change.kind() == Change.Kind.NEW ? (ClassBinding) other : this;
-    return new ClassTrace(
-        under,
-        ClassMachine.path(under, behaviour(change.way())),
-        new TraceEnd.Finite(),
-        false,
-        lines);
+    var allowing = change.kind() == Change.Kind.NEW ? (ClassBinding) other : this;
+    return allowing.views().ofChange(change, labels);
   }
 
-  private TraceView view(Violation<Object, Object> violation) {
-    var steps = Stream.concat(violation.path().steps().stream(), violation.cycle().stream());
-    var path = new Path<>(violation.path().initial(), steps.toList());
-    boolean endless = liveness().anyMatch(it -> it.name().equals(violation.property()));
-    var end = endless ? TraceEnd.forever(violation.cycle().size()) : new TraceEnd.Finite();
-    return new ClassTrace(this, path, end, true, List.of(violation.what()));
+  private ClassViews views() {
+    return new ClassViews(this);
   }
 
-  /// Returns a sentence for each invariant that a state violates, and for each property that throws
-  /// in it.
-  private Stream<String> violated(Object state) {
-    return properties().stream()
-        .filter(it -> it.kind() != Kind.NO_DEADLOCK)
-        .flatMap(it -> {
-          try {
-            return it.test().test(state) || it.kind() != Kind.ALWAYS
-                ? Stream.of()
-                : Stream.of(it.name() + " does not hold at the end");
-          } catch (RuntimeException | Error e) {
-            return Stream.of(sentence(it.name(), e));
-          }
-        });
-  }
-
-  /// Returns a sentence for each property of steps that forbids the last step of a path.
-  private Stream<String> forbidden(Path<Object, Object> path) {
-    var before = path.length() < 2 ? path.initial() : path.steps().get(path.length() - 2).next();
-    return properties(Kind.EVERY_STEP)
-        .flatMap(it -> {
-          try {
-            return before.equals(path.last()) || it.allows(before, path.last())
-                ? Stream.of()
-                : Stream.of(it.name() + " does not hold in the last step");
-          } catch (RuntimeException | Error e) {
-            return Stream.of(sentence(it.name(), e));
-          }
-        });
-  }
-
-  /// Returns a sentence about the deadlock, or the protocol's exception, at the end of a path.
-  private Stream<String> halted(Path<Object, Object> path) {
-    var walk = Walk.along(system, path);
-    try {
-      var _ = walk.steps();
-      return properties(Kind.NO_DEADLOCK)
-          .filter(it -> walk.isDeadEnd() && !it.test().test(path.last()))
-          .map(it -> it.name() + " does not hold at the end: no step is enabled")
-          .toList()
-          .stream();
-    } catch (RuntimeException | Error e) {
-      return Stream.of(sentence("The protocol", e));
-    }
-  }
-
-  private static String sentence(String subject, Throwable e) {
-    if (!Thrown.isViolation(e)) {
-      if (e instanceof Error error) {
-        throw error;
-      }
-      throw (RuntimeException) e;
-    }
-    return "%s throws at the end: %s".formatted(subject, Thrown.of("", e).description());
-  }
-
-  Stream<Property<Object>> liveness() {
+  Stream<Property<Object>> livenessProperties() {
     return properties().stream().filter(it -> it.kind().isLiveness());
   }
 
-  Stream<Property<Object>> properties(Kind kind) {
+  Stream<Property<Object>> propertiesOf(Kind kind) {
     return properties().stream().filter(it -> it.kind() == kind);
   }
 }

@@ -31,9 +31,15 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ClassCheck implements CommandResult {
   private final ClassBinding binding;
   private final PropertyVerdicts<Object, Object> explored;
-  private ClassConformance.@Nullable Compared compared;
-  private String skipped;
+  private final Comparison comparison;
   private final double seconds;
+
+  /// The comparison with the spec, or the reason why there was none.
+  private sealed interface Comparison {}
+
+  private record Done(ClassConformance.Compared result) implements Comparison {}
+
+  private record Skipped(String reason) implements Comparison {}
 
   /// Checks the class's properties, and compares the class with its TLA+ spec if it has one.
   ///
@@ -52,35 +58,45 @@ public final class ClassCheck implements CommandResult {
     boolean hasSpec =
         module != null
             || !options.equals(ComparisonOptions.DEFAULT)
-            || !binding.module().isEmpty()
+            || binding.declaredModule().isPresent()
             || SpecFile.find(binding).isPresent();
     if (binding.symmetry() && tlc != null && hasSpec) {
       throw new UserError(
           "the comparison with a spec needs every state: remove --symmetry, or add --kernel-only");
     }
-    var comparison = tlc != null && hasSpec ? new ClassConformance(binding, module, options) : null;
+    // A missing file is reported here, before the search.
+    var conformance =
+        tlc != null && hasSpec ? new ClassConformance(binding, module, options) : null;
     var graph = search.get();
     this.binding = binding;
     this.explored = binding.evaluate(graph, limits, 0);
-    this.skipped =
-        tlc == null
-            ? "--kernel-only was given"
-            : hasSpec ? obstacle(graph) : SpecFile.missing(binding);
-    try {
-      if (tlc != null && comparison != null && graph.complete() && graph.caught().isEmpty()) {
-        this.compared = comparison.run(tlc, deadline.left());
-      }
-    } catch (UserError | IllegalArgumentException e) {
-      if (explored.verdict() != CaseVerdict.VIOLATED) {
-        throw e;
-      }
-      this.skipped = Plain.of(OneLine.of(String.valueOf(e.getMessage())));
+    if (tlc == null) {
+      this.comparison = new Skipped("--kernel-only was given");
+    } else if (conformance == null) {
+      this.comparison = new Skipped(SpecFile.missing(binding));
+    } else {
+      this.comparison = compare(graph, () -> conformance.run(tlc, deadline.left()));
     }
     this.seconds = (System.nanoTime() - begin) / 1e9;
   }
 
-  private static String obstacle(StateGraph<?, ?> graph) {
-    return graph.complete() ? "the class throws an exception" : "the exploration is incomplete";
+  /// Runs the comparison if the class has been explored completely. An error in the comparison does
+  /// not hide a violation that the search has found.
+  private Comparison compare(StateGraph<?, ?> graph, Supplier<ClassConformance.Compared> run) {
+    if (!graph.complete()) {
+      return new Skipped("the exploration is incomplete");
+    }
+    if (!graph.caught().isEmpty()) {
+      return new Skipped("the class throws an exception");
+    }
+    try {
+      return new Done(run.get());
+    } catch (UserError | IllegalArgumentException e) {
+      if (explored.verdict() != CaseVerdict.VIOLATED) {
+        throw e;
+      }
+      return new Skipped(Plain.of(OneLine.of(String.valueOf(e.getMessage()))));
+    }
   }
 
   @Override
@@ -89,29 +105,31 @@ public final class ClassCheck implements CommandResult {
   }
 
   private boolean comparisonFails() {
-    return compared != null && !compared.holds();
+    return comparison instanceof Done(var result) && !result.holds();
   }
 
   @Override
   public Optional<TraceView> counterexample() {
     return explored
         .counterexample()
-        .or(() -> compared == null ? Optional.empty() : compared.counterexample());
+        .or(() ->
+            comparison instanceof Done(var result) ? result.counterexample() : Optional.empty());
   }
 
   @Override
   public String text(Paper paper, Detail detail, Set<String> printed) {
-    return explored.text(paper, detail, printed) + comparison(detail);
+    return explored.text(paper, detail, printed) + comparisonText(detail);
   }
 
-  private String comparison(Detail detail) {
-    return compared == null
-        ? "Not compared with a TLA+ spec: " + skipped + "\n"
-        : compared.text(Paper.PLAIN, detail, Set.of());
+  private String comparisonText(Detail detail) {
+    return switch (comparison) {
+      case Done(var result) -> result.text(Paper.PLAIN, detail, Set.of());
+      case Skipped(var reason) -> "Not compared with a TLA+ spec: " + reason + "\n";
+    };
   }
 
   private CaseVerdict verdict() {
-    if (compared != null && compared.differs()) {
+    if (comparison instanceof Done(var result) && result.differs()) {
       return CaseVerdict.DIFFERENT;
     }
     return comparisonFails() ? CaseVerdict.VIOLATED : explored.verdict();
@@ -120,17 +138,22 @@ public final class ClassCheck implements CommandResult {
   @Override
   public ObjectNode json() {
     var json = explored.json().put("verdict", verdict().toString());
-    return compared == null
-        ? json.putNull("equal").put("notCompared", skipped)
-        : json.put("equal", compared.equal()).set("comparison", compared.json());
+    return switch (comparison) {
+      case Done(var result) -> json.put("equal", result.equal()).set("comparison", result.json());
+      case Skipped(var reason) -> json.putNull("equal").put("notCompared", reason);
+    };
   }
 
   /// Returns a JUnit XML report with the cases of the properties, and one for the comparison.
   public String junitXml() {
     var cases = new ArrayList<>(explored.cases());
     var outcome =
-        compared == null ? Outcome.SKIPPED : comparisonFails() ? Outcome.FAILURE : Outcome.PASSED;
-    cases.add(new PropertyCase("equal to the spec", outcome, OneLine.of(comparison(Detail.FULL))));
+        switch (comparison) {
+          case Done(var result) -> result.holds() ? Outcome.PASSED : Outcome.FAILURE;
+          case Skipped _ -> Outcome.SKIPPED;
+        };
+    var message = OneLine.of(comparisonText(Detail.FULL));
+    cases.add(new PropertyCase("equal to the spec", outcome, message));
     return JUnitXml.of(List.of(new JUnitXml.Suite(binding.name(), binding.name(), seconds, cases)));
   }
 }

@@ -44,8 +44,8 @@ final class ClassConformance {
     this.binding = binding;
     this.module = SpecFile.of(binding, file);
     this.options = options;
-    var _ = TextFiles.read(module.path());
-    var _ = new TlcSpec(module.path(), "", options.library());
+    var _ = TextFiles.read(module.path()); // throws if the module cannot be read
+    var _ = new TlcSpec(module.path(), "", options.library()); // throws if a library is missing
     this.comparison = new SpecComparison<>(binding.system(), module.path(), options);
     comparison.requireTranslatable(binding.initial());
   }
@@ -108,10 +108,10 @@ final class ClassConformance {
 
     @Override
     public String text(Paper paper, Detail detail, Set<String> printed) {
-      return (detail == Detail.FULL ? text() : result.brief(sides())) + "\n";
+      return (detail == Detail.FULL ? fullText() : result.brief(sides())) + "\n";
     }
 
-    private String text() {
+    private String fullText() {
       return result.text(sides());
     }
 
@@ -125,7 +125,8 @@ final class ClassConformance {
     public Optional<TraceView> counterexample() {
       return Optional.ofNullable((tern.checker.engine.Path<Object, Object>) result.approach())
           .map(path ->
-              new ClassTrace(binding, path, new TraceEnd.Finite(), true, text().lines().toList()));
+              ClassTrace.violating(
+                  binding, path, new TraceEnd.Finite(), fullText().lines().toList()));
     }
 
     @Override
@@ -145,13 +146,14 @@ final class ClassConformance {
       ResultJson.addIfAny(json, "warnings", result.warnings());
       var violation = result.violation();
       if (violation != null) {
-        violation(json.putObject("specViolation"), violation);
+        json.set("specViolation", violationJson(violation));
       }
       return json.put("equal", equal());
     }
   }
 
-  private static void violation(ObjectNode json, Mismatch.Violation violation) {
+  private static ObjectNode violationJson(Mismatch.Violation violation) {
+    var json = JsonNodeFactory.instance.objectNode();
     violation.properties().forEach(json.putArray("properties")::add);
     json.put("deadlock", violation.properties().isEmpty());
     var trace = json.putArray("trace");
@@ -163,5 +165,6 @@ final class ClassConformance {
     if (loop != null) {
       json.putObject("loop").put("action", loop.action().toString()).put("backTo", loop.backTo());
     }
+    return json;
   }
 }

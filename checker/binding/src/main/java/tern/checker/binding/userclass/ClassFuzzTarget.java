@@ -1,11 +1,12 @@
 package tern.checker.binding.userclass;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.FuzzTarget;
 import tern.checker.binding.TraceView;
@@ -28,42 +29,46 @@ import tern.harness.TraceEnd;
 import tern.harness.Unreliable;
 import tern.tla.UserError;
 import tern.tla.support.OutputFile;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// A user's class, prepared for the fuzzer.
 final class ClassFuzzTarget implements FuzzTarget {
-  private final ClassBinding plain;
+  /// The class as the user wrote it.
   private final ClassBinding binding;
-  private final Set<String> unreached;
-  private final Fuzz<Object, ?> fuzz;
-  private @Nullable Subject subject;
-  private final String situation;
-  private final ClassTestSource test;
 
-  @SuppressWarnings("unchecked") // the network passes the class's values through unchanged
-  ClassFuzzTarget(ClassBinding plain, String situation, List<Fault> faults, int times) {
+  /// The class on a network with the requested faults, which is the system that is fuzzed.
+  private final ClassBinding withFaults;
+
+  /// The names of the `sometimes` properties that no walk has reached yet.
+  private final Set<String> unreached;
+
+  /// Whether the user searches for a predicate, instead of only checking the properties.
+  private final boolean searchesPredicate;
+
+  private final Fuzz<Object, ?> fuzz;
+  private final ClassTestSource test;
+  private @Nullable Subject subject;
+
+  /// Prepares a class.
+  ///
+  /// @param situation the predicate to search for; empty for none
+  /// @param maxFaults the maximum number of network faults in one walk
+  ClassFuzzTarget(ClassBinding binding, String situation, List<Fault> faults, int maxFaults) {
     NodeSystem<Object, ?, ?, ?> system =
         faults.isEmpty()
-            ? plain.system()
-            : Unreliable.of(plain.system(), times, faults.toArray(Fault[]::new));
-    this.plain = plain;
-    this.situation = situation;
-    this.test = new ClassTestSource(plain, faults, times);
-    this.binding =
-        new ClassBinding(
-            plain.name(),
-            plain.classPath(),
-            plain.set(),
-            (NodeSystem<Object, Object, Object, Object>) system,
-            false,
-            plain.doubts());
+            ? binding.system()
+            : Unreliable.of(binding.system(), maxFaults, faults.toArray(Fault[]::new));
+    this.binding = binding;
+    this.withFaults = binding.runningAs(system);
+    this.searchesPredicate = !situation.isEmpty();
+    this.test = new ClassTestSource(binding, faults, maxFaults);
     this.unreached =
-        new LinkedHashSet<>(plain.properties(Kind.SOMETIMES).map(Property::name).toList());
-    // The fuzzer checks only invariants. So the user's search predicate is negated and checked as
-    // an invariant. A violation then means that it was reached.
+        new LinkedHashSet<>(binding.propertiesOf(Kind.SOMETIMES).map(Property::name).toList());
     this.fuzz = Fuzz.of(system);
-    if (!situation.isEmpty()) {
-      fuzz.check(Property.always(situation, plain.situation(situation).negate()));
+    if (searchesPredicate) {
+      // The fuzzer checks only invariants, so reaching the predicate must violate one.
+      fuzz.check(Property.always(situation, binding.situation(situation).negate()));
     }
   }
 
@@ -82,24 +87,28 @@ final class ClassFuzzTarget implements FuzzTarget {
 
   @Override
   public List<?> corpusKeys() {
-    return List.of(plain.set());
+    return List.of(binding.set());
   }
 
   @Override
   public String fileName() {
-    return plain.simpleName();
+    return binding.simpleName();
   }
 
   @Override
   public TraceView view(String name, String cause, List<String> steps) {
-    var schedule = Fuzz.of(binding.system()).follow(steps);
+    return traceOf(steps);
+  }
+
+  private ClassTrace traceOf(List<String> steps) {
+    var schedule = Fuzz.of(withFaults.system()).follow(steps);
     var states = schedule.states();
     var taken =
         IntStream.range(1, states.size())
             .mapToObj(i -> new Step<>(schedule.events().get(i - 1), states.get(i)));
     var path = new Path<>(states.getFirst(), taken.toList());
     return new ClassTrace(
-        binding,
+        withFaults,
         path,
         new TraceEnd.Finite(),
         !schedule.holds(),
@@ -108,28 +117,60 @@ final class ClassFuzzTarget implements FuzzTarget {
 
   @Override
   public String log(List<String> schedule, java.nio.file.Path file) {
-    return view("", "", schedule).ndjson();
+    return traceOf(schedule).ndjson();
   }
 
   @Override
   public List<String> coverage(Campaign campaign, boolean early, ObjectNode json) {
-    unreached.forEach(json.putArray("unreached")::add);
-    var liveness = plain.liveness().map(Property::name).toList();
-    boolean bounded = !Bounded.of(plain.system()).isEmpty();
-    if (bounded) {
-      json.put("bounded", true);
+    var gaps =
+        new Gaps(
+            bound(),
+            binding.machine().map(it -> it.spec().leftOutOfWalks()).orElse(List.of()),
+            List.copyOf(unreached),
+            binding.livenessProperties().map(Property::name).toList());
+    json.setAll(gaps.json());
+    return gaps.lines();
+  }
+
+  /// Returns a description of the bound at which walks end, if the protocol has one.
+  private Optional<String> bound() {
+    if (Bounded.of(binding.system()).isEmpty()) {
+      return Optional.empty();
     }
-    ResultJson.addIfAny(json, "notChecked", liveness);
-    var leftOut = plain.machine().map(it -> it.spec().leftOutOfWalks()).orElse(List.of());
-    ResultJson.addIfAny(json, "leftOut", leftOut);
-    var bound = plain.machine().isPresent() ? "the spec's constraints" : "the class's bound";
-    return Stream.of(
-            "Not searched: " + (bounded ? "states beyond " + bound : ""),
-            "Left out: " + String.join(", ", leftOut),
-            "Not reached: " + String.join(", ", unreached),
-            "Liveness is not checked: " + String.join(", ", liveness))
-        .filter(line -> !line.endsWith(": "))
-        .toList();
+    return Optional.of(binding.isSpec() ? "the spec's constraints" : "the class's bound");
+  }
+
+  /// The parts of a protocol that fuzzing has not covered.
+  ///
+  /// @param leftOut the parts of a spec and its configuration that walks miss
+  /// @param liveness the names of the liveness properties, which walks cannot check
+  private record Gaps(
+      Optional<String> bound, List<String> leftOut, List<String> unreached, List<String> liveness) {
+    List<String> lines() {
+      var lines = new ArrayList<String>();
+      bound.ifPresent(it -> lines.add("Not searched: states beyond " + it));
+      listing("Left out", leftOut).ifPresent(lines::add);
+      listing("Not reached", unreached).ifPresent(lines::add);
+      listing("Liveness is not checked", liveness).ifPresent(lines::add);
+      return lines;
+    }
+
+    ObjectNode json() {
+      var json = JsonNodeFactory.instance.objectNode();
+      unreached.forEach(json.putArray("unreached")::add);
+      if (bound.isPresent()) {
+        json.put("bounded", true);
+      }
+      ResultJson.addIfAny(json, "notChecked", liveness);
+      ResultJson.addIfAny(json, "leftOut", leftOut);
+      return json;
+    }
+
+    private static Optional<String> listing(String heading, List<String> names) {
+      return names.isEmpty()
+          ? Optional.empty()
+          : Optional.of(heading + ": " + String.join(", ", names));
+    }
   }
 
   @Override
@@ -149,10 +190,10 @@ final class ClassFuzzTarget implements FuzzTarget {
 
   @Override
   public void requireTests(java.nio.file.Path directory) {
-    if (!situation.isEmpty()) {
+    if (searchesPredicate) {
       throw new UserError("a test checks the properties of the class, not a predicate");
     }
-    if (plain.machine().isPresent()) {
+    if (binding.isSpec()) {
       throw new UserError("a test needs a Java class, not a TLA+ spec");
     }
     test.require(directory);
@@ -160,6 +201,6 @@ final class ClassFuzzTarget implements FuzzTarget {
 
   @Override
   public void writeTest(java.nio.file.Path file, String name, List<String> schedule) {
-    OutputFile.write(file, test.of(file, name, schedule));
+    OutputFile.write(file, test.text(file, name, schedule));
   }
 }

@@ -31,21 +31,30 @@ final class ClassPage {
     } catch (PageGraph.NotEnabled e) {
       throw new UserError("--steps: " + e.getMessage(), e);
     } catch (PageGraph.TooLarge e) {
-      throw binding.tooLarge(e);
+      throw tooLarge(binding, e);
     }
+  }
+
+  /// Returns the error for a protocol that does not fit the page, with ways to make it smaller.
+  private static UserError tooLarge(ClassBinding binding, PageGraph.TooLarge cause) {
+    var command = binding.isSpec() ? "explore" : "check";
+    return new UserError(
+        "%s, start later with --steps, show only a counterexample with tern %s %s --format html, or compute each step on demand with tern serve %3$s"
+            .formatted(binding.tooLarge(cause, "--set"), command, binding.arguments()),
+        cause);
   }
 
   /// Returns the address that opens the protocol in free play, or with a task if there is a goal.
   static String address(ClassBinding binding, PageStart start) {
     return "#lesson=free"
-        + word("model", List.of(binding.name()))
-        + word("set", binding.settings().lines().toList())
-        + word("steps", start.steps())
-        + word("goal", start.goal() == null ? List.of() : List.of(start.goal().strip()));
+        + parameter("model", List.of(binding.name()))
+        + parameter("set", binding.settings().lines().toList())
+        + parameter("steps", start.steps())
+        + parameter("goal", start.goal() == null ? List.of() : List.of(start.goal().strip()));
   }
 
-  /// Returns a part of the page's address.
-  private static String word(String key, List<String> values) {
+  /// Returns a parameter of the page's address, or an empty string if it has no values.
+  private static String parameter(String key, List<String> values) {
     var coded = values.stream().map(it -> URLEncoder.encode(it, UTF_8));
     return values.isEmpty() ? "" : coded.collect(joining(";", "&" + key + "=", ""));
   }

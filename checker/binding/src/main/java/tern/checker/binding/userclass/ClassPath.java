@@ -73,9 +73,7 @@ public record ClassPath(String text, List<Path> entries, List<Path> resources) {
   /// Loads a class. The name of a nested class may use dots in place of `$`.
   Class<?> load(String name) {
     var loader = Examples.loader(urls());
-    for (var binary = Examples.className(SourceFile.className(name));
-        !binary.isEmpty();
-        binary = nested(binary)) {
+    for (var binary : binaryNames(Examples.className(SourceFile.className(name)))) {
       try {
         return Class.forName(binary, true, loader);
       } catch (ClassNotFoundException _) {
@@ -106,14 +104,20 @@ public record ClassPath(String text, List<Path> entries, List<Path> resources) {
         : UserCodeErrors.toUserError(name, e);
   }
 
-  /// Converts a name such as `a.Outer.Inner` to `a.Outer$Inner`, by replacing its last dot. Returns
-  /// an empty string if the part before that dot does not look like a class name.
-  private static String nested(String name) {
-    int dot = name.lastIndexOf('.');
-    int before = name.lastIndexOf('.', dot - 1);
-    return dot > 0 && Character.isUpperCase(name.charAt(before + 1))
-        ? name.substring(0, dot) + "$" + name.substring(dot + 1)
-        : "";
+  /// Returns the binary names that a name may stand for: `a.Outer.Inner`, and then `a.Outer$Inner`.
+  /// A dot may be a `$` only if the part before it begins with a capital letter.
+  private static List<String> binaryNames(String name) {
+    var names = new ArrayList<>(name.isEmpty() ? List.of() : List.of(name));
+    var binary = new StringBuilder(name);
+    for (int dot = name.lastIndexOf('.'); dot > 0; dot = name.lastIndexOf('.', dot - 1)) {
+      int outerStart = name.lastIndexOf('.', dot - 1) + 1;
+      if (!Character.isUpperCase(name.charAt(outerStart))) {
+        break;
+      }
+      binary.setCharAt(dot, '$');
+      names.add(binary.toString());
+    }
+    return names;
   }
 
   private String shown() {

@@ -30,7 +30,7 @@ final class ClassSchemas {
 
   /// Returns the TLA+ structure (`ValueSchema`) of each component of a record class, by component
   /// name.
-  static Map<String, ValueSchema> of(Class<?> record) {
+  static Map<String, ValueSchema> ofComponents(Class<?> record) {
     return new ClassSchemas().record(record).fields();
   }
 
@@ -44,30 +44,30 @@ final class ClassSchemas {
       return ofVariables(Fields.mappings(record));
     }
     if (!(variables instanceof Map<?, ?> map)) {
-      return of(variables.getClass());
+      return ofComponents(variables.getClass());
     }
-    var forms = new HashMap<String, ValueSchema>();
+    var schemas = new HashMap<String, ValueSchema>();
     map.forEach((name, value) ->
-        forms.put(
+        schemas.put(
             name instanceof Str(var text) ? text : String.valueOf(name),
             value instanceof Set || value instanceof SetOf
                 ? new ValueSchema.SetOf(ValueSchema.Atom.OTHER)
                 : ValueSchema.Atom.OTHER));
-    return forms;
+    return schemas;
   }
 
   private ValueSchema.RecordOf record(Class<?> type) {
     var fields = new TreeMap<String, ValueSchema>();
     if (type.isRecord() && visiting.add(type)) {
       for (var component : type.getRecordComponents()) {
-        fields.put(component.getName(), form(component.getGenericType()));
+        fields.put(component.getName(), schema(component.getGenericType()));
       }
       visiting.remove(type);
     }
     return new ValueSchema.RecordOf(fields);
   }
 
-  private ValueSchema form(Type type) {
+  private ValueSchema schema(Type type) {
     return switch (type) {
       case ParameterizedType generic when generic.getRawType() instanceof Class<?> raw ->
           generic(raw, generic.getActualTypeArguments());
@@ -80,15 +80,15 @@ final class ClassSchemas {
 
   private ValueSchema generic(Class<?> raw, Type[] arguments) {
     if (isA(raw, Map.class, io.vavr.collection.Map.class)) {
-      return new ValueSchema.MapOf(form(arguments[0]), form(arguments[1]));
+      return new ValueSchema.MapOf(schema(arguments[0]), schema(arguments[1]));
     }
     if (isA(raw, Set.class, io.vavr.collection.Set.class)) {
-      return new ValueSchema.SetOf(form(arguments[0]));
+      return new ValueSchema.SetOf(schema(arguments[0]));
     }
     if (isA(raw, Collection.class, io.vavr.collection.Traversable.class)) {
-      return new ValueSchema.ListOf(form(arguments[0]));
+      return new ValueSchema.ListOf(schema(arguments[0]));
     }
-    return form(raw);
+    return schema(raw);
   }
 
   private static boolean isA(Class<?> type, Class<?>... kinds) {

@@ -19,8 +19,8 @@ import tern.tla.support.OutputFile;
 /// Generates a JUnit test that replays the steps of a violation on a user's class.
 ///
 /// @param faults the kinds of network faults that the steps may contain
-/// @param times the maximum number of network faults
-record ClassTestSource(ClassBinding binding, List<Fault> faults, int times) {
+/// @param maxFaults the maximum number of network faults
+record ClassTestSource(ClassBinding binding, List<Fault> faults, int maxFaults) {
   /// Throws a [UserError] if no test in `directory` can create the protocol.
   void require(Path directory) {
     var _ = JavaSources.requirePackage(directory);
@@ -44,11 +44,11 @@ record ClassTestSource(ClassBinding binding, List<Fault> faults, int times) {
 
   /// Returns the source of the test in `file`. The test is in the package that its directory
   /// implies if it can reach the class from there, and otherwise in the package of the class.
-  String of(Path file, String property, List<String> steps) {
+  String text(Path file, String property, List<String> steps) {
     var implied = JavaSources.requirePackage(OutputFile.directory(file));
     boolean reachable =
         !type().getPackageName().isEmpty() && !anyModifiers(it -> !Modifier.isPublic(it));
-    var home = reachable && !implied.isEmpty() ? implied : type().getPackageName();
+    var testPackage = reachable && !implied.isEmpty() ? implied : type().getPackageName();
     var protocol = creation(parameters().stream().map(this::argument).collect(joining(", ")));
     var kinds = faults.stream().map(it -> ", Fault." + it.name()).collect(joining());
     return """
@@ -67,7 +67,7 @@ record ClassTestSource(ClassBinding binding, List<Fault> faults, int times) {
     }
     """
         .formatted(
-            home.isEmpty() ? "" : "package " + home + ";\n\n",
+            testPackage.isEmpty() ? "" : "package " + testPackage + ";\n\n",
             (faults.isEmpty() ? Stream.of("Fuzz") : Stream.of("Fault", "Fuzz", "Unreliable"))
                 .map(it -> "import tern.harness." + it + ";\n")
                 .collect(joining()),
@@ -75,7 +75,7 @@ record ClassTestSource(ClassBinding binding, List<Fault> faults, int times) {
             OutputFile.name(file).replace(".java", ""),
             faults.isEmpty()
                 ? protocol
-                : "Unreliable.of(%s, %s%s)".formatted(protocol, times, kinds),
+                : "Unreliable.of(%s, %s%s)".formatted(protocol, maxFaults, kinds),
             steps.stream().map(it -> "\n            " + Plain.literal(it)).collect(joining(",")));
   }
 

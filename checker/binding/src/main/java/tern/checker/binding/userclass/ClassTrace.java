@@ -24,6 +24,16 @@ record ClassTrace(
     boolean violates,
     List<String> conclusion)
     implements TraceView {
+  /// The beginning of the line in which the fuzzer says how to replay a schedule in Java. The page
+  /// omits that line.
+  private static final String REPLAY_HINT = "Again: .replay(";
+
+  /// Returns a trace that ends in a violation.
+  static ClassTrace violating(
+      ClassBinding binding, Path<Object, Object> path, TraceEnd end, List<String> conclusion) {
+    return new ClassTrace(binding, path, end, true, conclusion);
+  }
+
   private Walk<Object, Object, Object, Object> walk() {
     return Walk.along(binding.system(), path).upToException(String.join("\n", conclusion));
   }
@@ -72,6 +82,6 @@ record ClassTrace(
             binding.settings(),
             path,
             end,
-            conclusion.stream().filter(it -> !it.startsWith("Again: .replay(")).toList()));
+            conclusion.stream().filter(it -> !it.startsWith(REPLAY_HINT)).toList()));
   }
 }

@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -48,41 +47,50 @@ record ClassTraceFile(ClassBinding binding) {
   /// Returns a path as NDJSON. The text has the states only if the actions do not determine them.
   String ndjson(Path<Object, Object> path, TraceEnd end) {
     var behaviour = behaviour(path, end);
-    boolean needsStates = needsStates(behaviour);
+    var ambiguity = ambiguity(behaviour);
+    ambiguity.warn();
     var moves =
         behaviour.moves().stream().map(it -> new ValuePath.Move(escaped(it.call()), it.next()));
     return visible(
         NdjsonTrace.write(
             binding.head(),
             new ValuePath(behaviour.initial(), moves.toList(), behaviour.repeated()),
-            needsStates));
+            ambiguity.withoutStates()));
   }
 
-  /// Replays a behaviour, and returns whether its actions alone would be ambiguous. Warns if it is
-  /// ambiguous even with its states.
-  private boolean needsStates(ValuePath behaviour) {
-    boolean needed = binding.system().starts().size() > 1 || behaviour.moves().isEmpty();
-    var machine = new ClassMachine(binding, behaviour.initial());
+  /// The ways in which a trace file could fail to determine a path.
+  ///
+  /// @param withoutStates whether the actions alone would not determine it
+  /// @param evenWithStates whether two outcomes of one of its steps have the same TLA+ value
+  private record Ambiguity(boolean withoutStates, boolean evenWithStates) {
+    void warn() {
+      if (evenWithStates) {
+        System.err.println(
+            "Warning: two outcomes of a step look the same in a trace file, so it may replay the other one. Rename any record component called type, which the record's tag replaces.");
+      }
+    }
+  }
+
+  /// Replays a behaviour to find out whether it is ambiguous.
+  private Ambiguity ambiguity(ValuePath behaviour) {
+    boolean needsStates = binding.system().starts().size() > 1 || behaviour.moves().isEmpty();
+    var target = ClassReplayTarget.startingIn(binding, behaviour.initial());
     for (int i = 0; i < behaviour.moves().size(); i++) {
       var move = behaviour.moves().get(i);
       // A reader takes a first action named Init for the initial state.
-      needed =
-          needed
+      needsStates =
+          needsStates
               || (i == 0 && move.call() != null && move.call().action().equals(NamedCall.INIT))
-              || machine.moves(behaviour.state(i), move.call()).size() > 1;
-      machine.follow(move.call(), move.next());
+              || target.moves(behaviour.state(i), move.call()).size() > 1;
+      target.follow(move.call(), move.next());
     }
-    if (machine.hasMerged()) {
-      System.err.println(
-          "Warning: two outcomes of a step look the same in a trace file, so it may replay the other one. Rename any record component called type, which the record's tag replaces.");
-    }
-    return needed;
+    return new Ambiguity(needsStates, target.hasMerged());
   }
 
   /// Returns a path in Apalache's Informal Trace Format.
   String itf(Path<Object, Object> path, TraceEnd end) {
     var behaviour = behaviour(path, end);
-    var _ = needsStates(behaviour); // for its warning
+    ambiguity(behaviour).warn();
     var variables =
         hasVariables(path)
             ? ClassSchemas.ofVariables(path.initial())
@@ -141,14 +149,14 @@ record ClassTraceFile(ClassBinding binding) {
     }
     var parameters = new LinkedHashMap<String, Value>();
     Fields.mappings(stored)
-        .forEach((name, value) -> parameters.put(NamedCall.show("", name), value));
+        .forEach((name, value) -> parameters.put(NamedCall.unquoted(name), value));
     return new NamedCall(action.text(), parameters);
   }
 
   /// Parses a trace; throws a [TraceFormatException] unless its first state has the variables of
   /// the class.
   Trace parse(String file, String text) {
-    var actions = new HashSet<>(ClassSteps.actions(binding));
+    var actions = new HashSet<>(ClassActions.withoutSearch(binding));
     actions.remove("Next"); // TLC also gives this name to steps that the class names more closely
     var spec = new TraceSpec(ClassSchemas.ofVariables(binding.initial()), actions::contains);
     var trace = TraceReader.parse(file, text, spec);
@@ -156,12 +164,12 @@ record ClassTraceFile(ClassBinding binding) {
     if (binding.system() instanceof SpecMapping && ClassSteps.isOfSpec(trace)) {
       // The spec's actions are not the class's events, so the states alone determine the steps.
       var variables =
-          ClassSchemas.ofVariables(ClassSteps.variables(binding).apply(binding.initial()));
+          ClassSchemas.ofVariables(ClassSteps.specVariables(binding).apply(binding.initial()));
       trace = TraceReader.parse(file, text, new TraceSpec(variables, _ -> false));
     }
     var first = trace.steps().getFirst();
     if (first.state() != null) {
-      requireVariables(file, first.line(), first.state(), ClassSteps.translation(binding, trace));
+      requireVariables(file, first.line(), first.state(), StateTranslation.of(binding, trace));
     }
     var steps =
         trace.steps().stream()
@@ -171,7 +179,7 @@ record ClassTraceFile(ClassBinding binding) {
   }
 
   private void requireVariables(
-      String file, int line, Value state, BiFunction<Object, Integer, Value> translation) {
+      String file, int line, Value state, StateTranslation translation) {
     var given = SpecNameCheck.variables(state);
     var expected =
         Walk.all(binding.system()).stream()
@@ -185,7 +193,7 @@ record ClassTraceFile(ClassBinding binding) {
               .formatted(
                   binding.name(),
                   String.join(", ", given),
-                  binding.machine().isPresent() ? "spec" : "class",
+                  binding.isSpec() ? "spec" : "class",
                   String.join(", ", expected.getFirst())));
     }
   }

@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tern.checker.binding.TraceView;
-import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.checker.value.SpecState;
@@ -32,11 +31,11 @@ public final class ForeignTrace {
   private ForeignTrace() {}
 
   private record Recording(
-      String title, Object initial, Map<Object, Set<Step<Object, Object>>> exits)
+      String title, Object initial, Map<Object, Set<Step<Object, Object>>> stepsFrom)
       implements StateMachine<Object, Object> {
     @Override
     public List<Step<Object, Object>> steps(Object state) {
-      return List.copyOf(exits.getOrDefault(state, Set.of()));
+      return List.copyOf(stepsFrom.getOrDefault(state, Set.of()));
     }
 
     @Override
@@ -69,27 +68,27 @@ public final class ForeignTrace {
   /// Returns the view of a path, which violates something if it has a verdict.
   static TraceView recorded(
       String name, Path<Object, Object> path, TraceEnd end, List<String> verdict) {
-    var exits = new HashMap<Object, Set<Step<Object, Object>>>();
+    var stepsFrom = new HashMap<Object, Set<Step<Object, Object>>>();
     var from = path.initial();
     for (var step : path.steps()) {
-      exits.computeIfAbsent(from, _ -> new LinkedHashSet<>()).add(step);
+      stepsFrom.computeIfAbsent(from, _ -> new LinkedHashSet<>()).add(step);
       from = step.next();
     }
-    NodeSystem<?, ?, ?, ?> protocol = new Recording(name, path.initial(), exits);
-    @SuppressWarnings("unchecked") // a state machine has no messages
-    var system = (NodeSystem<Object, Object, Object, Object>) protocol;
-    var binding =
-        new ClassBinding(name, ClassPath.parse("."), new TreeMap<>(), system, false, List::of);
+    var recording = new Recording(name, path.initial(), stepsFrom);
+    var binding = ClassBinding.ofOwnSystem(name, new TreeMap<>(), recording);
     return new ClassTrace(binding, path, end, !verdict.isEmpty(), verdict);
   }
 
   /// Returns the title of a step, with the names of its parameters if the trace records them.
   private static String label(@Nullable NamedCall call) {
-    if (call == null || call.parameters().isEmpty() || call.parameters().containsKey("_1")) {
-      return call == null ? "(unnamed step)" : call.plain();
+    if (call == null) {
+      return "(unnamed step)";
+    }
+    if (call.parameters().isEmpty() || call.hasPositionalParameters()) {
+      return call.plain();
     }
     return call.parameters().entrySet().stream()
-        .map(it -> it.getKey() + "=" + NamedCall.show("", it.getValue()))
+        .map(it -> it.getKey() + "=" + NamedCall.unquoted(it.getValue()))
         .collect(joining(", ", call.action() + "(", ")"));
   }
 }

@@ -2,11 +2,12 @@ package tern.checker.binding.userclass;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import tern.checker.binding.userclass.Relations.Relation;
+import tern.checker.binding.userclass.Relations.Strings;
 import tern.checker.conform.ByName;
 import tern.checker.value.Value;
 import tern.harness.OneLine;
@@ -27,8 +28,6 @@ import tern.tla.trace.ValueReader;
 final class PredicateParser {
   private static final Pattern NAME = Pattern.compile("[\\p{L}_]\\w*");
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+(E-?\\d{1,9})?)|-?\\d{10,}");
-  private static final List<String> RELATIONS =
-      List.of("\\notin", "\\in", "/=", "<=", "=<", ">=", "=", "#", "<", ">");
   private static final Set<String> BOOLEANS = Set.of("TRUE", "FALSE");
 
   private final String text;
@@ -37,8 +36,21 @@ final class PredicateParser {
   private final Map<String, Predicate<Object>> properties;
   private int position;
 
-  /// Whether the last term is a value with a string, whose text must then match exactly.
-  private boolean quoted;
+  /// A parsed term.
+  ///
+  /// @param strings `BY_TEXT` if the term is a value that has been written with a string
+  private record Operand(StateVariables.Term term, Strings strings) {
+    Value valueIn(StateVariables view) {
+      return term.of(view);
+    }
+
+    /// Returns the term `this[key]`.
+    Operand at(Operand key) {
+      return new Operand(
+          view -> new Relations(view, key.strings).at(valueIn(view), key.valueIn(view)),
+          Strings.BY_VALUE);
+    }
+  }
 
   private PredicateParser(
       String text, Set<String> variables, Map<String, Predicate<Object>> properties) {
@@ -105,26 +117,42 @@ final class PredicateParser {
 
   private Predicate<StateVariables> comparison() {
     var left = term();
-    for (var relation : RELATIONS) {
-      if (accept(relation)) {
-        boolean leftQuoted = quoted;
+    for (var relation : Relation.values()) {
+      if (relation.symbols.stream().anyMatch(this::accept)) {
         var right = term();
-        boolean anyQuoted = leftQuoted || quoted;
-        return view -> new Relations(view, anyQuoted).test(relation, left.of(view), right.of(view));
+        var strings = left.strings() == Strings.BY_TEXT ? Strings.BY_TEXT : right.strings();
+        return view ->
+            new Relations(view, strings).test(relation, left.valueIn(view), right.valueIn(view));
       }
     }
-    return view -> Relations.truth(left.of(view));
+    return view -> Relations.truth(left.valueIn(view));
   }
 
-  private StateVariables.Term term() {
+  private Operand term() {
     int start = skipWhitespace();
     var name = name();
     if (name.isEmpty() || BOOLEANS.contains(name)) {
       position = start;
       var value = value();
-      quoted = text.substring(start, position).contains("\"");
-      return _ -> value;
+      boolean quoted = text.substring(start, position).contains("\"");
+      return new Operand(_ -> value, quoted ? Strings.BY_TEXT : Strings.BY_VALUE);
     }
+    requireVariable(name);
+    var term = new Operand(view -> view.variable(name), Strings.BY_VALUE);
+    while (true) {
+      if (accept("[")) {
+        term = term.at(term());
+        expect("]");
+      } else if (accept(".")) {
+        var field = Value.of(name());
+        term = term.at(new Operand(_ -> field, Strings.BY_TEXT));
+      } else {
+        return term;
+      }
+    }
+  }
+
+  private void requireVariable(String name) {
     if (variables.isEmpty()) {
       throw new UserError(
           "no variable %s: the state is not a record, so a predicate can only be PROPERTY holds or PROPERTY fails"
@@ -144,23 +172,6 @@ final class PredicateParser {
                   Suggestions.hint(name, variables, "the state record has"),
                   name));
     }
-    StateVariables.Term term = view -> view.variable(name);
-    while (true) {
-      var function = term;
-      if (accept("[")) {
-        var key = term();
-        expect("]");
-        boolean keyQuoted = quoted;
-        term = view -> new Relations(view, keyQuoted).at(function.of(view), key.of(view));
-      } else if (accept(".")) {
-        skipWhitespace();
-        var field = Value.of(name());
-        term = view -> new Relations(view, true).at(function.of(view), field);
-      } else {
-        quoted = false;
-        return term;
-      }
-    }
   }
 
   private Value value() {
@@ -168,7 +179,7 @@ final class PredicateParser {
       throw expected("a value");
     }
     var number = NUMBER.matcher(text).region(position, text.length());
-    if (number.lookingAt()) { // TLA+ may not have it
+    if (number.lookingAt()) { // a decimal, or an integer that may exceed 32 bits
       position = number.end();
       return ByName.total()
           .value(
@@ -194,6 +205,7 @@ final class PredicateParser {
     return position;
   }
 
+  /// Reads a name, or returns an empty string if none follows.
   private String name() {
     var name = NAME.matcher(text).region(skipWhitespace(), text.length());
     if (!name.lookingAt()) {

@@ -41,7 +41,7 @@ record ProtocolFactory(String name, Class<?> type, Map<String, String> values) {
     if (type.isInterface() || Modifier.isAbstract(type.getModifiers())) {
       throw new UserError(name + " is abstract: name a concrete subclass");
     }
-    return new ProtocolFactory(name, type, values).create();
+    return new ProtocolFactory(name, type, values).instantiate();
   }
 
   /// Returns the value of a record's component.
@@ -59,7 +59,7 @@ record ProtocolFactory(String name, Class<?> type, Map<String, String> values) {
   static List<String> constants(Object protocol) {
     return Stream.ofNullable(protocol.getClass().getRecordComponents())
         .flatMap(Stream::of)
-        .filter(it -> isSettable(MethodType.methodType(it.getType()).wrap().returnType()))
+        .filter(it -> isSettable(boxed(it.getType())))
         .map(it -> it.getName() + "=" + read(it, protocol))
         .toList();
   }
@@ -72,7 +72,7 @@ record ProtocolFactory(String name, Class<?> type, Map<String, String> values) {
         || boxed.isEnum();
   }
 
-  private Object create() {
+  private Object instantiate() {
     var components =
         type.isRecord() ? List.of(type.getRecordComponents()) : List.<RecordComponent>of();
     var names = components.stream().map(RecordComponent::getName).toList();
@@ -104,7 +104,11 @@ record ProtocolFactory(String name, Class<?> type, Map<String, String> values) {
   }
 
   static boolean isInteger(Class<?> type) {
-    return INTEGERS.containsKey(MethodType.methodType(type).wrap().returnType());
+    return INTEGERS.containsKey(boxed(type));
+  }
+
+  private static Class<?> boxed(Class<?> type) {
+    return MethodType.methodType(type).wrap().returnType();
   }
 
   private boolean hasNoArgConstructor() {
@@ -124,7 +128,7 @@ record ProtocolFactory(String name, Class<?> type, Map<String, String> values) {
   private Object value(RecordComponent component) {
     var text = String.valueOf(values.get(component.getName()));
     var wanted = component.getType();
-    var boxed = MethodType.methodType(wanted).wrap().returnType();
+    var boxed = boxed(wanted);
     var number = INTEGERS.containsKey(boxed) ? INTEGERS.get(boxed) : DECIMALS.get(boxed);
     if (number != null) {
       try {

@@ -22,23 +22,49 @@ import tern.tla.trace.Fields;
 /// Evaluates TLA+ operators on values. An operand of the wrong type is an error, as in TLC. A
 /// number that TLA+ does not have, such as 0.5, is a string that holds its text.
 ///
-/// @param quoted whether an operand was written with strings, which then equal only the same text
-record Relations(StateVariables view, boolean quoted) {
+/// @param view the state in which the operands have been evaluated
+record Relations(StateVariables view, Strings strings) {
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?(E[-+]?\\d{1,9})?");
   private static final Pattern INFINITE = Pattern.compile("-?Infinity|NaN");
   private static final Value NULL = ByName.total().value(null);
 
-  boolean test(String relation, Value left, Value right) {
+  /// A binary relation. No symbol begins with an earlier one, so a parser can try them in order.
+  enum Relation {
+    NOT_IN("\\notin"),
+    IN("\\in"),
+    UNEQUAL("/=", "#"),
+    AT_MOST("<=", "=<"),
+    AT_LEAST(">="),
+    EQUAL("="),
+    LESS("<"),
+    GREATER(">");
+
+    @SuppressWarnings("ImmutableEnumChecker") // the list is unmodifiable
+    final List<String> symbols;
+
+    Relation(String... symbols) {
+      this.symbols = List.of(symbols);
+    }
+  }
+
+  /// The way in which two strings are compared.
+  enum Strings {
+    /// By their text, since the user has written one of them in quotes.
+    BY_TEXT,
+    /// By their value if both stand for numbers, so that 0.5 equals 0.50.
+    BY_VALUE
+  }
+
+  boolean test(Relation relation, Value left, Value right) {
     return switch (relation) {
-      case "=" -> isEqual(left, right);
-      case "#", "/=" -> !isEqual(left, right);
-      case "\\in" -> isIn(left, right);
-      case "\\notin" -> !isIn(left, right);
-      case "<" -> compare(left, right) < 0;
-      case ">" -> compare(left, right) > 0;
-      case "<=", "=<" -> compare(left, right) <= 0;
-      case ">=" -> compare(left, right) >= 0;
-      default -> throw new IllegalArgumentException(relation);
+      case EQUAL -> isEqual(left, right);
+      case UNEQUAL -> !isEqual(left, right);
+      case IN -> isIn(left, right);
+      case NOT_IN -> !isIn(left, right);
+      case LESS -> compare(left, right) < 0;
+      case GREATER -> compare(left, right) > 0;
+      case AT_MOST -> compare(left, right) <= 0;
+      case AT_LEAST -> compare(left, right) >= 0;
     };
   }
 
@@ -63,11 +89,12 @@ record Relations(StateVariables view, boolean quoted) {
       return true;
     }
     if (left instanceof Str(var first) && right instanceof Str(var second)) {
-      if (quoted) {
+      if (strings == Strings.BY_TEXT) {
         view.requireCase(first, second);
         view.requireCase(second, first);
+        return false;
       }
-      if (quoted || (view.hasString(first) && view.hasString(second))) {
+      if (view.hasString(first) && view.hasString(second)) {
         return false;
       }
     }

@@ -23,11 +23,11 @@ import tools.jackson.databind.node.ObjectNode;
 /// A request names a state by the steps that lead to it, so any state can be dropped from memory.
 /// One request of each kind runs at a time, and its failure is a [UserError].
 public final class ServedProtocol {
-  private static final int MOST_KEPT = 50_000;
-  private static final int MOST_SEARCHED = 2_000_000;
+  private static final int MAX_KEPT_STATES = 50_000;
+  private static final int MAX_SEARCHED_STATES = 2_000_000;
 
   /// The most calls that may hang. Java cannot end their threads.
-  private static final int MOST_HANGS = 8;
+  private static final int MAX_HANGS = 8;
 
   private final ClassBinding binding;
   private final PageStart start;
@@ -38,6 +38,7 @@ public final class ServedProtocol {
   /// The error of each request that has left a thread behind, so that no repetition leaves another.
   private final Map<Object, String> hangs = new ConcurrentHashMap<>();
 
+  /// The graph of the earlier requests for steps; null if it has been dropped.
   private @Nullable PageGraph<Object, ?, ?, ?> kept;
 
   /// Prepares to serve a protocol.
@@ -66,22 +67,22 @@ public final class ServedProtocol {
 
   /// Returns a [part][PageGraph#part] of the graph.
   public String steps(List<String> titles, int known) {
-    return inTurn(
+    return exclusively(
         stepping,
         () -> {
           var graph = kept != null ? kept : watched(titles, this::graph);
           kept = null; // a call that fails leaves the graph unfinished
           var json =
               watched(titles, () -> graph.part(binding.name(), binding.settings(), titles, known));
-          kept = graph.size() <= MOST_KEPT ? graph : null;
+          kept = graph.size() <= MAX_KEPT_STATES ? graph : null;
           return json;
         });
   }
 
   /// Returns the result of a [search][PageGraph#search].
   public String search(List<String> titles, String goal) {
-    var limits = new Limits(MOST_SEARCHED, time, Runtime.getRuntime().maxMemory() / 2);
-    return inTurn(
+    var limits = new Limits(MAX_SEARCHED_STATES, time, Runtime.getRuntime().maxMemory() / 2);
+    return exclusively(
         searching,
         () -> watched(List.of(titles, goal), () -> graph().search(titles, goal, limits)));
   }
@@ -96,9 +97,10 @@ public final class ServedProtocol {
     return graph;
   }
 
-  private String inTurn(Semaphore turn, Supplier<String> work) {
+  /// Runs `work` once the earlier requests of its kind have ended.
+  private String exclusively(Semaphore lock, Supplier<String> work) {
     try {
-      if (!turn.tryAcquire(2 * time.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!lock.tryAcquire(2 * time.toMillis(), TimeUnit.MILLISECONDS)) {
         throw new UserError("the server is busy with other requests; try again");
       }
     } catch (InterruptedException e) {
@@ -108,12 +110,15 @@ public final class ServedProtocol {
     try {
       return work.get();
     } finally {
-      turn.release();
+      lock.release();
     }
   }
 
+  /// Runs the work of a request within the time limit, and converts its failure to a [UserError].
+  ///
+  /// @param request a key by which a repetition of the request is recognised
   private <T> T watched(Object request, Supplier<T> work) {
-    if (hangs.containsKey(request) || hangs.size() >= MOST_HANGS) {
+    if (hangs.containsKey(request) || hangs.size() >= MAX_HANGS) {
       throw new UserError(
           hangs.getOrDefault(request, "too many calls have not returned; restart tern serve"));
     }

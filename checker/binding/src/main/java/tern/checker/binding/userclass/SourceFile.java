@@ -29,8 +29,8 @@ import tern.tla.support.TextFiles;
 
 /// A Java source file that a command takes in place of a class.
 ///
-/// @param home the package that the file declares; empty if it declares none
-public record SourceFile(Path path, String home) {
+/// @param packageName the package that the file declares; empty if it declares none
+public record SourceFile(Path path, String packageName) {
   private static final String SUFFIX = ".java";
   private static final Pattern PACKAGE =
       Pattern.compile("(?s)(?:\\s|//[^\\r\\n]*|/\\*.*?\\*/)*+package\\s+([^;\\s]+)");
@@ -56,11 +56,16 @@ public record SourceFile(Path path, String home) {
   /// Returns the directory of a package's sources. A file need not lie in a package tree.
   Path directory(String name) {
     var own = path.resolveSibling("");
-    var folder = Path.of("", home.split("\\."));
+    var folder = Path.of("", packageName.split("\\."));
     var up = own.toAbsolutePath().normalize().endsWith(folder) ? folder.getNameCount() : 0;
-    return name.equals(home)
+    return name.equals(packageName)
         ? own
         : own.resolve("../".repeat(up)).resolve(name.replace('.', '/')).normalize();
+  }
+
+  /// Returns the directory of the unnamed package.
+  Path sourceRoot() {
+    return directory("");
   }
 
   /// Compiles this file and the sources that it needs into a temporary directory.
@@ -101,11 +106,11 @@ public record SourceFile(Path path, String home) {
               .formatted(path, unit().className));
     }
     var entries = Stream.concat(Stream.of(classes), libraries.entries().stream());
-    return new ClassPath(libraries.text(), entries.toList(), List.of(directory("")));
+    return new ClassPath(libraries.text(), entries.toList(), List.of(sourceRoot()));
   }
 
   private Unit unit() {
-    return new Unit(path, home);
+    return new Unit(path, packageName);
   }
 
   /// A source as the compiler reads it. Unlike the compiler's own, it may have a byte order mark.
@@ -113,11 +118,11 @@ public record SourceFile(Path path, String home) {
     private final Path file;
     private final String className;
 
-    Unit(Path file, String home) {
+    Unit(Path file, String packageName) {
       super(file.toUri(), Kind.SOURCE);
       this.file = file;
       this.className =
-          (home.isEmpty() ? "" : home + ".")
+          (packageName.isEmpty() ? "" : packageName + ".")
               + String.valueOf(file.getFileName()).replace(SUFFIX, "");
     }
 

@@ -30,7 +30,7 @@ final class SpecCheck implements RunningCheck<Object, Object> {
   private final ClassBinding binding;
   private final SpecMachine machine;
   private final Limits limits;
-  private final TemporalCheck tlc;
+  private final TemporalCheck temporal;
   private final Map<String, SpecCounterexample> counterexamples = new HashMap<>();
   private final Set<String> announced = new HashSet<>();
 
@@ -38,13 +38,13 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     this.binding = binding;
     this.machine = machine;
     this.limits = limits;
-    this.tlc = new TemporalCheck(machine.spec(), limits.time());
+    this.temporal = new TemporalCheck(machine.spec(), limits.time());
   }
 
   @Override
   public List<String> newViolations(Paper paper) {
     var texts = new ArrayList<String>();
-    tlc.answers()
+    temporal.answers()
         .forEach((name, answer) -> {
           if (answer instanceof Answer.Violated violated && announced.add(name)) {
             texts.add(counterexample(name, violated).view().diagram(paper, Detail.BRIEF) + "\n");
@@ -62,9 +62,9 @@ final class SpecCheck implements RunningCheck<Object, Object> {
   public CommandResult finish(StateGraph<Object, Object> graph, double seconds) {
     var searched = binding.evaluate(graph, limits, seconds);
     if (graph.stopped().equals(Optional.of(Stop.VIOLATION))) {
-      tlc.close();
+      temporal.close();
     }
-    var answers = tlc.await(graph.complete() ? Long.MAX_VALUE : graph.size());
+    var answers = temporal.await(graph.complete() ? Long.MAX_VALUE : graph.size());
     var deadlock =
         machine
             .firstDeadlock(graph)
@@ -87,11 +87,12 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     var warnings = new ArrayList<>(result.warnings());
     var views = new HashMap<Violation<Object, Object>, TraceView>();
     answers.forEach((name, answer) -> {
-      declared.add(Property.eventually(name, _ -> true)); // only its name is used
+      var property = Property.<Object>eventually(name, _ -> true); // only its name is used
+      declared.add(property);
       if (answer instanceof Answer.Undecided(var reason)) {
         warnings.add("PROPERTY %s is not decided: %s".formatted(name, reason));
       } else {
-        checked.add(declared.getLast());
+        checked.add(property);
       }
       if (answer instanceof Answer.Violated violated) {
         var found = counterexample(name, violated);
@@ -118,7 +119,7 @@ final class SpecCheck implements RunningCheck<Object, Object> {
 
   @Override
   public void close() {
-    tlc.close();
+    temporal.close();
   }
 
   /// The verdicts, with the trace to a deadlock of which they warn.

@@ -18,37 +18,37 @@ import tern.harness.Violation;
 record SpecCounterexample(Violation<Object, Object> violation, TraceView view) {
   static SpecCounterexample of(ClassBinding binding, String property, Behaviour behaviour) {
     var machine = binding.machine().orElseThrow();
-    var all = new ArrayList<>(behaviour.steps());
+    var tlcSteps = new ArrayList<>(behaviour.steps());
     var loop = behaviour.loop();
     if (loop != null && !loop.action().equals(ActionCall.STUTTER)) {
-      all.add(new TraceStep(loop.action(), all.get(loop.backTo()).state()));
+      tlcSteps.add(new TraceStep(loop.action(), tlcSteps.get(loop.backTo()).state()));
     }
     var steps = new ArrayList<Step<Object, Object>>();
-    boolean isSearched = true; // false if a constraint cuts off a step
-    for (int i = 1; i < all.size(); i++) {
-      var next = new SpecState(all.get(i).state());
+    boolean withinConstraints = true; // false if a constraint cuts off a step
+    for (int i = 1; i < tlcSteps.size(); i++) {
+      var next = new SpecState(tlcSteps.get(i).state());
       var own =
-          machine.steps(new SpecState(all.get(i - 1).state())).stream()
+          machine.steps(new SpecState(tlcSteps.get(i - 1).state())).stream()
               .filter(it -> it.next().equals(next))
               .findFirst();
-      isSearched &= own.isPresent();
+      withinConstraints &= own.isPresent();
       steps.add(
-          new Step<>(own.map(Step::event).orElse(SpecMachine.call(all.get(i).action())), next));
+          new Step<>(own.map(Step::event).orElse(SpecMachine.call(tlcSteps.get(i).action())), next));
     }
-    var whole = new Path<Object, Object>(new SpecState(all.getFirst().state()), steps);
+    var whole = new Path<Object, Object>(new SpecState(tlcSteps.getFirst().state()), steps);
     int stem = loop == null ? steps.size() : loop.backTo();
     var end = loop == null ? new TraceEnd.Finite() : TraceEnd.forever(steps.size() - stem);
-    var what = "✗ " + Plain.of(property + " does not hold " + place(end, stem));
+    var verdict = "✗ " + Plain.of(property + " does not hold " + place(end, stem));
     return new SpecCounterexample(
         new Violation<>(
             property,
-            what,
+            verdict,
             new Path<>(whole.initial(), steps.subList(0, stem)),
             steps.subList(stem, steps.size()),
-            what + "\n"),
-        isSearched
-            ? new ClassTrace(binding, whole, end, true, List.of(what))
-            : ForeignTrace.recorded(binding.simpleName(), whole, end, List.of(what)));
+            verdict + "\n"),
+        withinConstraints
+            ? ClassTrace.violating(binding, whole, end, List.of(verdict))
+            : ForeignTrace.recorded(binding.simpleName(), whole, end, List.of(verdict)));
   }
 
   private static String place(TraceEnd end, int stem) {

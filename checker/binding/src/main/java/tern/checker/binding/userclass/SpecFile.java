@@ -19,41 +19,43 @@ record SpecFile(Path path) {
 
   /// Returns the TLA+ module of a user's class: the file `given`, or the result of [#find] if
   /// `given` is null. Throws a [UserError] if no module is found.
-  static SpecFile of(ClassBinding protocol, @Nullable Path given) {
+  static SpecFile of(ClassBinding binding, @Nullable Path given) {
     return given != null
         ? new SpecFile(given)
-        : find(protocol).orElseThrow(() -> new UserError(missing(protocol)));
+        : find(binding).orElseThrow(() -> new UserError(missing(binding)));
   }
 
   /// Returns the message for a module that was not found.
-  static String missing(ClassBinding protocol) {
+  static String missing(ClassBinding binding) {
     return "no %s for %s in src/main/tla, beside its source or class, or in the working directory; give its path with --spec"
-        .formatted(fileName(protocol), protocol.name());
+        .formatted(fileName(binding), binding.name());
   }
 
-  private static String fileName(ClassBinding protocol) {
-    var name = protocol.module().isEmpty() ? protocol.simpleName() : protocol.module();
+  private static String fileName(ClassBinding binding) {
+    var name = binding.declaredModule().orElseGet(binding::simpleName);
     return name.endsWith(SUFFIX) ? name : name + SUFFIX;
   }
 
   /// Searches for the TLA+ module of a user's class. If the class does not specify a module,
   /// searches for one with the same name as the class. Looks in the source directories of a Maven
   /// project, beside the class file, and in the working directory.
-  static Optional<SpecFile> find(ClassBinding protocol) {
-    var file = fileName(protocol);
+  static Optional<SpecFile> find(ClassBinding binding) {
+    var file = fileName(binding);
     var directories = new ArrayList<Path>();
-    var folder = protocol.system().getClass().getPackageName().replace('.', '/');
-    var entries = protocol.classPath().entries();
-    if (SourceFile.isNamedBy(protocol.name())) {
-      var source = SourceFile.read(protocol.name());
-      directories.add(source.directory(source.home()));
-      directories.add(source.directory("").resolve("../tla").normalize());
+    var folder = binding.system().getClass().getPackageName().replace('.', '/');
+    var entries = binding.classPath().entries();
+    if (SourceFile.isNamedBy(binding.name())) {
+      var source = SourceFile.read(binding.name());
+      directories.add(source.directory(source.packageName()));
+      directories.add(source.sourceRoot().resolve("../tla").normalize());
     }
-    addSources(directories, Path.of(""), folder);
-    entries.forEach(entry -> addSources(directories, entry.resolve("../..").normalize(), folder));
+    directories.addAll(sourceDirectories(Path.of(""), folder));
+    for (var entry : entries) { // an entry such as target/classes lies two levels below its project
+      directories.addAll(sourceDirectories(entry.resolve("../..").normalize(), folder));
+    }
     entries.forEach(entry -> directories.addAll(List.of(entry.resolve(folder), entry)));
     directories.add(Path.of(""));
-    Examples.specs(protocol.system().getClass()).ifPresent(directories::add);
+    Examples.specs(binding.system().getClass()).ifPresent(directories::add);
     return directories.stream()
         .map(directory -> directory.resolve(file))
         .filter(Files::isRegularFile)
@@ -61,13 +63,16 @@ record SpecFile(Path path) {
         .map(SpecFile::new);
   }
 
-  private static void addSources(List<Path> directories, Path project, String folder) {
+  /// Returns the places in a Maven project for the modules of the package in `folder`.
+  private static List<Path> sourceDirectories(Path project, String folder) {
+    var directories = new ArrayList<Path>();
     for (var sources : SOURCES) {
       var all = project.resolve(sources);
       directories.add(all.resolve("tla"));
       directories.add(all.resolve("java").resolve(folder));
       directories.add(all.resolve("resources").resolve(folder));
     }
+    return directories;
   }
 
   String name() {

@@ -10,16 +10,16 @@ import tern.checker.conform.Mismatch;
 import tern.checker.conform.Side;
 import tern.checker.engine.Limits;
 import tern.checker.value.Fn;
-import tern.checker.value.Str;
 import tern.checker.value.Value;
 import tern.tla.UserError;
 import tern.tla.support.Suggestions;
+import tern.tla.trace.NamedCall;
 
 /// Detects that a TLA+ module does not belong to a user's class, because their variables or actions
 /// have different names.
 final class SpecNameCheck {
   /// The number of states in which to look for a class's actions.
-  private static final int SMALL = 1_000_000;
+  private static final int MAX_STATES = 1_000_000;
 
   private SpecNameCheck() {}
 
@@ -28,7 +28,7 @@ final class SpecNameCheck {
   ///
   /// @param specActions the names that the spec's steps can have
   static void rejectIfNamesDiffer(
-      Mismatch mismatch, Set<String> specActions, ClassBinding protocol, SpecFile module) {
+      Mismatch mismatch, Set<String> specActions, ClassBinding binding, SpecFile module) {
     if (mismatch instanceof Mismatch.Beginning(var spec, var java, _) && !spec.isEmpty()) {
       var specVariables = variables(spec.getFirst());
       var classVariables = variables(java);
@@ -38,7 +38,7 @@ final class SpecNameCheck {
                 .formatted(
                     module.locationOfVariables(),
                     String.join(", ", specVariables),
-                    protocol.name(),
+                    binding.name(),
                     String.join(", ", classVariables)));
       }
     }
@@ -47,13 +47,13 @@ final class SpecNameCheck {
       var advice = renamed ? "; to compare only the states, add --without-names" : "";
       for (var step : extra) {
         var action = step.action().name();
-        if (step.side() == Side.SPEC && !ClassSteps.actions(protocol).contains(action)) {
-          requireEvent(action, protocol, module, advice);
+        if (step.side() == Side.SPEC && !ClassActions.withoutSearch(binding).contains(action)) {
+          requireEvent(action, binding, module, advice);
         }
         if (step.side() == Side.KERNEL && !specActions.contains(action)) {
           throw new UserError(
               "%s: the spec has no action named %s, which is an event of %s%s"
-                  .formatted(module.locationOf("Next"), action, protocol.name(), advice));
+                  .formatted(module.locationOf("Next"), action, binding.name(), advice));
         }
       }
     }
@@ -61,18 +61,18 @@ final class SpecNameCheck {
 
   /// Throws a [UserError] if the class is small enough to explore, and never takes `action`.
   private static void requireEvent(
-      String action, ClassBinding protocol, SpecFile module, String advice) {
-    var limits = new Limits(SMALL, protocol.limits().time(), protocol.limits().heap());
-    var graph = GoalSearch.explore(protocol.name(), protocol.system(), List.of(), limits);
-    var actions = ClassSteps.actions(protocol, graph);
+      String action, ClassBinding binding, SpecFile module, String advice) {
+    var limits = new Limits(MAX_STATES, binding.limits().time(), binding.limits().heap());
+    var graph = GoalSearch.explore(binding.name(), binding.system(), List.of(), limits);
+    var actions = ClassActions.afterSearch(binding, graph);
     if (graph.complete() && !actions.contains(action)) {
       throw new UserError(
           "%s: %s has no event named %s%s%s"
               .formatted(
                   module.locationOf(action),
-                  protocol.name(),
+                  binding.name(),
                   action,
-                  Suggestions.hint(action, actions, protocol.name() + " has"),
+                  Suggestions.hint(action, actions, binding.name() + " has"),
                   advice));
     }
   }
@@ -81,7 +81,7 @@ final class SpecNameCheck {
   static Set<String> variables(Value state) {
     return state instanceof Fn record
         ? record.keys().stream()
-            .map(key -> key instanceof Str name ? name.text() : key.toString())
+            .map(NamedCall::unquoted)
             .collect(Collectors.toCollection(TreeSet::new))
         : new TreeSet<>();
   }

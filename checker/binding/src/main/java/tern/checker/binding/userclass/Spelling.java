@@ -23,6 +23,10 @@ import tern.tla.support.Suggestions;
 public final class Spelling {
   private static final Pattern STRING = Pattern.compile("(\\[\\s*)?\"((?:[^\"\\\\]|\\\\.)*+)\"");
 
+  // The groups of STRING.
+  private static final int OPENING_BRACKET = 1;
+  private static final int CONTENTS = 2;
+
   private Spelling() {}
 
   /// Describes a string that is no word of the protocol's types or states, but resembles one. Keys,
@@ -32,13 +36,13 @@ public final class Spelling {
         STRING
             .matcher(predicate)
             .results()
-            .filter(it -> it.group(1) == null)
-            .map(it -> it.group(2))
+            .filter(it -> it.group(OPENING_BRACKET) == null)
+            .map(it -> it.group(CONTENTS))
             .filter(it -> !it.contains("\\"))
             .toList();
     var known = new HashSet<Object>();
-    add(List.of(protocol, List.of(protocol.getClass().getNestMembers())), known);
-    states.takeWhile(_ -> !known.containsAll(strings)).forEach(it -> add(it, known));
+    addReachable(List.of(protocol, List.of(protocol.getClass().getNestMembers())), known);
+    states.takeWhile(_ -> !known.containsAll(strings)).forEach(it -> addReachable(it, known));
     var words =
         known.stream().filter(String.class::isInstance).map(String::valueOf).sorted().toList();
     return strings.stream()
@@ -58,9 +62,10 @@ public final class Spelling {
         .filter(it -> text.length() > 3 || it.regionMatches(true, 0, text, 0, 1));
   }
 
-  private static void add(@Nullable Object object, Set<Object> known) {
+  /// Adds an object, and every object, type and word that can be reached from it, to `known`.
+  private static void addReachable(@Nullable Object object, Set<Object> known) {
     if (object != null && known.add(object)) {
-      parts(object).forEach(it -> add(it, known));
+      parts(object).forEach(it -> addReachable(it, known));
     }
   }
 

@@ -69,7 +69,10 @@ public final class UserCodeErrors {
     }
     var message = cause.getMessage();
     var type = cause.getClass().getSimpleName();
-    return message == null ? type : cause instanceof UserError ? message : type + ": " + message;
+    if (message == null) {
+      return type;
+    }
+    return cause instanceof UserError ? message : type + ": " + message;
   }
 
   /// Returns the steps that led to the failure, taken from the end of an [ExplorationException]'s

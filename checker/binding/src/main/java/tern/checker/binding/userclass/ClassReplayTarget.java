@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,19 +26,43 @@ import tern.tla.trace.ValuePath;
 /// A trace may not determine the state of the class: `NodeSystem.state` may leave out the channels,
 /// and different Java values may have the same TLA+ value. So the adapter follows every path that
 /// fits the trace.
-final class ClassMachine implements ReplayTarget {
-  private final BiFunction<Object, Integer, Value> translation;
+final class ClassReplayTarget implements ReplayTarget {
+  private final StateTranslation translation;
+  private final ByName<Object, Object> eventNames;
+  private final Origin origin;
   private final Value initial;
-  private final boolean inTlcJson;
   private final @Nullable SpecMachine spec;
-  private ByName<Object, Object> names = ClassSteps.NAMES;
-  private boolean ofSpec;
-  private boolean ofModelChecker;
   private Value current;
   private int followed;
   private boolean hasMerged;
   private List<Candidate> candidates;
+
+  /// The steps from the `candidates`; null until they are needed.
   private @Nullable List<Candidate> successors;
+
+  /// The producer of a trace, which decides how exactly its steps must match.
+  private enum Origin {
+    /// Tern has written the trace from the class.
+    CLASS,
+    /// The trace is in NDJSON, but has the names of the spec.
+    SPEC_LOG,
+    /// TLC, Apalache or Quint has written the trace from the spec.
+    MODEL_CHECKER,
+    /// TLC has written the trace as JSON, which has lists for sets and strings for keys.
+    TLC_JSON;
+
+    static Origin of(Trace trace) {
+      return switch (trace.format()) {
+        case TLC_JSON -> TLC_JSON;
+        case NDJSON -> ClassSteps.isOfSpec(trace) ? SPEC_LOG : CLASS;
+        case OTHER -> ClassSteps.isOfSpec(trace) ? MODEL_CHECKER : CLASS;
+      };
+    }
+
+    boolean isModelChecker() {
+      return this == MODEL_CHECKER || this == TLC_JSON;
+    }
+  }
 
   /// The last step of a path that fits the trace so far.
   ///
@@ -50,35 +73,38 @@ final class ClassMachine implements ReplayTarget {
       @Nullable Candidate before,
       Step<Object, Object> step,
       ValuePath.Move move,
-      int number) {}
+      int number) {
+    static Candidate initial(Walk<Object, Object, Object, Object> walk, Value state) {
+      var noStep = new Step<Object, Object>("", walk.state());
+      return new Candidate(walk, null, noStep, new ValuePath.Move(null, state), 0);
+    }
+  }
 
-  /// Creates a machine that starts in `begin` if that is an initial state of the protocol, and
+  /// Returns a target that starts in `begin` if that is an initial state of the protocol, and
   /// otherwise in the first initial state.
-  ClassMachine(ClassBinding protocol, @Nullable Value begin) {
-    var own = ClassSteps.translation(protocol, begin);
-    this(protocol, begin, (state, _) -> own.apply(state), false);
+  static ClassReplayTarget startingIn(ClassBinding binding, Value begin) {
+    var translation = StateTranslation.startingIn(binding, begin);
+    return new ClassReplayTarget(binding, begin, translation, ClassSteps.NAMES, Origin.CLASS);
   }
 
-  /// Creates a machine on which `trace` can be replayed.
-  ClassMachine(ClassBinding protocol, Trace trace) {
-    this(
-        protocol,
-        trace.steps().getFirst().state(),
-        ClassSteps.translation(protocol, trace),
-        trace.format() == Trace.Format.TLC_JSON);
-    this.ofSpec = ClassSteps.isOfSpec(trace);
-    this.ofModelChecker = ofSpec && trace.format() != Trace.Format.NDJSON;
+  /// Returns a target on which `trace` can be replayed.
+  static ClassReplayTarget of(ClassBinding binding, Trace trace) {
+    var begin = trace.steps().getFirst().state();
+    var translation = StateTranslation.of(binding, trace);
+    return new ClassReplayTarget(binding, begin, translation, ClassSteps.NAMES, Origin.of(trace));
   }
 
-  private ClassMachine(
-      ClassBinding protocol,
+  private ClassReplayTarget(
+      ClassBinding binding,
       @Nullable Value begin,
-      BiFunction<Object, Integer, Value> translation,
-      boolean inTlcJson) {
-    var starts = Walk.all(protocol.system());
-    this.inTlcJson = inTlcJson;
+      StateTranslation translation,
+      ByName<Object, Object> eventNames,
+      Origin origin) {
+    var starts = Walk.all(binding.system());
+    this.origin = origin;
+    this.eventNames = eventNames;
     this.translation = translation;
-    this.spec = protocol.machine().orElse(null);
+    this.spec = binding.machine().orElse(null);
     var values = starts.stream().map(walk -> translation.apply(walk.state(), 0)).toList();
     this.initial =
         values.stream()
@@ -89,9 +115,7 @@ final class ClassMachine implements ReplayTarget {
     this.candidates =
         starts.stream()
             .filter(walk -> translation.apply(walk.state(), 0).equals(initial))
-            .map(walk ->
-                new Candidate(
-                    walk, null, new Step<>("", walk.state()), new ValuePath.Move(null, initial), 0))
+            .map(walk -> Candidate.initial(walk, initial))
             .toList();
   }
 
@@ -116,7 +140,8 @@ final class ClassMachine implements ReplayTarget {
 
   @Override
   public boolean fits(Value recorded, Value state) {
-    return recorded.equals(state) || (inTlcJson && PartialValue.isJsonOf(recorded, state));
+    return recorded.equals(state)
+        || (origin == Origin.TLC_JSON && PartialValue.isJsonOf(recorded, state));
   }
 
   @Override
@@ -127,13 +152,14 @@ final class ClassMachine implements ReplayTarget {
   /// Only a model checker's trace of a spec may have steps without effect that the class lacks.
   @Override
   public boolean mayStutter(Value state, NamedCall call) {
-    return ofModelChecker || named(call).stream().anyMatch(it -> it.move.next().equals(state));
+    return origin.isModelChecker()
+        || named(call).stream().anyMatch(it -> it.move.next().equals(state));
   }
 
   /// Returns the successors whose action equals `call`, or else those that match its parameters.
   private List<Candidate> named(@Nullable NamedCall call) {
     if (successors == null) {
-      successors = candidates.stream().flatMap(this::successors).toList();
+      successors = candidates.stream().flatMap(this::stepsFrom).toList();
     }
     if (call == null) {
       return successors;
@@ -145,9 +171,12 @@ final class ClassMachine implements ReplayTarget {
       return named;
     }
     // TLC and version 1.1 may name a step after another of the actions that it calls.
+    var from = (SpecState) candidates.getFirst().step.next();
     var others =
         new HashSet<>(
-            spec.successors((SpecState) candidates.getFirst().step.next(), call, ofModelChecker));
+            origin.isModelChecker()
+                ? spec.successorsByAnyName(from, call)
+                : spec.successorsByFormerName(from, call));
     named.forEach(it -> others.remove(it.step.next()));
     return Stream.concat(
             named.stream(), successors.stream().filter(it -> others.remove(it.step.next())))
@@ -160,23 +189,23 @@ final class ClassMachine implements ReplayTarget {
     if (call.matches(own)) {
       return true;
     }
-    if (!ofSpec
+    if (origin == Origin.CLASS
         || !call.action().equals(own.action())
         || !(step.step.event() instanceof Record event)) {
       return false;
     }
-    if (ofModelChecker && !call.parameters().containsKey("_1")) {
+    if (origin.isModelChecker() && !call.hasPositionalParameters()) {
       // Quint also records the values that a step has picked for other actions.
       var used = new LinkedHashMap<>(call.parameters());
       used.keySet().retainAll(own.parameters().keySet());
       return new NamedCall(call.action(), used).matches(own);
     }
     var given = Value.record(call.named(List.copyOf(own.parameters().keySet())).parameters());
-    return call.parameters().containsKey("_1")
-        && ByName.inferring().apply(event, given).equals(given);
+    return call.hasPositionalParameters()
+        && ByName.inferringFromSample().apply(event, given).equals(given);
   }
 
-  private Stream<Candidate> successors(Candidate before) {
+  private Stream<Candidate> stepsFrom(Candidate before) {
     return before.walk.successors().stream()
         .map(it ->
             new Candidate(
@@ -184,7 +213,7 @@ final class ClassMachine implements ReplayTarget {
                 before,
                 it.step(),
                 new ValuePath.Move(
-                    ClassSteps.call(it.step().event(), names),
+                    ClassSteps.call(it.step().event(), eventNames),
                     translation.apply(it.step().next(), followed + 1)),
                 followed + 1));
   }
@@ -212,27 +241,31 @@ final class ClassMachine implements ReplayTarget {
   /// stuttering steps that the class does not have.
   ///
   /// @param preferred selects among several such paths by their last state
-  /// @param after the number of the trace's steps before the path begins
-  Path<Object, Object> path(Predicate<Object> preferred, int after) {
+  Path<Object, Object> path(Predicate<Object> preferred) {
+    return pathAfter(0, preferred);
+  }
+
+  /// Returns the part of the [#path] that follows the first `skipped` steps of the trace.
+  Path<Object, Object> pathAfter(int skipped, Predicate<Object> preferred) {
     var at =
         candidates.stream()
             .filter(it -> preferred.test(it.step.next()))
             .findFirst()
             .orElse(candidates.getFirst());
     var steps = new ArrayList<Step<Object, Object>>();
-    for (; at.before != null && at.number > after; at = at.before) {
+    for (; at.before != null && at.number > skipped; at = at.before) {
       steps.add(at.step);
     }
     return new Path<>(at.step.next(), steps.reversed());
   }
 
   /// Converts a behaviour of the class's [TranslatedGraph] to a path of its Java states and events.
-  static Path<Object, Object> path(ClassBinding binding, ValuePath behaviour) {
-    var machine =
-        new ClassMachine(
-            binding, behaviour.initial(), (state, _) -> ClassSteps.stateInDiff(state), false);
-    machine.names = ClassSteps.DIFF_NAMES;
-    behaviour.moves().forEach(move -> machine.follow(move.call(), move.next()));
-    return machine.path(_ -> true, 0);
+  static Path<Object, Object> javaPathOf(ClassBinding binding, ValuePath behaviour) {
+    StateTranslation translation = (state, _) -> ClassSteps.stateInDiff(state);
+    var target =
+        new ClassReplayTarget(
+            binding, behaviour.initial(), translation, ClassSteps.DIFF_NAMES, Origin.CLASS);
+    behaviour.moves().forEach(move -> target.follow(move.call(), move.next()));
+    return target.path(_ -> true);
   }
 }

@@ -1,0 +1,29 @@
+package tern.checker.binding.userclass;
+
+import java.util.function.Supplier;
+import tern.checker.engine.InvalidProtocolException;
+import tern.checker.tlc.TlcException;
+import tern.checker.tlc.wire.Fault;
+
+/// Converts the failures of TLC to those of a protocol.
+final class SpecRequests {
+  private SpecRequests() {}
+
+  /// Evaluates a request. A false `Assert` is a violation, and any other failure is bad input.
+  static <T> T ask(Supplier<T> request) {
+    try {
+      return request.get();
+    } catch (TlcException e) {
+      if (e.fault().kind() == Fault.Kind.ASSERTION && e.state() != null) {
+        e.setStackTrace(new StackTraceElement[0]); // the message has the position that matters
+        throw e;
+      }
+      var problem = e.fault().toString().replaceFirst("\\.$", "");
+      throw new InvalidProtocolException(
+          problem,
+          problem.contains("TLCGet(level)")
+              ? "Tern evaluates each state alone, so bound a variable instead, or use --max-depth"
+              : "");
+    }
+  }
+}

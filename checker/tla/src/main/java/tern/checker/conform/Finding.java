@@ -1,0 +1,13 @@
+package tern.checker.conform;
+
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.Path;
+import tern.checker.value.Value;
+
+/// The first mismatch of a [Conformance], with the details that a report on a user's class needs.
+///
+/// @param start the initial state from which the mismatch is reached; null if there is only one
+///   initial state, or if the mismatch is in the initial states
+/// @param approach the Java side's path to the state of the mismatch; null if it is unknown
+record Finding<S, E>(
+    Mismatch mismatch, @Nullable Value start, @Nullable Path<S, E> approach, Unmatched unmatched) {}

@@ -1,0 +1,149 @@
+package tern.spec;
+
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import tern.checker.engine.Text;
+import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.NamedStep;
+import tern.checker.value.Value;
+import tern.spec.DriverClass.Command;
+import tern.tla.UserError;
+import tern.tla.support.Suggestions;
+import tern.tla.trace.Fields;
+
+/// Chooses the call of a driver's method that performs a step of the spec. A method that does not
+/// fit causes a [UserError]. This class is thread-safe.
+final class CommandMatcher {
+  private static final int MAX_CACHED_CALLS = 10_000;
+
+  private final Class<?> type;
+  private final DriverMethods methods;
+  private final List<Method> lifecycle;
+  private final StringLiterals literals;
+  private final Spec.Source source;
+
+  /// The commands of recent calls, whose parameters are known to fit.
+  private final Map<ActionCall, Command> cache = new ConcurrentHashMap<>();
+
+  /// Creates a matcher.
+  ///
+  /// @param lifecycle the driver's `init`, `observe` and `close`, which perform no action
+  CommandMatcher(
+      Class<?> type,
+      DriverMethods methods,
+      List<Method> lifecycle,
+      StringLiterals literals,
+      Spec.Source source) {
+    this.type = type;
+    this.methods = methods;
+    this.lifecycle = lifecycle;
+    this.literals = literals;
+    this.source = source;
+  }
+
+  /// Returns the call of the method that is named after the step, or else after one of its other
+  /// actions, or else the call of `perform`.
+  Command match(NamedStep step) {
+    var former = step.formerAction();
+    var named = named(step);
+    if (named.isPresent()) {
+      try {
+        return bind(named.get());
+      } catch (UserError misfit) {
+        if (!methods.hasMethodFor(former.name())) {
+          throw misfit;
+        }
+        return bind(former); // in a driver for version 1.1, the other method is a helper
+      }
+    }
+    var action = step.action();
+    var perform = methods.find("perform");
+    if (perform == null || !DriverMethods.takesAnyAction(perform)) {
+      var wanted = DriverMethods.methodName(action.name());
+      var near = Suggestions.misspelt(wanted, methods.names()).map(it -> ", or rename " + it);
+      throw methods.misfit(
+          "has no method for the action %s: add %s, neither private nor static%s"
+              .formatted(action, wanted, near.orElse("")));
+    }
+    boolean usesFormerName =
+        !former.equals(action) && literals.has(former.name()) && !literals.has(action.name());
+    return new Command(type, perform, usesFormerName ? former : action, null);
+  }
+
+  /// Returns the best name of a step for which the driver has a method.
+  private Optional<ActionCall> named(NamedStep step) {
+    if (methods.hasMethodFor(step.action().name())) {
+      return Optional.of(step.action());
+    }
+    for (var call : step.calls()) {
+      if (methods.hasMethodFor(call.name())) {
+        return step.names().filter(it -> methods.hasMethodFor(it.name())).findFirst();
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Command bind(ActionCall call) {
+    var command = cache.get(call);
+    if (command == null) {
+      var method = Objects.requireNonNull(methods.find(DriverMethods.methodName(call.name())));
+      command = source == Spec.Source.QUINT_TRACE ? byName(method, call) : byPosition(method, call);
+      var unused = methods.arguments(method, command.call().parameters()); // throws on a misfit
+      if (cache.size() >= MAX_CACHED_CALLS) {
+        cache.clear();
+      }
+      cache.put(call, command);
+    }
+    return command;
+  }
+
+  /// Passes an action's parameters in order. An extra last one is the expected result.
+  private Command byPosition(Method method, ActionCall call) {
+    if (lifecycle.contains(method)) {
+      throw methods.misfit(
+          "needs %s() for itself: give the action %s another name"
+              .formatted(method.getName(), call.name()));
+    }
+    var parameters = call.parameters();
+    int inputs = method.getParameterCount();
+    if (inputs + 1 == parameters.size()) {
+      return new Command(
+          type,
+          method,
+          new ActionCall(call.name(), parameters.subList(0, inputs)),
+          parameters.getLast());
+    } else if (inputs != parameters.size()) {
+      throw methods.misfit(
+          "has %s with %s, but the action is %s: take all its parameters, or all but a last one that is the result"
+              .formatted(method.getName(), Text.count(inputs, "parameter"), call));
+    } else if (method.getReturnType() != void.class) {
+      throw methods.misfit(
+          "returns a result from %s, but the action %s has no parameter for it: add one, or return void"
+              .formatted(method.getName(), call));
+    }
+    return new Command(type, method, call, null);
+  }
+
+  /// Passes the values that Quint has picked to the parameters of the same names.
+  private Command byName(Method method, ActionCall call) {
+    var picks = call.parameters().getFirst();
+    var names = Fields.names(picks);
+    var inputs = new ArrayList<Value>();
+    for (var parameter : method.getParameters()) {
+      boolean only = names.size() == 1 && method.getParameterCount() == 1;
+      var name = only ? names.iterator().next() : parameter.getName();
+      inputs.add(
+          Fields.get(picks, name)
+              .orElseThrow(() ->
+                  methods.misfit(
+                      "has %s with the parameter %s, but the step picks %s: use these names, and compile with -parameters"
+                          .formatted(method.getName(), name, names))));
+    }
+    return new Command(type, method, new ActionCall(call.name(), inputs), null);
+  }
+}

@@ -1,0 +1,131 @@
+package tern.spec;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.conform.JavaValues;
+import tern.checker.tlc.ActionCall;
+import tern.checker.value.Value;
+import tern.tla.UserError;
+
+/// The methods of a driver's class, which are found and called by reflection.
+final class DriverMethods {
+  /// The exceptions of `Statistics.collect`, `Assume.that` and the like, which are no results.
+  private static final Pattern TEST_FRAMEWORK =
+      Pattern.compile("net\\.jqwik\\..*|org\\.opentest4j\\.TestAbortedException");
+
+  private final Class<?> type;
+  private final JavaValues values;
+
+  /// The methods by their names, each of which begins with a small letter here.
+  private final Map<String, List<Method>> methods = new HashMap<>();
+
+  /// The names that an action has if it is performed by one of the `methods`.
+  private final Set<String> actionNames = new HashSet<>();
+
+  DriverMethods(Class<?> type, JavaValues values) {
+    this.type = type;
+    this.values = values;
+    findMethods();
+    methods.keySet().forEach(it -> actionNames.addAll(List.of(it, capitalised(it))));
+  }
+
+  Set<String> names() {
+    return methods.keySet();
+  }
+
+  /// Whether a method has the parameters of `perform`.
+  static boolean takesAnyAction(Method method) {
+    return method.getParameterCount() == 1 && method.getParameterTypes()[0] == ActionCall.class;
+  }
+
+  /// Collects the instance methods that are not private. A subclass overrides its superclass.
+  private void findMethods() {
+    var signatures = new HashSet<List<?>>();
+    Stream.concat(
+            Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                .flatMap(it -> Stream.of(it.getDeclaredMethods())),
+            Stream.of(type.getMethods()))
+        .filter(it -> it.getDeclaringClass() != Object.class && !it.isSynthetic())
+        .filter(it -> (it.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) == 0)
+        .filter(it ->
+            signatures.add(List.of(it.getName(), List.of(it.getParameterTypes())))
+                && it.trySetAccessible())
+        .forEach(it ->
+            methods.computeIfAbsent(methodName(it.getName()), unused -> new ArrayList<>()).add(it));
+  }
+
+  String className() {
+    return type.getSimpleName().isEmpty() ? "The driver" : type.getSimpleName();
+  }
+
+  boolean hasMethodFor(String action) {
+    return actionNames.contains(action);
+  }
+
+  /// Returns the method with this name, or null if there is none. Throws if it is overloaded.
+  @Nullable Method find(String name) {
+    var found = methods.getOrDefault(name, List.of());
+    if (found.size() > 1) {
+      throw misfit(
+          "has %s methods named %s: rename all but one, or make them private"
+              .formatted(found.size(), name));
+    }
+    return found.isEmpty() ? null : found.getFirst();
+  }
+
+  /// Converts the spec's values to the types of a method's parameters.
+  Object[] arguments(Method method, List<Value> inputs) {
+    var types = method.getGenericParameterTypes();
+    try {
+      return IntStream.range(0, types.length)
+          .mapToObj(i -> values.toJava(types[i], inputs.get(i)))
+          .toArray();
+    } catch (IllegalArgumentException e) {
+      throw misfit(
+          "has %s with a parameter that does not fit: %s; change the parameter's type"
+              .formatted(method.getName(), e.getMessage()));
+    }
+  }
+
+  @Nullable Object invoke(Object driver, Method method, Object... arguments)
+      throws InvocationTargetException {
+    try {
+      return method.invoke(driver, arguments);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException("only accessible methods are collected", e);
+    } catch (InvocationTargetException e) {
+      if (TEST_FRAMEWORK.matcher(e.getTargetException().getClass().getName()).matches()) {
+        throw new UserError(
+            "%s uses jqwik or an assumption in %s(), which does not run on the test's thread: move that call into the test"
+                .formatted(className(), method.getName()),
+            e.getTargetException());
+      }
+      throw e;
+    }
+  }
+
+  static String methodName(String action) {
+    return Character.toLowerCase(action.charAt(0)) + action.substring(1);
+  }
+
+  private static String capitalised(String method) {
+    return Character.toUpperCase(method.charAt(0)) + method.substring(1);
+  }
+
+  /// Returns the error for a driver that does not fit its spec.
+  UserError misfit(String problem) {
+    return new UserError(className() + " " + problem);
+  }
+}

@@ -1,0 +1,69 @@
+package tern.spec;
+
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tern.checker.tlc.ActionCall;
+import tern.checker.value.Value;
+import tern.spec.LazyGraph.Edge;
+import tern.spec.LazyGraph.Node;
+import tern.tla.log.PartialValue;
+import tern.tla.trace.Fields;
+import tern.tla.trace.NamedCall;
+
+/// A step that a text or a trace file records, of which the action or the state may be missing.
+///
+/// @param place the step's position, for an error message
+/// @param call the action with some leading parameters; null if it is unknown
+/// @param state some variables of the next state
+/// @param inTlcJson whether the state is in TLC's JSON, which has lists for sets and strings for
+///   keys
+record WantedStep(String place, @Nullable NamedCall call, Value state, boolean inTlcJson) {
+  /// The record without variables, which every state matches.
+  static final Value ANY_STATE = Value.tuple();
+
+  static WantedStep of(String place, ActionCall call, Value state) {
+    return new WantedStep(place, named(call), state, false);
+  }
+
+  /// Returns a step whose action is unknown.
+  static WantedStep ofState(String place, Value state) {
+    return new WantedStep(place, null, state, false);
+  }
+
+  boolean matches(Edge edge) {
+    return (call == null || edge.step.calls().stream().anyMatch(this::names)) && reaches(edge.to);
+  }
+
+  /// Whether a state has the values of the variables that this step gives.
+  boolean reaches(Node node) {
+    var actual = Fields.mappings(node.state);
+    return Fields.mappings(state).entrySet().stream()
+        .allMatch(it -> {
+          var value = actual.get(it.getKey());
+          return value != null
+              && (value.equals(it.getValue())
+                  || (inTlcJson && PartialValue.isJsonOf(it.getValue(), value)));
+        });
+  }
+
+  /// Whether the step has the action and the leading parameters of `other`, or has all its
+  /// parameters as one text, as in ITF.
+  boolean names(ActionCall other) {
+    if (call == null || !call.action().equals(other.name())) {
+      return false;
+    }
+    boolean isPrefix =
+        Collections.indexOfSubList(other.parameters(), positional(call).parameters()) == 0;
+    return isPrefix || call.plain().equals(named(other).plain());
+  }
+
+  /// Returns a call without the names of its parameters.
+  static ActionCall positional(NamedCall call) {
+    return new ActionCall(call.action(), List.copyOf(call.parameters().values()));
+  }
+
+  private static NamedCall named(ActionCall call) {
+    return NamedCall.of(call.name(), List.of(), call.parameters());
+  }
+}
