@@ -18,7 +18,7 @@ final class BugProbes {
   private static final Set<KnownBug> REFUSED =
       Set.of(KnownBug.STRONG_FAIRNESS, KnownBug.ALWAYS_IN_SPEC);
 
-  private static final String STILL = "Spec == x = 0 /\\ [][x' = x]_x\n";
+  private static final String UNCHANGING_SPEC = "Spec == x = 0 /\\ [][x' = x]_x\n";
 
   private record Question(TlcJar jar, KnownBug bug) {}
 
@@ -29,9 +29,9 @@ final class BugProbes {
 
   private BugProbes() {}
 
-  /// Returns a warning for each suspect whose bug the TLC in `jar` has. The bundled TLC has all.
-  static List<TlcWarning> warnings(TlcJar jar, List<KnownBugSite> suspects) {
-    return suspects.stream()
+  /// Returns a warning for each site whose bug the TLC in `jar` has. The bundled TLC has all.
+  static List<TlcWarning> warnings(TlcJar jar, List<KnownBugSite> sites) {
+    return sites.stream()
         .filter(it ->
             jar.equals(TlcJar.bundled())
                 || ANSWERS.computeIfAbsent(
@@ -72,7 +72,7 @@ final class BugProbes {
       case LAZY_SEQUENCE ->
           new Probe(
               Verdict.Holds.class,
-              STILL + "Claim == [](Tail([[i \\in 1..2 |-> x] EXCEPT ![2] = 7])[1] = 0)");
+              UNCHANGING_SPEC + "Claim == [](Tail([[i \\in 1..2 |-> x] EXCEPT ![2] = 7])[1] = 0)");
       case LAZY_UPDATES ->
           new Probe(
               Verdict.Holds.class,
@@ -84,7 +84,7 @@ final class BugProbes {
               Claim == [](y = y => {1} \\notin DOMAIN y)
               """);
       case FUNCTION_SETS ->
-          new Probe(Verdict.Holds.class, STILL + "Claim == []([{} -> {x}] # [{} -> {7}])");
+          new Probe(Verdict.Holds.class, UNCHANGING_SPEC + "Claim == []([{} -> {x}] # [{} -> {7}])");
       case PRIMED_LAMBDA ->
           new Probe(
               Verdict.Holds.class,
@@ -101,10 +101,10 @@ final class BugProbes {
       case STRONG_FAIRNESS ->
           new Probe(
               Verdict.Holds.class,
-              STILL
+              UNCHANGING_SPEC
                   + "Claim == []<>(x = 0) /\\ ((\\A i \\in 1..32 : SF_x(x' = i /\\ x = 7)) => <>(x = 1))");
       case CONSTANT_TEMPORAL ->
-          new Probe(Verdict.TemporalViolated.class, STILL + "Claim == FALSE ~> x = 1");
+          new Probe(Verdict.TemporalViolated.class, UNCHANGING_SPEC + "Claim == FALSE ~> x = 1");
       case ALWAYS_IN_SPEC ->
           new Probe(
               Verdict.InvariantViolated.class,

@@ -63,11 +63,9 @@ final class Connection {
           question.answer().complete(next);
         } else {
           Fault fault = Fault.read(next);
-          int state = (int) next.readNumber();
-          question
-              .answer()
-              .completeExceptionally(
-                  new TlcException(fault, state < 0 ? null : question.states().get(state)));
+          int index = (int) next.readNumber();
+          Value state = index == ReplyKind.NO_STATE ? null : question.states().get(index);
+          question.answer().completeExceptionally(new TlcException(fault, state));
         }
       }
     } catch (IOException ignored) {

@@ -3,6 +3,7 @@ package tern.checker.tlc;
 import java.util.ArrayList;
 import java.util.List;
 import tern.checker.tlc.wire.Fault;
+import tern.checker.tlc.wire.GraphRequest;
 import tern.checker.tlc.wire.ReplyKind;
 import tern.checker.value.ByteReader;
 import tern.checker.value.Value;
@@ -10,11 +11,9 @@ import tern.checker.value.ValueDecoder;
 
 /// Decodes the graph frames that a child JVM sends, and passes their states to a [GraphListener].
 final class GraphReader {
-  private static final int BITS = 7;
-
   private final GraphListener listener;
   private final int predicates;
-  private SpecSignature heading = new SpecSignature(List.of(), List.of());
+  private SpecSignature signature = new SpecSignature(List.of(), List.of());
 
   GraphReader(GraphListener listener) {
     this.listener = listener;
@@ -35,28 +34,31 @@ final class GraphReader {
   }
 
   private boolean begin(ByteReader in) {
-    heading = SpecSignature.read(in);
+    signature = SpecSignature.read(in);
     listener.outline(SpecOutline.read(in));
     return listener.begin(in.readList(new ValueDecoder(in)::read));
   }
 
   private boolean expand(ByteReader in) {
     ValueDecoder states = new ValueDecoder(in);
-    boolean on = true;
-    while (on && !in.atEnd()) {
+    boolean goesOn = true;
+    while (goesOn && !in.atEnd()) {
       List<Boolean> truths = readTruths(in);
       Value state = states.read();
-      List<TraceStep> steps = heading.readSteps(in, states, listener.nestsActions());
-      on = listener.next(new Expansion(state, truths, steps));
+      List<TraceStep> steps =
+          listener.nestsActions()
+              ? signature.readStepsWithChains(in, states)
+              : signature.readSteps(in, states);
+      goesOn = listener.next(new Expansion(state, truths, steps));
     }
-    return on;
+    return goesOn;
   }
 
   private List<Boolean> readTruths(ByteReader in) {
     List<Boolean> truths = new ArrayList<>(predicates);
     int bits = 0;
     for (int i = 0; i < predicates; i++) {
-      bits = i % BITS == 0 ? in.readByte() : bits >> 1;
+      bits = i % GraphRequest.TRUTHS_PER_BYTE == 0 ? in.readByte() : bits >> 1;
       truths.add((bits & 1) != 0);
     }
     return truths;

@@ -12,9 +12,12 @@ import java.util.stream.Stream;
 /// search.
 ///
 /// @param threads how many threads evaluate the spec
-/// @param megabytes the maximum heap, 0 for Java's default
+/// @param megabytes the maximum heap, or [#DEFAULT_HEAP]
 /// @param shortRun whether the JVM ends before the optimising compiler pays off
 record JvmOptions(int threads, int megabytes, boolean shortRun) {
+  /// The value of `megabytes` that leaves the maximum heap to Java.
+  static final int DEFAULT_HEAP = 0;
+
   /// The name of the system property that holds additional JVM options, separated by spaces.
   static final String MORE = "tern.tlc.options";
 
@@ -28,20 +31,25 @@ record JvmOptions(int threads, int megabytes, boolean shortRun) {
   private static final long HEAP_STATES = 64_000;
   private static final int LARGEST_HEAP_MEGABYTES = 4096;
 
+  /// Returns the options for a JVM that runs long enough for the optimising compiler.
+  static JvmOptions ofLongRun(int threads, int megabytes) {
+    return new JvmOptions(threads, megabytes, false);
+  }
+
   /// Whether a JVM that searches this many states in total is faster without the optimising JIT
   /// compiler.
   static boolean isShortRun(long states) {
     return states <= SHORT_RUN_STATES;
   }
 
-  /// Returns the heap in megabytes for a model of this many states, or 0 (Java's default) for a
+  /// Returns the heap in megabytes for a model of this many states, or [#DEFAULT_HEAP] for a
   /// large model.
   static int heapFor(long states) {
     int megabytes = HEAP_MEGABYTES;
     for (long fits = HEAP_STATES; fits < states; fits *= 2) {
       megabytes *= 2;
       if (megabytes > LARGEST_HEAP_MEGABYTES) {
-        return 0;
+        return DEFAULT_HEAP;
       }
     }
     return megabytes;
@@ -84,7 +92,7 @@ record JvmOptions(int threads, int megabytes, boolean shortRun) {
     // processor's cache works well. Several threads need fewer pauses.
     if (threads == 1) {
       arguments.addAll(List.of("-Xmn16m", "-XX:SurvivorRatio=64"));
-    } else if (megabytes == 0) {
+    } else if (megabytes == DEFAULT_HEAP) {
       arguments.add("-XX:NewSize=256m");
     }
     if (hasHugePages()) {

@@ -69,6 +69,7 @@ public record NamedStep(
 
   /// Returns the actions by which a user may refer to the step, best first.
   public Stream<ActionCall> names() {
+    // The naming call comes first, followed by any calls between it and the former name.
     var outer = calls.subList(named, Math.max(named + 1, calls.indexOf(formerAction)));
     return Stream.of(outer, List.of(formerAction), calls).flatMap(List::stream).distinct();
   }

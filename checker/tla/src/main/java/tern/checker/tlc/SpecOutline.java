@@ -36,6 +36,6 @@ public record SpecOutline(Map<String, Operator> operators, Set<String> actions, 
           in.readString(), new Operator(in.readCount(), in.readCount(), Fault.Spot.read(in)));
     }
     var actions = Set.copyOf(in.readList(in::readString));
-    return new SpecOutline(operators, actions, in.readByte() != 0);
+    return new SpecOutline(operators, actions, in.readBoolean());
   }
 }

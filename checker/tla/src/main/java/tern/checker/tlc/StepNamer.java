@@ -48,33 +48,33 @@ final class StepNamer {
   Set<String> actions() {
     return roles.keySet().stream()
         .filter(it -> roles.get(it) != OperatorRole.GROUP)
-        .map(StepNamer::plain)
+        .map(StepNamer::withoutInstance)
         .collect(Collectors.toSet());
   }
 
-  /// Returns each way of taking these steps from the state `from`.
-  List<NamedStep> ways(Value from, List<SpecStep> steps) {
+  /// Returns each way of taking these steps from the state `from`, under its name.
+  List<NamedStep> name(Value from, List<SpecStep> steps) {
     var ways = new ArrayList<NamedStep>();
     for (var step : steps) {
       for (var chain : step.chains()) {
-        ways.add(way(from, step, chain));
+        ways.add(nameOne(from, step, chain));
       }
     }
     return ways;
   }
 
-  private NamedStep way(Value from, SpecStep step, CallChain chain) {
+  private NamedStep nameOne(Value from, SpecStep step, CallChain chain) {
     var to = step.step().state();
     var calls = new ArrayList<>(enclosing.getOrDefault(step.step().action(), List.of()));
     int main = calls.size() + chain.main();
     calls.addAll(chain.calls());
-    int named = named(calls, main);
+    int named = namingIndex(calls, main);
     boolean stutters = roles.get(calls.get(named).name()) == OperatorRole.GROUP && to.equals(from);
     return new NamedStep(calls, named, chain.mainCall(), to, step.withinConstraints(), stutters);
   }
 
   /// Returns the index of the outermost action, or else of the innermost group that has steps.
-  private int named(List<ActionCall> calls, int otherwise) {
+  private int namingIndex(List<ActionCall> calls, int otherwise) {
     int found = otherwise;
     for (int i = 0; i < calls.size(); i++) {
       var name = calls.get(i).name();
@@ -91,7 +91,7 @@ final class StepNamer {
     return found;
   }
 
-  private static String plain(String name) {
+  private static String withoutInstance(String name) {
     return name.substring(name.lastIndexOf('!') + 1);
   }
 }

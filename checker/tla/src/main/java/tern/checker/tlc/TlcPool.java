@@ -36,12 +36,12 @@ public final class TlcPool implements AutoCloseable {
 
   /// Starts TLC like [TlcRun#start], but in a pooled JVM with Java's default heap.
   public TlcRun start(TlcSpec spec, int workers, Consumer<Progress> listener) {
-    return start(spec, TlcOptions.workers(workers), listener, null);
+    return startPooled(spec, TlcOptions.workers(workers), listener, null);
   }
 
   /// Starts TLC with one worker in a pooled JVM, and streams the state graph to `graph`.
   public TlcRun start(TlcSpec spec, GraphListener graph) {
-    return start(spec, TlcOptions.workers(1), unused -> {}, graph);
+    return startPooled(spec, TlcOptions.workers(1), unused -> {}, graph);
   }
 
   /// Starts TLC with one worker in a pooled JVM, whose heap is sized for a model with `states`
@@ -49,16 +49,17 @@ public final class TlcPool implements AutoCloseable {
   ///
   /// @param graph receives the state graph; null if the graph is not needed
   public TlcRun startSized(TlcSpec spec, long states, @Nullable GraphListener graph) {
-    return start(spec, new TlcOptions(1, false, JvmOptions.heapFor(states)), unused -> {}, graph);
+    var options = new TlcOptions(1, false, JvmOptions.heapFor(states));
+    return startPooled(spec, options, unused -> {}, graph);
   }
 
-  private TlcRun start(
+  private TlcRun startPooled(
       TlcSpec spec,
       TlcOptions options,
       Consumer<Progress> listener,
       @Nullable GraphListener graph) {
     var jvm = new JvmOptions(options.workers(), options.megabytes(), shortRun);
-    return TlcRun.start(take(spec, jvm), release(spec, jvm), spec, options, listener, graph);
+    return TlcRun.startIn(take(spec, jvm), release(spec, jvm), spec, options, listener, graph);
   }
 
   private ChildProcess take(TlcSpec spec, JvmOptions jvm) {

@@ -1,20 +1,18 @@
 package tern.checker.tlc;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.guard.Watchdog;
 import tern.checker.tlc.wire.Fault;
+import tern.checker.tlc.wire.GraphRequest;
 import tern.checker.tlc.wire.KnownBugSite;
 import tern.checker.tlc.wire.ReplyKind;
 import tern.checker.tlc.wire.RequestKind;
-import tern.checker.tlc.wire.ResultKind;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
-import tern.checker.value.ValueDecoder;
 
 /// One model-checking run of TLC, in a child JVM.
 public final class TlcRun implements AutoCloseable {
@@ -24,7 +22,7 @@ public final class TlcRun implements AutoCloseable {
   private final @Nullable GraphListener graph;
   private final CompletableFuture<TlcResult> result = new CompletableFuture<>();
   private volatile boolean cancelled;
-  private volatile List<KnownBugSite> suspects = List.of();
+  private volatile List<KnownBugSite> bugSites = List.of();
   private boolean released;
   private Progress last = new Progress(0, 0, 0, 0, 0);
 
@@ -46,8 +44,8 @@ public final class TlcRun implements AutoCloseable {
       TlcJar jar, TlcSpec spec, TlcOptions options, Consumer<Progress> listener) {
     ChildProcess child =
         ChildProcess.start(
-            jar, spec, new JvmOptions(options.workers(), options.megabytes(), false));
-    return start(child, ChildProcess::close, spec, options, listener, null);
+            jar, spec, JvmOptions.ofLongRun(options.workers(), options.megabytes()));
+    return startIn(child, ChildProcess::close, spec, options, listener, null);
   }
 
   /// Starts TLC with one worker, and streams the state graph to `graph`.
@@ -59,15 +57,16 @@ public final class TlcRun implements AutoCloseable {
   ///
   /// @param deadlocks whether a state without successors is an error
   public static TlcRun start(TlcJar jar, TlcSpec spec, GraphListener graph, boolean deadlocks) {
-    ChildProcess child = ChildProcess.start(jar, spec, new JvmOptions(1, 0, false));
-    return start(
-        child, ChildProcess::close, spec, new TlcOptions(1, deadlocks, 0), unused -> {}, graph);
+    var options = new TlcOptions(1, deadlocks, JvmOptions.DEFAULT_HEAP);
+    ChildProcess child =
+        ChildProcess.start(jar, spec, JvmOptions.ofLongRun(options.workers(), options.megabytes()));
+    return startIn(child, ChildProcess::close, spec, options, unused -> {}, graph);
   }
 
   /// Starts TLC in a child JVM whose working directory already holds the spec's configuration. When
   /// the run ends, the child is passed to `release` if the verdict is [Verdict.Holds], and is
   /// closed otherwise.
-  static TlcRun start(
+  static TlcRun startIn(
       ChildProcess child,
       Consumer<ChildProcess> release,
       TlcSpec spec,
@@ -99,7 +98,7 @@ public final class TlcRun implements AutoCloseable {
         it.initial(),
         it.depth(),
         it.seconds(),
-        BugProbes.warnings(child.jar(), suspects));
+        BugProbes.warnings(child.jar(), bugSites));
   }
 
   /// Waits for the run to end and returns its verdict, without probing TLC for known bugs.
@@ -147,24 +146,21 @@ public final class TlcRun implements AutoCloseable {
   private ByteWriter job(TlcSpec spec, TlcOptions options) {
     ByteWriter job = new ByteWriter();
     job.writeByte(RequestKind.CHECK);
-    spec.head().write(job);
+    spec.location().write(job);
     job.writeCount(options.workers());
-    job.writeByte(options.deadlocks() ? 1 : 0);
-    job.writeByte(graph == null ? 0 : 1);
+    job.writeBoolean(options.deadlocks());
+    job.writeBoolean(graph != null);
     if (graph != null) {
-      job.writeCount(graph.predicates().size());
-      graph.predicates().forEach(job::writeString);
-      job.writeByte(graph.skipsUndefined() ? 1 : 0);
-      job.writeByte(graph.nestsActions() ? 1 : 0);
+      new GraphRequest(graph.predicates(), graph.skipsUndefined(), graph.nestsActions()).write(job);
     }
     return job;
   }
 
   /// Waits for TLC's next frame. Unlike a call of the listener, that may take any time.
   private @Nullable ByteReader receive() throws IOException {
-    Watchdog.at(null);
+    Watchdog.at(null); // pauses the watchdog
     ByteReader frame = child.frames().receive();
-    Watchdog.at("");
+    Watchdog.at(""); // resumes it, with no position to report
     return frame;
   }
 
@@ -175,16 +171,16 @@ public final class TlcRun implements AutoCloseable {
       for (ByteReader next = receive(); next != null; next = receive()) {
         int kind = next.readByte();
         if (kind == ReplyKind.RESULT) {
-          return readResult(next);
+          return CheckReplies.readResult(next);
         }
         if (kind == ReplyKind.FAILED) {
           return partialResult(new Verdict.Failed(Fault.read(next), Behaviour.NONE));
         }
         if (kind == ReplyKind.PROGRESS) {
-          last = readProgress(next);
+          last = CheckReplies.readProgress(next);
           listener.accept(last);
-        } else if (kind == ReplyKind.SUSPECTS) {
-          suspects = KnownBugSite.read(next);
+        } else if (kind == ReplyKind.BUG_SITES) {
+          bugSites = KnownBugSite.read(next);
         } else if (reader != null && !reader.read(kind, next)) {
           return partialResult(new Verdict.Cancelled());
         }
@@ -201,55 +197,5 @@ public final class TlcRun implements AutoCloseable {
   private TlcResult partialResult(Verdict verdict) {
     return new TlcResult(
         verdict, last.distinct(), last.generated(), 0, last.depth(), last.seconds());
-  }
-
-  private static Progress readProgress(ByteReader in) {
-    return new Progress(
-        in.readLongCount(),
-        in.readLongCount(),
-        in.readLongCount(),
-        in.readCount(),
-        in.readLongCount() / 1e3);
-  }
-
-  private static TlcResult readResult(ByteReader in) {
-    long distinct = in.readLongCount();
-    long generated = in.readLongCount();
-    long initial = in.readLongCount();
-    int depth = in.readCount();
-    double seconds = in.readLongCount() / 1e3;
-    return new TlcResult(readVerdict(in), distinct, generated, initial, depth, seconds);
-  }
-
-  private static Verdict readVerdict(ByteReader in) {
-    ResultKind outcome = ResultKind.valueOf(in.readString());
-    return switch (outcome) {
-      case OK -> new Verdict.Holds();
-      case INVARIANT -> new Verdict.InvariantViolated(in.readString(), readBehaviour(in));
-      case STEP_PROPERTY -> new Verdict.StepPropertyViolated(in.readString(), readBehaviour(in));
-      case TEMPORAL -> new Verdict.TemporalViolated(in.readList(in::readString), readBehaviour(in));
-      case DEADLOCK -> new Verdict.Deadlock(readBehaviour(in));
-      case FAULT -> new Verdict.Failed(Fault.read(in), readBehaviour(in));
-    };
-  }
-
-  private static Behaviour readBehaviour(ByteReader in) {
-    int count = in.readCount();
-    ValueDecoder values = new ValueDecoder(in);
-    List<TraceStep> steps = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      ActionCall action = i == 0 ? ActionCall.INIT : ActionCall.read(in, values);
-      steps.add(new TraceStep(action, values.read()));
-    }
-    return new Behaviour(steps, readLoop(in, count, values));
-  }
-
-  private static Behaviour.@Nullable Loop readLoop(ByteReader in, int count, ValueDecoder values) {
-    int loop = in.readCount();
-    if (loop == 0) {
-      return null;
-    }
-    ActionCall action = loop == count ? ActionCall.STUTTER : ActionCall.read(in, values);
-    return new Behaviour.Loop(loop - 1, action);
   }
 }

@@ -61,7 +61,7 @@ public record TlcSpec(Path module, String config, List<Path> library) {
     return library.stream().filter(Files::isRegularFile).toList();
   }
 
-  SpecLocation head() {
+  SpecLocation location() {
     String file = module.getFileName().toString();
     return new SpecLocation(
         Stream.concat(Stream.of(directory()), library.stream().filter(Files::isDirectory))

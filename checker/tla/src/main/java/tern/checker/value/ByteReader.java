@@ -24,6 +24,12 @@ public final class ByteReader {
     return bytes[position++] & 0xff;
   }
 
+  /// Reads a boolean that [ByteWriter#writeBoolean] wrote.
+  @Internal
+  public boolean readBoolean() {
+    return readByte() != 0;
+  }
+
   /// Reads a number that [ByteWriter#writeCount] wrote.
   public long readLongCount() {
     long count = 0;

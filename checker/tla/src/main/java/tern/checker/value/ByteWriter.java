@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import tern.checker.engine.Internal;
 
 /// A growable byte buffer. Numbers are written with a variable length, and strings as their length
 /// followed by UTF-8.
@@ -16,6 +17,12 @@ public final class ByteWriter {
       bytes = Arrays.copyOf(bytes, 2 * size);
     }
     bytes[size++] = (byte) value;
+  }
+
+  /// Writes a boolean as one byte.
+  @Internal
+  public void writeBoolean(boolean truth) {
+    writeByte(truth ? 1 : 0);
   }
 
   /// Writes a non-negative number, using one byte for every seven bits.

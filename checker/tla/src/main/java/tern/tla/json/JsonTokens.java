@@ -21,7 +21,11 @@ public interface JsonTokens {
   default void skipChildren() {
     int depth = currentToken().isStructStart() ? 1 : 0;
     while (depth > 0 && nextToken() != null) {
-      depth += currentToken().isStructStart() ? 1 : currentToken().isStructEnd() ? -1 : 0;
+      if (currentToken().isStructStart()) {
+        depth++;
+      } else if (currentToken().isStructEnd()) {
+        depth--;
+      }
     }
   }
 }

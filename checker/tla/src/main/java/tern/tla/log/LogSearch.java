@@ -24,12 +24,18 @@ public abstract class LogSearch<L extends LogSearch.Line<S>, S, P> {
   /// The maximum number of candidate states that a search tracks at once.
   public static final int MOST_CANDIDATES = 10_000;
 
+  /// The number of steps between two reports of progress.
+  private static final int PROGRESS_STEPS = 1024;
+
   protected final Trace header;
   protected List<Candidate<S, P>> candidates = List.of();
+
+  /// The number of the last line that has had an action or a state.
   protected int lastChecked;
+
   protected final int width;
   private int steps;
-  private int blank;
+  private int blankSteps;
 
   /// A line of a log, in the model's terms.
   public interface Line<S> {
@@ -91,7 +97,7 @@ public abstract class LogSearch<L extends LogSearch.Line<S>, S, P> {
     for (var line = next(); line != null; line = next()) {
       if (line.call() == null && !line.hasState()) {
         waiting++;
-        blank++;
+        blankSteps++;
         steps++;
         continue;
       }
@@ -101,7 +107,7 @@ public abstract class LogSearch<L extends LogSearch.Line<S>, S, P> {
       if (mismatch.isPresent()) {
         return mismatch;
       }
-      if (steps % 1024 == 0) {
+      if (steps % PROGRESS_STEPS == 0) {
         progress.accept(steps);
       }
     }
@@ -201,7 +207,7 @@ public abstract class LogSearch<L extends LogSearch.Line<S>, S, P> {
 
   /// Returns the number of matched steps that have an action or a part of the state.
   public int checkedSteps() {
-    return steps - blank;
+    return steps - blankSteps;
   }
 
   /// Returns the fewest steps of the model that match the lines accepted so far.

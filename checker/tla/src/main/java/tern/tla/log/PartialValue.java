@@ -66,7 +66,7 @@ public record PartialValue(Set<String> ignored, Keys keys) {
     }
     var known = Fields.mappings(actual);
     var logged = new TreeMap<>(json.isArray() || keys == Keys.ALL ? Map.of() : known);
-    int first = known.containsKey(Value.of(0)) ? 0 : 1;
+    int first = known.containsKey(Value.of(0)) ? 0 : 1; // an array may also stand for 0..n
     for (int i = 0; json.isArray() && i < json.size(); i++) {
       put(logged, Value.of(first + i), json.get(i), known);
     }

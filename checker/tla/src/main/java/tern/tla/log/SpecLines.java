@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +38,8 @@ final class SpecLines {
   private final boolean exact;
   private final PartialValue values;
 
-  /// The first line with a `null` or `{}` that has been taken to match any value; 0 for none.
-  private int firstAmbiguous;
+  /// The first line with a `null` or `{}` that has been taken to match any value.
+  private OptionalInt firstAmbiguous = OptionalInt.empty();
 
   SpecLines(SpecEvaluator spec, String file, InputStream in, LogOptions options) {
     this.file = file;
@@ -46,9 +47,9 @@ final class SpecLines {
     parsed = spec.parsed();
     variables = spec.service().variables();
     actions.addAll(spec.service().outline().actions());
-    var forms =
+    var schemas =
         variables.stream().collect(toMap(it -> it, it -> (ValueSchema) ValueSchema.Atom.OTHER));
-    var known = new TraceSpec(forms, actions::contains, this::parameters);
+    var known = new TraceSpec(schemas, actions::contains, this::parameters);
     log = new LogReader(file, in, known, options.ignored(), LogReader.Header.OPTIONAL);
     values =
         new PartialValue(options.ignored(), exact ? PartialValue.Keys.ALL : PartialValue.Keys.SOME);
@@ -56,11 +57,11 @@ final class SpecLines {
 
   /// Returns a warning if a line so far has a value that may not mean what it has been taken for.
   Optional<String> warning() {
-    return firstAmbiguous == 0
+    return firstAmbiguous.isEmpty()
         ? Optional.empty()
         : Optional.of(
             "%s:%s: null and {} match any value; to compare them as values, use --exact or validateExactly"
-                .formatted(file, firstAmbiguous));
+                .formatted(file, firstAmbiguous.getAsInt()));
   }
 
   private List<String> parameters(String action) {
@@ -84,6 +85,22 @@ final class SpecLines {
     var call = line.call();
     var state = line.state();
     var parameters = call == null ? List.<String>of() : parameters(call.action());
+    requireKnownNames(line, parameters);
+    var nulls = parameters.stream().filter(line.nullParameters()::contains).toList();
+    if (exact) {
+      call = call == null ? null : withNullParameters(call, parameters, nulls);
+      state = state == null ? null : withNulls(state);
+    } else if (firstAmbiguous.isEmpty()
+        && (!nulls.isEmpty() || (state != null && hasWildcard(state)))) {
+      firstAmbiguous = OptionalInt.of(line.number());
+    }
+    return new SpecLine(file, line.number(), call, parameters, fitsInstances(call), state, values);
+  }
+
+  /// Throws unless the spec has the action, the parameters and the variables that a line names.
+  private void requireKnownNames(LogReader.Line line, List<String> parameters) {
+    var call = line.call();
+    var state = line.state();
     if (call != null) {
       require(line, "the next-state relation has no action ", call.action(), actions);
       for (var name : call.parameters().keySet()) {
@@ -101,14 +118,6 @@ final class SpecLines {
           .filter(it -> !log.ignored().contains(it))
           .forEach(it -> require(line, "the spec has no variable ", it, variables));
     }
-    var nulls = parameters.stream().filter(line.nullParameters()::contains).toList();
-    if (exact) {
-      call = call == null ? null : withNulls(call, parameters, nulls);
-      state = state == null ? null : withNulls(state);
-    } else if (firstAmbiguous == 0 && (!nulls.isEmpty() || (state != null && hasGap(state)))) {
-      firstAmbiguous = line.number();
-    }
-    return new SpecLine(file, line.number(), call, parameters, fitsInstances(call), state, values);
   }
 
   /// Whether a module that the root only instantiates may have an action with a call's parameters.
@@ -122,7 +131,7 @@ final class SpecLines {
   }
 
   /// Whether a part of the JSON is `null` or `{}`.
-  private boolean hasGap(JsonNode json) {
+  private boolean hasWildcard(JsonNode json) {
     var parts =
         json.isArray()
             ? json.valueStream()
@@ -130,11 +139,12 @@ final class SpecLines {
                 .filter(
                     it -> variables.contains(it.getKey()) || !log.ignored().contains(it.getKey()))
                 .map(Map.Entry::getValue);
-    return parts.anyMatch(it -> it.isNull() || (it.isObject() && it.isEmpty()) || hasGap(it));
+    return parts.anyMatch(it -> it.isNull() || (it.isObject() && it.isEmpty()) || hasWildcard(it));
   }
 
   /// Returns a call in which the parameters `nulls` have the value of `null`.
-  private static NamedCall withNulls(NamedCall call, List<String> order, List<String> nulls) {
+  private static NamedCall withNullParameters(
+      NamedCall call, List<String> order, List<String> nulls) {
     var given = new LinkedHashMap<String, Value>();
     for (var name : order) {
       var value = nulls.contains(name) ? ValueJson.NULL : call.parameters().get(name);

@@ -31,6 +31,8 @@ public final class Cleanup {
   /// The exit code after an interrupt by a signal.
   private static final int INTERRUPTED = 2;
 
+  private static final int MAX_DELETE_ATTEMPTS = 10;
+
   private static final Set<Process> CHILDREN = ConcurrentHashMap.newKeySet();
   private static final Set<Path> TEMPORARY = ConcurrentHashMap.newKeySet();
   private static final List<Runnable> ACTIONS = new CopyOnWriteArrayList<>();
@@ -172,12 +174,12 @@ public final class Cleanup {
   /// Deletes a directory, with several attempts, since another thread or process may still be
   /// creating files in it.
   private static void deleteWithRetries(Path directory) {
-    for (int left = 9; ; left--) {
+    for (int attempt = 1; ; attempt++) {
       try {
         deleteTree(directory);
         return;
       } catch (IOException e) {
-        if (left == 0) {
+        if (attempt == MAX_DELETE_ATTEMPTS) {
           System.err.println("tern: cannot delete " + directory + ": " + TextFiles.reason(e));
           return;
         }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -145,26 +146,28 @@ public final class OutputFile {
       return;
     }
     var problem = problem(file);
-    if (!problem.isEmpty()) {
-      throw new UserError("cannot write " + file + ": " + problem);
+    if (problem.isPresent()) {
+      throw new UserError("cannot write " + file + ": " + problem.get());
     }
   }
 
-  private static String problem(Path file) {
+  /// Returns the reason why a regular file cannot be written, if there is one.
+  private static Optional<String> problem(Path file) {
     try {
       var target = target(file);
       if (!Files.isDirectory(directory(target))) {
-        return "there is no such directory";
+        return Optional.of("there is no such directory");
       }
       if (Files.isDirectory(target)) {
-        return "it is a directory";
+        return Optional.of("it is a directory");
       }
       if (Files.exists(target) && !Files.isWritable(target)) {
-        return "it is write-protected";
+        return Optional.of("it is write-protected");
       }
-      return Files.isWritable(directory(target)) ? "" : "its directory is write-protected";
+      return Files.isWritable(directory(target)) ? Optional.empty()
+          : Optional.of("its directory is write-protected");
     } catch (IOException e) {
-      return TextFiles.reason(e);
+      return Optional.of(TextFiles.reason(e));
     }
   }
 

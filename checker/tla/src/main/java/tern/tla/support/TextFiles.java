@@ -82,7 +82,7 @@ public final class TextFiles {
   public static Reader reader(String file, InputStream in) {
     var start = readAtMost(file, in, UTF_8_MARK.length);
     var charset = charset(start);
-    int mark = Arrays.equals(start, UTF_8_MARK) ? start.length : charset.equals(UTF_8) ? 0 : 2;
+    int mark = markLength(start);
     var rest = new PushbackInputStream(in, UTF_8_MARK.length);
     try {
       rest.unread(start, mark, start.length - mark);
@@ -123,7 +123,19 @@ public final class TextFiles {
   /// Returns the encoding that the byte order mark indicates, or UTF-8 if there is no mark.
   private static Charset charset(byte[] bytes) {
     int mark = bytes.length < 2 ? 0 : ((bytes[0] & 0xff) << 8) | (bytes[1] & 0xff);
-    return mark == 0xfffe ? UTF_16LE : mark == 0xfeff ? UTF_16BE : UTF_8;
+    return switch (mark) {
+      case 0xfffe -> UTF_16LE;
+      case 0xfeff -> UTF_16BE;
+      default -> UTF_8;
+    };
+  }
+
+  /// Returns the length of the byte order mark in the first three bytes of a file; 0 for none.
+  private static int markLength(byte[] start) {
+    if (Arrays.equals(start, UTF_8_MARK)) {
+      return UTF_8_MARK.length;
+    }
+    return charset(start).equals(UTF_8) ? 0 : Character.BYTES;
   }
 
   /// Returns the contents of a file, or an empty string if it cannot be read. Decodes the file as

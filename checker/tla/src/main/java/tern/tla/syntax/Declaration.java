@@ -26,6 +26,11 @@ public record Declaration(
     OPERATOR
   }
 
+  /// Returns a declaration without parameters or conjuncts: a constant, a variable or an instance.
+  static Declaration simple(String name, Kind kind, String body, Path file, int line) {
+    return new Declaration(name, kind, false, List.of(), body, List.of(), file, line);
+  }
+
   /// Whether both declarations have the same text, wherever they are.
   public boolean isLike(Declaration other) {
     return kind == other.kind && parameters == other.parameters && body.equals(other.body);

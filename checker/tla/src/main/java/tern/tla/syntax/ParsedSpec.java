@@ -108,8 +108,9 @@ public final class ParsedSpec {
   }
 
   /// Returns the declarations that other modules can import from a module, by name.
-  private Map<String, Declaration> exports(TreeNode name) {
+  private Map<String, Declaration> exportsOf(TreeNode name) {
     var exported = new LinkedHashMap<String, Declaration>();
+    // The entry is added first and filled in later, which ends a cycle of imports.
     var known = exports.putIfAbsent(name.getImage(), exported);
     if (known != null) {
       return known;
@@ -146,8 +147,8 @@ public final class ParsedSpec {
   private Map<String, Declaration> scope(
       Path file, TreeNode module, Map<String, Declaration> exported) {
     var extended = children(module, "N_Extends").getFirst().heirs();
-    for (int i = 1; i < extended.length; i += 2) {
-      exported.putAll(exports(extended[i]));
+    for (int i = 1; i < extended.length; i += 2) { // skips EXTENDS and the commas
+      exported.putAll(exportsOf(extended[i]));
     }
     var scope = new LinkedHashMap<>(exported);
     for (var statement : statements(module).toList()) {
@@ -174,7 +175,7 @@ public final class ParsedSpec {
             statement.getImage().equals("N_ParamDeclaration") ? Kind.CONSTANT : Kind.VARIABLE;
         yield parts.stream()
             .skip(1)
-            .map(it -> new Declaration(name(it), kind, false, List.of(), "", List.of(), file, line))
+            .map(it -> Declaration.simple(name(it), kind, "", file, line))
             .toList();
       }
       case "N_OperatorDefinition", "N_FunctionDefinition" -> {
@@ -199,15 +200,7 @@ public final class ParsedSpec {
         var unused = instance(last(statement)); // reads the module, whose names need a prefix
         var text = Trees.text(last(statement));
         declarations.add(
-            new Declaration(
-                name(parts.getFirst()),
-                Kind.OPERATOR,
-                false,
-                List.of(),
-                text,
-                List.of(),
-                file,
-                line));
+            Declaration.simple(name(parts.getFirst()), Kind.OPERATOR, text, file, line));
         yield List.of();
       }
       case "N_Module" -> {
@@ -228,7 +221,7 @@ public final class ParsedSpec {
 
   private List<Declaration> instance(TreeNode instance) {
     var substitutions = children(instance, "N_Substitution").stream().map(Trees::text).toList();
-    return exports(instance.heirs()[1]).values().stream()
+    return exportsOf(instance.heirs()[1]).values().stream()
         .filter(it -> it.kind() == Kind.OPERATOR)
         .map(it -> substitutions.isEmpty() ? it : it.with(String.join(", ", substitutions)))
         .toList();

@@ -21,6 +21,8 @@ public final class HeadJson {
   /// The key that every header has. Its value is the version of the format.
   static final String FORMAT = "tern";
 
+  private static final int VERSION = 1;
+
   /// All keys that a header may have.
   static final List<String> KEYS =
       List.of(FORMAT, "model", "protocol", "repairs", "set", "violates", "revision");
@@ -41,11 +43,12 @@ public final class HeadJson {
 
   static TraceHeader read(Map<String, JsonMember> members) {
     JsonMember format = members.get(FORMAT);
-    if (format != null && !(format.value().isInt() && format.value().intValue() == 1)) {
+    if (format != null && !(format.value().isInt() && format.value().intValue() == VERSION)) {
       throw format.error(
           "unsupported trace format "
               + JsonMember.brief(format.value())
-              + ": this release of Tern reads format 1");
+              + ": this release of Tern reads format "
+              + VERSION);
     }
     JsonMember model = members.get("model");
     JsonMember repairs = members.get("repairs");
@@ -56,7 +59,7 @@ public final class HeadJson {
         repairs == null ? List.of() : repairs.texts("a repair", "repairs"),
         set(members.get("set")),
         text(members, "violates"),
-        revision == null ? 0 : revision.number(Integer.MAX_VALUE));
+        revision == null ? TraceHeader.NO_REVISION : revision.number(Integer.MAX_VALUE));
   }
 
   private static @Nullable String text(Map<String, JsonMember> members, String name) {
@@ -97,7 +100,7 @@ public final class HeadJson {
   }
 
   static ObjectNode write(TraceHeader head) {
-    return addTo(JsonNodeFactory.instance.objectNode().put(FORMAT, 1), head);
+    return addTo(JsonNodeFactory.instance.objectNode().put(FORMAT, VERSION), head);
   }
 
   /// Adds the keys of a header, without the format's version, to `json`, and returns `json`.
@@ -115,7 +118,7 @@ public final class HeadJson {
     if (head.violates() != null) {
       json.put("violates", head.violates());
     }
-    if (head.revision() > 0) {
+    if (head.revision() > TraceHeader.NO_REVISION) {
       json.put("revision", head.revision());
     }
     return json;

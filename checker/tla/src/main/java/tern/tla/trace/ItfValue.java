@@ -11,15 +11,15 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Converts values to ITF's JSON, guided by their [ValueSchema]: each map, even an empty one,
-/// becomes `#map`, each set `#set`, and each integer `#bigint`. If a value does not match its form,
-/// the form is ignored.
+/// becomes `#map`, each set `#set`, and each integer `#bigint`. If a value does not match its schema,
+/// the schema is ignored.
 final class ItfValue {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
   private ItfValue() {}
 
-  static JsonNode of(ValueSchema form, Value value) {
-    return switch (form) {
+  static JsonNode of(ValueSchema schema, Value value) {
+    return switch (schema) {
       case ValueSchema.SetOf(ValueSchema elements) when value instanceof SetOf set ->
           NODES.objectNode().set("#set", array(elements, set.elements()));
       case ValueSchema.ListOf(ValueSchema elements) when value instanceof Tuple list ->
@@ -33,29 +33,29 @@ final class ItfValue {
     };
   }
 
-  private static ArrayNode array(ValueSchema form, List<Value> elements) {
+  private static ArrayNode array(ValueSchema schema, List<Value> elements) {
     ArrayNode array = NODES.arrayNode();
-    elements.forEach(element -> array.add(of(form, element)));
+    elements.forEach(element -> array.add(of(schema, element)));
     return array;
   }
 
-  private static ObjectNode map(ValueSchema.MapOf form, Value function) {
+  private static ObjectNode map(ValueSchema.MapOf schema, Value function) {
     ArrayNode pairs = NODES.arrayNode();
     for (var it : Fields.mappings(function).entrySet()) {
       pairs.add(
           NODES
               .arrayNode()
-              .add(of(form.keys(), it.getKey()))
-              .add(of(form.values(), it.getValue())));
+              .add(of(schema.keys(), it.getKey()))
+              .add(of(schema.values(), it.getValue())));
     }
     return NODES.objectNode().set("#map", pairs);
   }
 
-  private static ObjectNode object(ValueSchema.RecordOf form, Value record) {
+  private static ObjectNode object(ValueSchema.RecordOf schema, Value record) {
     ObjectNode object = NODES.objectNode();
     Fields.mappings(record)
         .forEach((name, value) ->
-            object.set(Fields.text(name), of(SchemaTraversal.field(form, name), value)));
+            object.set(Fields.text(name), of(SchemaTraversal.field(schema, name), value)));
     return object;
   }
 

@@ -126,7 +126,7 @@ record JsonParsing(String file, String text) {
     }
   }
 
-  private static String problem(JacksonException e, TokenStreamLocation place, boolean outside) {
+  private static String problem(JacksonException e, TokenStreamLocation place, boolean atRoot) {
     String message = PARSER_DETAILS.matcher(String.valueOf(e.getOriginalMessage())).replaceAll("");
     Matcher duplicate = DUPLICATE.matcher(message);
     if (e instanceof UnexpectedEndOfInputException) {
@@ -143,7 +143,7 @@ record JsonParsing(String file, String text) {
     if (duplicate.matches()) {
       return JsonSource.brief(duplicate.group(1)) + " occurs twice";
     }
-    if (outside && message.startsWith("Unexpected character (','")) {
+    if (atRoot && message.startsWith("Unexpected character (','")) {
       return "a comma between two objects that are not in an array";
     }
     return "invalid JSON at column " + place.getColumnNr() + ": " + message;

@@ -39,9 +39,9 @@ final class JsonTrace {
   static Trace parse(String file, String text, TraceSpec spec) {
     JsonSource source = JsonSource.of(file, text);
     return switch (source.read(json -> format(file, json))) {
-      case ITF -> ItfTrace.read(file, source, spec);
+      case ITF -> ItfReader.read(file, source, spec);
       case TLC -> source.read(json -> TlcJsonTrace.read(file, json, spec));
-      default -> source.read(json -> NdjsonTrace.read(file, json, spec));
+      default -> source.read(json -> NdjsonReader.read(file, json, spec));
     };
   }
 
@@ -50,15 +50,24 @@ final class JsonTrace {
     return format(file, json) == Format.NDJSON;
   }
 
+  /// Moves to the first object of a trace.
+  static void enterFirstObject(JsonTokens json) {
+    while (json.nextToken() == JsonToken.START_ARRAY) {
+      // The trace may be in an array.
+    }
+    JsonMember.requireObject(json);
+  }
+
   private static Format format(String file, JsonTokens json) {
-    ItfTrace.start(json);
+    enterFirstObject(json);
     int line = json.line();
     List<String> names = new ArrayList<>();
     boolean headless = false;
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = json.text();
       boolean isArray = json.nextToken() == JsonToken.START_ARRAY;
-      Format format = format(name, isArray && !(headless && name.equals("params")));
+      // In a step of NDJSON that lacks its header, a list of parameters is no sign of ITF.
+      Format format = formatWithKey(name, isArray && !(headless && name.equals("params")));
       if (format != Format.UNKNOWN && format != Format.HEADLESS) {
         return format;
       }
@@ -69,7 +78,8 @@ final class JsonTrace {
     throw new NoHeader(file, line, problem(names, headless));
   }
 
-  private static Format format(String name, boolean isArray) {
+  /// Returns the format that has this key, given whether its value is an array.
+  private static Format formatWithKey(String name, boolean isArray) {
     return switch (name) {
       case HeadJson.FORMAT -> Format.NDJSON;
       case "#meta", "states", "loop" -> Format.ITF;

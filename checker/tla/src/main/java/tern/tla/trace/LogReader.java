@@ -101,20 +101,30 @@ public final class LogReader {
     }
     in.mark(0); // lets the stream drop what it has read
     if (header == Header.OPTIONAL && problem instanceof JsonTrace.NoHeader) {
-      return streamed(trace -> new Trace(file, 1, TraceHeader.UNKNOWN, List.of()));
+      var empty = new Trace(file, 1, TraceHeader.UNKNOWN, List.of());
+      return streamed(unused -> new NdjsonReader.Header(empty, null));
     }
-    return ndjson ? streamed(NdjsonTrace::header) : whole(problem);
+    return ndjson ? streamed(NdjsonReader::header) : whole(problem);
   }
 
-  private Contents streamed(Function<NdjsonTrace, Trace> header) {
+  /// Begins to read a log in NDJSON.
+  ///
+  /// @param readHeader reads the header line, or supplies one if the log has none
+  private Contents streamed(Function<NdjsonReader, NdjsonReader.Header> readHeader) {
     var json = new Tokens();
-    var trace = new NdjsonTrace(file, json.tokens, spec, ignored);
-    NdjsonTrace.StepFactory<JsonNode, Line> lines =
-        (number, call, state) -> new Line(number, call, state, trace.nullParameters());
+    var reader = new NdjsonReader(file, json.tokens, spec, ignored);
+    var header = json.read(() -> readHeader.apply(reader));
     return new Contents(
-        json.read(() -> header.apply(trace)),
-        trace.loops(),
-        () -> json.<@Nullable Line>read(() -> trace.next(json.parser::readValueAsTree, lines)));
+        header.trace(),
+        header.repeated() != null,
+        () -> json.<@Nullable Line>read(() -> nextLine(reader, json.parser)));
+  }
+
+  private static @Nullable Line nextLine(NdjsonReader reader, JsonParser parser) {
+    NdjsonReader.Step<JsonNode> step = reader.next(parser::readValueAsTree);
+    return step == null
+        ? null
+        : new Line(step.line(), step.call(), step.state(), Set.copyOf(step.nullParameters()));
   }
 
   /// Reads a log in another format than NDJSON.
@@ -128,12 +138,12 @@ public final class LogReader {
       throw problem == null ? tooLarge : problem;
     }
     var trace = TraceReader.parseSteps(file, text, spec);
-    var form = new ValueSchema.RecordOf(new TreeMap<>(spec.variables()));
+    var schema = new ValueSchema.RecordOf(new TreeMap<>(spec.variables()));
     var steps = withInit(trace.steps()).iterator();
     return new Contents(
         new Trace(file, trace.line(), trace.head(), List.of()),
         trace.repeated().isPresent(),
-        () -> steps.hasNext() ? line(steps.next(), form) : null);
+        () -> steps.hasNext() ? line(steps.next(), schema) : null);
   }
 
   /// Names the first step `Init` if it has no action, because ITF and TLC's text begin with the
@@ -149,10 +159,10 @@ public final class LogReader {
     return named;
   }
 
-  private static Line line(RecordedStep step, ValueSchema form) {
+  private static Line line(RecordedStep step, ValueSchema schema) {
     var state = step.state();
     return new Line(
-        step.line(), step.call(), state == null ? null : ItfValue.of(form, state), Set.of());
+        step.line(), step.call(), state == null ? null : ItfValue.of(schema, state), Set.of());
   }
 
   /// The JSON tokens of the log, from the current position of its stream.

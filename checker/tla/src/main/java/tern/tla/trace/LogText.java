@@ -15,12 +15,21 @@ final class LogText extends Reader {
 
   private final String file;
   private final Reader in;
+
+  /// The characters that have been read from `in`. Those from `position` to `limit` are unused.
   private final char[] buffer = new char[PIECE];
-  private final String[] recent = new String[4];
+
   private int position;
   private int limit;
+
+  /// The cleaned text that is being handed on, and the number of its characters that have been.
   private String piece = "";
+
   private int handed;
+
+  /// The beginnings of the last lines, each at its number modulo the array's length.
+  private final String[] recent = new String[4];
+
   private char last = '\n';
   private int line;
   private int lastWithText = 1;
@@ -70,8 +79,8 @@ final class LogText extends Reader {
   }
 
   private void nextPiece() throws IOException {
-    boolean begins = last == '\n' || (last == '\r' && buffer[position] != '\n');
-    if (begins && ++line < 0) {
+    boolean beginsLine = last == '\n' || (last == '\r' && buffer[position] != '\n');
+    if (beginsLine && ++line < 0) { // the number has overflowed
       throw new TraceFormatException(file, Integer.MAX_VALUE, "the log has too many lines");
     }
     var text = new StringBuilder(64);
@@ -81,7 +90,7 @@ final class LogText extends Reader {
     } while (last != '\n' && last != '\r' && hasMore() && !isFull(text));
     piece = JsonSource.withoutWrapping(text.toString());
     handed = 0;
-    if (begins) {
+    if (beginsLine) {
       recent[line % recent.length] = piece.stripTrailing();
     }
     if (!piece.isBlank()) {

@@ -38,7 +38,7 @@ public interface ReplayTarget {
     return true;
   }
 
-  /// Returns the reason why no step from `state` matches `call`, if the machine knows one.
+  /// Returns the reason why no step from `state` matches `call`, if the target knows one.
   default Optional<String> whyDisabled(Value state, NamedCall call) {
     return Optional.empty();
   }
@@ -49,6 +49,6 @@ public interface ReplayTarget {
   }
 
   /// Receives each step that a replay has accepted, with the action that the trace records for it.
-  /// A machine needs this only if its steps depend on more than the state that the trace shows.
+  /// A target needs this only if its steps depend on more than the state that the trace shows.
   default void follow(@Nullable NamedCall call, Value next) {}
 }

@@ -7,7 +7,7 @@ import tern.checker.value.Fn;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
 
-/// Helpers for traversing a value together with its [ValueSchema]. The form says whether a value is
+/// Helpers for traversing a value together with its [ValueSchema]. The schema says whether a value is
 /// a set, a list, a map or a record, which neither the value itself nor the JSON of other tools
 /// reveals.
 final class SchemaTraversal {
@@ -16,7 +16,7 @@ final class SchemaTraversal {
   private SchemaTraversal() {}
 
   /// Returns the alternative of `union` that `value` belongs to, according to the value's tag
-  /// field. If the tag is missing or unknown, returns a record form without fields.
+  /// field. If the tag is missing or unknown, returns a record schema without fields.
   static ValueSchema alternative(ValueSchema.OneOf union, Value value) {
     return Fields.get(value, union.tag())
         .filter(Str.class::isInstance)
@@ -24,9 +24,9 @@ final class SchemaTraversal {
         .orElse(UNKNOWN);
   }
 
-  /// Returns the form of a record's field.
-  static ValueSchema field(ValueSchema.RecordOf form, Value name) {
-    return form.fields().getOrDefault(Fields.text(name), ValueSchema.Atom.OTHER);
+  /// Returns the schema of a record's field.
+  static ValueSchema field(ValueSchema.RecordOf schema, Value name) {
+    return schema.fields().getOrDefault(Fields.text(name), ValueSchema.Atom.OTHER);
   }
 
   /// Whether a value can be written as a JSON object.

@@ -28,10 +28,18 @@ final class TlcJsonTrace {
   private final JsonTokens json;
   private final TraceSpec spec;
   private final TreeMap<Integer, RecordedStep> states = new TreeMap<>();
+
+  /// The actions of the steps that lead forwards, by the number of the state that they lead to.
   private final Map<Integer, NamedCall> calls = new HashMap<>();
-  private int loopFrom;
-  private int loopTo;
-  private int loopLine;
+
+  private @Nullable Loop loop;
+
+  /// The step that leads back to an earlier state.
+  ///
+  /// @param from the number of its first state, from 1
+  /// @param to the number of the state that it leads to
+  /// @param call its action; null if that is unknown
+  private record Loop(int from, int to, int line, @Nullable NamedCall call) {}
 
   private TlcJsonTrace(String file, JsonTokens json, TraceSpec spec) {
     this.file = file;
@@ -41,7 +49,7 @@ final class TlcJsonTrace {
 
   static Trace read(String file, JsonTokens json, TraceSpec spec) {
     TlcJsonTrace trace = new TlcJsonTrace(file, json, spec);
-    ItfTrace.start(json);
+    JsonTrace.enterFirstObject(json);
     trace.object();
     return trace.trace();
   }
@@ -60,6 +68,7 @@ final class TlcJsonTrace {
     }
   }
 
+  /// Reads a list of lists, and calls `element` at the first token inside each of them.
   private void each(Runnable element) {
     require(JsonToken.START_ARRAY, "a list");
     while (json.nextToken() != JsonToken.END_ARRAY) {
@@ -81,30 +90,27 @@ final class TlcJsonTrace {
     int line = json.line();
     int number = number();
     json.nextToken();
-    states.put(
-        number, new RecordedStep(line, null, ItfTrace.state(json, spec, Set.of(), unused -> {})));
+    Value state = ItfState.read(json, spec, Set.of()).variables();
+    states.put(number, new RecordedStep(line, null, state));
     json.nextToken();
   }
 
   /// Reads a step: `[1, {...}], {"name": ...}, [2, {...}]`.
   private void action() {
     int line = json.line();
-    int from = end();
+    int from = stateNumber();
     NamedCall call = call();
-    int to = end();
+    int to = stateNumber();
     if (to <= from) {
-      loopFrom = from;
-      loopTo = to;
-      loopLine = line;
-    }
-    if (call != null) {
-      calls.put(to > from ? to : 0, call);
+      loop = new Loop(from, to, line, call);
+    } else if (call != null) {
+      calls.put(to, call);
     }
   }
 
   /// Reads the numbered state `[1, {...}]` at the start or the end of a step, and returns only its
   /// number.
-  private int end() {
+  private int stateNumber() {
     require(JsonToken.START_ARRAY, "a numbered state");
     json.nextToken();
     int number = number();
@@ -143,14 +149,16 @@ final class TlcJsonTrace {
       if (value == null || value.isArray() || value.isObject()) {
         return new NamedCall(action);
       }
-      values.add(
-          value.isInt()
-              ? Value.of(value.intValue())
-              : value.isString()
-                  ? Value.of(value.text())
-                  : Value.of(value.toString().equals("true")));
+      values.add(atom(value));
     }
     return spec.call(action, values);
+  }
+
+  private static Value atom(JsonTree json) {
+    if (json.isInt()) {
+      return Value.of(json.intValue());
+    }
+    return json.isString() ? Value.of(json.text()) : Value.of(json.toString().equals("true"));
   }
 
   private Trace trace() {
@@ -163,8 +171,8 @@ final class TlcJsonTrace {
       steps.add(new RecordedStep(step.line(), calls.get(number), step.state()));
     });
     Trace trace = new Trace(file, 1, TraceHeader.UNKNOWN, steps);
-    if (loopTo >= 1 && loopFrom == steps.size()) {
-      trace = LoopClosing.close(trace, loopTo - 1, loopLine, calls.get(0));
+    if (loop != null && loop.to() >= 1 && loop.from() == steps.size()) {
+      trace = LoopClosing.close(trace, loop.to() - 1, loop.line(), loop.call());
     }
     return new Trace(file, 1, trace.head(), trace.steps(), trace.repeated(), Trace.Format.TLC_JSON);
   }

@@ -13,11 +13,14 @@ import org.jspecify.annotations.Nullable;
 final class TlcLines {
   /// The position of a state's heading in TLC's output. `line` is its line number, and `end` is the
   /// index in [#text] at which the heading ends.
-  record Place(TlcHead head, int line, int end) {}
+  record Place(TlcHeading heading, int line, int end) {}
 
   private final StringBuilder plain = new StringBuilder();
   private final List<Place> places = new ArrayList<>();
+
+  /// The index in `plain` at which each line begins. The first `lines` entries are in use.
   private int[] starts = new int[1024];
+
   private int lines;
   private LogPrefix prefix = LogPrefix.NONE;
 
@@ -43,11 +46,11 @@ final class TlcLines {
       starts = Arrays.copyOf(starts, 2 * lines);
     }
     starts[lines++] = plain.length();
-    @Nullable TlcHead head = TlcHead.of(line);
-    if (head != null) {
-      prefix = new LogPrefix(line.substring(0, head.start()));
-      plain.append(line, head.start(), line.length());
-      places.add(new Place(head, lines, plain.length()));
+    @Nullable TlcHeading heading = TlcHeading.of(line);
+    if (heading != null) {
+      prefix = new LogPrefix(line.substring(0, heading.start()));
+      plain.append(line, heading.start(), line.length());
+      places.add(new Place(heading, lines, plain.length()));
     } else if (!isFence(line)) {
       plain.append(line, prefix.end(line), line.length());
     }
@@ -73,6 +76,7 @@ final class TlcLines {
   /// Returns the line number in the file, from 1, of the character at `position` in [#text].
   int lineAt(int position) {
     int found = Arrays.binarySearch(starts, 0, lines, position);
+    // Inside a line, the search gives the index of the next line, which is this line's number.
     return found < 0 ? -found - 1 : found + 1;
   }
 }

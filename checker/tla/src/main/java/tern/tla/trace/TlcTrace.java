@@ -40,7 +40,10 @@ final class TlcTrace {
   private final String text;
   private final ValueReader reader;
   private final List<RecordedStep> steps = new ArrayList<>();
+
+  /// The variables of the last state that has been read.
   private Map<String, Value> state = new TreeMap<>();
+
   private OptionalInt repeated = OptionalInt.empty();
 
   private TlcTrace(String file, TlcLines lines, TraceSpec spec) {
@@ -66,20 +69,22 @@ final class TlcTrace {
   }
 
   private void add(TlcLines.Place place, TlcLines.@Nullable Place next) {
-    TlcHead head = place.head();
-    if (repeated.isPresent() || (head.isFirst() && !steps.isEmpty())) {
+    TlcHeading heading = place.heading();
+    if (repeated.isPresent() || (heading.isFirst() && !steps.isEmpty())) {
       throw bad(place, JsonTrace.SECOND_TRACE);
     }
-    switch (head.kind()) {
+    switch (heading.kind()) {
       case STATE -> {
-        if (head.number() != steps.size() + 1) {
+        if (heading.number() != steps.size() + 1) {
           throw bad(
-              place, "expected state " + (steps.size() + 1) + ", found state " + head.number());
+              place, "expected state " + (steps.size() + 1) + ", found state " + heading.number());
         }
         String title = title(place);
-        NamedCall call = head.number() == 1 ? null : call(place, title);
-        int end = read(place, place.end() - head.title().length() + title.length(), next == null);
-        refuseStrayVariables(end, next == null ? text.length() : next.end());
+        NamedCall call = heading.number() == 1 ? null : call(place, title);
+        int titleStart = place.end() - heading.title().length();
+        Variables given = readVariables(titleStart + title.length());
+        state = completed(place, given, next != null || isEnded(given.end()));
+        refuseStrayVariables(given.end(), next == null ? text.length() : next.end());
         steps.add(new RecordedStep(place.line(), call, Value.record(state)));
       }
       case STUTTERING -> repeated = OptionalInt.of(0);
@@ -88,11 +93,11 @@ final class TlcTrace {
   }
 
   private void goBack(TlcLines.Place place) {
-    int number = place.head().number();
+    int number = place.heading().number();
     if (number < 1 || number > steps.size()) {
       throw bad(place, "the trace loops back to state " + number + ", which it does not contain");
     }
-    if (place.end() == text.length() && place.head().title().isEmpty()) {
+    if (place.end() == text.length() && place.heading().title().isEmpty()) {
       throw bad(place, "the text ends right after a state number: it may be cut off");
     }
     repeated = OptionalInt.of(steps.size() - number + 1);
@@ -102,7 +107,7 @@ final class TlcTrace {
 
   /// Returns the title of a heading, including any part that was wrapped onto the next line.
   private String title(TlcLines.Place place) {
-    String title = place.head().title();
+    String title = place.heading().title();
     int open = title.indexOf('<');
     if (open < 0 || title.indexOf('>', open) >= 0) {
       return title;
@@ -141,12 +146,11 @@ final class TlcTrace {
     }
   }
 
-  /// Reads one state's variables, `/\ name = value`, from the index `start` of the text, and stores
-  /// them in the field `state`. Returns the index at which they end.
-  ///
-  /// @param place the state's heading
-  /// @param last whether this is the last state in the text, which may have been cut off
-  private int read(TlcLines.Place place, int start, boolean last) {
+  /// The variables that the text gives for one state, and the index at which they end.
+  private record Variables(Map<String, Value> values, int end) {}
+
+  /// Reads one state's variables, `/\ name = value`, from the index `start` of the text.
+  private Variables readVariables(int start) {
     Map<String, Value> variables = new TreeMap<>();
     Matcher variable = VARIABLE.matcher(text);
     int position = start;
@@ -164,7 +168,15 @@ final class TlcTrace {
       position = reader.position();
     }
     variables.remove(TraceSpec.COUNTER);
-    boolean whole = !last || isEnded(position);
+    return new Variables(variables, position);
+  }
+
+  /// Returns the given variables, with the others as they are in the previous state.
+  ///
+  /// @param place the state's heading
+  /// @param whole whether the text is known not to be cut off within this state
+  private Map<String, Value> completed(TlcLines.Place place, Variables given, boolean whole) {
+    Map<String, Value> variables = new TreeMap<>(given.values());
     if (variables.isEmpty() && (steps.isEmpty() || !whole)) {
       throw bad(place, "this state has no variables");
     }
@@ -173,13 +185,12 @@ final class TlcTrace {
     if (!missing.isEmpty() && !whole) {
       throw new TraceFormatException(
           file,
-          lines.lineAt(position),
+          lines.lineAt(given.end()),
           "the text ends within state %s, before %s: if the remaining variables are unchanged, add an empty line"
-              .formatted(place.head().number(), String.join(", ", missing)));
+              .formatted(place.heading().number(), String.join(", ", missing)));
     }
     missing.forEach(name -> variables.put(name, state.get(name)));
-    state = variables;
-    return position;
+    return variables;
   }
 
   /// Whether the matched text, of the form `name = value`, is a variable of the state that is being

@@ -13,6 +13,9 @@ public final class TraceReader {
 
   private static final int HEAP_PER_STEP = 8192;
 
+  /// The size of the largest file that is read, whatever the heap.
+  private static final int MAX_BYTES = 1 << 30;
+
   private static final Pattern STEP = Pattern.compile("\"action\"|\nState \\d");
 
   private TraceReader() {}
@@ -30,7 +33,7 @@ public final class TraceReader {
   /// Returns the text of a trace. Throws [TraceFormatException] if the trace needs more than `heap`
   /// bytes.
   static String text(String file, InputStream in, long heap) {
-    int most = Math.clamp(heap / HEAP_PER_BYTE, 0, 1 << 30);
+    int most = Math.clamp(heap / HEAP_PER_BYTE, 0, MAX_BYTES);
     byte[] bytes = TextFiles.readAtMost(file, in, most + 1);
     if (bytes.length > most) {
       throw tooLarge(file, heap);
@@ -47,7 +50,7 @@ public final class TraceReader {
     return new TraceFormatException(
         Text.format(
             "%s is too large to read whole: a heap of %,d MiB holds at most %,d MiB and %,d steps; enlarge it with TERN_OPTS=-Xmx..., or use tern validate, which streams the NDJSON of Ceph's models",
-            file, heap >> 20, Math.min(1024, (heap >> 20) / HEAP_PER_BYTE), heap / HEAP_PER_STEP));
+            file, heap >> 20, Math.min(MAX_BYTES, heap / HEAP_PER_BYTE) >> 20, heap / HEAP_PER_STEP));
   }
 
   /// Parses the trace in `text`, the contents of `file`. Rejects a trace that records the states of

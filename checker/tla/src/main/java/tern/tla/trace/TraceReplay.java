@@ -11,11 +11,11 @@ import tern.checker.value.Diff;
 import tern.checker.value.Difference;
 import tern.checker.value.Value;
 
-/// Replays a trace on a [ReplayTarget], up to the first step that the machine cannot take.
+/// Replays a trace on a [ReplayTarget], up to the first step that the target cannot take.
 ///
-/// A step that records its resulting state is accepted if the machine can reach that state in one
-/// step. If it also records an action, the machine must use that action. A step without a state is
-/// accepted if exactly one of the machine's steps matches its action. A loop at the end of the
+/// A step that records its resulting state is accepted if the target can reach that state in one
+/// step. If it also records an action, the target must use that action. A step without a state is
+/// accepted if exactly one of the target's steps matches its action. A loop at the end of the
 /// trace must return to the state in which it began.
 public final class TraceReplay {
 
@@ -25,10 +25,10 @@ public final class TraceReplay {
     ValuePath behaviour();
   }
 
-  /// A successful replay: the state machine could take every step of the trace.
+  /// A successful replay: the target could take every step of the trace.
   public record Agreement(ValuePath behaviour) implements Outcome {}
 
-  /// A failed replay. Either the machine cannot take one of the trace's steps, or the trace's final
+  /// A failed replay. Either the target cannot take one of the trace's steps, or the trace's final
   /// loop does not return to the state in which that loop began.
   ///
   /// @param behaviour the steps that were replayed before the failure
@@ -36,7 +36,7 @@ public final class TraceReplay {
   /// @param step the number of the failing step; 0 for the initial state
   /// @param what the reason for the failure
   /// @param differences the differences between the trace's state (left) and the most similar state
-  ///   that the machine offers instead (right)
+  ///   that the target offers instead (right)
   /// @param correction the name of the correction of the model that explains the failure, or null
   ///   if none does
   public record Divergence(
@@ -58,20 +58,20 @@ public final class TraceReplay {
     }
   }
 
-  private final ReplayTarget machine;
+  private final ReplayTarget target;
   private final List<ValuePath.Move> done = new ArrayList<>();
 
-  private TraceReplay(ReplayTarget machine) {
-    this.machine = machine;
+  private TraceReplay(ReplayTarget target) {
+    this.target = target;
   }
 
-  public static Outcome run(Trace trace, ReplayTarget machine) {
-    return new TraceReplay(machine).run(trace);
+  public static Outcome run(Trace trace, ReplayTarget target) {
+    return new TraceReplay(target).replay(trace);
   }
 
-  private Outcome run(Trace trace) {
+  private Outcome replay(Trace trace) {
     List<RecordedStep> steps = trace.steps();
-    Value state = machine.initial();
+    Value state = target.initial();
     int first = 0;
     RecordedStep begin = steps.getFirst();
     if (trace.hasStates()) {
@@ -92,10 +92,10 @@ public final class TraceReplay {
         return divergence;
       }
       state = done.getLast().next();
-      machine.follow(step.call(), state);
+      target.follow(step.call(), state);
     }
     OptionalInt repeated = ValuePath.repeated(trace, done.size());
-    return closed(new ValuePath(machine.initial(), done, repeated), steps.getLast());
+    return closed(new ValuePath(target.initial(), done, repeated), steps.getLast());
   }
 
   /// Returns the outcome of a replay in which every step succeeded. It is an [Agreement], unless
@@ -113,19 +113,21 @@ public final class TraceReplay {
   }
 
   private ValuePath behaviour() {
-    return new ValuePath(machine.initial(), done);
+    return new ValuePath(target.initial(), done);
   }
 
+  /// Adds the move that matches a step to `done`. Returns the failure if there is none, or else
+  /// null.
   private @Nullable Divergence take(RecordedStep step, Value state) {
     Value expected = step.state();
     NamedCall call = step.call();
     if (expected != null
         && fits(expected, state)
-        && (call == null || machine.mayStutter(state, call))) {
+        && (call == null || target.mayStutter(state, call))) {
       done.add(new ValuePath.Move(step.call(), state)); // a step in which nothing happens
       return null;
     }
-    List<ValuePath.Move> named = machine.moves(state, step.call());
+    List<ValuePath.Move> named = target.moves(state, step.call());
     List<ValuePath.Move> fitting =
         named.stream().filter(move -> expected == null || fits(expected, move.next())).toList();
     if (fitting.size() == 1 || (expected != null && !fitting.isEmpty())) {
@@ -133,12 +135,12 @@ public final class TraceReplay {
       return null;
     }
     if (named.isEmpty()) {
-      String enabled = calls(machine.moves(state));
+      String enabled = calls(target.moves(state));
       String why =
           call == null
               ? ""
-              : machine.whyDisabled(state, call).map(it -> ", because " + it).orElse("");
-      return differs(
+              : target.whyDisabled(state, call).map(it -> ", because " + it).orElse("");
+      return divergenceAt(
           step, text(call) + " is not enabled" + why + "; enabled: " + enabled, List.of());
     }
     if (expected == null) {
@@ -146,7 +148,7 @@ public final class TraceReplay {
           calls(named).equals(text(call))
               ? " has several outcomes, and the trace has no states to tell them apart"
               : " is ambiguous; it matches " + calls(named);
-      return differs(step, text(call) + why, List.of());
+      return divergenceAt(step, text(call) + why, List.of());
     }
     ValuePath.Move nearest =
         named.stream()
@@ -156,23 +158,23 @@ public final class TraceReplay {
         step.call() == null
             ? "no action leads to this state; the closest is " + text(nearest.call())
             : text(nearest.call()) + " leads to a different state";
-    return differs(step, what, differences(expected, nearest.next()));
+    return divergenceAt(step, what, differences(expected, nearest.next()));
   }
 
   private boolean fits(Value expected, Value state) {
-    return machine.fits(expected, state);
+    return target.fits(expected, state);
   }
 
   private List<Difference> differences(Value expected, Value state) {
-    return Diff.between(expected, machine.recorded(state));
+    return Diff.between(expected, target.recorded(state));
   }
 
-  private Divergence differs(RecordedStep step, String what, List<Difference> differences) {
+  private Divergence divergenceAt(RecordedStep step, String what, List<Difference> differences) {
     return new Divergence(behaviour(), step.line(), done.size() + 1, what, differences);
   }
 
   private String text(@Nullable NamedCall call) {
-    return call == null ? "a step" : machine.text(call);
+    return call == null ? "a step" : target.text(call);
   }
 
   private String calls(List<ValuePath.Move> moves) {

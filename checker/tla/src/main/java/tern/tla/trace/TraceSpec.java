@@ -8,7 +8,7 @@ import tern.checker.value.Value;
 
 /// The information about a spec that is needed to read its traces.
 ///
-/// @param variables the form of each variable's value; needed because other tools write sets as
+/// @param variables the schema of each variable's value; needed because other tools write sets as
 ///   JSON lists, and numeric keys as strings
 /// @param actions tests whether a name belongs to an action; needed because TLC's traces also name
 ///   helper operators
@@ -44,7 +44,7 @@ public record TraceSpec(
     return NamedCall.of(action, parameters.apply(action), values);
   }
 
-  ValueSchema form(String variable) {
+  ValueSchema schema(String variable) {
     return variables.getOrDefault(variable, ValueSchema.Atom.OTHER);
   }
 }

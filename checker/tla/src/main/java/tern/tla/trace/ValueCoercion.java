@@ -15,14 +15,14 @@ import tern.checker.value.Value;
 
 /// Corrects values from the JSON of other tools, which write sets as lists and numeric map keys as
 /// strings. The expected [ValueSchema] determines what was meant. A value that already has that
-/// form, or cannot be converted to it, is left unchanged.
+/// schema, or cannot be converted to it, is left unchanged.
 public final class ValueCoercion {
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,9}");
 
   private ValueCoercion() {}
 
-  public static Value fit(ValueSchema form, Value value) {
-    return switch (form) {
+  public static Value fit(ValueSchema schema, Value value) {
+    return switch (schema) {
       case ValueSchema.SetOf(ValueSchema elements) when value instanceof SetOf set -> {
         List<Value> fitting = fit(elements, set.elements());
         yield fitting.equals(set.elements()) ? value : Value.set(fitting);
@@ -46,8 +46,8 @@ public final class ValueCoercion {
     };
   }
 
-  private static List<Value> fit(ValueSchema form, List<Value> elements) {
-    return elements.stream().map(element -> fit(form, element)).toList();
+  private static List<Value> fit(ValueSchema schema, List<Value> elements) {
+    return elements.stream().map(element -> fit(schema, element)).toList();
   }
 
   /// Returns `function` with its keys mapped by `toKey`, and its values by `toValue`, which
@@ -72,8 +72,8 @@ public final class ValueCoercion {
     return Value.function(mappings);
   }
 
-  private static Value key(ValueSchema form, Value key) {
-    return form == ValueSchema.Atom.NUMBER
+  private static Value key(ValueSchema schema, Value key) {
+    return schema == ValueSchema.Atom.NUMBER
             && key instanceof Str text
             && NUMBER.matcher(text.text()).matches()
         ? Int.of(Integer.parseInt(text.text()))

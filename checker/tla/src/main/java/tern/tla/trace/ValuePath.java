@@ -44,15 +44,15 @@ public record ValuePath(Value initial, List<Move> moves, OptionalInt repeated) {
   /// such steps, the copy stays in its last state forever.
   public ValuePath withoutStuttering() {
     List<Move> moving = new ArrayList<>();
-    int before = 0;
+    int inStem = 0;
     for (int i = 0; i < moves.size(); i++) {
       if (!moves.get(i).next().equals(state(i))) {
         moving.add(moves.get(i));
-        before += i < stem() ? 1 : 0;
+        inStem += i < stem() ? 1 : 0;
       }
     }
-    int again = moving.size() - before;
-    return new ValuePath(initial, moving, repeated.isEmpty() ? repeated : OptionalInt.of(again));
+    int inLoop = moving.size() - inStem;
+    return new ValuePath(initial, moving, repeated.isEmpty() ? repeated : OptionalInt.of(inLoop));
   }
 
   /// Checks that the loop at the end of this behaviour returns to the state in which the loop

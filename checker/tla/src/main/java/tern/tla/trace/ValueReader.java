@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import tern.checker.value.Int;
 import tern.checker.value.SetOf;
 import tern.checker.value.Value;
 
@@ -26,7 +27,8 @@ import tern.checker.value.Value;
 public final class ValueReader {
   private static final int MAX_DEPTH = 200;
   private static final int MAX_TOKEN = 10_000;
-  private static final int MAX_NUMBERS = 1_000_000;
+  private static final int MAX_QUOTED_DIGITS = 40;
+  private static final int MAX_EXPANDED = 1_000_000;
   private static final List<String> SET_OPERATORS = List.of("\\X", "\\cup", "\\cap", "\\ ");
   private static final String UNEXPANDED = "expected the elements of a set, found an expression";
 
@@ -48,7 +50,9 @@ public final class ValueReader {
   private final String text;
   private int position;
   private int depth;
-  private long numbers;
+
+  /// The number of elements that intervals and power sets have been expanded to so far.
+  private long expanded;
 
   public ValueReader(String text, int position) {
     this.text = text;
@@ -125,15 +129,15 @@ public final class ValueReader {
   }
 
   private static int number(Value value, int position) {
-    if (value instanceof tern.checker.value.Int number) {
+    if (value instanceof Int number) {
       return number.number();
     }
     throw new BadText(position, "expected an integer, found " + Fields.brief(value));
   }
 
   private Value interval(int from, int to, int position) {
-    numbers += Math.max(0, (long) to - from);
-    if (numbers > MAX_NUMBERS) {
+    expanded += Math.max(0, (long) to - from);
+    if (expanded > MAX_EXPANDED) {
       throw new BadText(position, "the intervals contain more than a million numbers");
     }
     List<Value> elements = new ArrayList<>();
@@ -148,8 +152,9 @@ public final class ValueReader {
       throw new BadText(position, "expected a set, found " + Fields.brief(base));
     }
     int size = set.elements().size();
-    numbers += size * (1L << Math.min(size, 31)) / 2;
-    if (numbers > MAX_NUMBERS) {
+    // A subset has half the elements on average. The exponent is capped to avoid an overflow.
+    expanded += size * (1L << Math.min(size, 31)) / 2;
+    if (expanded > MAX_EXPANDED) {
       throw new BadText(position, "the power sets contain more than a million elements");
     }
     List<Value> subsets = new ArrayList<>();
@@ -245,11 +250,11 @@ public final class ValueReader {
     while (position < text.length() && Character.isDigit(text.charAt(position))) {
       position++;
     }
-    String digits = text.substring(start, Math.min(position, start + 40));
+    String digits = text.substring(start, Math.min(position, start + MAX_QUOTED_DIGITS));
     try {
       return Value.of(Integer.parseInt(digits));
     } catch (NumberFormatException ignored) {
-      String rest = position > start + 40 ? "..." : "";
+      String rest = position > start + MAX_QUOTED_DIGITS ? "..." : "";
       throw new BadText(start, "not a 32-bit integer: " + digits + rest);
     }
   }
@@ -257,7 +262,7 @@ public final class ValueReader {
   private Value string() {
     StringBuilder string = new StringBuilder();
     int start = position++;
-    boolean broken = false;
+    boolean hasLineBreak = false;
     while (position < text.length() && position - start <= MAX_TOKEN) {
       char c = text.charAt(position++);
       if (c == '"') {
@@ -267,10 +272,10 @@ public final class ValueReader {
         string.append(unescaped(text.charAt(position++)));
       } else if (c != '\n') {
         string.append(c);
-      } else if (broken) {
+      } else if (hasLineBreak) {
         break;
       } else {
-        broken = true;
+        hasLineBreak = true;
       }
     }
     throw new BadText(
@@ -290,6 +295,7 @@ public final class ValueReader {
     };
   }
 
+  /// Reads a name, or returns an empty string if none follows.
   private String name() {
     int start = position();
     while (position < text.length()

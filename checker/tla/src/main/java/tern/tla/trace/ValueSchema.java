@@ -12,7 +12,7 @@ import tern.tla.support.ReadOnly;
 /// empty sequence, and a map with string keys is a record.
 public sealed interface ValueSchema {
 
-  /// The form of a value whose parts, if it has any, need no description. `NUMBER` stands for an
+  /// The schema of a value whose parts, if it has any, need no description. `NUMBER` stands for an
   /// integer, and `OTHER` for a boolean, a string or a pair of MDS ranks.
   enum Atom implements ValueSchema {
     NUMBER,

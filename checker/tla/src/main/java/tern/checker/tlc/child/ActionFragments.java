@@ -5,6 +5,7 @@ import java.util.List;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.LabelNode;
 import tla2sany.semantic.LetInNode;
+import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
@@ -45,7 +46,7 @@ record ActionFragments(ITool tool) {
   private List<SemanticNode> ofCall(OpApplNode call, Context bound) {
     List<SemanticNode> pieces = new ArrayList<>();
     switch (SpecTree.opcode(call)) {
-      case 0 -> pieces.addAll(ofOperator(call, bound));
+      case SpecTree.NOT_BUILT_IN -> pieces.addAll(ofOperator(call, bound));
       case ToolGlobals.OPCODE_be -> {
         IContextEnumerator all =
             tool.contexts(call, bound, TLCState.Empty, TLCState.Empty, EvalControl.Clear);
@@ -70,7 +71,7 @@ record ActionFragments(ITool tool) {
     Context inside = bound;
     ExprOrOpArgNode[] arguments = call.getArgs();
     for (int i = 0; i < arguments.length; i++) {
-      if (arguments[i].getLevel() != 0) {
+      if (arguments[i].getLevel() != LevelConstants.ConstantLevel) {
         return List.of(call);
       }
       inside = inside.cons(operator.getParams()[i], tool.eval(arguments[i], bound, TLCState.Empty));

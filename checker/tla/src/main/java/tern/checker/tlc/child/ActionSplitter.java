@@ -8,6 +8,7 @@ import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.LabelNode;
 import tla2sany.semantic.LetInNode;
+import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
@@ -45,7 +46,7 @@ final class ActionSplitter {
     Action next = tool.getNextStateSpec();
     if (next != null) {
       Scope top = new Scope(next.con, next.con, next.getOpDef(), List.of());
-      boolean isNamed = next.getOpDef() != null && Branches.isAction(next.getOpDef());
+      boolean isNamed = next.getOpDef() != null && Formulas.isAction(next.getOpDef());
       splitter.split(next.pred, isNamed ? top.in(next.getOpDef()) : top);
     }
     return splitter.actions;
@@ -86,7 +87,7 @@ final class ActionSplitter {
 
   private void splitCall(OpApplNode call, Scope scope) {
     switch (SpecTree.opcode(call)) {
-      case 0 -> splitOperator(call, scope);
+      case SpecTree.NOT_BUILT_IN -> splitOperator(call, scope);
       case ToolGlobals.OPCODE_be -> splitExists(call, scope);
       case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor -> {
         for (ExprOrOpArgNode disjunct : call.getArgs()) {
@@ -133,7 +134,7 @@ final class ActionSplitter {
     List<IValue> parameters = new ArrayList<>();
     Context bound = scope.outside();
     for (int i = 0; i < arguments.length; i++) {
-      if (arguments[i].getLevel() != 0) {
+      if (arguments[i].getLevel() != LevelConstants.ConstantLevel) {
         add(name, List.of(), new Action(call, scope.bound(), operator), scope);
         return;
       }
@@ -164,7 +165,7 @@ final class ActionSplitter {
     return operator.getName().toString().equals(UNNAMED)
         && operator.getBody() instanceof OpApplNode call
         && call.getOperator() instanceof OpDefNode
-        && SpecTree.opcode(call) == 0;
+        && SpecTree.opcode(call) == SpecTree.NOT_BUILT_IN;
   }
 
   private static boolean isDisjunction(SemanticNode node) {

@@ -28,7 +28,7 @@ final class CheckJob {
   private static final AtomicInteger NUMBER = new AtomicInteger();
 
   private final FrameStream frames;
-  private final SpecLocation head;
+  private final SpecLocation location;
   private final int workers;
   private final boolean deadlocks;
   private final @Nullable GraphWriter writer;
@@ -40,12 +40,12 @@ final class CheckJob {
   /// @param writer sends the state graph to the parent; null if the parent has not requested it
   CheckJob(
       FrameStream frames,
-      SpecLocation head,
+      SpecLocation location,
       int workers,
       boolean deadlocks,
       @Nullable GraphWriter writer) {
     this.frames = frames;
-    this.head = head;
+    this.location = location;
     this.workers = workers;
     this.deadlocks = deadlocks;
     this.writer = writer;
@@ -59,9 +59,10 @@ final class CheckJob {
     if (!tlc.handleParameters(arguments())) {
       throw new FaultException(
           Fault.Kind.SYSTEM,
-          "TLC rejected its arguments: " + Messages.violated(EC.WRONG_COMMANDLINE_PARAMS_TLC));
+          "TLC rejected its arguments: "
+              + Messages.firstParameter(EC.WRONG_COMMANDLINE_PARAMS_TLC));
     }
-    tlc.setResolver(new ModuleFinder(head));
+    tlc.setResolver(new ModuleFinder(location));
     if (writer != null) {
       writer.install(tlc);
     }
@@ -94,7 +95,7 @@ final class CheckJob {
     List<String> arguments =
         List.of(
             "-config",
-            head.config(),
+            location.config(),
             "-workers",
             Integer.toString(workers),
             "-fp",
@@ -105,7 +106,7 @@ final class CheckJob {
             "0",
             "-metadir",
             new File("meta" + NUMBER.incrementAndGet()).getAbsolutePath());
-    return Stream.of(arguments, deadlock, noTraceSpec, List.of(head.module()))
+    return Stream.of(arguments, deadlock, noTraceSpec, List.of(location.module()))
         .flatMap(List::stream)
         .toArray(String[]::new);
   }
@@ -153,7 +154,7 @@ final class CheckJob {
       throw unreadable();
     }
     if (writer == null || !writer.hasBegun()) {
-      frames.send(KnownBugScanner.frame(tool, head, List.of()));
+      frames.send(KnownBugScanner.frame(tool, location, List.of()));
     }
     ByteWriter out = new ByteWriter();
     out.writeByte(ReplyKind.RESULT);
@@ -162,7 +163,7 @@ final class CheckJob {
     out.writeCount(Messages.initial());
     out.writeCount(Math.max(Math.max(depth, Messages.depth()), Messages.behaviour().size()));
     out.writeCount(millis());
-    new CheckReport(code, tool, writer != null && writer.nests()).write(out);
+    new CheckReport(code, tool, writer != null && writer.nestsActions()).write(out);
     frames.send(out);
   }
 
@@ -177,7 +178,7 @@ final class CheckJob {
   private FaultException unreadable() {
     FaultException reported = failure("TLC read the spec but did not start to check it");
     try {
-      LoadedSpec unused = LoadedSpec.read(head, workers);
+      LoadedSpec unused = LoadedSpec.read(location, workers);
       return reported;
     } catch (FaultException failure) {
       return failure;

@@ -12,11 +12,12 @@ import tlc2.tool.TLCState;
 
 /// Encodes the result of a check for the parent, based on TLC's error code.
 ///
-/// @param nests whether a counterexample names the inner actions, such as PlusCal labels
-record CheckReport(int code, ITool tool, boolean nests) {
+/// @param nestsActions whether a counterexample names the inner actions, such as PlusCal labels
+record CheckReport(int code, ITool tool, boolean nestsActions) {
+  /// Matches the text before the cause in TLC's message about an unexpected exception.
   private static final String PREAMBLE = "(?s).*?The exception was a \\S+\\s*: (\\S+Exception: )?";
 
-  private ResultKind outcome() {
+  private ResultKind kind() {
     return switch (code) {
       case EC.NO_ERROR ->
           // With liveness and symmetry, TLC only warns that its result is unreliable.
@@ -34,27 +35,27 @@ record CheckReport(int code, ITool tool, boolean nests) {
   }
 
   void write(ByteWriter out) {
-    ResultKind outcome = outcome();
-    out.writeString(outcome.name());
-    switch (outcome) {
+    ResultKind kind = kind();
+    out.writeString(kind.name());
+    switch (kind) {
       case OK -> TlcCounterexample.writeNone(out);
       case INVARIANT, STEP_PROPERTY -> {
-        out.writeString(Messages.violated(code));
-        TlcCounterexample.ending(violation()).write(tool, nests, out);
+        out.writeString(Messages.firstParameter(code));
+        TlcCounterexample.ending(violation()).write(tool, nestsActions, out);
       }
       case TEMPORAL -> {
         String[] names = LoadedSpec.processor(tool).getImpliedTemporalNames();
         out.writeCount(names.length);
         List.of(names).forEach(out::writeString);
-        TlcCounterexample.looping(Messages.behaviour()).write(tool, nests, out);
+        TlcCounterexample.looping(Messages.behaviour()).write(tool, nestsActions, out);
       }
-      case DEADLOCK -> TlcCounterexample.ending(Messages.behaviour()).write(tool, nests, out);
+      case DEADLOCK -> TlcCounterexample.ending(Messages.behaviour()).write(tool, nestsActions, out);
       case FAULT -> {
         Optional<ErrorDetails.Finding> found = finding();
         found.map(ErrorDetails.Finding::fault).orElseGet(this::reportedFault).write(out);
         TlcCounterexample.ending(
                 found.map(ErrorDetails.Finding::behaviour).orElseGet(Messages::behaviour))
-            .write(tool, nests, out);
+            .write(tool, nestsActions, out);
       }
     }
   }
@@ -77,7 +78,7 @@ record CheckReport(int code, ITool tool, boolean nests) {
   private Fault reportedFault() {
     int about = code == EC.NO_ERROR ? EC.TLC_FEATURE_UNSUPPORTED_LIVENESS_SYMMETRY : code;
     String text = TlcErrors.simplify(Messages.text(about));
-    Kind kind =
+    Kind faultKind =
         switch (about) {
           case EC.TLC_ASSUMPTION_FALSE -> Kind.ASSUMPTION;
           case EC.TLC_FEATURE_UNSUPPORTED_LIVENESS_SYMMETRY -> Kind.CONFIG;
@@ -90,6 +91,6 @@ record CheckReport(int code, ITool tool, boolean nests) {
     // For an error in a constraint, the bundled TLC's last message has only the positions.
     boolean onlyPositions = code == EC.TLC_NESTED_EXPRESSION && Messages.has(EC.GENERAL);
     String cause = onlyPositions ? Messages.text(EC.GENERAL).replaceFirst(PREAMBLE, "") : text;
-    return new Fault(kind, cause, TlcErrors.spots(text));
+    return new Fault(faultKind, cause, TlcErrors.spots(text));
   }
 }

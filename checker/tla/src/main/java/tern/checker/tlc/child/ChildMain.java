@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.FrameStream;
+import tern.checker.tlc.wire.GraphRequest;
 import tern.checker.tlc.wire.ReplyKind;
 import tern.checker.tlc.wire.RequestKind;
 import tern.checker.tlc.wire.SpecLocation;
@@ -39,7 +40,7 @@ public final class ChildMain {
     Runtime.getRuntime()
         .addShutdownHook(
             new Thread(() -> Console.error().ifPresent(System.err::println), "report"));
-    // The parent would wait for ever for the results of a thread that has died.
+    // The parent would wait forever for the results of a thread that has died.
     Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
       System.err.println(failure);
       exit(1);
@@ -73,12 +74,12 @@ public final class ChildMain {
     ByteReader job = inbox.take();
     try {
       int request = job.readByte();
-      SpecLocation head = SpecLocation.read(job);
+      SpecLocation location = SpecLocation.read(job);
       ModelValues.forget();
       if (request == RequestKind.CHECK) {
-        check(frames, head, job).run();
+        check(frames, location, job).run();
       } else {
-        new Service(frames, inbox, head, job).run();
+        new Service(frames, inbox, location, job).run();
       }
     } catch (FaultException failure) {
       fail(frames, failure.fault());
@@ -91,20 +92,13 @@ public final class ChildMain {
     }
   }
 
-  private static CheckJob check(FrameStream frames, SpecLocation head, ByteReader job) {
+  private static CheckJob check(FrameStream frames, SpecLocation location, ByteReader job) {
     int workers = job.readCount();
-    boolean deadlocks = job.readByte() != 0;
-    boolean wantsGraph = job.readByte() != 0;
+    boolean deadlocks = job.readBoolean();
+    boolean wantsGraph = job.readBoolean();
     GraphWriter writer =
-        wantsGraph
-            ? new GraphWriter(
-                frames,
-                head,
-                job.readList(job::readString),
-                job.readByte() != 0,
-                job.readByte() != 0)
-            : null;
-    return new CheckJob(frames, head, workers, deadlocks, writer);
+        wantsGraph ? new GraphWriter(frames, location, GraphRequest.read(job)) : null;
+    return new CheckJob(frames, location, workers, deadlocks, writer);
   }
 
   private static void fail(FrameStream frames, Fault fault) throws IOException {

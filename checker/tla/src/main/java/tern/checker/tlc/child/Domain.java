@@ -23,8 +23,12 @@ final class Domain {
   /// The domains of recent records, since each request repeats them.
   private static final Map<List<UniqueString>, Domain> RECORDS = new ConcurrentHashMap<>();
 
+  /// For each key in TLC's order, its index in the parent's order.
   private final int[] order;
+
   private final Value[] keys;
+
+  /// The keys as the fields of a record; null unless all of them are strings.
   private final UniqueString @Nullable [] names;
 
   /// Returns the domain with these keys, which are in the order in which the parent JVM sent them.

@@ -12,16 +12,16 @@ final class Evaluation {
 
   /// Runs `evaluation` and returns its result, or throws a `FaultException` if it fails.
   ///
-  /// @param number the index of the evaluated state among those that the parent JVM sent, or -1 if
-  ///   the state is not one of them
-  static <T> T guarded(ITool tool, int number, Function<ITool, T> evaluation) {
+  /// @param stateIndex the index of the evaluated state among those that the parent JVM sent, or
+  ///   [ReplyKind#NO_STATE]
+  static <T> T guarded(ITool tool, int stateIndex, Function<ITool, T> evaluation) {
     try {
       return evaluation.apply(tool);
     } catch (FaultException failure) {
-      throw new FaultException(failure.fault(), number, failure);
+      throw new FaultException(failure.fault(), stateIndex, failure);
     } catch (RuntimeException | StackOverflowError failure) {
       List<Fault.Spot> stack = TlcErrors.stackOf(tool, evaluation);
-      throw new FaultException(TlcErrors.evaluating(failure, stack), number, failure);
+      throw new FaultException(TlcErrors.evaluating(failure, stack), stateIndex, failure);
     }
   }
 }

@@ -3,6 +3,7 @@ package tern.checker.tlc.child;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.wire.Fault;
+import tern.checker.tlc.wire.ReplyKind;
 
 /// Carries a [Fault] that is to be sent to the parent JVM. If one of the states in the parent's
 /// request caused the fault, it also carries that state's index.
@@ -19,7 +20,7 @@ final class FaultException extends RuntimeException {
   }
 
   FaultException(Fault fault) {
-    this(fault, -1, null);
+    this(fault, ReplyKind.NO_STATE, null);
   }
 
   FaultException(Fault.Kind kind, String message) {
@@ -31,7 +32,7 @@ final class FaultException extends RuntimeException {
   }
 
   /// Returns the index of the state that caused the fault, among the states that the parent JVM
-  /// sent, or -1 if none of them caused it.
+  /// sent, or [ReplyKind#NO_STATE].
   int state() {
     return state;
   }

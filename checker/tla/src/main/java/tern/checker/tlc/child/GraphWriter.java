@@ -9,10 +9,13 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
+import tern.checker.tlc.child.InnerActions.Steps;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.FrameStream;
+import tern.checker.tlc.wire.GraphRequest;
 import tern.checker.tlc.wire.ReplyKind;
 import tern.checker.tlc.wire.SpecLocation;
 import tern.checker.value.ByteWriter;
@@ -34,17 +37,27 @@ final class GraphWriter implements InvocationHandler {
   private static final int FRAME_SIZE = 1 << 16;
 
   private final FrameStream frames;
-  private final SpecLocation specHead;
-  private final List<String> names;
-  private final boolean skipsUndefined;
-  private final boolean nests;
+  private final SpecLocation location;
+  private final GraphRequest request;
   private final TlcEncoder encoder = new TlcEncoder();
   private final List<TLCState> initial = new ArrayList<>();
+
+  /// The states that TLC has found, but that have not been written.
   private final Queue<TLCState> waiting = new ArrayDeque<>();
+
+  /// The steps from `current` so far, if their chains of calls have been requested.
+  private final List<Steps> currentSteps = new ArrayList<>();
+
+  /// The state that TLC is expanding; null before the first step.
+  private @Nullable TLCState current;
+
   private @Nullable SpecInfo specInfo;
-  private @Nullable TLCState at;
   private ByteWriter out = new ByteWriter();
+
+  /// The length of the part of `out` that holds only whole states.
   private int complete;
+
+  /// Whether an error has ended the graph, so that nothing more is written.
   private boolean failed;
 
   /// The error that interrupted this writer in the middle of a frame; null if there was none.
@@ -54,37 +67,24 @@ final class GraphWriter implements InvocationHandler {
   /// its actions, the actions that they call, and the evaluator of the requested predicates.
   private record SpecInfo(
       LoadedSpec spec, ActionNumbers numbers, InnerActions inner, PredicateValues truths) {
-    static SpecInfo of(ITool tool, List<String> predicates, boolean skipsUndefined) {
+    static SpecInfo of(ITool tool, GraphRequest request) {
       LoadedSpec spec = new LoadedSpec(tool);
       return new SpecInfo(
           spec,
           ActionNumbers.of(tool, spec.actions()),
           InnerActions.withHelpers(spec),
-          PredicateValues.of(spec, tool, predicates, skipsUndefined));
+          PredicateValues.of(spec, request));
     }
   }
 
-  /// Creates a writer.
-  ///
-  /// @param predicates the names of the state predicates to evaluate, each an operator of the root
-  ///   module
-  /// @param skipsUndefined whether a name that is no such operator is false instead of an error
-  /// @param nests whether to send the actions that each step calls
-  GraphWriter(
-      FrameStream frames,
-      SpecLocation head,
-      List<String> predicates,
-      boolean skipsUndefined,
-      boolean nests) {
+  GraphWriter(FrameStream frames, SpecLocation location, GraphRequest request) {
     this.frames = frames;
-    this.specHead = head;
-    this.names = predicates;
-    this.skipsUndefined = skipsUndefined;
-    this.nests = nests;
+    this.location = location;
+    this.request = request;
   }
 
-  boolean nests() {
-    return nests;
+  boolean nestsActions() {
+    return request.nestsActions();
   }
 
   /// Installs this object as TLC's state writer.
@@ -119,6 +119,8 @@ final class GraphWriter implements InvocationHandler {
     return method.getReturnType() == boolean.class ? Boolean.FALSE : null;
   }
 
+  /// Handles a call of `writeState`, which has either an initial state, or a step: its two states,
+  /// a flag for a new successor, and its action.
   private void write(Object[] arguments) {
     if (arguments.length == 1) {
       initial.add((TLCState) arguments[0]);
@@ -137,7 +139,7 @@ final class GraphWriter implements InvocationHandler {
 
   @SuppressWarnings("ReferenceEquality") // All steps from a state pass the same object.
   private void step(TLCState from, TLCState to, boolean isNew, Action action) {
-    if (from != at) {
+    if (from != current) {
       advanceTo(from);
     }
     if (isNew) {
@@ -147,32 +149,41 @@ final class GraphWriter implements InvocationHandler {
       int number = specInfo().numbers().of(action);
       out.writeCount(1 + number);
       specInfo().spec().write(to, encoder);
-      if (nests) {
-        specInfo().inner().add(from, specInfo().spec().actions().get(number), to);
+      if (request.nestsActions()) {
+        rememberStep(from, specInfo().spec().actions().get(number), to);
       }
     }
   }
 
-  private SpecInfo specInfo() {
-    SpecInfo known = specInfo;
-    if (known == null) {
-      known = SpecInfo.of(TLCGlobals.mainChecker.tool, names, skipsUndefined);
-      specInfo = known;
-      begin(known.spec());
+  /// Adds a step to `currentSteps`, in which consecutive steps of one action share an entry.
+  @SuppressWarnings("ReferenceEquality") // TLC cannot compare all values of parameters.
+  private void rememberStep(TLCState from, NamedAction action, TLCState to) {
+    if (currentSteps.isEmpty() || currentSteps.getLast().piece().outer() != action) {
+      currentSteps.add(new Steps(from, Piece.whole(action), new ArrayList<>()));
     }
-    return known;
+    currentSteps.getLast().successors().add(to);
   }
 
-  /// Whether the spec's suspects and initial states have been sent.
+  private SpecInfo specInfo() {
+    return Objects.requireNonNull(specInfo, "the graph has not begun");
+  }
+
+  /// Whether the spec's sites of known bugs and initial states have been sent.
   boolean hasBegun() {
     return specInfo != null;
   }
 
-  private void begin(LoadedSpec spec) {
-    send(KnownBugScanner.frame(spec.tool(), specHead, names));
+  /// Sends the frames that precede the first state, unless they have been sent.
+  private void beginOnce() {
+    if (hasBegun()) {
+      return;
+    }
+    specInfo = SpecInfo.of(TLCGlobals.mainChecker.tool, request);
+    LoadedSpec spec = specInfo.spec();
+    send(KnownBugScanner.frame(spec.tool(), location, request.predicates()));
     ByteWriter head = new ByteWriter();
     head.writeByte(ReplyKind.BEGINNING);
-    spec.writeHead(head);
+    spec.writeSignature(head);
     spec.writeOutline(head);
     encoder.begin(head);
     head.writeCount(initial.size());
@@ -181,10 +192,11 @@ final class GraphWriter implements InvocationHandler {
     beginFrame();
   }
 
+  /// Ends the current state and begins `state`. The states that wait before it have no steps.
   @SuppressWarnings("ReferenceEquality") // Same object, unless TLC reloaded it from disk.
   private void advanceTo(TLCState state) {
-    at = state;
-    specInfo();
+    current = state;
+    beginOnce();
     endState();
     TLCState next = waiting.remove();
     while (next != state && !next.equals(state)) {
@@ -208,14 +220,15 @@ final class GraphWriter implements InvocationHandler {
     }
   }
 
-  /// Writes the 0 that ends the current state's list of steps. Sends the buffered states to the
-  /// parent JVM if they fill a frame.
+  /// Ends the current state's list of steps. Sends the buffered states to the parent JVM if they
+  /// fill a frame.
   private void endState() {
     if (failed || out.size() == complete) {
       return;
     }
-    out.writeCount(0);
-    specInfo().inner().write(out, encoder);
+    out.writeCount(ReplyKind.END_OF_STEPS);
+    specInfo().inner().write(currentSteps, out, encoder);
+    currentSteps.clear();
     complete = out.size();
     if (complete >= FRAME_SIZE) {
       sendFrame();
@@ -236,18 +249,18 @@ final class GraphWriter implements InvocationHandler {
 
   /// Sends the states that are still pending.
   ///
-  /// @param all whether TLC has expanded every state. If it has not, the last state is dropped,
+  /// @param exhausted whether TLC has expanded every state. If it has not, the last state is dropped,
   ///   because its list of steps may be incomplete
   /// @throws FaultException if this writer has failed to encode the graph
-  void finish(boolean all) {
+  void finish(boolean exhausted) {
     if (broken != null) {
       throw new FaultException(broken);
     }
-    if (initial.isEmpty() && !all) {
+    if (initial.isEmpty() && !exhausted) {
       return;
     }
-    specInfo();
-    if (all) {
+    beginOnce();
+    if (exhausted) {
       endState();
       for (TLCState state : waiting) {
         beginState(state);

@@ -7,11 +7,14 @@ import org.jspecify.annotations.Nullable;
 /// parent JVM already has. Comparing by identity finds most of them, because TLC reuses the objects
 /// for values that a step leaves unchanged.
 final class IdentityNumbers {
+  /// The result of [#get] for a key that is not in the map.
+  static final int ABSENT = -1;
+
   private @Nullable Object[] keys = new @Nullable Object[16];
   private int[] numbers = new int[16];
   private int size;
 
-  /// Returns the number that `key` is mapped to, or -1 if `key` is not in this map.
+  /// Returns the number that `key` is mapped to, or [#ABSENT].
   @SuppressWarnings("ReferenceEquality") // Keys are compared by identity.
   int get(Object key) {
     int mask = keys.length - 1;
@@ -21,7 +24,7 @@ final class IdentityNumbers {
         return numbers[i];
       }
       if (found == null) {
-        return -1;
+        return ABSENT;
       }
     }
   }

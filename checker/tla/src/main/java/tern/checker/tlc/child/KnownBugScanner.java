@@ -41,14 +41,17 @@ final class KnownBugScanner {
   private static final Set<String> WITH_OPERATOR = Set.of("SelectSeq", "SortSeq", "BagOfAll");
 
   /// Each strong fairness condition doubles a count that TLC keeps in an `int`.
-  private static final int MOST_STRONG_FAIRNESS = 30;
+  private static final int MAX_STRONG_FAIRNESS = 30;
 
   private final ITool tool;
   private final SpecTree tree;
+
+  // The expressions whose value may be a lazily updated function, a tuple, [S -> T] or Seq(S).
   private final Set<SemanticNode> lazy;
   private final Set<SemanticNode> tuples;
   private final Set<SemanticNode> functionSets;
   private final Set<SemanticNode> sequenceSets;
+
   private final Set<KnownBugSite> found = new HashSet<>();
 
   private KnownBugScanner(ITool tool, SpecTree tree) {
@@ -56,15 +59,17 @@ final class KnownBugScanner {
     this.tree = tree;
     ValueFlow flow = new ValueFlow(tree);
     this.lazy = flow.lazyUpdates();
-    this.tuples = flow.from(tree.calls(ToolGlobals.OPCODE_tup));
-    this.functionSets = flow.from(tree.calls(ToolGlobals.OPCODE_sof));
-    this.sequenceSets = flow.from(tree.calls(0).filter(call -> standardName(call).equals("Seq")));
+    this.tuples = flow.from(tree.callsOf(ToolGlobals.OPCODE_tup));
+    this.functionSets = flow.from(tree.callsOf(ToolGlobals.OPCODE_sof));
+    this.sequenceSets =
+        flow.from(
+            tree.callsOf(SpecTree.NOT_BUILT_IN).filter(call -> standardName(call).equals("Seq")));
   }
 
-  /// Returns the suspects in the assumptions, and in the definitions that the configuration or
+  /// Returns the sites in the assumptions, and in the definitions that the configuration or
   /// `predicates` use, sorted by position.
-  static List<KnownBugSite> of(ITool tool, SpecLocation head, List<String> predicates) {
-    Predicate<String> named = mentions(head).or(predicates::contains);
+  static List<KnownBugSite> of(ITool tool, SpecLocation location, List<String> predicates) {
+    Predicate<String> named = mentions(location).or(predicates::contains);
     List<SemanticNode> roots = new ArrayList<>(List.of(tool.getAssumptions()));
     for (OpDefNode operator : LoadedSpec.processor(tool).getRootModule().getOpDefs()) {
       if (named.test(operator.getName().toString())) {
@@ -74,18 +79,18 @@ final class KnownBugScanner {
     return new KnownBugScanner(tool, new SpecTree(tool, roots)).all();
   }
 
-  /// Returns a [ReplyKind#SUSPECTS] frame with the result of [#of].
-  static ByteWriter frame(ITool tool, SpecLocation head, List<String> predicates) {
+  /// Returns a [ReplyKind#BUG_SITES] frame with the result of [#of].
+  static ByteWriter frame(ITool tool, SpecLocation location, List<String> predicates) {
     ByteWriter out = new ByteWriter();
-    out.writeByte(ReplyKind.SUSPECTS);
-    KnownBugSite.write(of(tool, head, predicates), out);
+    out.writeByte(ReplyKind.BUG_SITES);
+    KnownBugSite.write(of(tool, location, predicates), out);
     return out;
   }
 
   /// Returns a test of whether the configuration mentions a name.
-  private static Predicate<String> mentions(SpecLocation head) {
+  private static Predicate<String> mentions(SpecLocation location) {
     try {
-      return new ConfigFile(line -> "", Files.readString(Path.of(head.config() + ".cfg")))
+      return new ConfigFile(line -> "", Files.readString(Path.of(location.config() + ".cfg")))
           ::mentions;
     } catch (UserError ignored) {
       return name -> true; // TLC has accepted the file, so any definition may be in use
@@ -114,7 +119,7 @@ final class KnownBugScanner {
   private void inspect(OpApplNode call) {
     var arguments = call.getArgs();
     switch (opcode(call)) {
-      case 0 -> inspectStandard(call);
+      case SpecTree.NOT_BUILT_IN -> inspectStandard(call);
       case ToolGlobals.OPCODE_eq, ToolGlobals.OPCODE_noteq -> inspectEquation(call);
       case ToolGlobals.OPCODE_in, ToolGlobals.OPCODE_notin -> {
         if (lazy.contains(arguments[0]) && sequenceSets.contains(arguments[1])) {
@@ -134,7 +139,7 @@ final class KnownBugScanner {
         }
       }
       case ToolGlobals.OPCODE_bf -> {
-        if (strongFairness(call, Context.Empty) > MOST_STRONG_FAIRNESS) {
+        if (strongFairness(call, Context.Empty) > MAX_STRONG_FAIRNESS) {
           add(KnownBug.STRONG_FAIRNESS, call);
         }
       }
@@ -153,13 +158,20 @@ final class KnownBugScanner {
     if (WITH_OPERATOR.contains(name)
         && Stream.of(arguments)
             .anyMatch(it -> it instanceof OpArgNode && it.getLevel() == LevelConstants.ActionLevel)
-        && tree.below(tree.nodes().filter(SubstInNode.class::isInstance).toList()).contains(call)
-        && tree.below(
-                tree.calls(ToolGlobals.OPCODE_enabled, ToolGlobals.OPCODE_wf, ToolGlobals.OPCODE_sf)
-                    .toList())
-            .contains(call)) {
+        && isInInstance(call)
+        && isInEnabledOrFairness(call)) {
       add(KnownBug.PRIMED_LAMBDA, call);
     }
+  }
+
+  private boolean isInInstance(OpApplNode call) {
+    return tree.below(tree.nodes().filter(SubstInNode.class::isInstance).toList()).contains(call);
+  }
+
+  private boolean isInEnabledOrFairness(OpApplNode call) {
+    var formulas =
+        tree.callsOf(ToolGlobals.OPCODE_enabled, ToolGlobals.OPCODE_wf, ToolGlobals.OPCODE_sf);
+    return tree.below(formulas.toList()).contains(call);
   }
 
   private void inspectEquation(OpApplNode call) {
@@ -195,7 +207,7 @@ final class KnownBugScanner {
     }
     try {
       return switch (opcode(call)) {
-        case 0 ->
+        case SpecTree.NOT_BUILT_IN ->
             call.getOperator() instanceof OpDefNode operator
                 ? strongFairness(operator.getBody(), bound)
                 : 0;

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.wire.Fault;
 import tern.checker.tlc.wire.Fault.Kind;
+import tern.checker.tlc.wire.ReplyKind;
 import tern.checker.tlc.wire.SpecLocation;
 import tern.checker.value.ByteWriter;
 import tla2sany.semantic.ExprNode;
@@ -49,15 +50,15 @@ final class LoadedSpec {
   /// Loads a spec for evaluation on this many threads.
   ///
   /// @throws FaultException if the spec or its configuration is invalid
-  static LoadedSpec read(SpecLocation head, int threads) {
-    ModuleFinder resolver = new ModuleFinder(head);
+  static LoadedSpec read(SpecLocation location, int threads) {
+    ModuleFinder resolver = new ModuleFinder(location);
     // Without this call, every state would have the same fingerprint.
     FP64.Init(0);
     TLCGlobals.setNumWorkers(threads);
     try {
-      return new LoadedSpec(new FastTool(head.module(), head.config(), resolver));
+      return new LoadedSpec(new FastTool(location.module(), location.config(), resolver));
     } catch (RuntimeException | StackOverflowError failure) {
-      throw new FaultException(TlcErrors.reading(failure, head.module(), resolver));
+      throw new FaultException(TlcErrors.reading(failure, location.module(), resolver));
     }
   }
 
@@ -76,7 +77,7 @@ final class LoadedSpec {
           .calls().stream()
               .anyMatch(it -> it.getOperator().getName().toString().matches("(.*!)?TLC[GS]et"))) {
         skipped.add(spot);
-      } else if (!Evaluation.guarded(tool, -1, it -> it.isValid(assumption))) {
+      } else if (!Evaluation.guarded(tool, ReplyKind.NO_STATE, it -> it.isValid(assumption))) {
         throw new FaultException(
             new Fault(Kind.ASSUMPTION, "this assumption is false", List.of(spot)));
       }
@@ -163,7 +164,8 @@ final class LoadedSpec {
     encoder.writeState(state, variables);
   }
 
-  void writeHead(ByteWriter out) {
+  /// Writes the variables, and the actions with their parameters.
+  void writeSignature(ByteWriter out) {
     out.writeCount(variables.length);
     for (UniqueString variable : variables) {
       out.writeString(variable.toString());
@@ -206,7 +208,7 @@ final class LoadedSpec {
     Set<String> actionNames = InnerActions.names(this);
     out.writeCount(actionNames.size());
     actionNames.forEach(out::writeString);
-    out.writeByte(tool.getTemporals().length > 0 ? 1 : 0);
+    out.writeBoolean(tool.getTemporals().length > 0);
   }
 
   /// Returns the names of the variables that have no value in `state`, sorted.

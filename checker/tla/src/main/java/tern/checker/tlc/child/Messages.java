@@ -85,9 +85,9 @@ final class Messages {
     return (int) number(EC.TLC_SEARCH_DEPTH, 0);
   }
 
-  /// Returns the name of the violated property, taken from TLC's last message with this error code.
-  /// Returns an empty string if there is no such message.
-  static String violated(int code) {
+  /// Returns the first parameter of the last message with this code, such as the name of a violated
+  /// property. Returns an empty string if there is no such message.
+  static String firstParameter(int code) {
     return last(code).stream().findFirst().orElse("");
   }
 

@@ -25,12 +25,27 @@ import util.UniqueString;
 /// one kind everywhere else. So a record field may have the name of a model value. The tables are
 /// static, as TLC's table of model values is.
 final class ModelValues {
-  // These two map each name that has been sent to whether it is a model value.
-  private static final Map<String, Boolean> KEYS = new ConcurrentHashMap<>();
-  private static final Map<String, Boolean> OTHERS = new ConcurrentHashMap<>();
+  /// The kind of each name that has been sent as a key.
+  private static final Map<String, Kind> KEYS = new ConcurrentHashMap<>();
+
+  /// The kind of each name that has been sent in any other place.
+  private static final Map<String, Kind> OTHERS = new ConcurrentHashMap<>();
 
   private static final Map<String, ModelValue> DECLARED = new ConcurrentHashMap<>();
   private static final Set<String> SPEC_STRINGS = ConcurrentHashMap.newKeySet();
+
+  /// The kind of value that a name stands for in TLC.
+  enum Kind {
+    STRING,
+    MODEL_VALUE
+  }
+
+  /// The place at which a name occurs in a value.
+  enum Place {
+    /// A field of a record, or an element of the domain of a function.
+    KEY,
+    OTHER
+  }
 
   private ModelValues() {}
 
@@ -42,21 +57,20 @@ final class ModelValues {
 
   /// Notes that a name is sent to the parent.
   ///
-  /// @param key whether the name is a field of a record, or in the domain of a function
   /// @throws FaultException if the name has been sent for a value of the other kind
-  static void send(UniqueString name, boolean model, boolean key) {
-    Map<String, Boolean> sent = key ? KEYS : OTHERS;
-    Boolean known = sent.get(name.toString());
+  static void send(UniqueString name, Kind kind, Place place) {
+    Map<String, Kind> sent = place == Place.KEY ? KEYS : OTHERS;
+    Kind known = sent.get(name.toString());
     if (known == null) {
-      known = sent.putIfAbsent(name.toString(), model);
+      known = sent.putIfAbsent(name.toString(), kind);
     }
-    if (known != null && known != model) {
+    if (known != null && known != kind) {
       throw ambiguous(name.toString());
     }
   }
 
   /// Prepares [#receive] for the spec that TLC has loaded.
-  static void declare(ITool tool, SpecLocation head) {
+  static void declare(ITool tool, SpecLocation location) {
     if (ModelValue.mvs == null || ModelValue.mvs.length == 0) {
       return;
     }
@@ -71,7 +85,7 @@ final class ModelValues {
         .forEach(string -> SPEC_STRINGS.add(((StringNode) string).getRep().toString()));
     Stream.of(TLCState.Empty.getVars()).forEach(it -> SPEC_STRINGS.add(it.getName().toString()));
     try {
-      String config = Files.readString(Path.of(head.config() + ".cfg"));
+      String config = Files.readString(Path.of(location.config() + ".cfg"));
       DECLARED.keySet().stream()
           .filter(name -> config.contains('"' + name + '"'))
           .forEach(SPEC_STRINGS::add);
@@ -89,8 +103,8 @@ final class ModelValues {
       return new StringValue(UniqueString.uniqueStringOf(name));
     }
     if (SPEC_STRINGS.contains(name)
-        || !KEYS.getOrDefault(name, true)
-        || !OTHERS.getOrDefault(name, true)) {
+        || KEYS.get(name) == Kind.STRING
+        || OTHERS.get(name) == Kind.STRING) {
       throw ambiguous(name);
     }
     return model;

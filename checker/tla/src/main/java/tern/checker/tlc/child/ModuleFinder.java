@@ -26,8 +26,8 @@ final class ModuleFinder extends SimpleFilenameToStream {
   private final Map<String, File> modules = new HashMap<>();
   private final Set<String> standIns = new TreeSet<>();
 
-  ModuleFinder(SpecLocation head) {
-    super(head.directories().toArray(String[]::new));
+  ModuleFinder(SpecLocation location) {
+    super(location.directories().toArray(String[]::new));
   }
 
   @Override

@@ -51,8 +51,8 @@ final class PieceSplitter {
       // The substitutions must not apply to the conjuncts of a frame.
       case SubstInNode instance when piece.frame() == null ->
           split(
-              piece.part(instance.getBody(), Branches.substituted(tool, instance, piece.bound())));
-      case OpApplNode call when !Branches.bindsPrimed(call) -> splitCall(piece, call);
+              piece.part(instance.getBody(), Formulas.substituted(tool, instance, piece.bound())));
+      case OpApplNode call when !Formulas.bindsPrimed(call) -> splitCall(piece, call);
       default -> pieces.add(piece);
     }
   }
@@ -61,7 +61,7 @@ final class PieceSplitter {
     ExprOrOpArgNode[] arguments = call.getArgs();
     Context bound = piece.bound();
     switch (SpecTree.opcode(call)) {
-      case 0 -> splitOperator(piece, call);
+      case SpecTree.NOT_BUILT_IN -> splitOperator(piece, call);
       case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land -> splitConjunction(piece, call);
       case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor -> {
         for (ExprOrOpArgNode disjunct : arguments) {
@@ -81,7 +81,7 @@ final class PieceSplitter {
 
   private void splitOperator(Piece piece, OpApplNode call) {
     if (!(tool.lookup(call.getOperator(), piece.bound(), false) instanceof OpDefNode operator)
-        || !Branches.isAction(operator)
+        || !Formulas.isAction(operator)
         || operator.getBody() == null
         || operator.getInRecursive()) {
       pieces.add(piece);
@@ -113,7 +113,7 @@ final class PieceSplitter {
   }
 
   private boolean isFalseGuard(SemanticNode conjunct, Context bound) {
-    return !Branches.isAction(conjunct)
+    return !Formulas.isAction(conjunct)
         && tool.eval(conjunct, bound, from) instanceof BoolValue truth
         && !truth.getVal();
   }

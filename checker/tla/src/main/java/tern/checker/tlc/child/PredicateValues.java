@@ -1,9 +1,13 @@
 package tern.checker.tlc.child;
 
+import static tern.checker.tlc.wire.GraphRequest.TRUTHS_PER_BYTE;
+
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import tern.checker.tlc.wire.GraphRequest;
+import tern.checker.tlc.wire.ReplyKind;
 import tern.checker.value.ByteWriter;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
@@ -13,23 +17,17 @@ import tlc2.value.impl.BoolValue;
 /// predicate that TLC already checks as an invariant is taken to be true, since TLC would otherwise
 /// have stopped.
 record PredicateValues(ITool tool, List<StatePredicate> predicates, Set<String> checked) {
-  private static final int BITS = 7;
-
-  /// Looks up the predicates with these names.
-  ///
-  /// @param skipsUndefined whether a name that is no state predicate of the spec is false instead
-  ///   of an error
-  static PredicateValues of(
-      LoadedSpec spec, ITool tool, List<String> names, boolean skipsUndefined) {
+  /// Looks up the requested predicates.
+  static PredicateValues of(LoadedSpec spec, GraphRequest request) {
     return new PredicateValues(
-        tool,
-        names.stream()
+        spec.tool(),
+        request.predicates().stream()
             .map(name ->
-                skipsUndefined && !spec.hasStateFunction(name)
+                request.skipsUndefined() && !spec.hasStateFunction(name)
                     ? new StatePredicate(name, BoolValue.ValFalse)
                     : StatePredicate.named(spec, name))
             .toList(),
-        new HashSet<>(Arrays.asList(tool.getInvNames())));
+        new HashSet<>(Arrays.asList(spec.tool().getInvNames())));
   }
 
   /// Evaluates each predicate in `state`, and writes the results to `out` as bits. Each byte holds
@@ -37,9 +35,9 @@ record PredicateValues(ITool tool, List<StatePredicate> predicates, Set<String> 
   ///
   /// @throws FaultException if a predicate cannot be evaluated
   void write(TLCState state, ByteWriter out) {
-    for (int first = 0; first < predicates.size(); first += BITS) {
+    for (int first = 0; first < predicates.size(); first += TRUTHS_PER_BYTE) {
       int truths = 0;
-      for (int i = first; i < Math.min(first + BITS, predicates.size()); i++) {
+      for (int i = first; i < Math.min(first + TRUTHS_PER_BYTE, predicates.size()); i++) {
         truths |= isTrue(predicates.get(i), state) ? 1 << (i - first) : 0;
       }
       out.writeByte(truths);
@@ -48,6 +46,6 @@ record PredicateValues(ITool tool, List<StatePredicate> predicates, Set<String> 
 
   private boolean isTrue(StatePredicate predicate, TLCState state) {
     return checked.contains(predicate.name())
-        || Evaluation.guarded(tool, -1, evaluator -> predicate.holds(evaluator, state));
+        || Evaluation.guarded(tool, ReplyKind.NO_STATE, it -> predicate.holds(it, state));
   }
 }

@@ -51,7 +51,7 @@ final class Sany {
   private @Nullable Fault syntaxFault() {
     for (ParseUnit unit : spec.parseUnitContext.values()) {
       if (unit.getParseTree() == null) {
-        Fault fault = syntaxFault(unit.getName());
+        Fault fault = syntaxFaultIn(unit.getName());
         if (fault != null) {
           return fault;
         }
@@ -60,7 +60,7 @@ final class Sany {
     return null;
   }
 
-  private @Nullable Fault syntaxFault(String module) {
+  private @Nullable Fault syntaxFaultIn(String module) {
     File file = resolver.resolve(module, true);
     if (file.isFile() && !beginsModule(file)) {
       return new Fault(Kind.PARSE, noModule(file), List.of());

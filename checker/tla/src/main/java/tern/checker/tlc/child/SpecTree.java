@@ -29,6 +29,9 @@ import tlc2.value.impl.OpValue;
 
 /// The expressions that some definitions of a spec use, directly or through other definitions.
 final class SpecTree {
+  /// The [#opcode] of an operator that the spec or a standard module defines.
+  static final int NOT_BUILT_IN = 0;
+
   private final ITool tool;
   private final Set<SemanticNode> nodes;
   private final List<OpApplNode> calls = new ArrayList<>();
@@ -66,7 +69,7 @@ final class SpecTree {
     passed.computeIfAbsent(name, unused -> new ArrayList<>()).add(value);
   }
 
-  /// Returns the code of a built-in operator, or 0 for any other.
+  /// Returns the code of a built-in operator, or [#NOT_BUILT_IN].
   static int opcode(OpApplNode call) {
     return BuiltInOPs.getOpCode(call.getOperator().getName());
   }
@@ -80,7 +83,7 @@ final class SpecTree {
   }
 
   /// Returns the applications of these built-in operators.
-  Stream<OpApplNode> calls(int... opcodes) {
+  Stream<OpApplNode> callsOf(int... opcodes) {
     return IntStream.of(opcodes)
         .boxed()
         .flatMap(it -> byOpcode.getOrDefault(it, List.of()).stream());

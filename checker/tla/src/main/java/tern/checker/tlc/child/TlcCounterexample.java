@@ -2,6 +2,7 @@ package tern.checker.tlc.child;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tern.checker.tlc.wire.ReplyKind;
 import tern.checker.value.ByteWriter;
 import tlc2.tool.ITool;
 import tlc2.tool.StateVec;
@@ -12,13 +13,13 @@ import tlc2.tool.TLCState;
 ///
 /// @param states the states; empty if there is no counterexample
 /// @param loop the number, from 1, of the state to which an infinite behaviour returns after its
-///   last state; 0 if the behaviour is finite. If it equals the number of states, the behaviour
-///   stays in its last state forever
+///   last state; [ReplyKind#NO_LOOP] if the behaviour is finite. If it equals the number of
+///   states, the behaviour stays in its last state forever
 record TlcCounterexample(List<TLCState> states, int loop) {
 
   /// Returns a counterexample that consists of these states and has no loop.
   static TlcCounterexample ending(List<TLCState> states) {
-    return new TlcCounterexample(states, 0);
+    return new TlcCounterexample(states, ReplyKind.NO_LOOP);
   }
 
   /// Returns a counterexample that consists of these states and ends in the loop that TLC has
@@ -27,9 +28,9 @@ record TlcCounterexample(List<TLCState> states, int loop) {
     return new TlcCounterexample(states, Messages.stutters() ? states.size() : Messages.backTo());
   }
 
-  void write(ITool tool, boolean nests, ByteWriter out) {
+  void write(ITool tool, boolean nestsActions, ByteWriter out) {
     LoadedSpec spec = new LoadedSpec(tool);
-    InnerActions inner = nests ? InnerActions.withHelpers(spec) : null;
+    InnerActions inner = nestsActions ? InnerActions.withHelpers(spec) : null;
     TlcEncoder encoder = new TlcEncoder();
     out.writeCount(states.size());
     encoder.begin(out);
@@ -40,14 +41,14 @@ record TlcCounterexample(List<TLCState> states, int loop) {
       spec.write(states.get(i), encoder);
     }
     out.writeCount(loop);
-    if (loop > 0 && loop < states.size()) {
+    if (loop != ReplyKind.NO_LOOP && loop < states.size()) {
       action(spec, inner, states.getLast(), states.get(loop - 1)).write(out, encoder);
     }
   }
 
   static void writeNone(ByteWriter out) {
-    out.writeCount(0);
-    out.writeCount(0);
+    out.writeCount(0); // the number of states
+    out.writeCount(ReplyKind.NO_LOOP);
   }
 
   private static NamedAction action(
@@ -57,7 +58,7 @@ record TlcCounterexample(List<TLCState> states, int loop) {
       for (int i = 0; i < successors.size(); i++) {
         // TLC's equals fails on values of different types.
         if (successors.elementAt(i).fingerPrint() == to.fingerPrint()) {
-          return inner == null ? action : inner.main(action, from, to);
+          return inner == null ? action : inner.mainAction(action, from, to);
         }
       }
     }

@@ -17,6 +17,9 @@ import tlc2.value.impl.ValueVec;
 /// any other an explicit function. TLC treats equal functions as equal in all three
 /// representations. A string that names a model value becomes that value.
 final class TlcDecoder {
+  /// The entry that reserves the index of a domain, whose keys may contain further domains.
+  private static final Domain PLACEHOLDER = Domain.of(new Value[0]);
+
   private final ByteReader in;
   final List<Value> strings = new ArrayList<>();
   final List<Domain> domains = new ArrayList<>();
@@ -50,7 +53,7 @@ final class TlcDecoder {
       case Tag.NEW_DOMAIN -> {
         int size = in.readCount();
         int number = domains.size();
-        domains.add(NONE);
+        domains.add(PLACEHOLDER);
         Domain domain = Domain.of(readAll(size));
         domains.set(number, domain);
         yield remember(domain.function(readAll(size)));
@@ -63,8 +66,6 @@ final class TlcDecoder {
       default -> throw new IllegalArgumentException("unknown value tag: " + tag);
     };
   }
-
-  private static final Domain NONE = Domain.of(new Value[0]);
 
   private Value[] readAll(int size) {
     Value[] values = new Value[size];

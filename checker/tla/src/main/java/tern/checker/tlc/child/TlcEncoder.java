@@ -1,10 +1,14 @@
 package tern.checker.tlc.child;
 
+import static tern.checker.tlc.child.IdentityNumbers.ABSENT;
+
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tern.checker.tlc.child.ModelValues.Kind;
+import tern.checker.tlc.child.ModelValues.Place;
 import tern.checker.value.ByteWriter;
 import tern.checker.value.Tag;
 import tlc2.tool.TLCState;
@@ -29,6 +33,8 @@ import util.UniqueString;
 /// were decoded from the request being answered, or written earlier in the same message; they are
 /// compared by identity.
 final class TlcEncoder {
+  private static final int MAX_CACHED_DOMAINS = 10_000;
+
   private final IdentityNumbers strings = new IdentityNumbers();
   private final IdentityNumbers composites = new IdentityNumbers();
   private final Map<List<Object>, Keys> domains = new HashMap<>();
@@ -36,8 +42,12 @@ final class TlcEncoder {
   private int stringCount;
   private int domainCount;
   private int compositeCount;
+
+  /// The number of the current message.
   private int message;
-  private int stateDomain = -1;
+
+  /// The index of the domain of the variables in this message, or `ABSENT` before the first state.
+  private int stateDomain = ABSENT;
 
   /// Cached data for encoding the domain of a TLA+ function. `order` is the order in which the
   /// parent JVM expects the keys. `message` identifies the last message that contained the domain,
@@ -64,8 +74,8 @@ final class TlcEncoder {
     stringCount = 0;
     domainCount = 0;
     compositeCount = 0;
-    stateDomain = -1;
-    if (domains.size() > 10_000) {
+    stateDomain = ABSENT;
+    if (domains.size() > MAX_CACHED_DOMAINS) {
       domains.clear();
     }
   }
@@ -74,7 +84,7 @@ final class TlcEncoder {
   /// in the parent's request.
   ///
   /// @param request the decoder that has read that request
-  void begin(ByteWriter to, TlcDecoder request) {
+  void beginReply(ByteWriter to, TlcDecoder request) {
     begin(to);
     for (Value name : request.strings) {
       strings.put(
@@ -82,7 +92,7 @@ final class TlcEncoder {
     }
     domainCount = request.domains.size();
     for (Value composite : request.composites) {
-      if (composites.get(composite) < 0) {
+      if (composites.get(composite) == ABSENT) {
         composites.put(composite, compositeCount);
       }
       compositeCount++;
@@ -90,15 +100,15 @@ final class TlcEncoder {
   }
 
   void write(IValue value) {
-    write(value, false);
+    write(value, Place.OTHER);
   }
 
-  private void write(IValue value, boolean key) {
+  private void write(IValue value, Place place) {
     switch (value) {
       case BoolValue bool -> out.writeByte(bool.getVal() ? Tag.TRUE : Tag.FALSE);
       case IntValue number -> writeInt(number.val);
-      case StringValue string -> writeName(string.val, false, key);
-      case ModelValue model -> writeName(model.val, true, key);
+      case StringValue string -> writeName(string.val, Kind.STRING, place);
+      case ModelValue model -> writeName(model.val, Kind.MODEL_VALUE, place);
       case IntervalValue interval -> writeInterval(interval);
       case Value composite -> writeComposite(composite);
       default -> throw unknown(value);
@@ -108,7 +118,7 @@ final class TlcEncoder {
   /// Writes a state as a record with one field for each of `variables`. The variables must be
   /// sorted by name, as the parent JVM sorts the keys of a record.
   void writeState(TLCState state, UniqueString[] variables) {
-    if (stateDomain >= 0) {
+    if (stateDomain != ABSENT) {
       out.writeByte(Tag.OLD_DOMAIN);
       out.writeCount(stateDomain);
     } else {
@@ -127,19 +137,19 @@ final class TlcEncoder {
 
   private void writeComposite(Value value) {
     int known = composites.get(value);
-    if (known >= 0) {
+    if (known != ABSENT) {
       out.writeByte(Tag.OLD_VALUE);
       out.writeCount(known);
       return;
     }
     switch (value) {
-      case RecordValue record -> writeFunction(value, keys(record), null, record.values);
+      case RecordValue record -> writeFunction(value, keysOfRecord(record), null, record.values);
       case TupleValue tuple -> writeTuple(value, tuple.elems);
       case SetEnumValue set -> writeSet(value, set);
       case FcnRcdValue function -> {
         function.normalize();
         Value[] domain = function.getDomainAsValues();
-        writeFunction(value, keys(domain), domain, function.values);
+        writeFunction(value, keysOfFunction(domain), domain, function.values);
       }
       default -> {
         if (value.toFcnRcd() instanceof FcnRcdValue function) {
@@ -158,14 +168,14 @@ final class TlcEncoder {
     out.writeNumber(number);
   }
 
-  private void writeName(UniqueString name, boolean model, boolean key) {
-    ModelValues.send(name, model, key);
+  private void writeName(UniqueString name, Kind kind, Place place) {
+    ModelValues.send(name, kind, place);
     writeString(name);
   }
 
   private void writeString(UniqueString string) {
     int known = strings.get(string);
-    if (known >= 0) {
+    if (known != ABSENT) {
       out.writeByte(Tag.OLD_STRING);
       out.writeCount(known);
     } else {
@@ -223,9 +233,9 @@ final class TlcEncoder {
       out.writeCount(values.length);
       for (int index : keys.order) {
         if (domain != null) {
-          write(domain[index], true);
+          write(domain[index], Place.KEY);
         } else if (value instanceof RecordValue record) {
-          writeName(record.names[index], false, true);
+          writeName(record.names[index], Kind.STRING, Place.KEY);
         }
       }
     }
@@ -235,17 +245,18 @@ final class TlcEncoder {
     remember(value, values.length);
   }
 
+  /// Gives a composite value its index for back-references. An empty value has none.
   private void remember(Value value, int size) {
     if (size > 0) {
       composites.put(value, compositeCount++);
     }
   }
 
-  private Keys keys(RecordValue record) {
-    return keys(List.of((Object[]) record.names));
+  private Keys keysOfRecord(RecordValue record) {
+    return cachedKeys(List.of((Object[]) record.names));
   }
 
-  private Keys keys(Value[] domain) {
+  private Keys keysOfFunction(Value[] domain) {
     Object[] keys = new Object[domain.length];
     for (int i = 0; i < keys.length; i++) {
       keys[i] =
@@ -256,10 +267,10 @@ final class TlcEncoder {
             default -> TlcValues.toValue(domain[i]);
           };
     }
-    return keys(List.of(keys));
+    return cachedKeys(List.of(keys));
   }
 
-  private Keys keys(List<Object> keys) {
+  private Keys cachedKeys(List<Object> keys) {
     Keys known = domains.get(keys);
     if (known == null) {
       tern.checker.value.Value[] values =

@@ -45,7 +45,7 @@ final class ValueFlow {
       case OpApplNode call ->
           switch (opcode(call)) {
             // TLC evaluates a constant function once, in full.
-            case 0 ->
+            case SpecTree.NOT_BUILT_IN ->
                 tree.lookup(call.getOperator()) instanceof FcnRcdValue
                     ? List.of()
                     : tree.meanings(call.getOperator());
@@ -106,23 +106,23 @@ final class ValueFlow {
   Set<SemanticNode> lazyUpdates() {
     var applied =
         tree.below(
-            tree.calls(ToolGlobals.OPCODE_fa, ToolGlobals.OPCODE_rfs)
+            tree.callsOf(ToolGlobals.OPCODE_fa, ToolGlobals.OPCODE_rfs)
                 .map(call -> call.getArgs()[0])
                 .toList());
     var symbolic =
         from(
-            tree.calls(
+            tree.callsOf(
                 ToolGlobals.OPCODE_subset,
                 ToolGlobals.OPCODE_cp,
                 ToolGlobals.OPCODE_sof,
                 ToolGlobals.OPCODE_sor));
     var constructed =
-        tree.calls(ToolGlobals.OPCODE_fc, ToolGlobals.OPCODE_nrfs)
+        tree.callsOf(ToolGlobals.OPCODE_fc, ToolGlobals.OPCODE_nrfs)
             .filter(call ->
                 applied.contains(call)
                     || Stream.of(call.getBdedQuantBounds()).anyMatch(symbolic::contains));
-    var lazy = reach(Stream.concat(constructed, tree.calls(ToolGlobals.OPCODE_rfs)), updates);
-    return reach(tree.calls(ToolGlobals.OPCODE_exc).filter(lazy::contains), stored);
+    var lazy = reach(Stream.concat(constructed, tree.callsOf(ToolGlobals.OPCODE_rfs)), updates);
+    return reach(tree.callsOf(ToolGlobals.OPCODE_exc).filter(lazy::contains), stored);
   }
 
   private Set<SemanticNode> reach(

@@ -6,12 +6,12 @@ import tern.checker.value.ByteWriter;
 
 /// A place at which a spec uses a construct that a [KnownBug] affects.
 public record KnownBugSite(KnownBug bug, String module, int line) {
-  public static void write(List<KnownBugSite> suspects, ByteWriter out) {
-    out.writeCount(suspects.size());
-    for (KnownBugSite suspect : suspects) {
-      out.writeString(suspect.bug.name());
-      out.writeString(suspect.module);
-      out.writeCount(suspect.line);
+  public static void write(List<KnownBugSite> sites, ByteWriter out) {
+    out.writeCount(sites.size());
+    for (KnownBugSite site : sites) {
+      out.writeString(site.bug.name());
+      out.writeString(site.module);
+      out.writeCount(site.line);
     }
   }
 

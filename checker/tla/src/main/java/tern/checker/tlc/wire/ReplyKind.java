@@ -19,7 +19,8 @@ public final class ReplyKind {
   /// A successful reply: the request's number, then the requested data.
   public static final int ANSWER = 5;
 
-  /// A failed request: its number, a [Fault], and the index of the state that caused it, or -1.
+  /// A failed request: its number, a [Fault], and the index of the state that caused it, or
+  /// [#NO_STATE].
   public static final int ERROR = 6;
 
   /// The first frame of a state graph. Contains the spec's variables and actions, as in [#READY],
@@ -29,8 +30,8 @@ public final class ReplyKind {
 
   /// A part of the state graph: several states with their outgoing steps. Each entry holds the
   /// values of the predicates that the parent requested, then the state, then its steps. A step is
-  /// an action number (from 1) and a successor state; a 0 ends the steps. If requested, the actions
-  /// that each step calls follow.
+  /// an action number (from 1) and a successor state; [#END_OF_STEPS] follows the last step. If
+  /// requested, the actions that each step calls follow.
   public static final int GRAPH = 8;
 
   /// A report that one of the predicates that the parent requested cannot be evaluated. Contains
@@ -38,7 +39,16 @@ public final class ReplyKind {
   public static final int UNEVALUATED = 9;
 
   /// The [KnownBugSite]s of the spec. A check sends this frame before [#BEGINNING] or [#RESULT].
-  public static final int SUSPECTS = 10;
+  public static final int BUG_SITES = 10;
+
+  /// In an [#ERROR] frame, the index that says that none of the request's states is the cause.
+  public static final int NO_STATE = -1;
+
+  /// The action number that ends the steps of a state.
+  public static final int END_OF_STEPS = 0;
+
+  /// In a counterexample, the number of the loop's first state if there is no loop.
+  public static final int NO_LOOP = 0;
 
   private ReplyKind() {}
 }

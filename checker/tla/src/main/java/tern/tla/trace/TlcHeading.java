@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param start the index in the line at which the heading begins, after any log prefix
 /// @param title the text after the number
-record TlcHead(Kind kind, int number, int start, String title) {
+record TlcHeading(Kind kind, int number, int start, String title) {
   enum Kind {
     STATE,
     /// The behaviour stays in its last state forever.
@@ -46,15 +46,17 @@ record TlcHead(Kind kind, int number, int start, String title) {
   private static final Pattern PROSE = Pattern.compile("(?:^|\\s)\\p{L}+\\s+$");
 
   /// Parses `line` as a heading, or returns null if it is not one.
-  static @Nullable TlcHead of(String line) {
+  static @Nullable TlcHeading of(String line) {
     if (line.indexOf(':') < 0 && !line.contains("tate ") && !line.contains("STATE_")) {
       return null;
     }
-    TlcHead head = find(BACK, Kind.BACK, line);
-    head = head != null ? head : state(line);
-    head = head != null ? head : find(MODULE, Kind.STATE, line);
-    head = head != null ? head : find(NUMBER, Kind.STATE, line);
-    return head != null || !line.contains(" by the initial state:") ? head : initial(line);
+    TlcHeading heading = find(BACK, Kind.BACK, line);
+    heading = heading != null ? heading : state(line);
+    heading = heading != null ? heading : find(MODULE, Kind.STATE, line);
+    heading = heading != null ? heading : find(NUMBER, Kind.STATE, line);
+    return heading != null || !line.contains(" by the initial state:")
+        ? heading
+        : initial(line);
   }
 
   /// Whether this is the heading of the first state of a trace.
@@ -62,30 +64,34 @@ record TlcHead(Kind kind, int number, int start, String title) {
     return kind == Kind.STATE && number == 1;
   }
 
-  private static @Nullable TlcHead state(String line) {
-    TlcHead head = find(STATE, Kind.STATE, line);
-    return head != null
-            && head.title.isBlank()
-            && PROSE.matcher(line.substring(0, head.start)).find()
+  private static @Nullable TlcHeading state(String line) {
+    TlcHeading heading = find(STATE, Kind.STATE, line);
+    return heading != null
+            && heading.title.isBlank()
+            && PROSE.matcher(line.substring(0, heading.start)).find()
         ? null
-        : head;
+        : heading;
   }
 
-  private static @Nullable TlcHead initial(String line) {
+  private static @Nullable TlcHeading initial(String line) {
     Matcher found = INITIAL.matcher(line);
-    return found.find() ? new TlcHead(Kind.STATE, 1, found.start(), "") : null;
+    return found.find() ? new TlcHeading(Kind.STATE, 1, found.start(), "") : null;
   }
 
-  private static @Nullable TlcHead find(Pattern pattern, Kind kind, String line) {
+  private static @Nullable TlcHeading find(Pattern pattern, Kind kind, String line) {
     Matcher found = pattern.matcher(line);
     if (!found.find()) {
       return null;
     }
     String title = found.group("title");
-    Kind actual =
-        title.startsWith("Stuttering")
-            ? Kind.STUTTERING
-            : title.startsWith("Back to state") ? Kind.BACK : kind;
-    return new TlcHead(actual, Integer.parseInt(found.group("number")), found.start(), title);
+    int number = Integer.parseInt(found.group("number"));
+    return new TlcHeading(kindOf(title, kind), number, found.start(), title);
+  }
+
+  private static Kind kindOf(String title, Kind otherwise) {
+    if (title.startsWith("Stuttering")) {
+      return Kind.STUTTERING;
+    }
+    return title.startsWith("Back to state") ? Kind.BACK : otherwise;
   }
 }
