@@ -81,7 +81,8 @@ final class CoverageCount {
         bytes += ENTRY_BYTES;
       }
     }
-    if (edge.withinConstraints && outcomes.add(new Outcome(edge.from.state, command, edge.to.state))) {
+    if (edge.withinConstraints
+        && outcomes.add(new Outcome(edge.from.state, command, edge.to.state))) {
       bytes += 2 * ENTRY_BYTES; // with the command
       countState(edge.to);
     }

@@ -23,9 +23,12 @@ final class DifferenceText {
   /// Describes a difference whose left side is the state before a step, such as `lent + {1}`.
   static String ofChange(Difference difference) {
     if (!difference.concernsSets()) {
-      return difference.path() + (difference.right() == null ? " removed" : " = " + difference.right());
+      return difference.path()
+          + (difference.right() == null ? " removed" : " = " + difference.right());
     }
-    return difference.pathOfSets() + part(" - ", difference.left()) + part(" + ", difference.right());
+    return difference.pathOfSets()
+        + part(" - ", difference.left())
+        + part(" + ", difference.right());
   }
 
   /// Describes a difference whose left side is the spec, and whose right side is the code.
@@ -38,7 +41,9 @@ final class DifferenceText {
               Objects.toString(difference.right(), "absent"));
     }
     var sides =
-        Stream.of(part("only the spec has ", difference.left()), part("only the code has ", difference.right()))
+        Stream.of(
+                part("only the spec has ", difference.left()),
+                part("only the code has ", difference.right()))
             .filter(side -> !side.isEmpty())
             .collect(joining("; "));
     return difference.pathOfSets() + ": " + sides + differingFields(difference);

@@ -154,11 +154,11 @@ final class Shortening {
     for (var step : steps) {
       var from = path.isEmpty() ? whole.start : path.getLast().to;
       from.edges().stream()
-              .filter(it -> it.withinConstraints && it.call().name().equals(step.call().name()))
-              .max(
-                  Comparator.comparingLong((Edge it) -> commonParameters(it.call(), step.call()))
-                      .thenComparing(it -> it.to.equals(step.to)))
-              .ifPresent(path::add);
+          .filter(it -> it.withinConstraints && it.call().name().equals(step.call().name()))
+          .max(
+              Comparator.comparingLong((Edge it) -> commonParameters(it.call(), step.call()))
+                  .thenComparing(it -> it.to.equals(step.to)))
+          .ifPresent(path::add);
     }
     return path;
   }

@@ -126,7 +126,7 @@ final class SpecTest {
   }
 
   @Test
-  void aFailureShrinksAndItsLastLinesReplayIt() {
+  void aFailureIsShrunkAndPrintsAStatementThatReplaysIt() {
     class Roomy extends MailboxDriver {
       @Override
       void post(Letter letter) {

@@ -362,8 +362,7 @@ public final class ByName<S, E> implements Translation<S, E> {
     return fields(record, (name, index) -> SpecSamples.NONE);
   }
 
-  private Map<String, Value> fields(
-      Record record, ComponentSamples samples) {
+  private Map<String, Value> fields(Record record, ComponentSamples samples) {
     var fields = new LinkedHashMap<String, Value>();
     var parts = parts(record, samples).iterator();
     RecordType.of(record.getClass()).names().forEach(name -> fields.put(name, parts.next()));

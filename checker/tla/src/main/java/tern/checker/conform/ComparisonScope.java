@@ -48,7 +48,14 @@ public record ComparisonScope(
   /// Returns a scope of which only the compared properties are known.
   static ComparisonScope of(List<String> compared) {
     return new ComparisonScope(
-        UNKNOWN_VERSION, compared, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+        UNKNOWN_VERSION,
+        compared,
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of());
   }
 
   /// Returns a copy that does not name TLC's version.

@@ -89,7 +89,8 @@ public final class Constants {
       var value =
           constant.equals(UNINITIALISED) && !hasComponent(protocol, constant)
               ? Value.of(constant)
-              : requireComponent(protocol, constant, String.valueOf(declaration.file().getFileName()));
+              : requireComponent(
+                  protocol, constant, String.valueOf(declaration.file().getFileName()));
       if (!isLiteral(value)) {
         throw new UserError(
             "%s: TLC cannot read %s = %s in a configuration: define an operator with this value, and write CONSTANT %s <- ItsName in %s"

@@ -120,7 +120,8 @@ final class JavaGraph<S, E> {
   }
 
   private void addStep(int from, ActionCall action, int to) {
-    hash.addStep(digestOf(from), labels.computeIfAbsent(action, ActionCall::toString), digestOf(to));
+    hash.addStep(
+        digestOf(from), labels.computeIfAbsent(action, ActionCall::toString), digestOf(to));
     transitions++;
   }
 

@@ -43,7 +43,10 @@ public final class MismatchStory {
 
   /// Returns the lines that describe a mismatch, whose path begins in `start` unless that is null.
   static List<String> tell(
-      Mismatch mismatch, @Nullable Value start, String javaSide, Function<ActionCall, String> names) {
+      Mismatch mismatch,
+      @Nullable Value start,
+      String javaSide,
+      Function<ActionCall, String> names) {
     var story = new MismatchStory(javaSide, names);
     switch (mismatch) {
       case Mismatch.Beginning beginning -> story.beginning(beginning);
@@ -189,7 +192,8 @@ public final class MismatchStory {
   private void difference(Difference difference) {
     lines.add(
         "  %s: spec %s, %s %s"
-            .formatted(difference.path(), text(difference.left()), javaSide, text(difference.right())));
+            .formatted(
+                difference.path(), text(difference.left()), javaSide, text(difference.right())));
   }
 
   private String name(Side side) {

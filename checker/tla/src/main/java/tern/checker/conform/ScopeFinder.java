@@ -143,7 +143,9 @@ record ScopeFinder(
         .filter(
             it -> Objects.equals(it.file().getParent(), module.getParent())) // not the library's
         .map(Declaration::name)
-        .filter(name -> (defines(name, Levels.STATE) || defines(name, Levels.TEMPORAL)) && !config.mentions(name))
+        .filter(name ->
+            (defines(name, Levels.STATE) || defines(name, Levels.TEMPORAL))
+                && !config.mentions(name))
         .toList();
   }
 

@@ -34,9 +34,7 @@ final class StepMatcher<E> {
   ///   and successor by which it was compared
   /// @param extra the steps that only one side allows
   record Match<E>(
-      Map<TraceStep, JavaGraph.Edge<E>> shared,
-      Unmatched unmatched,
-      List<ExtraStep> extra) {}
+      Map<TraceStep, JavaGraph.Edge<E>> shared, Unmatched unmatched, List<ExtraStep> extra) {}
 
   StepMatcher(AllowedDifferences allowed) {
     this.allowed = allowed;

@@ -41,7 +41,8 @@ final class StepNames {
     if (spec.stream().allMatch(step -> step.chains().isEmpty())) {
       return spec;
     }
-    spec.forEach(step -> step.chains().forEach(it -> mainActions.add(new Signature(it.mainCall()))));
+    spec.forEach(
+        step -> step.chains().forEach(it -> mainActions.add(new Signature(it.mainCall()))));
     var branches = new LinkedHashSet<List<TraceStep>>();
     for (var step : spec) {
       if (step.chains().isEmpty()) {
@@ -69,7 +70,9 @@ final class StepNames {
   /// Returns the class's steps that a branch may stand for, or else the step that the class lacks.
   private List<TraceStep> names(CallChain chain, Value next, Set<TraceStep> ours) {
     var calls = new ArrayList<>(chain.calls());
-    calls.subList(chain.main() + 1, calls.size()).removeIf(it -> mainActions.contains(new Signature(it)));
+    calls
+        .subList(chain.main() + 1, calls.size())
+        .removeIf(it -> mainActions.contains(new Signature(it)));
     var key = calls.stream().map(Signature::new).toList();
     var steps = calls.stream().map(call -> new TraceStep(call, next)).toList();
     var chosen = choices.get(key);

@@ -84,7 +84,8 @@ final class BugProbes {
               Claim == [](y = y => {1} \\notin DOMAIN y)
               """);
       case FUNCTION_SETS ->
-          new Probe(Verdict.Holds.class, UNCHANGING_SPEC + "Claim == []([{} -> {x}] # [{} -> {7}])");
+          new Probe(
+              Verdict.Holds.class, UNCHANGING_SPEC + "Claim == []([{} -> {x}] # [{} -> {7}])");
       case PRIMED_LAMBDA ->
           new Probe(
               Verdict.Holds.class,

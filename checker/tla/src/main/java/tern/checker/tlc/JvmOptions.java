@@ -42,8 +42,8 @@ record JvmOptions(int threads, int megabytes, boolean shortRun) {
     return states <= SHORT_RUN_STATES;
   }
 
-  /// Returns the heap in megabytes for a model of this many states, or [#DEFAULT_HEAP] for a
-  /// large model.
+  /// Returns the heap in megabytes for a model of this many states, or [#DEFAULT_HEAP] for a large
+  /// model.
   static int heapFor(long states) {
     int megabytes = HEAP_MEGABYTES;
     for (long fits = HEAP_STATES; fits < states; fits *= 2) {

@@ -43,8 +43,7 @@ public final class TlcRun implements AutoCloseable {
   public static TlcRun start(
       TlcJar jar, TlcSpec spec, TlcOptions options, Consumer<Progress> listener) {
     ChildProcess child =
-        ChildProcess.start(
-            jar, spec, JvmOptions.ofLongRun(options.workers(), options.megabytes()));
+        ChildProcess.start(jar, spec, JvmOptions.ofLongRun(options.workers(), options.megabytes()));
     return startIn(child, ChildProcess::close, spec, options, listener, null);
   }
 

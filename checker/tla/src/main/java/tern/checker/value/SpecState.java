@@ -24,8 +24,7 @@ public record SpecState(Value variables) implements SelfDescribing {
   }
 
   private static void split(String path, Value value, Map<String, String> fields) {
-    if (Diff.isFunction(value)
-        && (path.isEmpty() || text(value).length() > MAX_UNSPLIT_LENGTH)) {
+    if (Diff.isFunction(value) && (path.isEmpty() || text(value).length() > MAX_UNSPLIT_LENGTH)) {
       Diff.mappings(value).forEach((key, it) -> split(Diff.childPath(path, key), it, fields));
     } else {
       fields.put(path, text(value));

@@ -116,7 +116,8 @@ public record Config(
         throw new UserError(Excerpt.of(assignment) + ": " + e.getMessage(), e);
       }
     }
-    return with(name, unquoted ? Value.of(text) : ConfigSubset.literal(Excerpt.of(assignment), text));
+    return with(
+        name, unquoted ? Value.of(text) : ConfigSubset.literal(Excerpt.of(assignment), text));
   }
 
   /// Returns a copy in which missing constants take their values from `defaults`. In the copy, the

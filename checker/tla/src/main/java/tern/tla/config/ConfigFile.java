@@ -70,8 +70,8 @@ public final class ConfigFile {
 
   /// Reads a configuration, or throws a [UserError].
   ///
-  /// @param place maps a line number to the location that begins an error message; it also
-  ///   receives [#WHOLE_FILE]
+  /// @param place maps a line number to the location that begins an error message; it also receives
+  ///   [#WHOLE_FILE]
   public ConfigFile(IntFunction<String> place, String text) {
     this.place = place;
     this.text = text;

@@ -164,7 +164,8 @@ public final class OutputFile {
       if (Files.exists(target) && !Files.isWritable(target)) {
         return Optional.of("it is write-protected");
       }
-      return Files.isWritable(directory(target)) ? Optional.empty()
+      return Files.isWritable(directory(target))
+          ? Optional.empty()
           : Optional.of("its directory is write-protected");
     } catch (IOException e) {
       return Optional.of(TextFiles.reason(e));

@@ -65,9 +65,8 @@ public final class ItfTrace {
       int index, String action, Value state, SortedMap<String, ValueSchema> variables) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.putObject(META).put("index", index).put("action", action);
-    variables.forEach(
-        (variable, schema) ->
-            json.set(variable, ItfValue.of(schema, Fields.field(state, variable))));
+    variables.forEach((variable, schema) ->
+        json.set(variable, ItfValue.of(schema, Fields.field(state, variable))));
     return json;
   }
 }

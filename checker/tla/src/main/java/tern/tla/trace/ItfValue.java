@@ -11,8 +11,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Converts values to ITF's JSON, guided by their [ValueSchema]: each map, even an empty one,
-/// becomes `#map`, each set `#set`, and each integer `#bigint`. If a value does not match its schema,
-/// the schema is ignored.
+/// becomes `#map`, each set `#set`, and each integer `#bigint`. If a value does not match its
+/// schema, the schema is ignored.
 final class ItfValue {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 

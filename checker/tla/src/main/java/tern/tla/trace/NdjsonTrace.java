@@ -17,8 +17,8 @@ import tools.jackson.databind.node.ObjectNode;
 /// With `"repeated": 2` in the header, the last two steps repeat forever; with 0, the trace
 /// stutters forever in its last state.
 ///
-/// Line breaks are not significant, and the objects may be the elements of an array.
-/// [NdjsonReader] reads the format.
+/// Line breaks are not significant, and the objects may be the elements of an array. [NdjsonReader]
+/// reads the format.
 public final class NdjsonTrace {
   static final String REPEATED = "repeated";
 

@@ -7,8 +7,8 @@ import tern.checker.value.Fn;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
 
-/// Helpers for traversing a value together with its [ValueSchema]. The schema says whether a value is
-/// a set, a list, a map or a record, which neither the value itself nor the JSON of other tools
+/// Helpers for traversing a value together with its [ValueSchema]. The schema says whether a value
+/// is a set, a list, a map or a record, which neither the value itself nor the JSON of other tools
 /// reveals.
 final class SchemaTraversal {
   private static final ValueSchema UNKNOWN = new ValueSchema.RecordOf(new TreeMap<>());

@@ -54,9 +54,7 @@ record TlcHeading(Kind kind, int number, int start, String title) {
     heading = heading != null ? heading : state(line);
     heading = heading != null ? heading : find(MODULE, Kind.STATE, line);
     heading = heading != null ? heading : find(NUMBER, Kind.STATE, line);
-    return heading != null || !line.contains(" by the initial state:")
-        ? heading
-        : initial(line);
+    return heading != null || !line.contains(" by the initial state:") ? heading : initial(line);
   }
 
   /// Whether this is the heading of the first state of a trace.

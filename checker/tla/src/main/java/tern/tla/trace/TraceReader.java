@@ -50,7 +50,10 @@ public final class TraceReader {
     return new TraceFormatException(
         Text.format(
             "%s is too large to read whole: a heap of %,d MiB holds at most %,d MiB and %,d steps; enlarge it with TERN_OPTS=-Xmx..., or use tern validate, which streams the NDJSON of Ceph's models",
-            file, heap >> 20, Math.min(MAX_BYTES, heap / HEAP_PER_BYTE) >> 20, heap / HEAP_PER_STEP));
+            file,
+            heap >> 20,
+            Math.min(MAX_BYTES, heap / HEAP_PER_BYTE) >> 20,
+            heap / HEAP_PER_STEP));
   }
 
   /// Parses the trace in `text`, the contents of `file`. Rejects a trace that records the states of

@@ -15,8 +15,8 @@ import tern.checker.value.Value;
 ///
 /// A step that records its resulting state is accepted if the target can reach that state in one
 /// step. If it also records an action, the target must use that action. A step without a state is
-/// accepted if exactly one of the target's steps matches its action. A loop at the end of the
-/// trace must return to the state in which it began.
+/// accepted if exactly one of the target's steps matches its action. A loop at the end of the trace
+/// must return to the state in which it began.
 public final class TraceReplay {
 
   /// The result of a replay.

@@ -121,7 +121,7 @@ final class ActorSpecTest {
 
   @Test
   @Tag("exhaustive")
-  void aFunctionGivesOtherVariables() throws IOException {
+  void aMappingCanReplaceTheDefaultVariables() throws IOException {
     var module = spec(NATURAL);
     assertEquals(
         7,
@@ -139,7 +139,7 @@ final class ActorSpecTest {
   }
 
   @Test
-  void aFunctionThatMergesStatesIsRefused() throws IOException {
+  void aMappingThatMergesStatesIsRefused() throws IOException {
     var comparison =
         SameGraph.of(new Poll(0), spec(NATURAL))
             .variables(world -> new Variables(List.of(false), variables(world).msgs()));

@@ -143,7 +143,7 @@ class LivenessVerdictsProperties {
     try {
       var records = cases.stream().map(Checked::tla).collect(joining(",\n  "));
       Files.writeString(
-          module, MODULE.formatted(records, RandomCase.MOST_WEAK, RandomCase.MOST_STRONG));
+          module, MODULE.formatted(records, RandomCase.MAX_WEAK, RandomCase.MAX_STRONG));
       var jar = System.getProperty("tlc");
       return TlcRun.run(
           jar == null ? TlcJar.bundled() : TlcJar.at(Path.of(jar)),

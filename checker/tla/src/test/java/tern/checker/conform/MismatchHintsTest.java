@@ -33,7 +33,7 @@ final class MismatchHintsTest {
   }
 
   @Test
-  void aMissingOutcomeIsToldFromAWrongOne() {
+  void aMissingOutcomeGetsAHintButAWrongOneDoesNot() {
     assertEquals(
         List.of("Lose has several outcomes here, and the spec lacks one of them."),
         hints(lose(1), lose(1, 2)));

@@ -26,7 +26,7 @@ class MismatchStoryTest {
   }
 
   @Test
-  void anotherOutcomeIsReportedFieldByField() {
+  void differentSuccessorsAreReportedFieldByField() {
     assertStory(
         new Mismatch.Steps(
             List.of(PIN, EXPORT), STATE, List.of(new ExtraStep(Side.SPEC, PIN, PIN, PHASE))),
@@ -40,7 +40,7 @@ class MismatchStoryTest {
   }
 
   @Test
-  void aStepOfOneSideIsReportedBesideTheNearest() {
+  void anExtraStepIsReportedWithTheClosestStepOfTheOtherSide() {
     var far = call("AuthPin", Value.of(1), Value.of("/a"));
     assertStory(
         new Mismatch.Steps(
@@ -63,7 +63,7 @@ class MismatchStoryTest {
   }
 
   @Test
-  void aPropertyWithTwoValuesIsReported() {
+  void aPredicateOnWhichTheSidesDisagreeIsReported() {
     assertStory(
         new Mismatch.Truth(List.of(PIN), STATE, "AuditInv", true, false),
         """
@@ -73,7 +73,7 @@ class MismatchStoryTest {
   }
 
   @Test
-  void anotherBeginningIsReported() {
+  void differentInitialStatesAreReported() {
     assertStory(
         new Mismatch.Beginning(List.of(STATE), STATE, PHASE.subList(1, 2)),
         """

@@ -152,7 +152,7 @@ final class PublishedStyleTest {
 
   @Test
   @Tag("exhaustive")
-  void aDifferenceIsToldInTheNotationOfTheSpec() {
+  void aDifferenceIsReportedInTheNotationOfTheSpec() {
     var comparison = comparison(new String[] {"east", "west"}, 1);
     var message = assertThrows(AssertionError.class, comparison::require).getMessage() + "";
     var story =

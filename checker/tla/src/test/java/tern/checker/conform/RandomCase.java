@@ -37,8 +37,8 @@ record RandomCase(
     Set<Integer> p,
     Set<Integer> q)
     implements StateMachine<Integer, RandomCase.Label>, Assumes<Integer> {
-  static final int MOST_WEAK = 6;
-  static final int MOST_STRONG = 3;
+  static final int MAX_WEAK = 6;
+  static final int MAX_STRONG = 3;
   static final List<Kind> KINDS =
       List.of(
           Kind.EVENTUALLY,
@@ -73,8 +73,8 @@ record RandomCase(
     var declared = new ArrayList<Declared>();
     for (int i = kind.isLiveness() ? random.nextInt(7) : 0; i > 0; i--) {
       declared.add(declaration(random));
-      if (conditions(declared, false).size() > MOST_WEAK
-          || conditions(declared, true).size() > MOST_STRONG) {
+      if (conditions(declared, false).size() > MAX_WEAK
+          || conditions(declared, true).size() > MAX_STRONG) {
         declared.removeLast();
       }
     }
@@ -180,8 +180,8 @@ record RandomCase(
                 edges.stream()
                     .map(it -> tuple(List.of(it.from(), LABELS.indexOf(it.label()), it.to())))
                     .toList()),
-            slots(conditions(declared, false), MOST_WEAK),
-            slots(conditions(declared, true), MOST_STRONG),
+            slots(conditions(declared, false), MAX_WEAK),
+            slots(conditions(declared, true), MAX_STRONG),
             set(inside),
             kind,
             set(p),

@@ -41,7 +41,7 @@ final class RecordLayoutTest {
   /// Asserts the translation of `java` as a variable whose value in the spec is `sample`.
   private static void assertTranslation(String expected, Object java, String sample) {
     var state = ValueReader.parse("[x |-> " + sample + "]");
-    var value = (Fn) ByName.inferring().apply(new State(java), state);
+    var value = (Fn) ByName.inferringFromSample().apply(new State(java), state);
     assertEquals(ValueReader.parse(expected), value.field("x"));
   }
 
@@ -58,7 +58,7 @@ final class RecordLayoutTest {
   }
 
   @Test
-  void aTupleElsewhereOrOfAnotherSizeDoesNotCount() {
+  void aTupleElsewhereOrOfAnotherSizeDoesNotDecideALayout() {
     var record = "[left |-> 0, right |-> <<0, 1>>]";
     assertMatches(new Pair(0, List.of(0, 1)), record);
     assertTranslation(record, new Pair(0, List.of(0, 1)), "<<0, 1, 2>>");
@@ -98,8 +98,8 @@ final class RecordLayoutTest {
   }
 
   @Test
-  void aLayoutIsOpenUntilASampleFitsAndThenStays() {
-    var names = ByName.inferring();
+  void aLayoutIsFixedByTheFirstSampleThatFits() {
+    var names = ByName.inferringFromSample();
     var values =
         Stream.of("0", "<<0, 1>>", "[left |-> 0, right |-> 1]")
             .map(it ->

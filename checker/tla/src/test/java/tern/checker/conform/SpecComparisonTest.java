@@ -231,7 +231,7 @@ final class SpecComparisonTest {
 
   @Test
   @Tag("exhaustive")
-  void aDeadlockFailsIfTheConfigurationAsksForThat() throws IOException {
+  void aDeadlockFailsIfTheConfigurationChecksDeadlocks() throws IOException {
     var message = failure(count(3), spec(UP_TO_THREE, "CHECK_DEADLOCK TRUE"));
     assertTrue(message.contains("The spec has a deadlock"), message);
     assertTrue(message.endsWith("• x: 2 → 3\n"), message);
@@ -256,7 +256,7 @@ final class SpecComparisonTest {
 
   @Test
   @Tag("exhaustive")
-  void theInitialStateOfADifferenceIsNamed() throws IOException {
+  void aDifferenceNamesTheInitialStateThatLeadsToIt() throws IOException {
     var module = spec(UP_TO_THREE.replace("x = 0", "x \\in {0, 2, 7}"), "");
     assertEquals(
         """

@@ -36,20 +36,20 @@ final class StepNamesTest {
   }
 
   @Test
-  void aClassChoosesTheLevelOfEachChain() {
+  void aClassMayNameAStepAfterAnyActionOfItsChain() {
     assertEquals(List.of(step("enter", 1)), named(worker(1, "enter"), step("enter", 1)));
     assertEquals(List.of(step("worker", 2)), named(worker(2, "leave"), step("worker", 2)));
     assertEquals(List.of(step("Send", 3)), named(worker(3, "wait"), step("Send", 3)));
   }
 
   @Test
-  void aClassMustKeepToItsChoice() {
+  void aClassMustNameEqualChainsAfterTheSameAction() {
     assertEquals(List.of(step("enter", 1)), named(worker(1, "enter"), step("enter", 1)));
     assertEquals(List.of(step("enter", 2)), named(worker(2, "enter"), step("worker", 2)));
   }
 
   @Test
-  void aChoiceStaysOpenWhileSeveralNamesMatch() {
+  void theNameOfAChainStaysUndecidedWhileSeveralMatch() {
     var both = named(worker(1, "enter", "leave"), step("worker", 1), step("enter", 1));
     assertEquals(List.of(step("enter", 1), step("worker", 1)), both);
     assertEquals(List.of(step("worker", 2)), named(worker(2, "enter"), step("worker", 2)));

@@ -60,7 +60,7 @@ final class ChildProcessTest {
   }
 
   @Test
-  void aCancelledRunLeavesNothing() throws InterruptedException {
+  void aCancelledRunLeavesNoProcessOrFile() throws InterruptedException {
     try (TlcRun run = running()) {
       ProcessHandle child = child(ProcessHandle.current());
       Path directory = directory(child);
@@ -110,7 +110,7 @@ final class ChildProcessTest {
   }
 
   @Test
-  void aKilledRunIsReportedAndLeavesNothing() throws InterruptedException {
+  void aKilledRunIsReportedAndLeavesNoProcessOrFile() throws InterruptedException {
     try (TlcRun run = running()) {
       ProcessHandle child = child(ProcessHandle.current());
       Path directory = directory(child);
@@ -135,7 +135,7 @@ final class ChildProcessTest {
   }
 
   @Test
-  void aKilledServiceAnswersWithAnErrorAndLeavesNothing() {
+  void aKilledServiceAnswersWithAnErrorAndLeavesNoProcessOrFile() {
     SpecService service = SpecService.open(Specs.TLC, LARGE, 1);
     ProcessHandle child = child(ProcessHandle.current());
     Path directory = directory(child);

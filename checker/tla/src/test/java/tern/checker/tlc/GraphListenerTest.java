@@ -102,7 +102,7 @@ final class GraphListenerTest {
   }
 
   @Test
-  void aStateWithoutStepsIsReportedInItsTurn() {
+  void aStateWithoutStepsIsReportedInTheOrderOfTheSearch() {
     Recorder recorder = all();
     TlcResult result = run(Specs.couriers(false, "SPECIFICATION Spec"), recorder);
     assertEquals(result.distinct(), recorder.expansions.size());
@@ -115,7 +115,7 @@ final class GraphListenerTest {
 
   @Test
   @Tag("exhaustive")
-  void anActionThatTlcTakesApartFurtherKeepsItsNameAndParameters() {
+  void anActionThatTlcSplitsFurtherKeepsItsNameAndParameters() {
     TlcSpec spec = Specs.spec("Split", "", LINES);
     Recorder recorder = all();
     assertEquals(new Verdict.Holds(), run(spec, recorder).verdict());
@@ -160,7 +160,7 @@ final class GraphListenerTest {
   }
 
   @Test
-  void anInvariantThatTlcChecksIsTrueWhereItGoesOn() {
+  void anInvariantThatTlcChecksIsTrueInEveryReportedState() {
     Recorder recorder = all("LowInv", "DiagonalInv");
     TlcResult result = run(Specs.grid(SIZE, LINES + "\nINVARIANT LowInv"), recorder);
     assertInstanceOf(Verdict.InvariantViolated.class, result.verdict());
@@ -187,7 +187,7 @@ final class GraphListenerTest {
   }
 
   @Test
-  void aPredicateWithoutValueIsReportedWithItsPlaceAfterAllThatHasOne() {
+  void anErrorInAPredicateIsReportedWithItsPositionAfterTheEarlierStates() {
     Recorder recorder = all("EdgeInv");
     assertEquals(new Verdict.Cancelled(), run(Specs.grid(SIZE, LINES), recorder).verdict());
     var failed = assertInstanceOf(Value.class, recorder.failed);

@@ -163,7 +163,7 @@ final class LibraryTest {
   }
 
   @Test
-  void aTlcIsNoLibrary() throws IOException {
+  void aJarThatContainsTlcIsRefusedAsALibrary() throws IOException {
     Path jar = Specs.TLC.path();
     var comparison = SameGraph.of(new Still(0), module("spec", "Own", STILL)).library(jar);
     assertEquals(

@@ -43,7 +43,7 @@ final class SpecServiceTest {
   }
 
   @Test
-  void theSpecIsKnown() {
+  void theVariablesActionsAndInitialStatesAreReported() {
     assertEquals(List.of("x", "y"), grid.variables());
     assertEquals(
         List.of("Right(1)", "Right(2)", "Up(1)", "Up(2)", "Swap"),
@@ -52,7 +52,7 @@ final class SpecServiceTest {
   }
 
   @Test
-  void everyStateIsExpandedAsByHand() {
+  void everyStateHasTheStepsOfAHandWrittenModel() {
     List<Value> states = new ArrayList<>();
     List<List<TraceStep>> expected = new ArrayList<>();
     for (int x = 0; x <= SIZE; x++) {
@@ -148,7 +148,7 @@ final class SpecServiceTest {
   }
 
   @Test
-  void anActionWithoutValueNamesTheStateAndThePlace() {
+  void anErrorInAnActionNamesTheStateAndThePosition() {
     try (SpecService falling =
         SpecService.open(Specs.TLC, Specs.grid(SIZE, "INIT Init\nNEXT FallingNext"), 1)) {
       TlcException failure =
@@ -176,7 +176,7 @@ final class SpecServiceTest {
   }
 
   @Test
-  void anyWayToWriteAValueGivesTheSame() {
+  void equalValuesAreDecodedAlikeWhateverTlcsRepresentation() {
     try (SpecService zoo = open("Zoo")) {
       List<Value> animals = assertInstanceOf(Tuple.class, zoo.constant("Animals")).elements();
       Value empty = Value.set();
@@ -204,7 +204,7 @@ final class SpecServiceTest {
   }
 
   @Test
-  void aValueSharedByQuestionAndAnswerIsTheSameObject() {
+  void aValueSharedByRequestAndReplyIsTheSameObject() {
     try (SpecService zoo = open("Zoo")) {
       Value animal = Value.tuple(Value.set(Value.of(1)), Value.of("x"));
       List<TraceStep> steps = zoo.expand(List.of(twins(animal))).getFirst();

@@ -41,7 +41,7 @@ final class TlcRunTest {
 
   @Test
   @Tag("exhaustive")
-  void aSpecThatHoldsIsCounted() {
+  void aPassingRunReportsItsCounts() {
     TlcResult result =
         run(Specs.couriers(true, SPEC + "INVARIANT KeptInv\nPROPERTY SentGrowsProp"));
     assertEquals(new Verdict.Holds(), result.verdict());
@@ -53,7 +53,7 @@ final class TlcRunTest {
 
   @Test
   @Tag("exhaustive")
-  void twoWorkersCountTheSame() {
+  void twoWorkersGiveTheSameCountsAsOne() {
     TlcSpec spec = Specs.couriers(false, SPEC);
     TlcResult one = run(spec);
     TlcResult two = TlcRun.run(Specs.TLC, spec, TlcOptions.workers(2));
@@ -72,7 +72,7 @@ final class TlcRunTest {
   }
 
   @Test
-  void anInvariantMayBeViolatedAtOnce() {
+  void anInvariantMayBeViolatedInTheInitialState() {
     var violated =
         verdict(Verdict.InvariantViolated.class, Specs.couriers(true, SPEC + "INVARIANT ReachTwo"));
     assertEquals(List.of("Init"), actions(violated.behaviour()));
@@ -108,7 +108,7 @@ final class TlcRunTest {
 
   @Test
   @Tag("exhaustive")
-  void aDeadlockIsAnErrorWhenAskedFor() {
+  void aDeadlockIsAnErrorIfTheOptionsCheckDeadlocks() {
     TlcSpec spec = Specs.couriers(true, SPEC);
     TlcResult result = TlcRun.run(Specs.TLC, spec, new TlcOptions(1, true, 0));
     Verdict.Deadlock deadlock = assertInstanceOf(Verdict.Deadlock.class, result.verdict());
@@ -126,7 +126,7 @@ final class TlcRunTest {
   }
 
   @Test
-  void anExpressionWithoutValueHasItsPlace() {
+  void anEvaluationErrorHasItsPosition() {
     var failed = verdict(Verdict.Failed.class, Specs.grid(2, "INIT Init\nNEXT FallingNext"));
     assertEquals(Kind.EVALUATION, failed.fault().kind());
     assertEquals(new Spot("Grid", 13, 38), failed.fault().spots().getLast());
@@ -198,7 +198,7 @@ final class TlcRunTest {
 
   @Test
   @Tag("exhaustive")
-  void anInvariantWithoutValueAtTheStartHasItsPlaceAndState() {
+  void anErrorInAnInvariantInTheInitialStateHasItsPositionAndState() {
     var failed = verdict(Verdict.Failed.class, Specs.couriers(true, SPEC + "INVARIANT BrokenInv"));
     assertEquals(Kind.EVALUATION, failed.fault().kind());
     assertEquals("Couriers", failed.fault().spots().getLast().module());

@@ -40,14 +40,14 @@ final class ValueProperties {
   }
 
   @Property
-  void anEncodingThatIsCutOffIsNoValue(@ForAll Value value) {
+  void aTruncatedEncodingIsRefused(@ForAll Value value) {
     byte[] bytes = ValueEncoder.encode(value);
     byte[] half = Arrays.copyOf(bytes, bytes.length - 1);
     assertThrows(IllegalArgumentException.class, () -> ValueDecoder.decode(half).hashCode());
   }
 
   @Property
-  void anAnswerCanReferToTheValuesOfTheQuestion(@ForAll Value value, @ForAll Value other) {
+  void aReplyCanReferToTheValuesOfItsRequest(@ForAll Value value, @ForAll Value other) {
     ByteWriter question = new ByteWriter();
     ValueEncoder encoder = new ValueEncoder(question);
     encoder.write(value);
@@ -59,13 +59,13 @@ final class ValueProperties {
   }
 
   @Property
-  void jsonIsReadAgain(@ForAll Value value) {
+  void aValueSurvivesARoundTripThroughJson(@ForAll Value value) {
     assertEquals(value, ValueJson.fromJson(ValueJson.toJson(value)));
   }
 
   @Property
   @Tag("exhaustive")
-  void aSetHasNoOrder(@ForAll List<Value> elements) {
+  void aSetIgnoresTheOrderOfItsElements(@ForAll List<Value> elements) {
     Value set = Value.set(elements);
     Collections.reverse(elements);
     elements.addAll(List.copyOf(elements));
@@ -83,7 +83,7 @@ final class ValueProperties {
   }
 
   @Property
-  void aValueDiffersFromOthersOnly(@ForAll Value a, @ForAll Value b) {
+  void aDiffIsEmptyExactlyForEqualValues(@ForAll Value a, @ForAll Value b) {
     assertEquals(List.of(), Diff.between(a, a));
     assertEquals(a.equals(b), Diff.between(a, b).isEmpty());
   }

@@ -61,7 +61,7 @@ final class ValueTest {
   }
 
   @Test
-  void jsonIsThatOfItf() {
+  void valuesAreWrittenAsItfJson() {
     JsonMapper mapper = JsonMapper.shared();
     Value value =
         Value.record(

@@ -38,7 +38,7 @@ final class ConfigTest {
   }
 
   @Test
-  void everythingIsRead() {
+  void everySupportedKindOfEntryIsParsed() {
     Config config = parse(TEXT);
     assertEquals(new Config.Behaviours.Specification("Spec"), config.behaviours());
     assertEquals(
@@ -71,7 +71,7 @@ final class ConfigTest {
   }
 
   @Test
-  void theSameModelChecksOtherThings() {
+  void theCheckedPropertiesCanBeReplaced() {
     Config config = parse(TEXT).checking(List.of("ReachOne"), List.of());
     assertEquals(List.of("ReachOne"), config.invariants());
     assertEquals(List.of(), parse(config.text()).properties());

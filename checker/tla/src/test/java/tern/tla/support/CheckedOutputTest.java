@@ -38,7 +38,7 @@ final class CheckedOutputTest {
   }
 
   @Test
-  void aReaderThatHasReadEnoughIsNoFailure() {
+  void aClosedPipeIsNoFailure() {
     assertNull(printed(new Full("Broken pipe")).failure());
   }
 

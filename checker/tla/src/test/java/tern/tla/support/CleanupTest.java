@@ -33,7 +33,7 @@ final class CleanupTest {
   }
 
   @Test
-  void aSignalEndsTheRunWithTwoAndOneLine() throws Exception {
+  void aSignalGivesExitCodeTwoAndOneLineOfOutput() throws Exception {
     endOf("wait", 2, "tern: interrupted\n");
   }
 
@@ -58,7 +58,7 @@ final class CleanupTest {
 
   @RepeatedTest(3)
   @Tag("exhaustive")
-  void aSignalLeavesNothingThatIsMadeMeanwhile(@TempDir Path directory) throws Exception {
+  void aSignalAlsoRemovesWhatIsCreatedDuringTheShutdown(@TempDir Path directory) throws Exception {
     var path = System.getProperty("java.class.path");
     var run =
         start(
@@ -80,7 +80,7 @@ final class CleanupTest {
   }
 
   @Test
-  void anOrderlyEndKeepsItsExitCode() throws Exception {
+  void aNormalExitKeepsItsExitCode() throws Exception {
     endOf("go", 1, "");
   }
 

@@ -53,7 +53,7 @@ final class OutputFileTest {
   }
 
   @Test
-  void aLinkToNothingYetStaysALink() throws Exception {
+  void aDanglingLinkStaysALink() throws Exception {
     var link = Files.createSymbolicLink(directory.resolve("y"), Path.of("x"));
     OutputFile.write(link, "text");
     assertEquals("text", Files.readString(directory.resolve("x")));
@@ -73,7 +73,7 @@ final class OutputFileTest {
   }
 
   @Test
-  void noneOfSeveralIsWrittenIfOneCannotBe() throws Exception {
+  void noFileIsWrittenIfOneOfSeveralIsUnwritable() throws Exception {
     var file = Files.writeString(directory.resolve("x"), "old");
     var texts = new LinkedHashMap<Path, String>();
     texts.put(file, "new");

@@ -19,7 +19,7 @@ final class StatusLineTest {
   }
 
   @Test
-  void theLineIsCutToTheTerminalAndWipedOutAtTheEnd() {
+  void theLineIsCutToTheTerminalsWidthAndErasedOnClose() {
     assertEquals("\r\033[K1,000 sta\r\033[K", shown(10));
   }
 

@@ -30,7 +30,7 @@ final class TextFilesTest {
 
   /// Covers the encodings that editors and PowerShell's `>` produce.
   @Test
-  void aTextIsTheSameInEachEncodingThatMarksItself() throws IOException {
+  void everyEncodingWithAByteOrderMarkGivesTheSameText() throws IOException {
     assertEquals(TEXT, read(TEXT.getBytes(UTF_8)));
     assertEquals(TEXT, read(("\uFEFF" + TEXT).getBytes(UTF_8)));
     assertEquals(TEXT, read(("\uFEFF" + TEXT).getBytes(UTF_16LE)));

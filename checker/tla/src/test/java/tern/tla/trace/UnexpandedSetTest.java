@@ -40,7 +40,7 @@ final class UnexpandedSetTest {
         "SUBSET (1..20)",
         "SUBSET (1..64)",
       })
-  void anyOtherSetIsRefused(String set) {
+  void aSetExpressionOtherThanAPowerSetIsRefused(String set) {
     var message =
         String.valueOf(assertThrows(TraceFormatException.class, () -> read(set)).getMessage());
     assertTrue(message.matches("t:[23]: in the value of s: .*"), message);

@@ -224,8 +224,7 @@ public record ClassBinding(
     if (!classPath.text().equals(".")) {
       words.append(" --class-path ").append(Shell.quoted(classPath.text()));
     }
-    set.forEach(
-        (key, value) -> words.append(" --set ").append(Shell.quoted(key + "=" + value)));
+    set.forEach((key, value) -> words.append(" --set ").append(Shell.quoted(key + "=" + value)));
     return words + (symmetry ? " --symmetry" : "");
   }
 

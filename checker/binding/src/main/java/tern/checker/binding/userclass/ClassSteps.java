@@ -54,8 +54,7 @@ final class ClassSteps {
     }
     var parameters = new LinkedHashMap<String, Value>();
     for (var parameter : call.group(2).split(",", -1)) {
-      parameters.put(
-          NamedCall.positionalName(parameters.size()), Value.of(parameter.strip()));
+      parameters.put(NamedCall.positionalName(parameters.size()), Value.of(parameter.strip()));
     }
     return new NamedCall(call.group(1), parameters);
   }

@@ -178,8 +178,7 @@ record ClassTraceFile(ClassBinding binding) {
         file, trace.line(), trace.head(), steps.toList(), trace.repeated(), trace.format());
   }
 
-  private void requireVariables(
-      String file, int line, Value state, StateTranslation translation) {
+  private void requireVariables(String file, int line, Value state, StateTranslation translation) {
     var given = SpecNameCheck.variables(state);
     var expected =
         Walk.all(binding.system()).stream()

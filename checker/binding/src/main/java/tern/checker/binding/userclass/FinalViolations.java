@@ -37,7 +37,8 @@ record FinalViolations(ClassBinding binding) {
   /// Returns a sentence for each property of steps that forbids the last step of a path.
   private Stream<String> inLastStep(Path<Object, Object> path) {
     var before = path.length() < 2 ? path.initial() : path.steps().get(path.length() - 2).next();
-    return binding.propertiesOf(Kind.EVERY_STEP)
+    return binding
+        .propertiesOf(Kind.EVERY_STEP)
         .flatMap(it -> {
           try {
             return before.equals(path.last()) || it.allows(before, path.last())
@@ -54,7 +55,8 @@ record FinalViolations(ClassBinding binding) {
     var walk = Walk.along(binding.system(), path);
     try {
       var _ = walk.steps();
-      return binding.propertiesOf(Kind.NO_DEADLOCK)
+      return binding
+          .propertiesOf(Kind.NO_DEADLOCK)
           .filter(it -> walk.isDeadEnd() && !it.test().test(path.last()))
           .map(it -> it.name() + " does not hold at the end: no step is enabled")
           .toList()

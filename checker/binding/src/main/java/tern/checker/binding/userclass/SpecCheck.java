@@ -44,7 +44,8 @@ final class SpecCheck implements RunningCheck<Object, Object> {
   @Override
   public List<String> newViolations(Paper paper) {
     var texts = new ArrayList<String>();
-    temporal.answers()
+    temporal
+        .answers()
         .forEach((name, answer) -> {
           if (answer instanceof Answer.Violated violated && announced.add(name)) {
             texts.add(counterexample(name, violated).view().diagram(paper, Detail.BRIEF) + "\n");

@@ -33,7 +33,8 @@ record SpecCounterexample(Violation<Object, Object> violation, TraceView view) {
               .findFirst();
       withinConstraints &= own.isPresent();
       steps.add(
-          new Step<>(own.map(Step::event).orElse(SpecMachine.call(tlcSteps.get(i).action())), next));
+          new Step<>(
+              own.map(Step::event).orElse(SpecMachine.call(tlcSteps.get(i).action())), next));
     }
     var whole = new Path<Object, Object>(new SpecState(tlcSteps.getFirst().state()), steps);
     int stem = loop == null ? steps.size() : loop.backTo();

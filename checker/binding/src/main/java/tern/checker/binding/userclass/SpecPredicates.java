@@ -1,5 +1,7 @@
 package tern.checker.binding.userclass;
 
+import static tern.checker.binding.userclass.SpecRequests.ask;
+
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -60,7 +62,7 @@ final class SpecPredicates {
     var known = predicates.isEmpty() ? predicates : cache.get(state);
     return known != null
         ? known
-        : remember(state, SpecRequests.ask(() -> spec.service().values(predicates, state.variables())));
+        : remember(state, ask(() -> spec.service().values(predicates, state.variables())));
   }
 
   /// Stores and returns the predicates that are false, given the values of all.

@@ -49,7 +49,7 @@ class PredicateParserTest {
         "Small fails and not Small holds",
         "queue[1] = 1 and queue[7] = 1 or TRUE",
       })
-  void isTrue(String text) {
+  void aTruePredicateIsAccepted(String text) {
     assertTrue(test(text));
   }
 
@@ -147,7 +147,7 @@ class PredicateParserTest {
   }
 
   @Test
-  void aStateWithoutVariablesIsReportedAsSuch() {
+  void aVariableOfAStateThatIsNoRecordIsAnError() {
     var error =
         assertThrows(UserError.class, () -> PredicateParser.parse("x = 1", Set.of(), Map.of()));
     assertEquals(

@@ -49,7 +49,8 @@ record CheckReport(int code, ITool tool, boolean nestsActions) {
         List.of(names).forEach(out::writeString);
         TlcCounterexample.looping(Messages.behaviour()).write(tool, nestsActions, out);
       }
-      case DEADLOCK -> TlcCounterexample.ending(Messages.behaviour()).write(tool, nestsActions, out);
+      case DEADLOCK ->
+          TlcCounterexample.ending(Messages.behaviour()).write(tool, nestsActions, out);
       case FAULT -> {
         Optional<ErrorDetails.Finding> found = finding();
         found.map(ErrorDetails.Finding::fault).orElseGet(this::reportedFault).write(out);

@@ -249,8 +249,8 @@ final class GraphWriter implements InvocationHandler {
 
   /// Sends the states that are still pending.
   ///
-  /// @param exhausted whether TLC has expanded every state. If it has not, the last state is dropped,
-  ///   because its list of steps may be incomplete
+  /// @param exhausted whether TLC has expanded every state. If it has not, the last state is
+  ///   dropped, because its list of steps may be incomplete
   /// @throws FaultException if this writer has failed to encode the graph
   void finish(boolean exhausted) {
     if (broken != null) {

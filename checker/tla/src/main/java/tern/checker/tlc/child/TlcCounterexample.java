@@ -13,8 +13,8 @@ import tlc2.tool.TLCState;
 ///
 /// @param states the states; empty if there is no counterexample
 /// @param loop the number, from 1, of the state to which an infinite behaviour returns after its
-///   last state; [ReplyKind#NO_LOOP] if the behaviour is finite. If it equals the number of
-///   states, the behaviour stays in its last state forever
+///   last state; [ReplyKind#NO_LOOP] if the behaviour is finite. If it equals the number of states,
+///   the behaviour stays in its last state forever
 record TlcCounterexample(List<TLCState> states, int loop) {
 
   /// Returns a counterexample that consists of these states and has no loop.

@@ -48,7 +48,7 @@ final class FrameStreamTest {
   }
 
   @Test
-  void aFaultIsReadAgain() {
+  void aFaultSurvivesWritingAndReading() {
     Fault fault =
         new Fault(
             Kind.EVALUATION, "no\n  value", List.of(new Spot("M", 1, 2), new Spot("N", 3, 4)));
