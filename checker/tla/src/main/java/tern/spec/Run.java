@@ -231,11 +231,12 @@ final class Run {
       Function<SpecPath, List<Difference>> results,
       @Nullable Throwable thrown) {
     var observation = observe();
-    var matching =
-        allowed.stream()
-            .filter(it ->
-                results.apply(it).isEmpty() && stateDifferences(it.end, observation).isEmpty())
-            .toList();
+    var matching = new ArrayList<SpecPath>();
+    for (var path : allowed) {
+      if (results.apply(path).isEmpty() && stateDifferences(path.end, observation).isEmpty()) {
+        matching.add(path);
+      }
+    }
     if (matching.isEmpty()) {
       throw nearestMismatch(allowed, results, observation, thrown);
     }

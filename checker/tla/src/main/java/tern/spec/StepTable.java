@@ -71,7 +71,8 @@ final class StepTable {
 
   /// Whether the variable of a change is a set, or a bag of records, as most networks are.
   private static boolean isOfNetwork(Difference change) {
-    return change.path().matches("\\w+\\{}") || hasRecord(change.path());
+    boolean isOfSetVariable = change.concernsSets() && change.pathOfSets().matches("\\w+");
+    return isOfSetVariable || hasRecord(change.path());
   }
 
   /// Splits the change of a set of records into one change for each record.
@@ -87,6 +88,7 @@ final class StepTable {
     return Stream.of(change);
   }
 
+  /// Whether the text of a value shows a record.
   private static boolean hasRecord(String text) {
     return text.contains(ARROW);
   }

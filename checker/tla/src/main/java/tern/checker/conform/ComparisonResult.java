@@ -58,10 +58,7 @@ public record ComparisonResult(
 
   /// Returns the warnings about the class.
   public List<String> warnings() {
-    return scope.notes().stream()
-        .filter(it -> it.startsWith(ComparisonScope.WARNING))
-        .map(it -> it.substring(ComparisonScope.WARNING.length()))
-        .toList();
+    return scope.warningsInNotes();
   }
 
   /// Returns the lines that describe the spec's violation; empty if none was found.

@@ -95,6 +95,15 @@ public record ComparisonScope(
     return lines;
   }
 
+  /// Returns the notes that are warnings, without their prefix. This record's components are
+  /// stable, so such warnings cannot have one of their own.
+  List<String> warningsInNotes() {
+    return notes.stream()
+        .filter(it -> it.startsWith(WARNING))
+        .map(it -> it.substring(WARNING.length()))
+        .toList();
+  }
+
   private static void addIfAny(List<String> lines, String heading, List<String> names) {
     if (!names.isEmpty()) {
       lines.add(heading + Plain.of(String.join(", ", names)));

@@ -106,24 +106,24 @@ public final class Constants {
   /// Checks that a constant has the same value as the record component of its name, if `protocol`
   /// has one.
   private static void requireSame(Path file, ConfigFile.Assignment assignment, Object protocol) {
-    Value value;
-    Value other;
+    Value inClass;
+    Value inFile;
     try {
-      other = ConfigFile.value(assignment.value());
-      value = component(protocol, assignment.name().text()).orElse(other);
+      inFile = ConfigFile.value(assignment.value());
+      inClass = component(protocol, assignment.name().text()).orElse(inFile);
     } catch (ValueReader.BadText | IllegalArgumentException ignored) {
       return; // Tern has no value for some Java types, and TLC reports an error in the file
     }
-    if (assignment.sign().is("=") && !other.equals(value)) {
+    if (assignment.sign().is("=") && !inFile.equals(inClass)) {
       throw new UserError(
           "%s: %s is %s in this file but %s in %s: %s"
               .formatted(
                   file,
                   assignment.name().text(),
-                  other,
-                  value,
+                  inFile,
+                  inClass,
                   protocol.getClass().getSimpleName(),
-                  MismatchHints.ofCase(List.of(other), List.of(value)).isEmpty()
+                  MismatchHints.ofCase(List.of(inFile), List.of(inClass)).isEmpty()
                       ? "give both the same value"
                       : "the case of a name must match too"));
     }

@@ -4,13 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TraceStep;
-import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Fn;
 import tern.checker.value.SetOf;
 import tern.checker.value.Str;
@@ -19,12 +16,6 @@ import tern.checker.value.Value;
 
 /// Recognises the common causes of a failed comparison.
 final class MismatchHints {
-  private static final Pattern MISSING_MODULE =
-      Pattern.compile("Cannot find source file for module (\\w+)");
-  private static final Pattern UNICODE =
-      Pattern.compile(
-          "Lexical error at line (\\d+), column (\\d+)\\.\\s+Encountered: \"\\\\u(2[1-2]\\p{XDigit}{2})");
-
   private MismatchHints() {}
 
   /// Returns one line for each likely cause of a mismatch.
@@ -67,33 +58,6 @@ final class MismatchHints {
             "%s has several outcomes here, and the %s lacks one of them."
                 .formatted(it.action(), lacking))
         .toList();
-  }
-
-  /// Returns `failure`, or an exception that also says what to do about a missing module or a
-  /// Unicode operator.
-  static TlcException explained(TlcException failure) {
-    var unicode = UNICODE.matcher(failure.fault().message());
-    if (unicode.find() && !failure.fault().spots().isEmpty()) {
-      var module = failure.fault().spots().getLast().module();
-      var spot =
-          new Fault.Spot(
-              module, Integer.parseInt(unicode.group(1)), Integer.parseInt(unicode.group(2)));
-      var message =
-          "this TLC cannot read the character %s: write the spec in ASCII, or name a current tla2tools.jar with --tlc or a TlcJar"
-              .formatted((char) Integer.parseInt(unicode.group(3), 16));
-      return new TlcException(new Fault(Fault.Kind.PARSE, message, List.of(spot)), null);
-    }
-    var missing = MISSING_MODULE.matcher(failure.fault().message());
-    if (!missing.find()) {
-      return failure;
-    }
-    var advice =
-        missing.group(1).equals("TLCExt")
-            ? "it is part of a current TLC, so name that tla2tools.jar with --tlc or SameGraph's tlc(...)"
-            : "put %s.tla beside the spec, or name its directory or jar with --library or SameGraph's library(...)"
-                .formatted(missing.group(1));
-    var message = "cannot find the module %s: %s".formatted(missing.group(1), advice);
-    return new TlcException(new Fault(Fault.Kind.PARSE, message, failure.fault().spots()), null);
   }
 
   private static Set<Value> successors(List<TraceStep> steps) {

@@ -123,7 +123,7 @@ public final class SpecComparison<S, E> {
       }
       return result(explorer.finish(comparing.verdict()), checking, modules, tlc);
     } catch (TlcException e) {
-      throw MismatchHints.explained(e);
+      throw ParseAdvice.addTo(e);
     }
   }
 

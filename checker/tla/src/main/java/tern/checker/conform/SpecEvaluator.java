@@ -2,8 +2,6 @@ package tern.checker.conform;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,7 +31,7 @@ import tern.tla.syntax.ParsedSpec;
 @Internal
 public final class SpecEvaluator implements AutoCloseable {
   /// The keywords whose entries have no effect on a search.
-  private static final Set<String> UNCHECKED =
+  static final Set<String> UNCHECKED =
       Stream.concat(ConfigFile.IGNORED.stream(), Stream.of("_POSSIBLE", "_PERIODIC", "_RL_REWARD"))
           .collect(Collectors.toSet());
 
@@ -131,50 +129,6 @@ public final class SpecEvaluator implements AutoCloseable {
     return config.entries(ConfigFile.CHECK_DEADLOCK).isEmpty();
   }
 
-  /// Returns the parts of the spec and of its configuration that random walks miss.
-  public List<String> leftOutOfWalks() {
-    var parts = new ArrayList<>(entries(ConfigFile.PROPERTIES));
-    if (used(parsed()).stream().anyMatch(it -> it.matches("[WS]F_.*"))) {
-      parts.add("fairness");
-    }
-    parts.addAll(leftOut());
-    if (isSilentOnDeadlock()) {
-      parts.add("deadlock (add CHECK_DEADLOCK TRUE)");
-    }
-    return parts;
-  }
-
-  /// Returns the parts of the spec and of its configuration that even a complete search misses.
-  public List<String> leftOut() {
-    var parts = new ArrayList<>(entries(UNCHECKED));
-    service().skippedAssumptions().forEach(it -> parts.add("the ASSUME at " + it));
-    var parsed = parsed();
-    var used = used(parsed);
-    ScopeFinder.RANDOM.stream()
-        .filter(it -> used.contains(it) && parsed.declarations(it).isEmpty())
-        .forEach(it -> parts.add("the other results of " + it));
-    config
-        .names(Set.of("ACTION_CONSTRAINT", "ACTION_CONSTRAINTS"))
-        .forEach(it -> parts.add("the steps that violate " + it));
-    return parts;
-  }
-
-  private List<String> entries(Set<String> keywords) {
-    return config.entries(keywords).stream()
-        .filter(it -> !it.tokens().isEmpty())
-        .map(Object::toString)
-        .toList();
-  }
-
-  /// Returns the names that the behaviour of the spec uses.
-  private Set<String> used(ParsedSpec parsed) {
-    var used = new HashSet<String>();
-    config
-        .names(Set.of("SPECIFICATION", "INIT", "NEXT"))
-        .forEach(it -> used.addAll(parsed.usedBy(it)));
-    return used;
-  }
-
   /// Starts a run of TLC that checks these temporal properties, and nothing else. It must end
   /// before [#close].
   synchronized TlcRun check(List<String> properties, Consumer<Progress> listener) {
@@ -221,7 +175,7 @@ public final class SpecEvaluator implements AutoCloseable {
       try {
         running = new Running(apart, modules, SpecService.open(tlc, spec, 1));
       } catch (TlcException e) {
-        throw MismatchHints.explained(e);
+        throw ParseAdvice.addTo(e);
       }
     }
     return running;

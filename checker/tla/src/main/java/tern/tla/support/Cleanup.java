@@ -2,12 +2,8 @@ package tern.tla.support;
 
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -15,7 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import tern.tla.UserError;
 
 /// Tracks the child processes and the temporary files and directories that must not outlive this
@@ -127,7 +122,7 @@ public final class Cleanup {
   /// Deletes a temporary file or directory without waiting for this JVM to exit.
   public static void delete(Path temporary) {
     try {
-      deleteTree(temporary);
+      FileTrees.delete(temporary);
       TEMPORARY.remove(temporary);
     } catch (IOException ignored) {
       // The final clean-up tries again, and reports a failure.
@@ -176,7 +171,7 @@ public final class Cleanup {
   private static void deleteWithRetries(Path directory) {
     for (int attempt = 1; ; attempt++) {
       try {
-        deleteTree(directory);
+        FileTrees.delete(directory);
         return;
       } catch (IOException e) {
         if (attempt == MAX_DELETE_ATTEMPTS) {
@@ -195,39 +190,5 @@ public final class Cleanup {
     } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  /// Deletes a file or a directory tree. Ignores missing files, since TLC or a concurrent clean-up
-  /// may delete them first.
-  private static void deleteTree(Path root) throws IOException {
-    Files.walkFileTree(
-        root,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            Files.deleteIfExists(file);
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
-            return ignoreIfMissing(e);
-          }
-
-          @Override
-          public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException e)
-              throws IOException {
-            Files.deleteIfExists(directory);
-            return e == null ? FileVisitResult.CONTINUE : ignoreIfMissing(e);
-          }
-
-          private static FileVisitResult ignoreIfMissing(IOException e) throws IOException {
-            if (e instanceof NoSuchFileException) {
-              return FileVisitResult.CONTINUE;
-            }
-            throw e;
-          }
-        });
   }
 }

@@ -61,7 +61,7 @@ record JsonParsing(String file, String text) {
 
   <T> T read(Function<JsonTokens, T> reader) {
     try (JsonParser json = JSON.createParser(text)) {
-      return read(
+      return convertingErrors(
           file,
           json,
           number -> text.lines().skip(number - 1L).findFirst().orElse(""),
@@ -78,7 +78,7 @@ record JsonParsing(String file, String text) {
   ///
   /// @param lines returns the text of a line near the parser's position
   /// @param lastLine returns the last line for which an error may be reported
-  static <T extends @Nullable Object> T read(
+  static <T extends @Nullable Object> T convertingErrors(
       String file,
       JsonParser json,
       IntFunction<String> lines,

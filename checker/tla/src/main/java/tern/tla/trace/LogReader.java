@@ -173,7 +173,7 @@ public final class LogReader {
 
     <T extends @Nullable Object> T read(Supplier<T> step) {
       text.beginStep();
-      return JsonParsing.read(file, parser, text::line, text::lastLine, step);
+      return JsonParsing.convertingErrors(file, parser, text::line, text::lastLine, step);
     }
   }
 }

@@ -30,6 +30,10 @@ final class TlcTrace {
   private static final Pattern VARIABLE_LINE =
       Pattern.compile("(?m)^[ \\t/\\\\]*+(\\w++) *+=(?!=)");
 
+  // The groups of VARIABLE: the conjunction sign, if any, and the name.
+  private static final int BULLET = 1;
+  private static final int NAME = 2;
+
   /// The maximum length of the title in a state's heading, such as `<ExportDir line 15, ...>`. The
   /// limit applies only when a title that was wrapped onto a second line is joined again.
   private static final int MAX_TITLE = 300;
@@ -158,12 +162,12 @@ final class TlcTrace {
         && belongsToState(variable, variables)) {
       reader.moveTo(variable.end());
       try {
-        variables.put(variable.group(2), reader.read());
+        variables.put(variable.group(NAME), reader.read());
       } catch (ValueReader.BadText e) {
         throw new TraceFormatException(
             file,
             lines.lineAt(e.position()),
-            "in the value of " + variable.group(2) + ": " + e.getMessage());
+            "in the value of " + variable.group(NAME) + ": " + e.getMessage());
       }
       position = reader.position();
     }
@@ -196,8 +200,10 @@ final class TlcTrace {
   /// Whether the matched text, of the form `name = value`, is a variable of the state that is being
   /// parsed. Unrelated output after a state may have the same form.
   private boolean belongsToState(Matcher variable, Map<String, Value> before) {
-    return !before.containsKey(variable.group(2))
-        && (variable.group(1) != null || before.isEmpty() || spec.isVariable(variable.group(2)));
+    return !before.containsKey(variable.group(NAME))
+        && (variable.group(BULLET) != null
+            || before.isEmpty()
+            || spec.isVariable(variable.group(NAME)));
   }
 
   /// Whether an empty line precedes `position`. TLC prints one after each complete state.

@@ -116,8 +116,8 @@ public final class TraceReplay {
     return new ValuePath(target.initial(), done);
   }
 
-  /// Adds the move that matches a step to `done`. Returns the failure if there is none, or else
-  /// null.
+  /// Adds the move that matches a step to `done`, and returns null. If no move matches, returns the
+  /// failure instead.
   private @Nullable Divergence take(RecordedStep step, Value state) {
     Value expected = step.state();
     NamedCall call = step.call();

@@ -21,6 +21,7 @@ import tern.checker.binding.PropertyVerdicts;
 import tern.checker.binding.RunningCheck;
 import tern.checker.binding.TraceView;
 import tern.checker.conform.ComparisonOptions;
+import tern.checker.conform.LeftOutParts;
 import tern.checker.conform.SpecEvaluator;
 import tern.checker.engine.Limits;
 import tern.checker.engine.NodeSystem;
@@ -126,7 +127,7 @@ public record ClassBinding(
 
   @Override
   public List<String> leftOut() {
-    return machine().map(it -> it.spec().leftOut()).orElse(List.of());
+    return machine().map(it -> new LeftOutParts(it.spec()).ofSearch()).orElse(List.of());
   }
 
   @Override

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.binding.FuzzTarget;
 import tern.checker.binding.TraceView;
 import tern.checker.binding.report.ResultJson;
+import tern.checker.conform.LeftOutParts;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
@@ -125,7 +126,7 @@ final class ClassFuzzTarget implements FuzzTarget {
     var gaps =
         new Gaps(
             bound(),
-            binding.machine().map(it -> it.spec().leftOutOfWalks()).orElse(List.of()),
+            binding.machine().map(it -> new LeftOutParts(it.spec()).ofWalks()).orElse(List.of()),
             List.copyOf(unreached),
             binding.livenessProperties().map(Property::name).toList());
     json.setAll(gaps.json());

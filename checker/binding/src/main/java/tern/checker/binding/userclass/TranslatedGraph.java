@@ -43,12 +43,13 @@ record TranslatedGraph(
   private static void requireText(Object translation, Object original) {
     var hashed = HASHED.matcher(translation.toString());
     while (hashed.find()) {
-      if (hashed.group(1).startsWith("[")
-          || original.getClass().getResource("/" + hashed.group(1).replace('.', '/') + ".class")
-              != null) {
+      var type = hashed.group(1);
+      boolean isArray = type.startsWith("[");
+      if (isArray
+          || original.getClass().getResource("/" + type.replace('.', '/') + ".class") != null) {
         throw new IllegalArgumentException(
             "cannot compare values of %s: make them records, or give them a toString that shows their fields"
-                .formatted(hashed.group(1)));
+                .formatted(type));
       }
     }
   }

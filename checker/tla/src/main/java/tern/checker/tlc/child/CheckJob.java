@@ -86,12 +86,14 @@ final class CheckJob {
   }
 
   private String[] arguments() {
+    // The option -deadlock switches the check for deadlocks off.
     List<String> deadlock = deadlocks ? List.of() : List.of("-deadlock");
     // Versions that have this class write a counterexample as a spec, unless told not to.
     List<String> noTraceSpec =
         TLC.class.getResource("TraceExplorationSpec.class") == null
             ? List.of()
             : List.of("-noGenerateSpecTE");
+    // A fixed fingerprint function and seed make a run repeatable. Checkpoints are switched off.
     List<String> arguments =
         List.of(
             "-config",

@@ -16,6 +16,11 @@ import tlc2.tool.TLCStateInfo;
 final class Messages {
   private static final Queue<Message> RECORDED = new ConcurrentLinkedQueue<>();
 
+  // The indexes of the parameters of the message TLC_STATS.
+  private static final int GENERATED = 0;
+  private static final int DISTINCT = 1;
+  private static final int QUEUED = 2;
+
   private Messages() {}
 
   /// A message that TLC has reported. `code` is one of the constants in TLC's class `EC`, and
@@ -59,22 +64,23 @@ final class Messages {
         .orElse(List.of());
   }
 
+  /// Returns a parameter of the last message with this code as a number, or 0 if there is none.
   private static long number(int code, int index) {
     List<String> parameters = last(code);
     return parameters.size() > index ? Long.parseLong(parameters.get(index)) : 0;
   }
 
   static long distinct() {
-    return number(EC.TLC_STATS, 1);
+    return number(EC.TLC_STATS, DISTINCT);
   }
 
   static long generated() {
-    return number(EC.TLC_STATS, 0);
+    return number(EC.TLC_STATS, GENERATED);
   }
 
   /// Returns the number of states that TLC has found but not explored.
   static long queued() {
-    return number(EC.TLC_STATS, 2);
+    return number(EC.TLC_STATS, QUEUED);
   }
 
   static long initial() {

@@ -1,0 +1,57 @@
+package tern.checker.conform;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import tern.checker.engine.Internal;
+import tern.tla.config.ConfigFile;
+import tern.tla.syntax.ParsedSpec;
+
+/// Lists the parts of a spec and of its configuration that Tern does not check.
+@Internal
+public record LeftOutParts(SpecEvaluator spec) {
+  /// Returns the parts that random walks miss.
+  public List<String> ofWalks() {
+    var parts = new ArrayList<>(entries(ConfigFile.PROPERTIES));
+    if (namesInBehaviour(spec.parsed()).stream().anyMatch(it -> it.matches("[WS]F_.*"))) {
+      parts.add("fairness");
+    }
+    parts.addAll(ofSearch());
+    if (spec.isSilentOnDeadlock()) {
+      parts.add("deadlock (add CHECK_DEADLOCK TRUE)");
+    }
+    return parts;
+  }
+
+  /// Returns the parts that even a complete search misses.
+  public List<String> ofSearch() {
+    var parts = new ArrayList<>(entries(SpecEvaluator.UNCHECKED));
+    spec.service().skippedAssumptions().forEach(it -> parts.add("the ASSUME at " + it));
+    var parsed = spec.parsed();
+    var used = namesInBehaviour(parsed);
+    ScopeFinder.RANDOM.stream()
+        .filter(it -> used.contains(it) && parsed.declarations(it).isEmpty())
+        .forEach(it -> parts.add("the other results of " + it));
+    spec.config()
+        .names(Set.of("ACTION_CONSTRAINT", "ACTION_CONSTRAINTS"))
+        .forEach(it -> parts.add("the steps that violate " + it));
+    return parts;
+  }
+
+  private List<String> entries(Set<String> keywords) {
+    return spec.config().entries(keywords).stream()
+        .filter(it -> !it.tokens().isEmpty())
+        .map(Object::toString)
+        .toList();
+  }
+
+  /// Returns the names that the behaviour of the spec uses.
+  private Set<String> namesInBehaviour(ParsedSpec parsed) {
+    var used = new HashSet<String>();
+    spec.config()
+        .names(Set.of("SPECIFICATION", "INIT", "NEXT"))
+        .forEach(it -> used.addAll(parsed.usedBy(it)));
+    return used;
+  }
+}
